@@ -121,11 +121,11 @@ export function operationOf({ op, value, outcome, invoked, returned }: HistoryOp
   return { op, invoked, returned: end, value: written ?? null, expected: expected ?? null };
 }
 
-const noteTypes = ['invoke', 'ok', 'fail', 'info'] as const;
+const noteTypes = new Map((['invoke', 'ok', 'fail', 'info'] as const).map((type) => [`client.${type}`, type]));
 
 /** What a note `client.invoke`, `client.ok`, `client.fail` or `client.info` says; null for any other note. */
 export function historyEventOf(key: string, args: NoteArgs, time: Nanoseconds): HistoryEvent | null {
-  const type = noteTypes.find((name) => key === `client.${name}`);
+  const type = noteTypes.get(key);
   const { client, request, op, key: of, value } = args;
   if (type === undefined || typeof client !== 'string' || typeof of !== 'string') return null;
   if (op !== 'get' && op !== 'put' && op !== 'cas') return null;

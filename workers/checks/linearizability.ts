@@ -45,8 +45,8 @@ export function continues(operations: readonly Operation[], from: readonly Confi
  * @returns none when the history is no history of a register; null when that took too many steps
  */
 export function configurationsAfter(operations: readonly Operation[], from: readonly Configuration[], stepsMax: number): readonly Configuration[] | null {
-  const [alone, ...more] = operations;
-  if (alone && alone.returned !== null && more.length === 0) return afterOne(alone, from);
+  const alone = operations.length === 1 ? operations[0] : undefined;
+  if (alone && alone.returned !== null) return afterOne(alone, from);
   const asked = askedIn(operations);
   const ends: Configuration[] = [];
   let steps = 0;
@@ -57,13 +57,14 @@ export function configurationsAfter(operations: readonly Operation[], from: read
     if (verdict === 'unknown') return null;
     ends.push(...search.ends());
   }
+  if (operations.every(({ returned }) => returned !== null)) return leastOf(ends);
   return leastOf([...ends, ...overwritten(operations, asked, leastOf(ends))]);
 }
 
 /** Values that nobody has asked for, of answered puts that may be the last: nothing was begun after them. */
 function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>): readonly string[] {
   const begun = operations.reduce((latest, { invoked, returned }) => (returned === null ? latest : Math.max(latest, invoked)), -1);
-  return operations.flatMap(({ op, returned, value }) => (op === 'put' && returned !== null && returned > begun && !asked.has(textOf(value)) ? [textOf(value)] : []));
+  return operations.filter(({ op, returned, value }) => op === 'put' && returned !== null && returned > begun && !asked.has(textOf(value))).map(({ value }) => textOf(value));
 }
 
 /** What an unanswered operation that nobody has asked for makes of an end: it may always be the last. */
@@ -94,5 +95,7 @@ function doesAll(other: Configuration, end: Configuration): boolean {
 
 /** The values that somebody asks for, as texts: what gets have read, and what compare-and-sets expect. */
 function askedIn(operations: readonly Operation[]): ReadonlySet<string> {
-  return new Set(operations.flatMap(({ op, value, expected }) => (op === 'get' ? [textOf(value)] : op === 'cas' ? [textOf(expected ?? null)] : [])));
+  const asked = new Set<string>();
+  for (const { op, value, expected } of operations) if (op !== 'put') asked.add(textOf(op === 'get' ? value : (expected ?? null)));
+  return asked;
 }

@@ -30,6 +30,7 @@ export type Verdict = 'linearizable' | 'violation' | 'unknown';
 
 /** Values are the same where their texts are. No other JSON begins with a quotation mark, so a string needs no more than that. */
 export function textOf(value: Json): string {
+  if (value === null) return 'null';
   return typeof value === 'string' ? `"${value}` : JSON.stringify(value);
 }
 

@@ -15,7 +15,7 @@ describe('Philox4x32-10 gives the vectors published with Random123 (kat_vectors)
     ['all zeros', [0, 0], [0, 0, 0, 0], '6627e8d5 e169c58d bc57ac4c 9b00dbd8'],
     ['all ones', [ones, ones], [ones, ones, ones, ones], '408f276d 41c83b0e a20bc7c6 6d5451fd'],
     ['digits of pi', [0xa4093822, 0x299f31d0], [0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344], 'd16cfe09 94fdcceb 5001e420 24126ea1'],
-  ] as const)('%s', (_name, key, counter, expected) => expect(hex(philox(key, counter))).toBe(expected));
+  ] as const)('%s', (_name, key, [word0, word1, ...whose], expected) => expect(hex([...philox(key, word0, word1, whose)])).toBe(expected));
 });
 
 describe('draws', () => {

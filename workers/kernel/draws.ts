@@ -20,34 +20,42 @@ export type Words = readonly [number, number];
 /** What a draw is for. */
 export const Purpose = { process: 1, loss: 2, lossPlace: 3, jitter: 4, duplication: 5, path: 6, named: 7 } as const;
 
-/** High 32 bits of the product of two unsigned 32-bit integers. */
+/** High 32 bits of the product of two unsigned 32-bit integers. All three are held as signed ones, which engines keep in registers. */
 function multiplyHigh(a: number, b: number): number {
   const aHigh = a >>> 16;
   const aLow = a & 0xffff;
   const bHigh = b >>> 16;
   const bLow = b & 0xffff;
-  const middle = aHigh * bLow + ((aLow * bLow) >>> 16);
-  const middle2 = aLow * bHigh + (middle & 0xffff);
-  return (aHigh * bHigh + (middle >>> 16) + (middle2 >>> 16)) >>> 0;
+  const middle = (Math.imul(aHigh, bLow) + (Math.imul(aLow, bLow) >>> 16)) | 0;
+  const middle2 = (Math.imul(aLow, bHigh) + (middle & 0xffff)) | 0;
+  return (Math.imul(aHigh, bHigh) + (middle >>> 16) + (middle2 >>> 16)) | 0;
 }
 
-/** Philox4x32-10: ten rounds over a 128-bit counter under a 64-bit key. */
-export function philox(key: Words, counter: readonly [number, number, number, number]): [number, number, number, number] {
-  let [key0, key1] = key;
-  let [c0, c1, c2, c3] = counter;
+const block = new Uint32Array(4);
+
+/** Philox4x32-10: ten rounds over a 128-bit counter under a 64-bit key. @returns four words, which the next call overwrites */
+export function philox(key: Words, word0: number, word1: number, whose: Words): Readonly<Uint32Array> {
+  let key0 = key[0] | 0;
+  let key1 = key[1] | 0;
+  let c0 = word0 | 0;
+  let c1 = word1 | 0;
+  let c2 = whose[0] | 0;
+  let c3 = whose[1] | 0;
   for (let round = 0; round < 10; round++) {
-    const high0 = multiplyHigh(0xd2511f53, c0);
-    const low0 = Math.imul(0xd2511f53, c0) >>> 0;
-    const high1 = multiplyHigh(0xcd9e8d57, c2);
-    const low1 = Math.imul(0xcd9e8d57, c2) >>> 0;
-    c0 = (high1 ^ c1 ^ key0) >>> 0;
-    c1 = low1;
-    c2 = (high0 ^ c3 ^ key1) >>> 0;
+    const high0 = multiplyHigh(0xd2511f53 | 0, c0);
+    const low0 = Math.imul(0xd2511f53, c0);
+    c0 = multiplyHigh(0xcd9e8d57 | 0, c2) ^ c1 ^ key0;
+    c1 = Math.imul(0xcd9e8d57, c2);
+    c2 = high0 ^ c3 ^ key1;
     c3 = low0;
-    key0 = (key0 + 0x9e3779b9) >>> 0;
-    key1 = (key1 + 0xbb67ae85) >>> 0;
+    key0 = (key0 + 0x9e3779b9) | 0;
+    key1 = (key1 + 0xbb67ae85) | 0;
   }
-  return [c0, c1, c2, c3];
+  block[0] = c0;
+  block[1] = c1;
+  block[2] = c2;
+  block[3] = c3;
+  return block;
 }
 
 /** The seed as a key: its low and high 32 bits. */
@@ -64,8 +72,8 @@ export function nameWords(name: string): Words {
 
 /** A fraction in [0, 1) of 53 random bits. */
 export function drawFraction(key: Words, whose: Words, which: number, purpose: number): number {
-  const words = philox(key, [which >>> 0, purpose >>> 0, whose[0], whose[1]]);
-  return ((words[0] >>> 5) * 0x4000000 + (words[1] >>> 6)) / 0x20000000000000;
+  const words = philox(key, which, purpose, whose);
+  return ((words[0]! >>> 5) * 0x4000000 + (words[1]! >>> 6)) / 0x20000000000000;
 }
 
 /** A whole number in [0, below), below at most 2^48. */
@@ -74,9 +82,9 @@ export function drawBelow(key: Words, whose: Words, which: number, purpose: numb
 }
 
 /** Words that stand for a name and for what follows it: the order counts. */
-export function mixed(key: Words, whose: Words, [low, high]: Words): Words {
-  const next = philox(key, [low, high, whose[0], whose[1]]);
-  return [next[0], next[1]];
+export function mixed(key: Words, whose: Words, follows: Words): Words {
+  const next = philox(key, follows[0], follows[1], whose);
+  return [next[0]!, next[1]!];
 }
 
 /** A whole number, of up to 53 bits, as two words. */

@@ -98,7 +98,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
   }
 
   bug(name: string): boolean {
-    return this.#bugs.has(name);
+    return this.#bugs.size > 0 && this.#bugs.has(name);
   }
 
   random(below: number): number {

@@ -61,6 +61,7 @@ export function clockReading(clock: Clock, now: Nanoseconds): Nanoseconds {
 /** The first virtual time, `now` or later, at which the node's own time is at least `own`; null where that never comes, as on a clock that stands. */
 export function whenOwnTime(clock: Clock, own: Nanoseconds, now: Nanoseconds): Nanoseconds | null {
   if (own <= ownTime(clock, now)) return now;
+  if (clock === trueClock) return own <= TIME_MAX ? own : null;
   const rate = PARTS + clock.drift;
   if (rate <= 0) return null;
   const left = own - clock.elapsed;

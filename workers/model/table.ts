@@ -46,11 +46,6 @@ export function tableGet<Value>(table: Table<Value>, key: string): Value | undef
   return chunk.keys[at] === key ? chunk.values[at] : undefined;
 }
 
-/** Not `splice` on a copy: a list that grows takes room for more, and a table never grows in place. */
-function replaced<Item>(items: readonly Item[], at: number, remove: number, ...insert: readonly Item[]): readonly Item[] {
-  return items.toSpliced(at, remove, ...insert);
-}
-
 /** @returns the table with the entry set; the same table when the value is already there. */
 export function tableSet<Value>(table: Table<Value>, key: string, value: Value): Table<Value> {
   if (table.chunks.length === 0) return { size: 1, chunks: [{ keys: [key], values: [value] }] };
@@ -59,16 +54,16 @@ export function tableSet<Value>(table: Table<Value>, key: string, value: Value):
   const at = lowerBound(chunk.keys, key);
   if (chunk.keys[at] === key) {
     if (chunk.values[at] === value) return table;
-    return { size: table.size, chunks: replaced(table.chunks, index, 1, { keys: chunk.keys, values: replaced(chunk.values, at, 1, value) }) };
+    return { size: table.size, chunks: table.chunks.with(index, { keys: chunk.keys, values: chunk.values.with(at, value) }) };
   }
-  const keys = replaced(chunk.keys, at, 0, key);
-  const values = replaced(chunk.values, at, 0, value);
+  const keys = chunk.keys.toSpliced(at, 0, key);
+  const values = chunk.values.toSpliced(at, 0, value);
   const size = table.size + 1;
-  if (keys.length <= CHUNK_MAX) return { size, chunks: replaced(table.chunks, index, 1, { keys, values }) };
+  if (keys.length <= CHUNK_MAX) return { size, chunks: table.chunks.toSpliced(index, 1, { keys, values }) };
   const half = keys.length >> 1;
   const left = { keys: keys.slice(0, half), values: values.slice(0, half) };
   const right = { keys: keys.slice(half), values: values.slice(half) };
-  return { size, chunks: replaced(table.chunks, index, 1, left, right) };
+  return { size, chunks: table.chunks.toSpliced(index, 1, left, right) };
 }
 
 /** @returns the table without the key; the same table when it was not there. */
@@ -79,10 +74,10 @@ export function tableRemove<Value>(table: Table<Value>, key: string): Table<Valu
   const at = lowerBound(chunk.keys, key);
   if (chunk.keys[at] !== key) return table;
   if (table.size === 1) return empty;
-  if (chunk.keys.length === 1) return { size: table.size - 1, chunks: replaced(table.chunks, index, 1) };
+  if (chunk.keys.length === 1) return { size: table.size - 1, chunks: table.chunks.toSpliced(index, 1) };
   return {
     size: table.size - 1,
-    chunks: replaced(table.chunks, index, 1, { keys: replaced(chunk.keys, at, 1), values: replaced(chunk.values, at, 1) }),
+    chunks: table.chunks.toSpliced(index, 1, { keys: chunk.keys.toSpliced(at, 1), values: chunk.values.toSpliced(at, 1) }),
   };
 }
 
@@ -121,12 +116,17 @@ export function tableDifferences<Value>(before: Table<Value>, after: Table<Value
   }
 }
 
+/** Not `flatMap`, which is slow in Node 20. */
 export function tableKeys<Value>(table: Table<Value>): string[] {
-  return table.chunks.flatMap((chunk) => chunk.keys);
+  const keys: string[] = [];
+  for (const chunk of table.chunks) for (const key of chunk.keys) keys.push(key);
+  return keys;
 }
 
 export function tableValues<Value>(table: Table<Value>): Value[] {
-  return table.chunks.flatMap((chunk) => chunk.values);
+  const values: Value[] = [];
+  for (const chunk of table.chunks) for (const value of chunk.values) values.push(value);
+  return values;
 }
 
 /**

@@ -23,13 +23,7 @@ export function messageOf(shape: Shape): Message {
   });
 }
 
-const spellings = new Map<string, string>();
-
-function spelled(name: string): string {
-  let own = spellings.get(name);
-  if (own === undefined) spellings.set(name, (own = name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())));
-  return own;
-}
+const spelled = (name: string): string => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 
 /** Bytes of a number in groups of 7 bits. */
 function varintLength(value: number): number {
@@ -42,44 +36,37 @@ const isMissing = (value: Json | undefined, type: Type): boolean => value === un
 
 const plainText = (value: Json): string => (typeof value === 'string' ? value : '');
 
-/** A field as it is measured: every message of a run is, so its name is spelled and its type looked at once. */
-type Field = { readonly own: string; readonly type: Type; readonly repeated: boolean; readonly fields: readonly Field[] | null };
-
-const measured = new WeakMap<Shape, readonly Field[]>();
-
-function fieldsOf(shape: Shape): readonly Field[] {
-  let fields = measured.get(shape);
-  if (!fields) {
-    fields = shape.map(([, name, type, repeated]) => ({ own: spelled(name), type, repeated: repeated !== undefined, fields: isShape(type) ? fieldsOf(type) : null }));
-    measured.set(shape, fields);
-  }
-  return fields;
-}
-
-/** Bytes of one value with its key, which takes a byte for the first 15 fields. */
-function valueLength(value: Json, { type, fields }: Field): number {
-  if (type === 'bool') return 2;
-  if (type === 'uint32' || type === 'uint64') return 1 + varintLength(Number(value));
-  if (typeof type === 'object' && !isShape(type)) return 1 + varintLength(Math.max(0, type.names.indexOf(plainText(value))));
-  const length = fields ? lengthBy(fields, value) : type === 'zeros' ? Number(value) : lengthOf(type === 'json' ? JSON.stringify(value) : plainText(value));
-  return 1 + varintLength(length) + length;
-}
-
 function isFirst(value: Json | undefined, type: Type): boolean {
   return typeof type === 'object' && !isShape(type) && value === type.names[0];
 }
 
-/** How many bytes a value takes, without its being encoded. */
-function lengthBy(fields: readonly Field[], value: Json): number {
-  if (!isObject(value)) return 0;
-  let length = 0;
-  for (const field of fields) {
-    const given = value[field.own];
-    if (given === undefined || isMissing(given, field.type) || isFirst(given, field.type)) continue;
-    if (field.repeated && Array.isArray(given)) for (const one of given as readonly Json[]) length += valueLength(one, field);
-    else length += valueLength(given, field);
-  }
-  return length;
+/** Bytes of one value with its key, which takes a byte for the first 15 fields. Every message of a run is measured, so each type is looked at once. */
+type Measure = (value: Json) => number;
+
+const delimited = (length: number): number => 1 + varintLength(length) + length;
+
+function measureOf(type: Type): Measure {
+  if (isShape(type)) return measureOfShape(type);
+  if (typeof type === 'object') return (value) => (value === type.names[0] ? 0 : 1 + varintLength(type.names.indexOf(plainText(value))));
+  if (type === 'string') return (value) => delimited(lengthOf(plainText(value)));
+  if (type === 'json') return (value) => delimited(lengthOf(JSON.stringify(value)));
+  if (type === 'zeros') return (value) => delimited(Number(value));
+  return (value) => 1 + varintLength(Number(value));
+}
+
+function measureOfShape(shape: Shape): Measure {
+  const fields = shape.map(([, name, type, repeated]) => ({ own: spelled(name), type, isNumber: type === 'uint32', repeated, measure: measureOf(type) }));
+  return (value) => {
+    if (!isObject(value)) return delimited(0);
+    let length = 0;
+    for (const { own, type, isNumber, repeated, measure } of fields) {
+      const given = value[own];
+      if (isNumber && typeof given === 'number') length += given === 0 ? 0 : 1 + varintLength(given);
+      else if (repeated && Array.isArray(given)) for (const one of given as readonly Json[]) length += measure(one);
+      else if (given !== undefined && !isMissing(given, type)) length += measure(given);
+    }
+    return delimited(length);
+  };
 }
 
 function givenBy(value: Json, type: Type): Json {
@@ -110,20 +97,21 @@ const STREAM = 1;
 type Kinded = { readonly kind: string };
 
 /** `RequestVote` is the field `request_vote`. */
-const kinds = new Map<string, string>();
+const fieldNamed = (kind: string): string => kind[0]!.toLowerCase() + kind.slice(1);
 
-function fieldNamed(kind: string): string {
-  let name = kinds.get(kind);
-  if (name === undefined) kinds.set(kind, (name = kind[0]!.toLowerCase() + kind.slice(1)));
-  return name;
-}
-
-/** Bytes of a message in frames of HTTP/2. */
-export function grpcLength(service: Shape, message: Kinded): number {
-  const name = fieldNamed(message.kind);
-  const field = fieldsOf(service).find(({ own }) => own === name);
-  const length = MESSAGE_HEAD + (field ? valueLength(message, field) : 0);
-  return length + FRAME_HEAD * Math.ceil(length / FRAME_MAX);
+/** Measures the messages of a service without encoding them: their bytes in frames of HTTP/2. */
+export function grpcLengths(service: Shape): (message: Kinded) => number {
+  const measures = new Map(service.map(([, name, type]) => [spelled(`_${name}`), measureOf(type)]));
+  // One message goes to many servers, one after the other, and is measured once.
+  let measured: Kinded | null = null;
+  let bytes = 0;
+  return (message) => {
+    if (message === measured) return bytes;
+    const length = MESSAGE_HEAD + (measures.get(message.kind)?.(message) ?? 0);
+    measured = message;
+    bytes = length + FRAME_HEAD * Math.ceil(length / FRAME_MAX);
+    return bytes;
+  };
 }
 
 /** These frames. */

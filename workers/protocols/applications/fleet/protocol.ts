@@ -1,11 +1,13 @@
 import type { Protocol } from '../../../model/protocol.ts';
 import { fleetService } from '../../../wire/protocols/application-services.ts';
-import { grpcLength } from '../../../wire/protocols/grpc-messages.ts';
+import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { raise, report, sendAgain, sendBatch, startGateway, stored } from './gateway.ts';
 import { startLog, store } from './log.ts';
 import { withReadings } from './readings.ts';
 import type { Config, LogState, Message, State, Timer } from './state.ts';
+
+const lengthOf = grpcLengths(fleetService);
 
 /** Devices behind gateways, and the log that gets their readings. */
 export const fleet: Protocol<Config, State, Message, Timer, never> = {
@@ -13,7 +15,7 @@ export const fleet: Protocol<Config, State, Message, Timer, never> = {
   behaviour: 1,
   header: LOWER_HEADERS,
   settling: ({ requestTimeout }) => 2 * requestTimeout,
-  size: (message) => grpcLength(fleetService, withReadings(message)),
+  size: (message) => lengthOf(withReadings(message)),
   start: (self, { log }, disk) => (self.id === log ? startLog(disk as LogState | undefined) : startGateway(self, disk as { readonly number: number } | undefined)),
   receive(self, state, from, message) {
     if (state.role === 'log') return message.kind === 'Batch' ? store(self, state, from, message) : state;

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../model/protocol.ts';
 import { databaseService } from '../../../wire/protocols/application-services.ts';
-import { grpcLength } from '../../../wire/protocols/grpc-messages.ts';
+import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { begin, change, giveUp, saved, startClient } from './client.ts';
 import { compare, compared, find, reconcile, startServer, write } from './server.ts';
@@ -12,7 +12,7 @@ export const multiPrimary: Protocol<Config, State, Message, Timer, never> = {
   behaviour: 1,
   header: LOWER_HEADERS,
   settling: ({ antiEntropy }) => 2 * antiEntropy,
-  size: (message) => grpcLength(databaseService, message),
+  size: grpcLengths(databaseService),
   start: (self, { servers }, disk) => (servers.includes(self.id) ? startServer(self, disk as ServerDisk | undefined) : startClient(self, disk as ClientDisk | undefined)),
   receive(self, state, from, message) {
     if (state.role === 'server') return receiveAtServer(self, state, from, message);

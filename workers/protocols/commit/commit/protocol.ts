@@ -4,7 +4,7 @@ import { breakSilence, prepare, receiveAtManager, refuse, startManager } from '.
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { commitService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLength } from '../../../wire/protocols/grpc-messages.ts';
+import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 
 /** One transaction: a coordinator on one node, managers on all others. */
 export const commit: Protocol<Config, State, Message, Timer, Request> = {
@@ -12,7 +12,7 @@ export const commit: Protocol<Config, State, Message, Timer, Request> = {
   behaviour: 2,
   header: LOWER_HEADERS,
   settling: () => 0,
-  size: (message) => grpcLength(commitService, message),
+  size: grpcLengths(commitService),
   start: (self, config, disk) => (self.id === config.coordinator ? startCoordinator(self, disk as Disk | undefined) : startManager(self, disk as Disk | undefined)),
   receive: (self, state, from, message) => (state.role === 'coordinator' ? receiveAtCoordinator(self, state, from, message) : receiveAtManager(self, state, from, message)),
   expire(self, state, timer) {

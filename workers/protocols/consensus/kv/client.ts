@@ -1,4 +1,5 @@
 /** A client: it keeps asking until somebody answers who leads (dissertation, sections 6.2 and 6.3), and notes what it asked and what came back. */
+import { appended } from '../../../model/list.ts';
 import type { Self } from '../../../model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -111,8 +112,10 @@ function askedValue(operation: Operation): string | null | readonly (string | nu
 function send(self: Process, state: ClientState, asked: Pending): ClientState {
   const { request, sequence, operation, server, attempt, invokedAt, hinted, byHand } = asked;
   const pending: Pending = { request, sequence, operation, server, attempt, invokedAt, deadline: self.monotonic + self.config.timeout, hinted, byHand };
+  // A new request has the highest number, so the list stays in order.
+  const place = state.pending.findIndex((other) => other.sequence === sequence);
   const after = clientDraft(state);
-  after.pending = state.pending.filter((other) => other.sequence !== sequence).concat(pending).sort((a, b) => a.sequence - b.sequence);
+  after.pending = place < 0 ? appended(state.pending, pending) : state.pending.with(place, pending);
   self.send(pending.server, messageOf(self, after, pending));
   watch(self, after);
   return after;
@@ -219,6 +222,8 @@ function settled(self: Process, state: ClientState, { sequence }: Pending): Clie
   return after;
 }
 
+const endNotes = { ok: 'client.ok', fail: 'client.fail', info: 'client.info' } as const;
+
 /** In milliseconds, to the hundredth. */
 function hundredths(time: Nanoseconds): number {
   return Math.round((100 * time) / MILLISECOND) / 100;
@@ -234,12 +239,13 @@ function end(self: Process, state: ClientState, pending: Pending, operation: Ope
   const took: Nanoseconds = self.monotonic - invokedAt;
   const said = outcome === 'ok' && op === 'get' ? value : askedValue(operation);
   const text = outcome === 'ok' && op === 'get' ? operationText(operation, value) : operationText(operation);
-  self.note(`client.${outcome}`, { node: self.id, client: self.id, request, op, key, value: said, text, server: state.server, attempt, took: hundredths(took), ...(form && { form }) });
+  const args = { node: self.id, client: self.id, request, op, key, value: said, text, server: state.server, attempt, took: hundredths(took) };
+  self.note(endNotes[outcome], form ? { ...args, form } : args);
   // A compare-and-set that failed has told what it found.
   const known = outcome === 'info' || (outcome === 'fail' && op !== 'cas') ? state.known : state.known.map((before, at) => (self.config.keys[at] === key ? value : before));
   const ended = clientDraft(state);
   ended.known = known;
-  ended.past = state.past.concat({ request, operation, outcome, value, attempts: attempt, took }).slice(-PAST_MAX);
+  ended.past = appended(state.past.slice(1 - PAST_MAX), { request, operation, outcome, value, attempts: attempt, took });
   const after = settled(self, ended, pending);
   if (!byHand && self.config.loop === 'closed') planNext(self, after);
   return after;

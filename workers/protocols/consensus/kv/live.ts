@@ -7,6 +7,7 @@ import { historyEventOf, operationOf, type HistoryEvent, type HistoryOperation }
 import { configurationsAfter, continues } from '../../../checks/linearizability.ts';
 import type { Configuration, Operation } from '../../../checks/register-search.ts';
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
+import { appended } from '../../../model/list.ts';
 
 /** Steps of one search, and operations and configurations of one key that are kept: far more than a correct store needs. */
 const STEPS_MAX = 100_000;
@@ -58,8 +59,8 @@ export function advance(live: Live, event: TapeEvent): Live {
 function forget(live: Live, client: string): Live {
   const isOpen = (operation: HistoryOperation): boolean => operation.client === client && operation.outcome === 'open';
   if (!live.keys.some(({ operations }) => operations.some(isOpen))) return live;
-  const keys = live.keys.map((history) => ({ ...history, operations: history.operations.map((operation) => (isOpen(operation) ? { ...operation, outcome: 'info' as const } : operation)) }));
-  return { ...live, keys };
+  const keys = live.keys.map((history) => withOperations(history, history.operations.map((operation) => (isOpen(operation) ? ended(operation, 'info') : operation))));
+  return { position: live.position, keys, broken: live.broken };
 }
 
 function take(live: Live, said: HistoryEvent, event: number, args: NoteArgs): Live {
@@ -68,7 +69,7 @@ function take(live: Live, said: HistoryEvent, event: number, args: NoteArgs): Li
   if (before.closed !== null) return { ...live, position };
   const { history, possible } = judged(changed(before, said, live.position), said.type);
   const keys = live.keys.some(({ key }) => key === said.key) ? live.keys.map((other) => (other.key === said.key ? history : other)) : [...live.keys, history];
-  if (history.closed !== 'violation') return { ...live, position, keys };
+  if (history.closed !== 'violation') return { position, keys, broken: live.broken };
   const { client, request, op, key, value, text } = args;
   return { position, keys, broken: { event, args: { client: client ?? null, request: request ?? null, op: op ?? null, key: key ?? null, value: value ?? null, text: text ?? null, values: possible } } };
 }
@@ -78,16 +79,20 @@ function changed(history: KeyHistory, said: HistoryEvent, position: number): Key
   const { client, request, op, key, value, time } = said;
   if (said.type === 'invoke') {
     const operation: HistoryOperation = { client, request, op, key, value, outcome: 'open', invoked: position, returned: null, invokedAt: time, returnedAt: null };
-    return withOperations(history, history.operations.concat(operation));
+    return withOperations(history, appended(history.operations, operation));
   }
-  const operations = history.operations.flatMap((operation) => {
-    if (operation.outcome !== 'open' || operation.client !== client || operation.request !== request) return [operation];
-    if (said.type === 'fail' || (said.type === 'info' && op === 'get')) return [];
-    if (said.type === 'info') return [{ ...operation, outcome: 'info' as const }];
-    const { invoked, invokedAt, returnedAt } = operation;
-    return [{ client, request, op: operation.op, key, value: op === 'get' ? value : operation.value, outcome: 'ok' as const, invoked, returned: position, invokedAt, returnedAt }];
-  });
-  return withOperations(history, operations);
+  const { operations } = history;
+  const place = operations.findIndex((operation) => operation.outcome === 'open' && operation.client === client && operation.request === request);
+  if (place < 0) return history;
+  if (said.type === 'fail' || (said.type === 'info' && op === 'get')) return withOperations(history, operations.toSpliced(place, 1));
+  const open = operations[place]!;
+  return withOperations(history, operations.with(place, said.type === 'info' ? ended(open, 'info') : ended(open, 'ok', position, op === 'get' ? value : open.value)));
+}
+
+/** Written out, so that all operations have one shape. */
+function ended(open: HistoryOperation, outcome: 'ok' | 'info', returned: number | null = null, value = open.value): HistoryOperation {
+  const { client, request, op, key, invoked, invokedAt, returnedAt } = open;
+  return { client, request, op, key, value, outcome, invoked, returned, invokedAt, returnedAt };
 }
 
 function withOperations({ key, from, closed }: KeyHistory, operations: readonly HistoryOperation[]): KeyHistory {
@@ -121,10 +126,9 @@ function cut(history: KeyHistory): Judged {
   const ends = configurationsAfter(operations.map(operationOf), from, STEPS_MAX);
   if (ends?.length === 0) return { history: close(history, 'violation'), possible: possibleBefore(history) };
   if (ends === null || ends.length > CONFIGURATIONS_MAX) return { history: close(history, 'unknown'), possible: [] };
-  const unanswered = operations.flatMap((operation, index) => (operation.outcome === 'info' && !ends.every(({ used }) => used.includes(index)) ? [{ operation, index }] : []));
-  const place = new Map(unanswered.map(({ index }, at) => [index, at]));
-  const carried = ends.map(({ value, used }) => ({ value, used: used.flatMap((index) => place.get(index) ?? []) }));
-  return { history: { key: history.key, from: carried, operations: unanswered.map(({ operation }) => operation), closed: null }, possible: [] };
+  const unanswered = operations.filter(({ outcome }, index) => outcome === 'info' && !ends.every(({ used }) => used.includes(index)));
+  const carried = ends.map(({ value, used }) => ({ value, used: used.map((index) => unanswered.indexOf(operations[index]!)).filter((place) => place >= 0) }));
+  return { history: { key: history.key, from: carried, operations: unanswered, closed: null }, possible: [] };
 }
 
 function close(history: KeyHistory, closed: 'unknown' | 'violation'): KeyHistory {

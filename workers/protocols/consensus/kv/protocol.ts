@@ -6,7 +6,7 @@ import { receiveAtServer, startServer, toldAtServer } from './server.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 import { LOWER_HEADERS } from '../raft/size.ts';
 import { storeService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLength } from '../../../wire/protocols/grpc-messages.ts';
+import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 
 /** A key-value store on the servers, above Raft, and its clients on all other nodes that run this protocol. */
 export const kv: Protocol<Config, State, Message, Timer, Request> = {
@@ -14,7 +14,7 @@ export const kv: Protocol<Config, State, Message, Timer, Request> = {
   behaviour: 2,
   header: LOWER_HEADERS,
   settling: () => 0,
-  size: (message) => grpcLength(storeService, message),
+  size: grpcLengths(storeService),
   start: (self, config, disk) => (config.servers.includes(self.id) ? startServer() : startClient(self, config, disk as Disk | undefined)),
   receive: (self, state, from, message) => (state.role === 'server' ? receiveAtServer(self, state, from, message) : receiveAtClient(self, state, from, message)),
   expire: (self, state, timer) => (state.role === 'client' ? expireAtClient(self, state, timer) : state),

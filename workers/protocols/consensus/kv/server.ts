@@ -1,5 +1,6 @@
 /** The store on a server: it proposes to Raft what clients ask, applies what Raft has committed, and answers (dissertation, chapter 6). */
 import type { Json } from '../../../model/json.ts';
+import { appended } from '../../../model/list.ts';
 import type { Self } from '../../../model/protocol.ts';
 import { tableGet } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -41,7 +42,7 @@ function propose(self: Process, state: ServerState, asked: Pick<Proposal, 'clien
   const ref = String(++after.refs);
   ask(self, { kind: 'propose', data: command, ref });
   const { client, sequence, attempt } = asked;
-  after.proposals = state.proposals.concat({ ref, client, sequence, attempt, index: null, term: 0 });
+  after.proposals = appended(state.proposals, { ref, client, sequence, attempt, index: null, term: 0 });
   return after;
 }
 
@@ -50,7 +51,7 @@ function query(self: Process, state: ServerState, client: NodeId, { sequence, at
   const ref = String(++after.refs);
   self.note('kv.query', { node: self.id, client, sequence, key });
   ask(self, { kind: 'read', ref });
-  after.reads = state.reads.concat({ ref, client, sequence, attempt, key });
+  after.reads = appended(state.reads, { ref, client, sequence, attempt, key });
   return after;
 }
 

@@ -102,7 +102,7 @@ function learnCommit(self: Process, state: Draft, leader: NodeId, leaderCommit: 
   const clamp = self.bug('commit-unclamped') ? state.log.lastIndex : verified;
   const commitIndex = Math.min(leaderCommit, clamp);
   if (commitIndex <= state.commitIndex) return state;
-  const form = self.bug('commit-unclamped') ? { form: 'unclamped' } : {};
-  self.note('raft.commit-learned', { node: self.id, leader, index: commitIndex, was: state.commitIndex, leaderCommit, verified: clamp, ...form });
+  const args = { node: self.id, leader, index: commitIndex, was: state.commitIndex, leaderCommit, verified: clamp };
+  self.note('raft.commit-learned', self.bug('commit-unclamped') ? { ...args, form: 'unclamped' } : args);
   return applyUpTo(self, state, commitIndex);
 }

@@ -14,9 +14,10 @@ const leaderAppendOnly: Invariant = {
   initial: [],
   step(value, event, look, broken) {
     const state = changedServer(event, look);
+    if (!state) return value;
     const leaders = value as readonly Led[];
     const before = leaders.find(({ node }) => node === event.node);
-    if (!state || (state.role !== 'leader' && !before)) return value;
+    if (state.role !== 'leader' && !before) return value;
     if (state.role !== 'leader') return leaders.filter((led) => led !== before);
     const { currentTerm: term, log } = state;
     if (before?.term === term) {

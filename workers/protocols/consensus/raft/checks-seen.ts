@@ -5,6 +5,7 @@
 import type { TapeEvent } from '../../../model/event.ts';
 import type { Look } from '../../../model/invariant.ts';
 import type { Json } from '../../../model/json.ts';
+import { appended } from '../../../model/list.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { State } from './state.ts';
 
@@ -92,6 +93,7 @@ export function withValue<Value extends Json>(list: ByIndex<Value>, index: numbe
 }
 
 function blockWith<Value extends Json>(block: Block<Value>, place: number, value: Value): Block<Value> {
+  if (place === block.length) return appended(block, value);
   const copy = block.slice();
   while (copy.length < place) copy.push(null);
   copy[place] = value;

@@ -13,11 +13,10 @@ import { draftOf, type Draft, type State } from './state.ts';
  */
 export function advanceCommit(self: Process, state: State): State {
   if (state.role !== 'leader' || !mayHaveMoved(self, state)) return state;
-  const indices = storedIndices(self, state);
-  const index = reachedByMajority(self, state.configuration, (server) => indices.get(server) ?? 0);
+  const index = reachedByMajority(self, state.configuration, (server) => storedBy(self, state, server));
   if (index <= state.commitIndex) return state;
   const term = termAt(state.log, index) ?? 0;
-  const stored = tallyOf(self, state.configuration, (server) => (indices.get(server) ?? 0) >= index);
+  const stored = tallyOf(self, state.configuration, (server) => storedBy(self, state, server) >= index);
   const args = { node: self.id, index, term, was: state.commitIndex, currentTerm: state.currentTerm, ...stored };
   if (term !== state.currentTerm && !self.bug('commit-old-terms')) {
     self.note('raft.commit-waits', args);
@@ -34,10 +33,10 @@ function mayHaveMoved(self: Process, { commitIndex, configuration, progress }: S
   return count >= majorityOf(self, configuration.voters);
 }
 
-/** How much of its log each server stores, as far as the leader knows. Of its own it counts what the disk has. */
-function storedIndices(self: Process, { progress, syncing, commitIndex, log }: State): ReadonlyMap<NodeId, number> {
-  const indices = new Map(progress.map(({ server, matchIndex }) => [server, matchIndex]));
-  return indices.set(self.id, syncing ? commitIndex : log.lastIndex);
+/** How much of its log a server stores, as far as the leader knows. Of its own it counts what the disk has. */
+function storedBy(self: Process, { progress, syncing, commitIndex, log }: State, server: NodeId): number {
+  if (server === self.id) return syncing ? commitIndex : log.lastIndex;
+  return progress.find((follower) => follower.server === server)?.matchIndex ?? 0;
 }
 
 /** If commitIndex > lastApplied: apply log[lastApplied], in order, to the state machine (Figure 2, "All Servers"). Changes the draft. */

@@ -2,6 +2,7 @@
  * A server's log as a value: full chunks that are shared by all states that hold them, and a tail, so that appending an entry copies
  * the tail and not the log. Indices begin at 1 (paper, Figure 2); what a snapshot has replaced is gone from the front.
  */
+import { appended } from '../../../model/list.ts';
 import type { Entry } from './state.ts';
 
 export type Log = {
@@ -51,7 +52,7 @@ export function lastTerm(log: Log): number {
 export function append(log: Log, entries: readonly Entry[]): Log {
   if (entries.length === 0) return log;
   const { snapshotIndex, snapshotTerm, firstIndex } = log;
-  const added = log.tail.concat(entries);
+  const added = entries.length === 1 ? appended(log.tail, entries[0]!) : log.tail.concat(entries);
   const whole = added.length - (added.length % CHUNK);
   const lastIndex = log.lastIndex + entries.length;
   if (whole === 0) return { snapshotIndex, snapshotTerm, firstIndex, chunks: log.chunks, tail: added, lastIndex };

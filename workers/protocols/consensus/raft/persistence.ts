@@ -14,7 +14,9 @@ export type Process = Self<Config, Message, Timer>;
 export type Outgoing = State['outbox'][number];
 
 export function send(self: Process, state: State, to: NodeId, message: Message, background = false): State {
-  return sendAll(self, state, [{ to, message, background }]);
+  if (self.config.syncDelay > 0) return sendAll(self, state, [{ to, message, background }]);
+  self.send(to, message, undefined, background);
+  return state;
 }
 
 export function sendAll(self: Process, state: State, messages: readonly Outgoing[]): State {

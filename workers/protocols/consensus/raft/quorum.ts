@@ -16,20 +16,32 @@ export function groupsOf({ voters, votersOld }: Configuration): readonly (readon
 
 /** Whether those that have it are a majority (of each half of a joint configuration). */
 export function isQuorum(self: Pick<Process, 'bug'>, configuration: Configuration, has: (server: NodeId) => boolean): boolean {
-  return groupsOf(configuration).every((voters) => {
-    let count = 0;
-    for (const server of voters) if (has(server)) count++;
-    return count >= majorityOf(self, voters);
-  });
+  return groupsOf(configuration).every((voters) => countOf(voters, has) >= majorityOf(self, voters));
+}
+
+function countOf(voters: readonly NodeId[], has: (server: NodeId) => boolean): number {
+  let count = 0;
+  for (const server of voters) if (has(server)) count++;
+  return count;
 }
 
 /** The highest number that a majority (of each half of a joint configuration) has reached. */
 export function reachedByMajority(self: Pick<Process, 'bug'>, configuration: Configuration, numberOf: (server: NodeId) => number): number {
-  const reached = groupsOf(configuration).map((voters) => {
-    const numbers = voters.map(numberOf).sort((a, b) => b - a);
-    return numbers[majorityOf(self, voters) - 1] ?? 0;
-  });
-  return Math.min(...reached);
+  let reached = Infinity;
+  for (const voters of groupsOf(configuration)) reached = Math.min(reached, descending(voters, numberOf)[majorityOf(self, voters) - 1] ?? 0);
+  return reached;
+}
+
+/** Insertion sort: voters are few, and their numbers mostly equal. */
+function descending(voters: readonly NodeId[], numberOf: (server: NodeId) => number): readonly number[] {
+  const numbers: number[] = [];
+  for (const server of voters) {
+    const number = numberOf(server);
+    let at = numbers.length;
+    for (; at > 0 && numbers[at - 1]! < number; at--) numbers[at] = numbers[at - 1]!;
+    numbers[at] = number;
+  }
+  return numbers;
 }
 
 /** How many voters have it and how many are needed, as notes say it; of a joint configuration for both halves. */
@@ -44,9 +56,9 @@ export type Tally = {
 };
 
 export function tallyOf(self: Pick<Process, 'bug'>, { voters, votersOld }: Configuration, has: (server: NodeId) => boolean): Tally {
-  const tally = { count: voters.filter(has).length, majority: majorityOf(self, voters), servers: voters.length };
+  const tally = { count: countOf(voters, has), majority: majorityOf(self, voters), servers: voters.length };
   if (votersOld.length === 0) return tally;
-  return { ...tally, form: 'joint', countOld: votersOld.filter(has).length, majorityOld: majorityOf(self, votersOld), serversOld: votersOld.length };
+  return { ...tally, form: 'joint', countOld: countOf(votersOld, has), majorityOld: majorityOf(self, votersOld), serversOld: votersOld.length };
 }
 
 /** What is needed where only this server has it yet. */

@@ -1,5 +1,6 @@
 /** Log replication, as the leader sees it (paper, section 5.3 and Figure 2, "Rules for Servers: Leaders"). */
 import type { Json } from '../../../model/json.ts';
+import { appended } from '../../../model/list.ts';
 import { millisecondsOf } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { tellAbove } from './above.ts';
@@ -42,7 +43,7 @@ export function beginRound(self: Process, state: State, reason: 'election' | 'he
   const since = self.monotonic - self.config.electionTimeoutMin;
   const begun = draftOf(state);
   begun.round = state.round + 1;
-  begun.rounds = state.rounds.filter(({ at }) => at > since).concat([{ round: begun.round, at: self.monotonic }]);
+  begun.rounds = appended(state.rounds.filter(({ at }) => at > since), { round: begun.round, at: self.monotonic });
   return replicate(self, begun, reason);
 }
 
@@ -79,10 +80,10 @@ export function propose(self: Process, state: State, data: Json, ref: string | u
 
 /** Appends an entry to the leader's log, and sends it on. */
 export function appendOwn(self: Process, state: State, entry: Entry): State {
-  const appended = draftOf(state);
-  appended.log = append(state.log, [entry]);
-  appended.syncing = unsynced(self, state);
-  return advanceCommit(self, replicate(self, appended, 'news'));
+  const longer = draftOf(state);
+  longer.log = append(state.log, [entry]);
+  longer.syncing = unsynced(self, state);
+  return advanceCommit(self, replicate(self, longer, 'news'));
 }
 
 /** Sends AppendEntries to all; `news` only to those that have what was before it and need not answer first. */

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../model/protocol.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { consulService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLength } from '../../../wire/protocols/grpc-messages.ts';
+import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { Told } from '../../consensus/raft/state.ts';
 import type { Standing } from '../gossip/state.ts';
@@ -15,7 +15,7 @@ export const consul: Protocol<Config, State, Message, Timer, Request> = {
   behaviour: 1,
   header: LOWER_HEADERS,
   settling: () => 0,
-  size: (message) => grpcLength(consulService, message),
+  size: grpcLengths(consulService),
   start: (self, { servers }) => (servers.includes(self.id) ? startServer(self) : startAgent(self)),
   receive: (self, state, from, message) => (state.role === 'server' ? receiveAtServer(self, state, from, message) : receiveAtAgent(self, state, message)),
   expire(self, state, timer) {

@@ -8,7 +8,7 @@ import { heartbeat, onAccepted, onHeartbeatReply, propose, read } from './propos
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { multiPaxosService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLength } from '../../../wire/protocols/grpc-messages.ts';
+import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 
 const fresh: State = {
   role: 'follower',
@@ -68,7 +68,7 @@ export const multiPaxos: Protocol<Config, State, Message, Timer, Request> = {
   behaviour: 2,
   header: LOWER_HEADERS,
   settling: ({ electionTimeoutMax }) => 2 * electionTimeoutMax,
-  size: (message) => grpcLength(multiPaxosService, message),
+  size: grpcLengths(multiPaxosService),
   start: (self, _config, disk) => start(self, disk as Disk | undefined),
   receive,
   expire: (self, state, timer) => (timer === 'heartbeat' ? heartbeat(self, state) : campaign(self, state)),

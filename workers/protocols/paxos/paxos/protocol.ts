@@ -7,7 +7,7 @@ import { acceptorsOf, type Process } from './roles.ts';
 import type { Config, Disk, Message, Request, ServerState, State, Timer } from './state.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { paxosService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLength } from '../../../wire/protocols/grpc-messages.ts';
+import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 
 const blank: ServerState = { role: 'server', acceptor: false, ballot: 0, accepted: null, wish: null, promises: [], accepts: [], attempts: 0, chosen: false };
 
@@ -62,7 +62,7 @@ export const paxos: Protocol<Config, State, Message, Timer, Request> = {
   behaviour: 2,
   header: LOWER_HEADERS,
   settling: () => 0,
-  size: (message) => grpcLength(paxosService, message),
+  size: grpcLengths(paxosService),
   start: (self, config, disk) => (config.clients.includes(self.id) ? startClient(self) : startServer(self, disk as Disk | undefined)),
   receive: (self, state, from, message) => (state.role === 'client' ? receiveAtClient(self, state, from, message) : receiveAtServer(self, state, from, message)),
   expire: (self, state) => (state.role === 'client' || state.chosen || state.wish === null ? state : prepare(self, state)),

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../model/protocol.ts';
 import { emptyTable } from '../../../model/table.ts';
 import { viewstampedService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLength } from '../../../wire/protocols/grpc-messages.ts';
+import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { majorityOf, waitForLeader } from '../servers.ts';
 import { onDoViewChange, onStartView, onStartViewChange, suspect } from './changing.ts';
@@ -74,7 +74,7 @@ export const viewstamped: Protocol<Config, State, Message, Timer, Request> = {
   behaviour: 1,
   header: LOWER_HEADERS,
   settling: ({ electionTimeoutMax }) => 2 * electionTimeoutMax,
-  size: (message) => grpcLength(viewstampedService, message),
+  size: grpcLengths(viewstampedService),
   start: (self, _config, _disk, reason = 'boot') => start(self, reason),
   receive,
   expire(self, state, timer) {
