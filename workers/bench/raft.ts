@@ -14,7 +14,7 @@ const MESSAGES = 20_000;
 /** As many entries has an agenda of five servers on which each election timeout that is put off leaves one behind. Ours has fewer, and that shall count. */
 const BARE_DEPTH = 200;
 const ROUNDS = 9;
-const RATIO_MIN = 0.05;
+const RATIO_MIN = 0.1;
 const GROWTH_MAX = 2;
 const blank = { title: '', watch: '', try: '' };
 

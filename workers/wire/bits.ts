@@ -6,11 +6,11 @@ import type { Bits } from './wire.ts';
 export const hexText = (value: number, size: number): string => `0x${value.toString(16).padStart(2 * size, '0')}`;
 
 /** Takes the bytes apart that hold a value. Each part has their place, and its mask. */
-export function readBits<Result>(value: number, size: number, place: Pick<Field, 'offset' | 'length'>, body: (bits: Bits) => Result): { readonly result: Result; readonly parts: readonly Field[] } {
+export function readBits<Result>(value: number, offset: number, length: number, body: (bits: Bits) => Result): { readonly result: Result; readonly parts: readonly Field[] } {
   const parts: Field[] = [];
   const partOf = (mask: number): number => Math.floor((value & mask) / (mask & -mask)) >>> 0;
   const add = (name: string, mask: number, found: Json, meaning?: string): void => {
-    parts.push({ name, value: found, ...(meaning !== undefined && { meaning }), ...place, mask });
+    parts.push(meaning === undefined ? { name, value: found, offset, length, mask } : { name, value: found, meaning, offset, length, mask });
   };
   const result = body({
     number(name, mask, names) {
@@ -22,7 +22,7 @@ export function readBits<Result>(value: number, size: number, place: Pick<Field,
       add(name, mask, (value & mask) !== 0);
       return (value & mask) !== 0;
     },
-    hex: (name, mask) => add(name, mask, hexText(partOf(mask), size)),
+    hex: (name, mask) => add(name, mask, hexText(partOf(mask), length)),
   });
   return { result, parts };
 }

@@ -1,7 +1,7 @@
 import type { Json } from '../model/json.ts';
 import { shown } from '../model/shown.ts';
 import { hexText, readBits } from './bits.ts';
-import type { Field } from './field.ts';
+import { fieldOf, type Field } from './field.ts';
 import { hexOf } from './kinds/hex.ts';
 import type { Input, Kind, Names } from './kinds/kind.ts';
 import type { Octets } from './kinds/octets.ts';
@@ -26,8 +26,8 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   #end: number;
   /** Where that stood which was unpacked, while it is read. */
   #packedAt: number | null = null;
-  /** Where the value begins that is being read, if not where its field does. */
-  #begun: number | null = null;
+  /** Where the value begins that is being read. */
+  #begun = 0;
   /** Bytes that only end the value which is being read. */
   #skipped = 0;
   /** The names of the groups around, and of the field that is being read. */
@@ -69,7 +69,8 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   }
 
   skip(count: number): void {
-    this.take(count);
+    this.#need(count);
+    this.position += count;
     this.#skipped += count;
   }
 
@@ -84,23 +85,21 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     throw new WireError('wire.value', { offset: this.#place, field: this.#path.join('.'), value: shown(found), expected });
   }
 
-  /** Reads what belongs to one name, and says where it stood. */
-  #within<Result>(name: string, read: () => Result): { readonly result: Result; readonly offset: number; readonly length: number } {
+  /** What is read from here on belongs to this name, until it is taken off the path. @returns where it begins */
+  #enter(name: string): number {
     if (this.#path.length >= DEPTH_MAX) throw new WireError('wire.deep', { offset: this.#place, field: this.#path[0] ?? name, maximum: DEPTH_MAX });
-    const offset = this.position;
     this.#path.push(name);
-    const result = read();
-    this.#path.pop();
-    return { result, offset, length: this.position - offset };
+    return this.position;
   }
 
   field<Value extends Json>(name: string, kind: Kind<Value>, names?: Names): Value {
-    [this.#begun, this.#skipped] = [null, 0];
-    const { result: value, offset: start, length: taken } = this.#within(name, () => kind.read(this));
-    const offset = this.#begun ?? start;
-    const length = start + taken - offset - this.#skipped;
+    this.#begun = this.#enter(name);
+    this.#skipped = 0;
+    const value = kind.read(this);
+    this.#path.pop();
+    const length = this.position - this.#begun - this.#skipped;
     const meaning = typeof value === 'number' || typeof value === 'string' ? names?.[value] : undefined;
-    this.fields.push({ name, value, ...(meaning !== undefined && { meaning }), offset, length: length || (kind.looksAt ?? 0) });
+    this.fields.push(fieldOf(name, value, meaning, this.#begun, length || (kind.looksAt ?? 0)));
     return value;
   }
 
@@ -150,38 +149,40 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   derived(name: string, value: () => Json | undefined, start = this.position, names: Names = {}): void {
     const found = value();
     const meaning = typeof found === 'number' ? names[found] : undefined;
-    if (found !== undefined) this.fields.push({ name, value: found, ...(meaning !== undefined && { meaning }), offset: start, length: this.position - start });
-  }
-
-  #below<Result>(name: string, body: () => Result, whole: Partial<Found>): Result {
-    const around = this.fields;
-    const fields: Found[] = [];
-    this.fields = fields;
-    const { result, offset, length } = this.#within(name, body);
-    this.fields = around;
-    around.push({ name, offset, length, fields, ...whole });
-    return result;
+    if (found !== undefined) this.fields.push(fieldOf(name, found, meaning, start, this.position - start));
   }
 
   group<Result>(name: string, body: () => Result): Result {
-    return this.#below(name, body, {});
+    const around = this.fields;
+    const fields: Found[] = [];
+    this.fields = fields;
+    const offset = this.#enter(name);
+    const result = body();
+    this.#path.pop();
+    this.fields = around;
+    around.push({ name, offset, length: this.position - offset, fields });
+    return result;
   }
 
   list(name: string, body: () => void): void {
-    this.#below(name, body, { list: true });
+    this.group(name, body);
+    this.fields.at(-1)!.list = true;
   }
 
   bits<Result>(name: string, size: number, body: (bits: Bits) => Result): Result {
-    const { result: value, offset, length } = this.#within(name, () => this.unsigned(size));
-    const { result, parts } = readBits(value, size, { offset, length }, body);
-    this.fields.push({ name, value: hexText(value, size), offset, length, fields: parts });
+    const offset = this.#enter(name);
+    const value = this.unsigned(size);
+    this.#path.pop();
+    const { result, parts } = readBits(value, offset, size, body);
+    this.fields.push({ name, value: hexText(value, size), offset, length: size, fields: parts });
     return result;
   }
 
   flatBits<Result>(name: string | null, size: number, body: (bits: Bits) => Result): Result {
     const result = this.bits(name ?? '', size, body);
-    const { fields: parts = [], ...whole } = this.fields.pop()!;
-    this.fields.push(...(name === null ? [] : [whole]), ...parts);
+    const { fields: parts = [], value = null, offset } = this.fields.pop()!;
+    if (name !== null) this.fields.push(fieldOf(name, value, undefined, offset, size));
+    this.fields.push(...parts);
     return result;
   }
 
@@ -284,7 +285,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     const found = this.fields.at(-1);
     return (value) => {
       const expected = value();
-      if (found && shown(found.value) !== shown(expected)) found.expected = expected;
+      if (found && found.value !== expected && shown(found.value) !== shown(expected)) found.expected = expected;
     };
   }
 

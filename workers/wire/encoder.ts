@@ -1,75 +1,25 @@
 import type { Json, JsonObject } from '../model/json.ts';
 import { shown } from '../model/shown.ts';
-import type { Kind, Names, Output } from './kinds/kind.ts';
-import { isObject, type Octets } from './kinds/octets.ts';
+import { Given } from './given.ts';
+import { bytesBy, type Kind, type Names, type Output } from './kinds/kind.ts';
+import type { Octets } from './kinds/octets.ts';
 import type { Bits, Packing, Sender, Wire } from './wire.ts';
 import { WireError } from './wire-error.ts';
 
-/** Fields that were given, of which each is taken once: what occurs several times is an array, taken one by one. */
-class Given {
-  readonly #values: Json;
-  readonly #taken = new Map<string, number>();
-  /** In a table of free names each occurs once, and an array is a value. */
-  whole = false;
-
-  constructor(values: Json) {
-    this.#values = values;
-  }
-
-  #all(name: string): readonly Json[] {
-    const values = this.#values;
-    if (Array.isArray(values)) return values;
-    if (!isObject(values) || !Object.hasOwn(values, name)) return [];
-    const value = values[name] ?? null;
-    return Array.isArray(value) && !this.whole ? value : [value];
-  }
-
-  /** The elements of a list are taken in their order, whatever their names. */
-  #keyOf(name: string): string {
-    return Array.isArray(this.#values) ? '' : name;
-  }
-
-  count(name: string): number {
-    return this.#all(name).length - (this.#taken.get(this.#keyOf(name)) ?? 0);
-  }
-
-  next(name: string): Json | undefined {
-    return this.#all(name)[this.#taken.get(this.#keyOf(name)) ?? 0];
-  }
-
-  take(name: string): Json | undefined {
-    const key = this.#keyOf(name);
-    const index = this.#taken.get(key) ?? 0;
-    this.#taken.set(key, index + 1);
-    return this.#all(name)[index];
-  }
-
-  /** Fields are written in the order in which they were given: it is part of the message. */
-  names(): readonly string[] {
-    const values = this.#values;
-    if (!isObject(values)) return [];
-    const isSaidOfAnother = (name: string): boolean => Object.hasOwn(values, name.replace(/ \([^()]*\)$/, '')) && name.endsWith(')');
-    return Object.keys(values).filter((name) => !this.#taken.has(name) && !isSaidOfAnother(name));
-  }
-
-  /** A list as a whole. */
-  list(name: string): readonly Json[] {
-    if (!Array.isArray(this.#values) && !this.whole) return this.#all(name);
-    const element = this.take(name);
-    return Array.isArray(element) ? element : [];
-  }
-}
+const NOTHING = new Uint8Array();
+/** V8 keeps up to 64 bytes among its objects, and asks the operating system's allocator for more. */
+const FIRST_ROOM = 64;
 
 const partsOf = (given: Json | undefined): number => (typeof given === 'string' && /^0x[\da-f]{1,8}$/i.test(given) ? Number(given) : 0);
 
 /** A wire that writes: it makes bytes of the fields that are given. What follows from others, such as a length, need not be given. */
 export class Encoder<Conversation> implements Wire<Conversation>, Output {
   readonly writing = true;
-  readonly ahead = new Uint8Array();
+  readonly ahead = NOTHING;
   readonly sender: Sender;
   conversation: Conversation;
   position = 0;
-  #bytes = new Uint8Array(256);
+  #bytes = new Uint8Array(FIRST_ROOM);
   #given: Given;
   #path: string[] = [];
 
@@ -82,11 +32,13 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
   put(bytes: ArrayLike<number>): void {
     const end = this.position + bytes.length;
     if (end > this.#bytes.length) {
-      const larger = new Uint8Array(Math.max(end, 2 * this.#bytes.length));
-      larger.set(this.#bytes.subarray(0, this.position));
+      const larger = new Uint8Array(Math.max(end, 4 * this.#bytes.length));
+      larger.set(this.#bytes);
       this.#bytes = larger;
     }
-    this.#bytes.set(bytes, this.position);
+    // Most fields have a few bytes, for which a loop is faster.
+    if (bytes.length > 16) this.#bytes.set(bytes, this.position);
+    else for (let at = 0; at < bytes.length; at++) this.#bytes[this.position + at] = bytes[at]!;
     this.position = end;
   }
 
@@ -185,7 +137,7 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
       flag: (part, mask) => set(part, mask, (found) => (typeof found === 'boolean' ? Number(found) : undefined), 'true, false') !== 0,
       hex: (part, mask) => void set(part, mask, partsOf, '0x…'),
     });
-    this.put(Array.from({ length: size }, (_, at) => (value >>> (8 * (size - 1 - at))) & 0xff));
+    for (let at = size - 1; at >= 0; at--) this.put([(value >>> (8 * at)) & 0xff]);
     return result;
   }
 
@@ -205,10 +157,14 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
     kind.write(this, 0);
     const start = this.position;
     const result = body();
-    const written = this.since(start);
+    const end = this.position;
+    const length = bytesBy(kind, this.#accepted(name ?? '', kind, end - start + besides));
+    // A length that takes more bytes than 0 did moves the body.
+    const moved = before + length.length === start ? null : this.since(start);
     this.position = before;
-    kind.write(this, this.#accepted(name ?? '', kind, written.length + besides));
-    this.put(written);
+    this.put(length);
+    if (moved) this.put(moved);
+    else this.position = end;
     if (name !== null) this.#given.take(name);
     return result;
   }

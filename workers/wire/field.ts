@@ -19,6 +19,11 @@ export interface Field {
   readonly list?: true;
 }
 
+/** A field that holds a value. Written out, because a spread costs more than reading the field. */
+export function fieldOf(name: string, value: Json, meaning: string | undefined, offset: number, length: number): Field {
+  return meaning === undefined ? { name, value, offset, length } : { name, value, meaning, offset, length };
+}
+
 /** The key that says what the number in the field `name` stands for. */
 export const meaningOf = (name: string): string => `${name} (name)`;
 

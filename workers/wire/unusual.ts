@@ -1,4 +1,5 @@
 import type { Json } from '../model/json.ts';
+import { hexOf } from './kinds/hex.ts';
 
 /**
  * How a value was written, where others would write it in another way: then its fields must say so, or other bytes would come out.
@@ -11,4 +12,9 @@ export function unusualOf(said: Json | undefined, element: (said: Json | undefin
   const found: Unusual[] = [];
   each(() => void found.push(element(Array.isArray(said) ? (said as readonly Json[])[found.length] : undefined)));
   return found.every((one) => one === null) ? null : found;
+}
+
+/** The bytes as digits where they are not the usual ones; otherwise null. */
+export function unusualBytes(found: Uint8Array, usual: ArrayLike<number>): string | null {
+  return found.length === usual.length && found.every((byte, at) => byte === usual[at]) ? null : hexOf(found);
 }

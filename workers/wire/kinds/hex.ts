@@ -7,8 +7,13 @@ const values = Uint8Array.from({ length: 128 }, (_, code) => (code <= 0x39 ? cod
 /** As many characters as a function takes at once everywhere. */
 const AT_ONCE = 8192;
 
+/** Up to so many bytes, joining texts is faster than making a buffer. */
+const FEW = 32;
+const pairs = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
 /** Bytes as hexadecimal digits, two a byte. */
 export function hexOf(bytes: Uint8Array): string {
+  if (bytes.length <= FEW) return bytes.reduce((text, byte) => text + pairs[byte]!, '');
   const digits = new Uint8Array(2 * bytes.length);
   for (let at = 0; at < bytes.length; at++) {
     digits[2 * at] = codes[bytes[at]! >> 4]!;
@@ -18,6 +23,9 @@ export function hexOf(bytes: Uint8Array): string {
   for (let at = 0; at < digits.length; at += AT_ONCE) text += Reflect.apply(String.fromCharCode, null, digits.subarray(at, at + AT_ONCE));
   return text;
 }
+
+/** Whether a text is hexadecimal digits, two a byte. */
+export const isHex = (text: string): boolean => text.length % 2 === 0 && !/[^\da-f]/i.test(text);
 
 /** The bytes that hexadecimal digits stand for, or null where they stand for none. */
 export function bytesOfHex(text: string): Uint8Array | null {

@@ -41,25 +41,31 @@ const NOTHING = new Error('these bytes are none');
 
 /** Bytes that are looked at before they are read. */
 class Ahead implements Input {
-  ahead: Uint8Array;
+  readonly #bytes: Uint8Array;
+  #position = 0;
 
   constructor(bytes: Uint8Array) {
-    this.ahead = bytes;
+    this.#bytes = bytes;
+  }
+
+  get ahead(): Uint8Array {
+    return this.#bytes.subarray(this.#position);
   }
 
   take(count: number): Uint8Array {
-    if (count > this.ahead.length) this.refuse();
-    const taken = this.ahead.subarray(0, count);
-    this.ahead = this.ahead.subarray(count);
-    return taken;
+    this.skip(count);
+    return this.#bytes.subarray(this.#position - count, this.#position);
   }
 
   unsigned(size: number): number {
-    return this.take(size).reduce((sum, byte) => sum * 256 + byte, 0);
+    let value = 0;
+    for (let left = size; left > 0; left--) value = value * 256 + (this.#bytes[this.#position++] ?? this.refuse());
+    return value;
   }
 
   skip(count: number): void {
-    this.take(count);
+    this.#position += count;
+    if (this.#position > this.#bytes.length) this.refuse();
   }
 
   begin(): void {
@@ -79,4 +85,14 @@ export function readFrom<Value extends Json>(kind: Kind<Value>, bytes: Uint8Arra
     if (error === NOTHING) return undefined;
     throw error;
   }
+}
+
+/** The bytes that a kind writes for a value. */
+export function bytesBy<Value extends Json>(kind: Kind<Value>, value: Value): number[] {
+  const bytes: number[] = [];
+  const put = (some: ArrayLike<number>): void => {
+    for (let at = 0; at < some.length; at++) bytes.push(some[at]!);
+  };
+  kind.write({ put }, value);
+  return bytes;
 }

@@ -1,6 +1,6 @@
 /** Bytes and texts. */
 import type { Json, JsonObject } from '../../model/json.ts';
-import { bytesOfHex, hexOf } from './hex.ts';
+import { bytesOfHex, hexOf, isHex } from './hex.ts';
 import type { Kind } from './kind.ts';
 import { bytesOf, textOf } from './utf8.ts';
 
@@ -23,7 +23,7 @@ export const isObject = (value: Json | undefined): value is JsonObject => typeof
 export function asOctets(given: Json | undefined): Octets | undefined {
   if (typeof given === 'string') return given;
   const spelled = isObject(given) ? given['hex'] : undefined;
-  return typeof spelled === 'string' && bytesOfHex(spelled) ? { hex: spelled } : undefined;
+  return typeof spelled === 'string' && isHex(spelled) ? { hex: spelled } : undefined;
 }
 
 /** The bytes that a value stands for, or undefined. */
@@ -39,10 +39,7 @@ function octetsKind(size: number | null, readable?: (text: string) => boolean): 
   return {
     expected: size === null ? '"…", {"hex": "…"}' : `{"hex": "${'00'.repeat(Math.min(size, 4))}${size > 4 ? '…' : ''}"} (${size} bytes)`,
     read: (input) => octetsOf(input.take(size ?? input.ahead.length), readable),
-    accept(given) {
-      const bytes = bytesOfOctets(given);
-      return bytes === undefined || (size !== null && bytes.length !== size) ? undefined : asOctets(given);
-    },
+    accept: (given) => (size === null || bytesOfOctets(given)?.length === size ? asOctets(given) : undefined),
     write: (output, value) => output.put(bytesOfOctets(value) ?? []),
   };
 }
@@ -95,9 +92,12 @@ export function upTo(mark: string): Kind<Octets> {
     },
     accept(given) {
       const bytes = bytesOfOctets(given);
-      return bytes === undefined || bytes.some((_, at) => starts(bytes, at)) ? undefined : asOctets(given);
+      return bytes === undefined || bytes.some((byte, at) => byte === end[0] && starts(bytes, at)) ? undefined : asOctets(given);
     },
-    write: (output, value) => output.put([...(bytesOfOctets(value) ?? []), ...end]),
+    write(output, value) {
+      output.put(bytesOfOctets(value) ?? []);
+      output.put(end);
+    },
   };
 }
 

@@ -1,11 +1,11 @@
 /** CBOR (RFC 8949) as section 4.1 prefers it. A value that somebody wrote in another way says so with its bytes. */
 import type { Json } from '../../model/json.ts';
-import { readFrom, type Input, type Kind } from '../kinds/kind.ts';
+import { bytesBy, readFrom, type Input, type Kind } from '../kinds/kind.ts';
 import { bytesOfHex, hexOf } from '../kinds/hex.ts';
 import { asLong, double, float, longOf, u16, u32, u64, u8, type Long } from '../kinds/numbers.ts';
 import { bytesOfOctets, isTable, octets, octetsOf, type Octets } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
-import { unusualOf, type Unusual } from '../unusual.ts';
+import { unusualBytes, unusualOf, type Unusual } from '../unusual.ts';
 import type { Wire } from '../wire.ts';
 
 /** Three bits say what a value is, the other five how long it is, or how many bytes say that. */
@@ -14,23 +14,16 @@ const widths: readonly Kind<Long>[] = [asLong(u8), asLong(u16), asLong(u32), u64
 const FIRST_WIDTH = 24;
 
 function readHead(input: Input): { readonly major: number; readonly number: bigint } {
-  const first = input.take(1)[0]!;
+  const first = input.unsigned(1);
   const info = first % 32;
   const number = info < FIRST_WIDTH ? info : (widths[info - FIRST_WIDTH] ?? input.refuse(first, '00 … fb')).read(input);
   return { major: first >> 5, number: BigInt(number) };
 }
 
-/** The bytes that a kind writes. */
-function written<Value extends Json>(kind: Kind<Value>, value: Value): readonly number[] {
-  const bytes: number[] = [];
-  kind.write({ put: (some) => void bytes.push(...Array.from(some)) }, value);
-  return bytes;
-}
-
 function headBytes(major: number, number: bigint): readonly number[] {
   if (number < BigInt(FIRST_WIDTH)) return [major * 32 + Number(number)];
   const width = number < 0x100n ? 0 : number < 0x1_0000n ? 1 : number < 0x1_0000_0000n ? 2 : 3;
-  return [major * 32 + FIRST_WIDTH + width, ...written(widths[width]!, longOf(number))];
+  return [major * 32 + FIRST_WIDTH + width, ...bytesBy(widths[width]!, longOf(number))];
 }
 
 /** Fractions of 16 bits: a sign, 5 bits of exponent, 10 of the fraction. */
@@ -53,9 +46,9 @@ function halfBits(value: number): number | undefined {
 /** The shortest fraction that is the same. */
 function fractionBytes(value: number): readonly number[] {
   const half = halfBits(value);
-  if (half !== undefined) return [SIMPLE * 32 + 25, ...written(u16, half)];
-  const single = written(float, value);
-  return readFrom(float, Uint8Array.from(single)) === value ? [SIMPLE * 32 + 26, ...single] : [SIMPLE * 32 + 27, ...written(double, value)];
+  if (half !== undefined) return [SIMPLE * 32 + 25, ...bytesBy(u16, half)];
+  const single = bytesBy(float, value);
+  return readFrom(float, Uint8Array.from(single)) === value ? [SIMPLE * 32 + 26, ...single] : [SIMPLE * 32 + 27, ...bytesBy(double, value)];
 }
 
 const half: Kind<Long> = {
@@ -136,8 +129,7 @@ function anyValue(wire: Wire, name: string, said: Json | undefined): Unusual {
   }
   const start = wire.position;
   const found = wire.field(name, scalar(typeof said === 'string' ? (bytesOfHex(said) ?? undefined) : undefined));
-  const bytes = hexOf(wire.since(start));
-  return bytes === hexOf(Uint8Array.from(usualBytes(found))) ? null : bytes;
+  return unusualBytes(wire.since(start), usualBytes(found));
 }
 
 function members(wire: Wire): void {

@@ -7,6 +7,7 @@ import { readFrom, type Kind } from '../kinds/kind.ts';
 import { u16, u32, u8 } from '../kinds/numbers.ts';
 import { bytesOfOctets, hex, isObject, octets, raw } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
+import { unusualBytes } from '../unusual.ts';
 import type { Bits, Wire } from '../wire.ts';
 
 const ROOT = '<Root>';
@@ -49,14 +50,20 @@ function labelsAt(bytes: Uint8Array, start: number): { readonly labels: readonly
 }
 
 /** Bytes that would not be read as what they are stand as `\DDD` (section 5.1). */
-const labelText = (label: Uint8Array): string => Array.from(label, (byte) => (byte > 0x20 && byte < 0x7f && byte !== 0x2e && byte !== 0x5c ? String.fromCharCode(byte) : `\\${String(byte).padStart(3, '0')}`)).join('');
+const labelText = (label: Uint8Array): string => label.reduce((text, byte) => text + (byte > 0x20 && byte < 0x7f && byte !== 0x2e && byte !== 0x5c ? String.fromCharCode(byte) : `\\${String(byte).padStart(3, '0')}`), '');
 const nameText = (labels: readonly Uint8Array[]): string => (labels.length === 0 ? ROOT : labels.map(labelText).join('.'));
 
 /** The bytes of a name without pointers, or undefined where it is none. */
 function plainName(name: string): readonly number[] | undefined {
-  const labels = name === ROOT ? [] : name.split('.').map((label) => [...label.matchAll(/\\(\d{3})|[^\\]/g)].map(([character, code]) => (code === undefined ? character.charCodeAt(0) : Number(code))));
-  const bytes = [...labels.flatMap((label) => [label.length, ...label]), 0];
-  return bytes.length <= NAME_MAX && labels.every((label) => label.length > 0 && label.length < 64) && bytes.every((byte) => byte < 256) ? bytes : undefined;
+  const bytes: number[] = [];
+  for (const escaped of name === ROOT ? [] : name.split('.')) {
+    const label = escaped.replace(/\\(\d{3})?/g, (_, code?: string) => (code === undefined ? '' : String.fromCharCode(Number(code))));
+    if (label.length === 0 || label.length >= 64) return undefined;
+    bytes.push(label.length);
+    for (let at = 0; at < label.length; at++) bytes.push(label.charCodeAt(at));
+  }
+  bytes.push(0);
+  return bytes.length <= NAME_MAX && bytes.every((byte) => byte < 256) ? bytes : undefined;
 }
 
 /** Most write the name of a record as a pointer to where it stood before, and names inside of records in full. */
@@ -99,8 +106,8 @@ function domain(wire: Wire, names: Names, field: string, owner = false, { shown,
       write: (output, text) => (given ? output.put(given) : kind.write(output, whole(text))),
     }),
   );
-  const written = hexOf(wire.since(start));
-  wire.derived(flag, () => (hexOf(Uint8Array.from(usualName(names, value, owner))) === written ? undefined : { hex: written }), start);
+  const unusual = unusualBytes(wire.since(start), usualName(names, value, owner));
+  wire.derived(flag, () => (unusual === null ? undefined : { hex: unusual }), start);
   if (!names.seen.has(value) && start < POINTERS_MAX) names.seen.set(value, start);
   return value;
 }

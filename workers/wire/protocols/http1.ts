@@ -14,6 +14,8 @@ type Headers = readonly (readonly [name: string, value: string])[];
 const LINE = '\r\n';
 const word = upTo(' ');
 const line = upTo(LINE);
+const nameRead = upTo(':');
+const nameWritten = upTo(': ');
 
 /** A status code is three digits and a space. */
 const statusCode: Kind<number> = {
@@ -33,12 +35,12 @@ const token = /^[\w!#$%&'*+.^`|~-]+$/;
 const headerName: Kind<string> = {
   expected: 'Name: ',
   read(input) {
-    const name = upTo(':').read(input);
+    const name = nameRead.read(input);
     while (input.ahead[0] === 0x20 || input.ahead[0] === 0x09) input.skip(1);
     return typeof name === 'string' && token.test(name) ? name : input.refuse(name, this.expected);
   },
   accept: (given) => (typeof given === 'string' && token.test(given) ? given : undefined),
-  write: (output, value) => upTo(': ').write(output, value),
+  write: (output, value) => nameWritten.write(output, value),
 };
 
 function headersOf(wire: Wire): Headers {

@@ -85,7 +85,7 @@ function writeEntries(wire: Wire, message: Message): void {
 /** The fields of a message up to the end of what is being read. */
 export function protobuf(wire: Wire, message: Message): void {
   if (wire.writing) writeEntries(wire, message);
-  else while (wire.ahead.length > 0) readEntry(wire, message);
+  else while (wire.more('')) readEntry(wire, message);
 }
 
 /** Messages of one type on their own. Of one that nobody described, fields are told by their numbers. */
