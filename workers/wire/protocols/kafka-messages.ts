@@ -4,7 +4,7 @@
  * here, and the first flexible one.
  */
 const text = `
-0 Produce 9 9
+0 Produce 12 9
 > transactional_id:text?@3+, required_acks:acks, timeout:i32
 > Topic[]
 >  topic_name:text
@@ -18,37 +18,38 @@ const text = `
 <    batch_index:i32, batch_index_error_message:text?
 <   error_message:text?@8+
 < throttle_time:i32@1+
-1 Fetch 11 12
-> replica_id:i32, max_wait_time:i32, min_bytes:i32, max_bytes:i32@3+, isolation_level:isolation@4+, fetch_session_id:i32@7+, fetch_session_epoch:i32@7+
+1 Fetch 17 12
+> replica_id:i32@0-14, max_wait_time:i32, min_bytes:i32, max_bytes:i32@3+, isolation_level:isolation@4+, fetch_session_id:i32@7+, fetch_session_epoch:i32@7+
 > Topic[]
->  topic_name:text
+>  topic_name:text@0-12, topic_id:uuid@13+
 >  Partition[]
->   partition_id:i32, leader_epoch:i32@9+, offset:i64, log_start_offset:i64@5+, max_bytes:i32
+>   partition_id:i32, leader_epoch:i32@9+, offset:i64, last_fetched_epoch:i32@12+, log_start_offset:i64@5+, max_bytes:i32
 > Forgotten Topic[]@7+
->  forgotten_topic_name:text, forgotten_topic_partition:i32[]
+>  forgotten_topic_name:text@7-12, topic_id:uuid@13+, forgotten_topic_partition:i32[]
 > rack:text@11+
 < throttle_time:i32@1+, error:error@7+, fetch_session_id:i32@7+
 < Topic[]
-<  topic_name:text
+<  topic_name:text@0-12, topic_id:uuid@13+
 <  Partition[]
 <   partition_id:i32, error:error, offset:i64, last_stable_offset:i64@4+, log_start_offset:i64@5+
 <   Transaction[]@4+
 <    producer_id:i64, first_offset:i64
 <   replica_id:i32@11+, Message Set:records
-2 Offsets 6 6
+2 Offsets 10 6
 > replica_id:i32, isolation_level:isolation@2+
 > Topic[]
 >  topic_name:text
 >  Partition[]
 >   partition_id:i32, leader_epoch:i32@4+, offset_time:i64, max_offsets:i32@0
+> timeout:i32@10+
 < throttle_time:i32@2+
 < Topic[]
 <  topic_name:text
 <  Partition[]
 <   partition_id:i32, error:error, offset:i64[]@0, offset_time:i64@1+, offset:i64@1+, leader_epoch:i32@4+
-3 Metadata 9 9
+3 Metadata 13 9
 > Topic[]
->  topic_name:text
+>  topic_id:uuid@10+, topic_name:text
 > allow_auto_topic_creation:bool@4+, include_cluster_authorized_ops:bool@8-10, include_topic_authorized_ops:bool@8+
 < throttle_time:i32@3+
 < Broker Metadata=
@@ -57,7 +58,7 @@ const text = `
 < cluster_id:text?@2+, node_id:i32@1+
 < Topic Metadata=
 <  Topic[]
-<   error:error, topic_name:text, is_internal:bool@1+
+<   error:error, topic_name:text, topic_id:uuid@10+, is_internal:bool@1+
 <   Partition[]
 <    error:error, partition_id:i32, leader_id:i32, leader_epoch:i32@7+
 <    Replicas=
@@ -67,8 +68,8 @@ const text = `
 <    Offline Replicas=@5+
 <     offline_id:i32[]
 <   topic_authorized_ops:i32@8+
-< cluster_authorized_ops:i32@8-10
-8 OffsetCommit 8 8
+< cluster_authorized_ops:i32@8-10, error:error@13+
+8 OffsetCommit 9 8
 > consumer_group:text, generation_id:i32@1+, member_id:text@1+, consumer_group_instance:text?@7+, retention_time:i64@2-4
 > Topic[]
 >  topic_name:text
@@ -79,41 +80,55 @@ const text = `
 <  topic_name:text
 <  Partition[]
 <   partition_id:i32, error:error
-9 OffsetFetch 7 6
-> consumer_group:text
-> Topics=
+9 OffsetFetch 9 6
+> consumer_group:text@0-7
+> Topics=@0-7
+>  Topic[]
+>   topic_name:text, partition_id:i32[]
+> Group[]@8+
+>  consumer_group:text, member_id:text?@9+, member_epoch:i32@9+
 >  Topic[]
 >   topic_name:text, partition_id:i32[]
 > require_stable_offset:bool@7+
 < throttle_time:i32@3+
-< Topics=
+< Topics=@0-7
 <  Topic[]
 <   topic_name:text
 <   Partition[]
 <    partition_id:i32, offset:i64, leader_epoch:i32@5+, metadata:text?, error:error
-< error:error@2+
-10 FindCoordinator 3 3
-> coordinator_key:text, coordinator_type:coordinator@1+
-< throttle_time:i32@1+, error:error, error_message:text?@1+
-< Coordinator=
+< error:error@2-7
+< Group[]@8+
+<  consumer_group:text
+<  Topic[]
+<   topic_name:text
+<   Partition[]
+<    partition_id:i32, offset:i64, leader_epoch:i32, metadata:text?, error:error
+<  error:error
+10 FindCoordinator 6 3
+> coordinator_key:text@0-3, coordinator_type:coordinator@1+, coordinator_key:text[]@4+
+< throttle_time:i32@1+, error:error@0-3, error_message:text?@1-3
+< Coordinator=@0-3
 <  node_id:i32, host:text, port:i32
-11 JoinGroup 7 6
+< Coordinator[]@4+
+<  coordinator_key:text, node_id:i32, host:text, port:i32, error:error, error_message:text?
+11 JoinGroup 9 6
 > consumer_group:text, session_timeout:i32, rebalance_timeout:i32@1+, member_id:text, consumer_group_instance:text?@5+, protocol_type:text
 > Group Protocols=
 >  Group Protocol[]
 >   protocol_name:text, protocol_metadata (own decoder):subscription
-< throttle_time:i32@2+, error:error, generation_id:i32, protocol_type:text?@7+, protocol_name:text?, group_leader_id:text, member_id:text
+> reason:text?@8+
+< throttle_time:i32@2+, error:error, generation_id:i32, protocol_type:text?@7+, protocol_name:text?, group_leader_id:text, skip_assignment:bool@9+, member_id:text
 < Members=
 <  Member[]
 <   member_id:text, consumer_group_instance:text?@5+, member_metadata (own decoder):subscription
 12 Heartbeat 4 4
 > consumer_group:text, generation_id:i32, member_id:text, consumer_group_instance:text?@3+
 < throttle_time:i32@1+, error:error
-13 LeaveGroup 4 4
+13 LeaveGroup 5 4
 > consumer_group:text, member_id:text@0-2
 > Members=@3+
 >  Member[]
->   member_id:text, consumer_group_instance:text?
+>   member_id:text, consumer_group_instance:text?, reason:text?@5+
 < throttle_time:i32@1+, error:error
 < Members=@3+
 <  Member[]
@@ -143,7 +158,7 @@ const text = `
 < error:error
 < Enabled SASL Mechanisms=
 <  sasl_mechanism:text[]
-18 ApiVersions 3 3
+18 ApiVersions 4 3
 > client_software_name:text@3+, client_software_version:text@3+
 < error:error
 < API Version[]
@@ -165,7 +180,7 @@ const text = `
 < throttle_time:i32@1+
 < Topic[]
 <  topic_name:text, error:error, error_message:text?@5+
-22 InitProducerId 4 2
+22 InitProducerId 5 2
 > transactional_id:text?, transaction_timeout:i32, producer_id:i64@3+, producer_epoch:i16@3+
 < throttle_time:i32, error:error, producer_id:i64, producer_epoch:i16
 24 AddPartitionsToTxn 3 3
@@ -179,12 +194,12 @@ const text = `
 <   topic_name:text
 <   Partition[]
 <    partition_id:i32, error:error
-25 AddOffsetsToTxn 3 3
+25 AddOffsetsToTxn 4 3
 > transactional_id:text, producer_id:i64, producer_epoch:i16, consumer_group:text
 < throttle_time:i32, error:error
-26 EndTxn 3 3
+26 EndTxn 5 3
 > transactional_id:text, producer_id:i64, producer_epoch:i16, transaction_result:bool
-< throttle_time:i32, error:error
+< throttle_time:i32, error:error, producer_id:i64@5+, producer_epoch:i16@5+
 27 WriteTxnMarkers 0 1
 > Marker[]
 >  producer_id:i64, producer_epoch:i16, transaction_result:bool
@@ -197,7 +212,7 @@ const text = `
 <   topic_name:text
 <   Partition[]
 <    partition_id:i32, error:error
-28 TxnOffsetCommit 3 3
+28 TxnOffsetCommit 5 3
 > transactional_id:text, consumer_group:text, producer_id:i64, producer_epoch:i16, generation_id:i32@3+, member_id:text@3+, consumer_group_instance:text?@3+
 > Topics=
 >  Topic[]

@@ -21,6 +21,8 @@ export const apiNames: Names = {
   47: 'OffsetDelete',
   60: 'DescribeCluster',
   68: 'ConsumerGroupHeartbeat',
+  71: 'GetTelemetrySubscriptions',
+  72: 'PushTelemetry',
   ...Object.fromEntries(Array.from(apis, ([key, { name }]) => [key, name])),
 };
 

@@ -2,7 +2,7 @@
 import type { Json } from '../../model/json.ts';
 import { readFrom, type Kind, type Names } from '../kinds/kind.ts';
 import { boolean, i16, i32, i64, i8, varint } from '../kinds/numbers.ts';
-import { bytesOfOctets, isTable, octets, octetsOf, raw, type Octets } from '../kinds/octets.ts';
+import { bytesOfOctets, digits, isTable, octets, octetsOf, raw, type Octets } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
 import type { Wire } from '../wire.ts';
 import { apis, type Entry } from './kafka-messages.ts';
@@ -46,6 +46,7 @@ const numbers: { readonly [type: string]: readonly [kind: Kind<Json>, names?: Na
   i32: [i32],
   i64: [i64],
   bool: [boolean],
+  uuid: [digits(16)],
   error: [i16, errors],
   api: [i16, apiNames],
   acks: [i16, acknowledgements],
@@ -153,6 +154,8 @@ function message(wire: KafkaWire, side: 'request' | 'response', key: number, ver
   if (side === 'request' || api.name !== 'ApiVersions') tagged(wire, flexible);
   fields(wire, api[side], version, flexible);
   tagged(wire, flexible);
+  // Some programs write more than the fields, and their peers pass over it.
+  if (wire.more('rest')) wire.field('rest', raw);
 }
 
 function request(wire: KafkaWire): void {
