@@ -68,6 +68,14 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
     expect([...parts].map((part) => notJson(part)).filter((found) => found !== null)).toEqual([]);
   });
 
+  test('charts and metrics can be read after all nodes were removed', () => {
+    const { time } = setup.interventions.find(({ id }) => id.startsWith('test-'))!.at;
+    const kernel = new Kernel(setupOf(scenario, registry, deeds(...scenario.topology.nodes.map(({ id }) => [time, { kind: 'remove-node', node: id }] as const))));
+    eventsOf(kernel, time);
+    expect(kernel.look.nodes).toEqual([]);
+    expect(() => [kernel.folds.chartReading(kernel.world, kernel.look), kernel.folds.metricValues(kernel.world)]).not.toThrow();
+  });
+
   test('events computed again from keyframes are the original ones', () => {
     const events = eventsOf(new Kernel(setup), Infinity, EVENTS);
     const tape = Tape.start(setup, new KeyframeStore(undefined, 256));

@@ -5,7 +5,7 @@ import { InputError } from '../formats/input-error.ts';
 import type { InEachLanguage } from '../model/family.ts';
 import type { JsonObject } from '../model/json.ts';
 import { SCENARIO_VERSION, type Scenario, type ScenarioText } from '../model/scenario.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../model/time.ts';
+import { DAY, MILLISECOND, SECOND, type Nanoseconds } from '../model/time.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Sighting } from '../protocols/messaging/capture/state.ts';
 
@@ -52,13 +52,17 @@ function partsOf(nodes: readonly NodeId[], packets: readonly Sighting[]): JsonOb
   return { brokers: [...brokers], publishers: [...publishers], consumers: nodes.filter((node) => !brokers.has(node) && !publishers.has(node)) };
 }
 
-/** @throws InputError where there are more hosts than can be shown */
+/** Virtual time ends after 104 days. A machine that sets its clock while it captures makes a capture of decades. */
+const DAYS_MAX = 100;
+
+/** @throws InputError where there are more hosts or days than can be shown */
 export function scenarioOf(story: Story): Scenario {
   const { title, nodes, links, packets } = story;
   if (nodes.length > NODES_MAX || links.length > LINKS_MAX) throw new InputError('capture.hosts', { count: nodes.length, links: links.length, maximum: NODES_MAX, maximumLinks: LINKS_MAX });
   const latencies = new Map<string, Nanoseconds>(links.flatMap(({ ends: [a, b], directions: [there] }) => [[`${a} ${b}`, there.latency], [`${b} ${a}`, there.latency]] as const));
   const latencyOf = (from: NodeId, to: readonly NodeId[]): Nanoseconds => to.reduce((most, one) => Math.max(most, latencies.get(`${from} ${one}`) ?? 0), 0);
   const horizon = packets.reduce((last, { time, from, to }) => Math.max(last, time + latencyOf(from, to)), 0) + MILLISECOND;
+  if (horizon > DAYS_MAX * DAY) throw new InputError('capture.too-long', { days: Math.ceil(horizon / DAY), maximum: DAYS_MAX });
   return {
     version: SCENARIO_VERSION,
     id: `message-${slug(title.replace(/\.(gz|pcapng|pcap|cap|har|log|txt)/gi, ''))}`,

@@ -40,6 +40,7 @@ const plain = {
   'capture.no-setting': 'The capture shows no hosts that ask and answer: there is nothing to simulate.',
   'capture.damaged': 'The capture is damaged at packet {packet}, byte {offset} of the file: what stands there is no packet.',
   'capture.too-many': 'The capture has more than {maximum} packets; Wireshark or editcap -r can save a part of it.',
+  'capture.too-long': 'The first and the last packet of the capture are {days} days apart, and at most {maximum} are shown; Wireshark or editcap -A can leave out packets with a wrong time.',
   'capture.no-packets': 'The capture has no packet of IP: there is nothing to show.',
   'capture.link': 'The capture is of a kind of network that is not read (link type {link}); Ethernet, Linux cooked, loopback and raw IP are.',
   'capture.hosts': 'The capture has {count} hosts and {links} pairs that speak; at most {maximum} and {maximumLinks} are shown. A filter in Wireshark can save a part of it.',

@@ -40,6 +40,7 @@ const plain: Plain = {
   'capture.no-setting': '抓包文件里没有一问一答的主机，没有可以模拟的内容。',
   'capture.damaged': '抓包文件在第 {packet} 个包处损坏（文件的第 {offset} 字节）：那里不是数据包。',
   'capture.too-many': '抓包文件里的数据包超过 {maximum} 个；可以用 Wireshark 或 editcap -r 只保存其中一部分。',
+  'capture.too-long': '抓包文件的首尾两个包相隔 {days} 天，最多只能显示 {maximum} 天；可以用 Wireshark 或 editcap -A 去掉时间有误的包。',
   'capture.no-packets': '抓包文件里没有 IP 数据包，没有可以显示的内容。',
   'capture.link': '不支持这种网络的抓包（链路类型 {link}）；支持以太网、Linux cooked、环回和原始 IP。',
   'capture.hosts': '抓包文件里有 {count} 台主机、{links} 对通信双方；最多显示 {maximum} 台和 {maximumLinks} 对。可以在 Wireshark 中过滤后只保存一部分。',

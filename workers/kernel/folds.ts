@@ -58,8 +58,8 @@ export class WorldLook implements Look {
   }
 
   #process(node: NodeId, name: string): ProcessRecord | undefined {
-    const index = findNode(this.#world, node);
-    if (index < 0) return undefined;
+    const index = this.#world.nodeIndices.get(node);
+    if (index === undefined) return undefined;
     const found = processNamed(this.#world, this.#world.nodes[index]!, name);
     return found === undefined ? undefined : this.#world.processes[found];
   }

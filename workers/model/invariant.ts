@@ -21,7 +21,7 @@ export interface Look {
   readonly traffic: readonly (readonly [Traffic, Traffic])[];
   /** The state of a process, or undefined where it does not run. */
   state(node: NodeId, process: string): Json | undefined;
-  /** The configuration of a process as it stands, whether its node is up or down; undefined where there is no such process. */
+  /** The configuration of a process as it stands, whether its node is up, down or removed; undefined where there is no such process. */
   config(node: NodeId, process: string): Json | undefined;
   routes(node: NodeId): Routes;
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { builtinScenarios, registry } from '../protocols/registry.ts';
+import { deeds } from '../testing/small.ts';
 import { Framer } from './framer.ts';
 
 /** Enough for each kind of message to occur in most scenarios. */
@@ -22,4 +23,10 @@ function wrongSizes(scenario: Scenario): readonly string[] {
 
 describe('a packet has as many bytes as the run says', () => {
   test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_, scenario) => expect(wrongSizes(scenario)).toEqual([]));
+});
+
+test('Kafka answers what a restarted client asks under a number that it has used before', () => {
+  const replay = builtinScenarios.find(({ id }) => id === 'broker-replay')!;
+  const interventions = deeds([20_004_001, { kind: 'crash', node: 'audit', disk: 'lost' }], [20_005_001, { kind: 'restart', node: 'audit' }]);
+  expect(wrongSizes({ ...replay, interventions })).toEqual([]);
 });

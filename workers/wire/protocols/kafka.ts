@@ -171,7 +171,9 @@ function response(wire: KafkaWire): void {
   const correlation = wire.field('correlation_id', i32);
   const { asked } = wire.conversation;
   const at = asked.findIndex(([one]) => one === correlation);
-  const [, key, version] = asked[at] ?? [correlation, i16.accept(wire.given('api_key') ?? null) ?? -1, i16.accept(wire.given('version') ?? null) ?? -1];
+  // Whoever writes an answer knows best what it answers: a client that has restarted uses its numbers again.
+  const key = i16.accept(wire.given('api_key') ?? null) ?? asked[at]?.[1] ?? -1;
+  const version = i16.accept(wire.given('version') ?? null) ?? asked[at]?.[2] ?? -1;
   // Answers come in the order of the requests.
   wire.conversation = { asked: asked.slice(at + 1) };
   if (key >= 0) {

@@ -14,7 +14,7 @@ export function startGateway(self: Process, disk: { readonly number: number } | 
   const { gateways, alarms, reporting, devices } = self.config;
   self.setTimer('report', Math.floor(reporting / ROUNDS), true);
   // They do not all have an alarm at the same time.
-  self.setTimer('alarm', Math.floor((alarms * (gateways.indexOf(self.id) + 1)) / gateways.length), true);
+  self.setTimer('alarm', Math.floor((alarms * (gateways.indexOf(self.id) + 1)) / Math.max(1, gateways.length)), true);
   return { role: 'gateway', devices, rounds: [], turn: 0, waiting: 0, alarms: [], sending: [], number: disk?.number ?? 0, stored: 0, dropped: 0, raised: null };
 }
 

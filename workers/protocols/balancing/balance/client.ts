@@ -143,7 +143,7 @@ function overdue(self: Process, state: ClientState): ClientState {
   return after;
 }
 
-const reasons = { 200: '', 429: 'rate-limit', 500: 'error', 502: 'error', 503: 'overload', 504: 'timeout' } as const;
+const reasons: { readonly [status: number]: string } = { 429: 'rate-limit', 503: 'overload', 504: 'timeout' };
 
 export function receiveAtClient(self: Process, state: ClientState, message: Message): ClientState {
   if (message.kind !== 'Response') return state;
@@ -155,8 +155,9 @@ export function receiveAtClient(self: Process, state: ClientState, message: Mess
   }
   const took = (self.now - pending.at) / MILLISECOND;
   const isDone = status === 200;
+  const reason = reasons[status] ?? 'error';
   if (isDone) self.note('balance.done', { node: self.id, client: self.id, request, target: server, attempt, took });
-  else self.note('balance.fail', { node: self.id, client: self.id, request, status, reason: reasons[status], form: reasons[status], took });
+  else self.note('balance.fail', { node: self.id, client: self.id, request, status, reason, form: reason, took });
   const after = ended(self, state, request, isDone);
   watch(self, after);
   return after;

@@ -17,7 +17,8 @@ type Head = { readonly start: readonly [string, string | number, string]; readon
 
 const PROXY: Header = ['Via', '1.1 balancer'];
 /** RFC 9110, section 15. */
-const phrases: { readonly [status in Status]: string } = { 200: 'OK', 429: 'Too Many Requests', 500: 'Internal Server Error', 502: 'Bad Gateway', 503: 'Service Unavailable', 504: 'Gateway Timeout' };
+// A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
+const phrases: { readonly [status in Status]?: string } = { 200: 'OK', 429: 'Too Many Requests', 500: 'Internal Server Error', 502: 'Bad Gateway', 503: 'Service Unavailable', 504: 'Gateway Timeout' };
 
 /** Letters, digits, `.`, `_`, `~` and `-` stand for themselves (RFC 3986, section 2.3). Half of a pair of code units has no encoding. */
 function encoded(text: string): string {
@@ -36,7 +37,7 @@ function responseHead({ client, request, attempt, leg, stream, status, server, q
   const headers: Header[] = server === '' ? [] : [['Server', encoded(server)]];
   if (leg === 4) headers.push(PROXY);
   headers.push(['X-Request-Id', `${encoded(client)}/${request}`], ['X-Attempt', attempt], ['X-Stream', stream], ['X-Queue', queue], ['Content-Length', bytes]);
-  return { start: ['HTTP/1.1', status, phrases[status]], headers };
+  return { start: ['HTTP/1.1', status, phrases[status] ?? ''], headers };
 }
 
 function headOf(message: Message): Head {

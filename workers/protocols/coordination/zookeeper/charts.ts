@@ -71,8 +71,8 @@ export const zookeeperCharts: readonly ChartFold[] = [
     initial: [],
     step: (value, event) => event.effects.reduce<Rows>((rows, effect) => (effect.kind === 'note' && notes.includes(effect.key) ? take(rows, event, effect.key, effect.args) : rows), disturb(value as Rows, event)),
     read(value, _time, look) {
-      const { clients, storage } = look.config(look.nodes[0] ?? '', 'zookeeper') as Config;
-      const rows = [...clients, storage].flatMap((node) => (value as Rows).filter((row) => row.node === node));
+      const config = look.config((value as Rows)[0]?.node ?? '', 'zookeeper') as Config | undefined;
+      const rows = (config ? [...config.clients, config.storage] : []).flatMap((node) => (value as Rows).filter((row) => row.node === node));
       const activity = rows.map((row): ActivityRow => {
         const now = goesOn(row);
         return { node: row.node, spans: row.spans, marks: row.marks, line: null, says: now ? [{ key: `zookeeper.activity.${now.kind}` }] : [] };

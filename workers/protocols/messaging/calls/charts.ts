@@ -35,8 +35,8 @@ export const callsCharts: readonly ChartFold[] = [
       return rows;
     },
     read(value, _time, look) {
-      const { chain } = look.config(look.nodes[0] ?? '', 'calls') as Config;
       const rows = value as Rows;
+      const chain = rows[0] ? (look.config(rows[0].node, 'calls') as Config).chain : [];
       const activity = chain.flatMap((node): readonly ActivityRow[] => {
         const row = rows.find((each) => each.node === node);
         return row ? [{ ...row, marks: [], line: null, says: [{ key: 'calls.activity', args: { calls: row.spans.filter(({ kind }, at) => at === 0 || kind === row.spans[0]!.kind).length } }] }] : [];

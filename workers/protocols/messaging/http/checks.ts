@@ -88,7 +88,8 @@ const inWindow: Invariant = {
     // A new connection has new windows.
     if (forgets(event, look) || (event.input.kind === 'told' && event.process === 'http')) return {};
     const { node, effects } = event;
-    const windows = node === null ? null : windowsOf(look.config(node, 'http') as Config);
+    const config = look.config(node ?? '', 'http') as Config | undefined;
+    const windows = config && windowsOf(config);
     if (!windows) return value;
     let left = value as Left;
     const got = dataOf(event);
