@@ -36,8 +36,9 @@ export const tcpBytes: StreamBytes<Segment> = {
     const [own, other] = initialOf(segment);
     const has = (flag: string): boolean => flags.includes(flag);
     return {
-      srcport: ports[0],
-      dstport: ports[1],
+      // A person may have changed a port to more than its 16 bits hold.
+      srcport: ports[0] & 0xffff,
+      dstport: ports[1] & 0xffff,
       seq: numberOf(seq, own),
       ack: ack === undefined ? 0 : numberOf(ack, other),
       flags: { ack: has('ACK'), push: has('PSH'), reset: has('RST'), syn: has('SYN'), fin: has('FIN') },

@@ -79,7 +79,7 @@ function withDelivery(messages: Messages, { input, node, process }: TapeEvent, b
   if (!waiting) return messages;
   const at = waiting.findIndex(({ packet }) => packet === input.packet);
   const parcel = waiting[at];
-  if (JSON.stringify(parcel?.message) !== JSON.stringify(input.message)) broken({ node, peer: input.from });
+  if (parcel?.message !== input.message && JSON.stringify(parcel?.message) !== JSON.stringify(input.message)) broken({ node, peer: input.from });
   // Those before it on the same connection were lost with it, and must not come any more.
   return parcel ? tableSet(messages, way, waiting.filter((other, place) => place > at || other.connection !== parcel.connection)) : messages;
 }

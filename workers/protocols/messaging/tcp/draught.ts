@@ -1,5 +1,5 @@
 /** Copies that one event may work on. Written out key by key: this runs for every segment, and spreading costs several times as much. */
-import type { Congestion, Connection, Draught, Receiving, Sending, Timing } from './state.ts';
+import type { Congestion, Connection, Draught, Receiving, Sending, State, Timing } from './state.ts';
 
 function sendingOf(sending: Sending): Draught['sending'] {
   const { una, next, written, ended, edge, roomMost, flight, flying, lost, count, segmentBytes, small, pieces, waitsFor, at, tries, quiet, below } = sending;
@@ -24,4 +24,9 @@ function receivingOf(receiving: Receiving): Draught['receiving'] {
 /** A copy of a connection and its parts. */
 export function draughtOf({ peer, port, peerPort, phase, initial, sack, sending, congestion, timing, receiving }: Connection): Draught {
   return { peer, port, peerPort, phase, initial, sack, sending: sendingOf(sending), congestion: congestionOf(congestion), timing: timingOf(timing), receiving: receivingOf(receiving) };
+}
+
+/** A node's state with other connections. */
+export function withConnections({ initial, speaking, hearing, programs, written, reads, text }: State, connections: State['connections']): State {
+  return { initial, connections, speaking, hearing, programs, written, reads, text };
 }

@@ -15,7 +15,7 @@ export function initialOf({ initial = UNCHANGED }: Pick<Segment, 'initial'>): In
 
 /** A segment that says from where its numbers are counted. */
 export function countedFrom([own, other]: Initial, segment: Segment): Segment {
-  return own === 0 && other === 0 ? segment : { ...segment, initial: [own, other] };
+  return own === 0 && other === 0 ? segment : Object.assign({}, segment, { initial: [own, other] as const });
 }
 
 /** Whether the other side counts what it sends as on this connection. */

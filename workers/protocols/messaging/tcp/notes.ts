@@ -63,7 +63,7 @@ export function noteVerdict(draught: Draught, outlet: Outlet, { ack = 0 }: Segme
     const args = { node, peer, ack, until: Math.min(ack, sending.written) - 1, was: verdict.window, window, threshold: congestion.threshold };
     if (!isSlowStart(congestion)) outlet.note('tcp.acknowledged-steadily', args);
     else if (window > verdict.window) outlet.note('tcp.acknowledged', args);
-    else outlet.note('tcp.acknowledged', outcome.held === 'window' ? { ...args, form: 'room', room: sending.edge - sending.una } : { ...args, form: 'unused' });
+    else outlet.note('tcp.acknowledged', Object.assign(args, outcome.held === 'window' ? { form: 'room', room: sending.edge - sending.una } : { form: 'unused' }));
   }
   if (outcome.fresh > 0) noteSent(draught, outlet, verdict.next, outcome);
 }

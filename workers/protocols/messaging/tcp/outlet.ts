@@ -9,9 +9,9 @@ export type Process = Self<Config, Segment, string>;
 /** What one connection does, done by its node's process. */
 export class ConnectionOutlet implements Outlet {
   readonly #self: Process;
-  readonly #key: string;
   readonly #peer: NodeId;
 
+  readonly key: string;
   readonly reads: boolean;
   readonly initial: number;
 
@@ -19,7 +19,7 @@ export class ConnectionOutlet implements Outlet {
     this.reads = reads;
     this.initial = initial;
     this.#self = self;
-    this.#key = key;
+    this.key = key;
     this.#peer = peer;
   }
 
@@ -44,11 +44,11 @@ export class ConnectionOutlet implements Outlet {
   }
 
   arm(timer: Timer, delay: Nanoseconds, isBackground: boolean): void {
-    this.#self.setTimer(`${timer}:${this.#key}`, delay, isBackground);
+    this.#self.setTimer(`${timer}:${this.key}`, delay, isBackground);
   }
 
   disarm(timer: Timer): void {
-    this.#self.clearTimer(`${timer}:${this.#key}`);
+    this.#self.clearTimer(`${timer}:${this.key}`);
   }
 
   note(key: string, args: NoteArgs): void {

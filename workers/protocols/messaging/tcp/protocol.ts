@@ -4,7 +4,7 @@ import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } 
 import type { NodeId } from '../../../model/topology.ts';
 import { windowOf } from './congestion.ts';
 import { abort, acknowledgeLate, answer, arrive, close, connect, refuse, send } from './connection.ts';
-import { draughtOf } from './draught.ts';
+import { draughtOf, withConnections } from './draught.ts';
 import { SEQUENCES } from './initial.ts';
 import { keyOf, LISTENING } from './keys.ts';
 import { hangUp, hear, lineOf, tellNews } from './lines.ts';
@@ -24,10 +24,9 @@ const DYNAMIC = 49_152;
 function settle(self: Process, state: State, draught: Draught, outlet: ConnectionOutlet): State {
   tellRoom(self, state, draught);
   const after = outlet.reads ? consume(self, state, draught, outlet) : state;
-  const { peer, port, peerPort, phase } = draught;
-  const key = keyOf(peer, port, peerPort);
-  if (phase === 'closed') return forget(self, after, key, draught);
-  return { ...after, connections: tableSet(after.connections, key, draught) };
+  const { key } = outlet;
+  if (draught.phase === 'closed') return forget(self, after, key, draught);
+  return withConnections(after, tableSet(after.connections, key, draught));
 }
 
 /** So much of what a program has read is remembered. */
@@ -39,7 +38,7 @@ function consume(self: Process, state: State, draught: Draught, outlet: Connecti
   const buffer = self.config.receiveBuffer;
   const before = receiving.edge - receiving.next;
   const pieces = takeReadable(draught, outlet);
-  const key = keyOf(peer, draught.port, draught.peerPort);
+  const { key } = outlet;
   let after = state;
   for (const { parcel } of pieces) {
     if (!parcel) continue;
@@ -53,7 +52,7 @@ function consume(self: Process, state: State, draught: Draught, outlet: Connecti
     after = hangUp(self, after, key, peer, true);
     if (draught.phase === 'close-wait') close(draught, outlet);
   }
-  const text = pieces.map((piece) => piece.text ?? '').join('');
+  const text = pieces.reduce((read, piece) => read + (piece.text ?? ''), '');
   if (text === '') return after;
   self.note('tcp.read', { node: self.id, peer, text, from: pieces[0]!.from, until: pieces.at(-1)!.to - 1 });
   return { ...after, text: (state.text + text).slice(-TEXT_MAX) };
@@ -228,7 +227,7 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
       self.abandon(parcel);
       return state;
     }
-    return say(self, state, parcel.to, Math.max(1, parcel.bytes), { packet: parcel.packet, parcel, ...(parcel.background && { background: true }) }, false);
+    return say(self, state, parcel.to, Math.max(1, parcel.bytes), parcel.background ? { packet: parcel.packet, parcel, background: true } : { packet: parcel.packet, parcel }, false);
   },
 };
 

@@ -12,12 +12,17 @@ export function dataIn({ written }: Sending, seq: number, end: number): number {
 
 /** The contents of these bytes. A message of another protocol travels with its last one. */
 function contentsOf({ pieces }: Sending, seq: number, end: number): readonly Piece[] {
-  return pieces.flatMap((piece): Piece[] => {
-    if (piece.to <= seq || piece.from >= end) return [];
-    const [from, to] = [Math.max(piece.from, seq), Math.min(piece.to, end)];
-    if (piece.text !== undefined) return [{ from, to, text: piece.text.slice(from - piece.from, to - piece.from) }];
-    return [{ from, to, ...(piece.packet !== undefined && { packet: piece.packet }), ...(piece.background && { background: piece.background }), ...(piece.parcel && piece.to <= end && { parcel: piece.parcel }) }];
-  });
+  const contents: Piece[] = [];
+  for (const piece of pieces) {
+    if (piece.to <= seq || piece.from >= end) continue;
+    const part: Draft<Piece> = { from: Math.max(piece.from, seq), to: Math.min(piece.to, end) };
+    if (piece.text !== undefined) part.text = piece.text.slice(part.from - piece.from, part.to - piece.from);
+    if (piece.packet !== undefined) part.packet = piece.packet;
+    if (piece.background) part.background = true;
+    if (piece.parcel && piece.to <= end) part.parcel = piece.parcel;
+    contents.push(part);
+  }
+  return contents;
 }
 
 function flagsOf({ sending, phase }: Draught, seq: number, end: number, length: number): string {
