@@ -51,7 +51,7 @@ test.each(small)('$id, with a fault in what runs on it', async (scenario) => {
   const { processes, workload, interventions } = scenario;
   for (const part of fc.sample(damaged(JSON.stringify({ processes, workload, interventions })), { numRuns: 20, seed: SEED })) {
     const text = JSON.stringify({ ...scenario, ...JSON.parse(part) });
-    expect(await faultOf(() => openScenario('damaged.json', bytesOf(text), registry)), part).toBeNull();
+    expect(await faultOf(() => openScenario('damaged.json', bytesOf(text), registry)), `with ${part}`).toBeNull();
   }
 });
 
@@ -60,7 +60,7 @@ test('links', async () => {
     const [address, code = ''] = link.split('?r=');
     for (const text of fc.sample(damaged(inflateSync(Buffer.from(code, 'base64url')).toString()), { numRuns: 20, seed })) {
       const changed = `${address}?r=${deflateSync(text).toString('base64url')}`;
-      expect(await faultOf(async () => (await readLink(changed, builtinScenarios, registry)).scenario), text).toBeNull();
+      expect(await faultOf(async () => (await readLink(changed, builtinScenarios, registry)).scenario), `with ${text}`).toBeNull();
     }
   }
 });

@@ -45,7 +45,7 @@ const bannedMethods = new Map([
 const keyWalks = new Set(['Object.keys', 'Object.values', 'Object.entries', 'Object.getOwnPropertyNames', 'Reflect.ownKeys']);
 
 /** Where declarations and fields of messages are walked over: their names are words, so their order is the one in which they were written. */
-const declared = new Set(['workers/model/setting.ts', 'workers/wire/encoder.ts']);
+const declared = new Set(['workers/model/setting.ts', 'workers/wire/given.ts']);
 
 /** A walk over keys is fine when it is sorted at once, or only counted. */
 const orderlyUses = new Set(['sort', 'toSorted', 'length']);

@@ -25,8 +25,10 @@ describe('a packet has as many bytes as the run says', () => {
   test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_, scenario) => expect(wrongSizes(scenario)).toEqual([]));
 });
 
-test('Kafka answers what a restarted client asks under a number that it has used before', () => {
-  const replay = builtinScenarios.find(({ id }) => id === 'broker-replay')!;
-  const interventions = deeds([20_004_001, { kind: 'crash', node: 'audit', disk: 'lost' }], [20_005_001, { kind: 'restart', node: 'audit' }]);
-  expect(wrongSizes({ ...replay, interventions })).toEqual([]);
+test.each([
+  ['a client of Kafka uses its numbers again', 'broker-replay', 'audit', 20_004_001],
+  ['TLS begins in the clear again', 'message-eavesdropper', 'S', 186_917_601],
+])('after a restart %s, and packets still have their bytes', (_, id, node, time) => {
+  const interventions = deeds([time, { kind: 'crash', node, disk: 'lost' }], [time + 1000, { kind: 'restart', node }]);
+  expect(wrongSizes({ ...builtinScenarios.find((scenario) => scenario.id === id)!, interventions })).toEqual([]);
 });

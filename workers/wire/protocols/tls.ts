@@ -1,7 +1,7 @@
 /** TLS 1.2 and 1.3 (RFC 5246 and 8446) as anybody sees them on the way: without the keys, what is encrypted is bytes. */
 import type { Kind, Names } from '../kinds/kind.ts';
 import { asLong, u16, u24, u32, u8 } from '../kinds/numbers.ts';
-import { hex, octets, raw, rawOfSize, text } from '../kinds/octets.ts';
+import { hex, isTable, octets, raw, rawOfSize, text } from '../kinds/octets.ts';
 import { instant } from '../kinds/timestamp.ts';
 import type { Protocol } from '../protocol.ts';
 import { sizedText, type Sender, type Wire } from '../wire.ts';
@@ -207,6 +207,8 @@ function handshake(wire: TlsWire): void {
 }
 
 function content(wire: TlsWire, type: number): void {
+  // A handshake that is given by its fields is in the clear: the two have begun anew.
+  if (isTable([wire.given('handshake')].flat()[0])) wire.conversation = { ...wire.conversation, encrypted: { ...wire.conversation.encrypted, [wire.sender]: false } };
   const { sender, conversation } = wire;
   const encrypted = conversation.encrypted[sender];
   if (type === CHANGE) {

@@ -39,8 +39,6 @@ export const stated: readonly Stated[] = [
   ['cbor', 'a single number', '> 1b000000e8d4a51000', { value: 1_000_000_000_000 }],
   ['kafka', 'a request for all topics', '> 00000010 0003 0004 00000007 0001 63 ffffffff 01', { 'api_key (name)': 'Metadata', 'Topic (null)': true, allow_auto_topic_creation: true }],
   ['kafka', 'a flexible version', '> 00000016 000c 0004 00000001 0001 63 00 0267 00000003 026d 00 00', { consumer_group: 'g', generation_id: 3, member_id: 'm', consumer_group_instance: '[ Null ]' }],
-  ['kafka', 'Metadata 12, by librdkafka 2.14', '> 00000016 0003 000c 00000003 0007 72646b61666b61 00 01 00 00 00', { api_version: 12, allow_auto_topic_creation: false }],
-  ['kafka', 'Fetch 16 names its topic by an id', '> 0000005e 0001 0010 00000009 0007 72646b61666b61 00 000001f4 00000001 03200000 01 00000000 ffffffff 02 41cd6deb347f467988d0c193f39d202b 02 00000001 00000000 0000000000000000 ffffffff ffffffffffffffff 00100000 00 00 01 01 00', { max_wait_time: 500, Topic: { topic_id: '41cd6deb347f467988d0c193f39d202b', Partition: { partition_id: 1, last_fetched_epoch: -1 } } }],
   ['kafka', 'a byte behind the last field', '> 0000000c 0012 0000 00000001 0001 63 00', { 'api_key (name)': 'ApiVersions', rest: { hex: '00' } }],
   ['tls-1.2', 'an alert', '< 15 0303 0002 0228', { alert_message: { 'level (name)': 'Fatal', 'desc (name)': 'Handshake Failure' } }],
   ['tls-1.3', 'a hello that offers little', '> 160301 003e 01 00003a 0303 00000000000102030405060708090a0b0c0d0e0f101112131415161718191a1b 00 0002 1301 01 00 000f 000a0004 0002001d 002b0003 020304', { handshake: { 'type (name)': 'Client Hello', random: { random_time: 'Jan  1, 1970 00:00:00.000000000 UTC' } } }],

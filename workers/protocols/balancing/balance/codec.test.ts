@@ -25,6 +25,12 @@ test('a message is as long as its size says, in bytes', () => {
   );
 });
 
+test('a status that a person has put in has no phrase', () => {
+  const changed: Message = JSON.parse('{"kind":"Response","client":"C1","request":1,"attempt":1,"leg":4,"stream":1,"bytes":0,"status":404,"server":"S1","queue":0}');
+  expect(new TextDecoder().decode(encode(changed))).toMatch(/^HTTP\/1.1 404 \r\n/);
+  expect(sizeOf(changed)).toBe(encode(changed).length);
+});
+
 test('what was encoded is decoded to the same', () => {
   fc.assert(
     fc.property(message, (one) => {
