@@ -14,7 +14,7 @@ export const texts = {
   'packets.change.done': 'Put it into the packet',
   'packets.change.back': 'Leave it as it is',
   'packets.damage': 'Damage byte {place}',
-  'packets.damage.why': 'As a bad cable does: no checksum follows, so the receiver notices.',
+  'packets.damage.why': 'Like a bad cable: the checksum is not updated, so the receiver drops the packet.',
   'packets.none': 'No packet matches.',
   'packets.number': 'No.',
   'packets.time': 'Time',

@@ -7,7 +7,7 @@ export const compaction = kafkaScenario({
   en: {
     title: 'Only the newest of each key',
     watch: 'The sensors of five rooms report their temperature. The topic is compacted: every few seconds, brokers delete all messages for whose room there is a newer one. Offsets stay as they are, so the log gets holes. The display comes late, and still learns the last temperature of every room.',
-    try: 'Run it anew with log.cleanup.policy=delete, and compare how many messages the display has to read.',
+    try: 'Run it again with log.cleanup.policy=delete, and compare how many messages the display has to read.',
   },
   zh: {
     title: '每个键只留最新的一条',

@@ -7,7 +7,7 @@ export const lastWill = mqttScenario({
   id: 'broker-last-will',
   en: {
     title: 'The last will of a machine',
-    watch: 'The pump loses its power at 3 s and can say nothing any more. The broker notices only when 1.5 times the keep-alive has passed. Then it publishes what the pump left with it: “offline”.',
+    watch: 'The pump loses its power at 3 s and cannot close its connection. The broker notices only when 1.5 times the keep-alive has passed. Then it publishes the pump’s last will: “offline”.',
     try: 'Disconnect the fan properly, then crash it: only one of the two makes the broker publish its last will.',
   },
   zh: {

@@ -7,7 +7,7 @@ export const partitions = kafkaScenario({
   en: {
     title: 'One key, one partition, one reader',
     watch: 'The shop sends orders of five customers. The hash of a customer chooses the partition, so the orders of one customer stay in their order. Two consumers of one group share the three partitions: c1 reads two of them, c2 reads one.',
-    try: 'Follow the orders of one customer. Then run it anew with six partitions: whose orders move?',
+    try: 'Follow the orders of one customer. Then run it again with six partitions: whose orders move?',
   },
   zh: {
     title: '一个键，一个分区，一个读者',

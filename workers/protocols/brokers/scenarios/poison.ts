@@ -6,12 +6,12 @@ export const poison = rabbitScenario({
   id: 'broker-poison',
   en: {
     title: 'A poison message and its dead letter',
-    watch: 'No worker can handle message 4, and each puts it back. It returns to its old place and is delivered again at once, with one more on its badge. After three returns the quorum queue gives it up, and it goes to invoices.dead.',
+    watch: 'No worker can handle message 4, and each puts it back. It returns to its old place and is delivered again at once, with one more on its badge. Once it exceeds the delivery limit, the quorum queue gives it up, and it goes to invoices.dead.',
     try: 'Take the delivery limit away (0) and see how much work one message makes. Then let the workers reject it for good instead of putting it back.',
   },
   zh: {
     title: '毒消息与死信',
-    watch: '没有消费者能处理消息 4，每次都把它放回队列。它回到原来的位置并立刻再次投递，角标上的次数加一。退回三次之后，仲裁队列不再投递它，把它转入 invoices.dead。',
+    watch: '没有消费者能处理消息 4，每次都把它放回队列。它回到原来的位置并立刻再次投递，角标上的次数加一。超过投递上限之后，仲裁队列不再投递它，把它转入 invoices.dead。',
     try: '去掉投递上限（设为 0），看一条消息会造成多少工作量。再让消费者彻底拒绝它，而不是放回队列。',
   },
   producers: ['shop'],

@@ -6,7 +6,7 @@ export const rebalance = kafkaScenario({
   id: 'broker-rebalance',
   en: {
     title: 'A new consumer, and who stops for it',
-    watch: 'c1 and c2 share six partitions, and c3 joins. In A everybody lets go of everything, and nobody reads until all have joined again. In B they keep what they have: only what c3 is to get changes hands, in a second round.',
+    watch: 'c1 and c2 share six partitions, and c3 joins. In A (eager) all give up all their partitions, and nobody reads until all have joined again. In B (cooperative) they keep reading: only the partitions for c3 move, in a second round.',
     try: 'Watch how the lag grows in A and in B. Then crash c3: what happens at once, and what only when its session ends?',
   },
   zh: {

@@ -6,7 +6,7 @@ export const retained = mqttScenario({
   id: 'broker-retained',
   en: {
     title: 'A retained message and a late subscriber',
-    watch: 'The door reports its state every 4 s, and the broker retains the last report. The phone subscribes at 6 s, between two reports, and still knows at once how things are.',
+    watch: 'The door reports its state every 4 s, and the broker retains the last report. The phone subscribes at 6 s, between two reports, and still learns the state at once.',
     try: 'Turn “retain messages” off and run it again: how long does the phone wait now?',
   },
   zh: {

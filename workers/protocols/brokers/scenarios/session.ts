@@ -7,7 +7,7 @@ export const session = mqttScenario({
   id: 'broker-session',
   en: {
     title: 'A subscriber dies and comes back to its session',
-    watch: 'The printer crashes at 3 s with labels that it has not acknowledged, and starts again at 6 s. Its session has lived on at the broker, so these labels come first, and then those that were published meanwhile.',
+    watch: 'The printer crashes at 3 s with labels that it has not acknowledged, and starts again at 6 s. The broker has kept its session, so these labels come first, and then those that were published meanwhile.',
     try: 'Run it with a clean session, then with QoS 0. Which labels are missing each time?',
   },
   zh: {

@@ -8,7 +8,7 @@ export const sharedSubscription = mqttScenario({
   en: {
     title: 'Three workers share a subscription',
     watch: 'Each job goes to one of three workers, in turn. w2 crashes at 3 s. Its session lives on, so the broker keeps every third job for it, although the others have time.',
-    try: 'Run it with clean sessions: now the others get all jobs, but what w2 had at hand is lost.',
+    try: 'Run it with clean sessions: now the others get all jobs, but those that w2 had not acknowledged are lost.',
   },
   zh: {
     title: '三个消费者共享一个订阅',

@@ -36,7 +36,7 @@ const slowJoiner = zeromqScenario({
   id: 'broker-slow-joiner',
   en: {
     title: 'The slow joiner misses the first messages',
-    watch: 'The ticker publishes from the start, and both screens connect at the same moment. Until a subscription has reached the ticker, that drops everything: filters are applied where messages are published.',
+    watch: 'The ticker publishes from the start, and both screens connect at the same moment. Until a subscription has reached the ticker, it drops every message: ZeroMQ filters at the publisher.',
     try: 'Let the first message come at 100 ms. Is anything missing now?',
   },
   zh: {

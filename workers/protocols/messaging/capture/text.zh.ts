@@ -10,7 +10,7 @@ export const texts = {
   'capture.again.why_unseen': '<v>序号</v>小于此前见过的最大序号：它填补了一个空缺',
   'capture.get.sentence': '<n>{node}</n> 收到 <n>{peer}</n> 发来的数据包：<b>{name}</b>。',
   'capture.get.sentence_about': '<n>{node}</n> 收到 <n>{peer}</n> 发来的数据包：<b>{name}</b>，{about}。',
-  'capture.get.why': '<v>到达</v>大约在此刻：发出之后，再过最短应答时间的一半',
+  'capture.get.why': '<v>到达</v>大约在此刻：按最短往返时间的一半估算',
   'capture.timer.next.next': '{node} 发送下一个数据包',
 
   'capture.panel.packets': '数据包',

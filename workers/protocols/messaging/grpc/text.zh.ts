@@ -26,7 +26,7 @@ export const texts = {
   'grpc.end.why': '<v>{took} ms 后</v>已收到 <b>{got}</b> 条消息，它们仍然有效',
   'grpc.stop.sentence': '<n>{peer}</n> 取消了调用：<n>{node}</n> 停下来，丢弃还没发出的消息。',
   'grpc.stop.sentence_expired': '<n>{node}</n> 这边的截止时间也到了：不用通知，它自己停下。',
-  'grpc.stop.sentence_broken': '到 <n>{peer}</n> 的连接已经不存在：<n>{node}</n> 停下来。',
+  'grpc.stop.sentence_broken': '到 <n>{peer}</n> 的连接已断开，<n>{node}</n> 结束调用。',
   'grpc.stop.why': '<v>已发送</v>= <b>{sent}</b> 条消息；白做的：<b>{unsent}</b> 条',
   'grpc.late.sentence': '第 {number} 条消息到达时调用已经结束，<n>{node}</n> 不再理会。',
   'grpc.timer.make.next': '{node} 备好下一条消息',

@@ -2,9 +2,9 @@
 export const texts = {
   'quic.connect.sentence': '<n>{node}</n> 经由 UDP 向 <n>{peer}</n> 请求连接，同一个数据报里就开始协商密钥。',
   'quic.connect.why': '<v>Initial</v> 1,200 字节：换成 TCP 和 TLS，各要一次往返',
-  'quic.accept.sentence': '<n>{node}</n> 回答 <n>{peer}</n>，附上自己的半份密钥。',
+  'quic.accept.sentence': '<n>{node}</n> 回复 <n>{peer}</n>，附上用于密钥交换的公钥。',
   'quic.open.sentence': '<n>{node}</n> 与 <n>{peer}</n> 建立了连接，也有了密钥。',
-  'quic.open.why': '<v>一次往返</v>= 两件事共 <b>{roundTrip}</b> ms',
+  'quic.open.why': '<v>一次往返</v>= <b>{roundTrip}</b> ms，同时完成建连和密钥协商',
   'quic.send.sentence': '<n>{node}</n> 发出数据报 <b>{number}</b>，里面是流 <b>{stream}</b> 的字节。',
   'quic.send.why': '<v>途中</v>= <b>{window}</b> 字节中的 <b>{flying}</b>',
   'quic.read.sentence': '<n>{node}</n> 可以继续读流 <b>{stream}</b>。',

@@ -31,7 +31,7 @@ export const deadline = callsScenario(
   'message-deadline',
   {
     title: 'A deadline that the server does not notice',
-    watch: 'The phone waits 100 ms at most. Each service passes on what is left: 100, then 80, then 50 ms, and stock needs 60. In A the handlers stop when the time is up. In B they do not look, and finish work for which nobody waits.',
+    watch: 'The phone waits 100 ms at most. Each service passes on what is left: 100, then 80, then 50 ms, and stock needs 60. In A the handlers stop when the time is up. In B they do not check, and finish work that nobody waits for.',
     try: 'Set the deadline to 150 ms: the answer comes in time, and A and B are the same.',
   },
   {
@@ -47,7 +47,7 @@ export const cancellation = callsScenario(
   'message-cancellation',
   {
     title: 'Cancelled, and still at work',
-    watch: 'After 80 ms the phone no longer wants the answer. Its cancellation follows the call from service to service. In A each one stops and tells the next; in B cart does not look, so orders and stock never hear of it, and all three finish for nothing.',
+    watch: 'After 80 ms the phone no longer wants the answer. Its cancellation follows the call from service to service. In A each one stops and tells the next; in B cart does not check, so orders and stock never hear of it, and all three finish for nothing.',
     try: 'Step to the cancellation in A and cut the link between cart and orders before it: how would stock learn of it now?',
   },
   {

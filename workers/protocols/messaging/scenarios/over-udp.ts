@@ -14,7 +14,7 @@ export const overUdp = scenarioOf(
     text: {
       en: {
         title: 'One loss, over TCP and over UDP',
-        watch: 'The browser C loads a page with all files on one connection: in A over TCP, as HTTP/2, in B over QUIC, which stands on UDP, as HTTP/3. Something is lost in each. TCP keeps all bytes in one order, so every file waits for the gap. QUIC keeps each file in order by itself, so only one does.',
+        watch: 'The browser C loads a page with all files on one connection: in A over TCP, as HTTP/2, in B over QUIC, which runs on UDP, as HTTP/3. Something is lost in each. TCP keeps all bytes in one order, so every file waits for the gap. QUIC keeps each file in order by itself, so only one does.',
         try: 'Compare the pale bars of A and B: those bytes had arrived. Then set A to HTTP/1.1, which has a connection for each file: what does it do as well as QUIC, and what costs it more time?',
       },
       zh: {

@@ -6,7 +6,7 @@ export const slowStart = socketScenario({
   en: {
     title: 'TCP’s slow start',
     watch: 'C has 150,000 bytes for S, but sends only 10 segments and waits. Each one that S acknowledges allows two more: 10, 20, 40 in a round trip. So most of the time goes by before the link has much to carry.',
-    try: 'Run it anew with an initial window of 100 segments. How much earlier is everything there, and what would a full link say to that?',
+    try: 'Run it again with an initial window of 100 segments. How much earlier is everything there, and what would that burst do to a congested link?',
   },
   zh: {
     title: 'TCP 的慢启动',

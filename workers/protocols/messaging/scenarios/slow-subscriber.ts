@@ -8,7 +8,7 @@ export const slowSubscriber = patternsScenario({
   id: 'message-slow-subscriber',
   en: {
     title: 'Somebody has to wait',
-    watch: 'A shop publishes an order every 20 ms. Stock and mail are quick, but print needs 78 ms for each. In A the shop waits until all three are done, so it falls behind. In B it goes on: now the orders wait at print, until its line is full and the next ones are lost.',
+    watch: 'A shop publishes an order every 20 ms. Stock and mail are quick, but print needs 78 ms for each. In A the shop waits until all three are done, so it falls behind. In B it goes on: now the orders wait at print, until its queue is full and the next ones are lost.',
     try: 'Crash print in B and watch the shop, then do the same in A.',
   },
   zh: {

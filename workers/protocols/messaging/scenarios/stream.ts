@@ -14,7 +14,7 @@ export const stream = scenarioOf(
     text: {
       en: {
         title: 'A stream faster than its reader',
-        watch: 'The client C calls once, and the server S streams 40 orders: one every 5 ms, but C needs 20 ms for each. In A, C has room for 8 of them, and S has to wait until C has read. In B there is room for all: S is soon done, and they lie at C. After 600 ms the deadline ends the call.',
+        watch: 'The client C calls once, and the server S streams 40 orders: one every 5 ms, but C needs 20 ms for each. In A, C has room for 8 of them, and S has to wait until C has read. In B there is room for all: S is soon done, and they wait in C’s buffer. After 600 ms the deadline ends the call.',
         try: 'Set the deadline to 0 and see how the call ends then. Or let C cancel after 10 messages: how many did S make for nothing in A, and how many in B?',
       },
       zh: {

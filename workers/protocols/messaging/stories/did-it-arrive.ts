@@ -44,7 +44,7 @@ export const didItArrive: Story = {
     },
     {
       when: { note: 'patterns.acknowledged' },
-      says: { en: 'A receipt at last. Send again until it comes, and know the copies: then each message counts once.', zh: '回执终于到了。没有回执就重发，收到重复的就认出来：这样每条消息正好算一次。' },
+      says: { en: 'A receipt at last. Retry until it comes, and discard duplicates: then each message counts once.', zh: '回执终于到了。没有回执就重发，收到重复的就认出来：这样每条消息正好算一次。' },
     },
   ],
 };

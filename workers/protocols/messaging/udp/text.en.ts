@@ -1,7 +1,7 @@
 /** What is said of datagrams. */
 export const texts = {
-  'udp.send.sentence': '<n>{node}</n> sends datagram {number} to <n>{peer}</n>, and forgets it.',
-  'udp.send.why': '<v>bytes</v>= <b>{bytes}</b>; nobody was asked before, and nobody answers',
+  'udp.send.sentence': '<n>{node}</n> sends datagram {number} to <n>{peer}</n>, and keeps no copy.',
+  'udp.send.why': '<v>bytes</v>= <b>{bytes}</b>; no handshake, no acknowledgement',
   'udp.received.sentence': '<n>{node}</n> gets datagram {number}, and its program reads it at once.',
   'udp.received.why': '<v>bytes</v>= <b>{bytes}</b>',
   'udp.gap.sentence': '<n>{node}</n> gets datagram {number}, but {missing} is missing: nobody will send it again.',

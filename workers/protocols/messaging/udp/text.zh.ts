@@ -1,6 +1,6 @@
 /** 对数据报的说明。 */
 export const texts = {
-  'udp.send.sentence': '<n>{node}</n> 把数据报 {number} 发给 <n>{peer}</n>，随即忘掉它。',
+  'udp.send.sentence': '<n>{node}</n> 把数据报 {number} 发给 <n>{peer}</n>，不保留副本。',
   'udp.send.why': '<v>字节</v>= <b>{bytes}</b>；事先不询问，事后也没有应答',
   'udp.received.sentence': '<n>{node}</n> 收到数据报 {number}，程序立刻就能读。',
   'udp.received.why': '<v>字节</v>= <b>{bytes}</b>',
