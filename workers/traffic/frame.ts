@@ -9,6 +9,9 @@ import { ipv4 } from '../wire/protocols/ipv4.ts';
 import { tcp } from '../wire/protocols/tcp.ts';
 import { udp } from '../wire/protocols/udp.ts';
 
+/** Bytes of a packet that are made; what lies beyond says nothing, and is only counted. */
+export const SNAP_LENGTH = 262_144;
+
 /** Numbers of protocols above IP (IANA). */
 export const TCP = 6;
 export const UDP = 17;

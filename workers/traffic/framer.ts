@@ -1,5 +1,5 @@
 /** Follows the events of a run, and makes of each packet the bytes in which it would stand on its link. */
-import { carriedIn, type CapturedBytes, type MessageBytes, type StreamBytes, type StreamPart } from '../model/bytes.ts';
+import { carriedIn, type CapturedBytes, type MessageBytes, type StreamBytes } from '../model/bytes.ts';
 import type { Effect, TapeEvent } from '../model/event.ts';
 import type { Json, JsonObject } from '../model/json.ts';
 import { senderOf, type PacketId, type Parcel } from '../model/packet.ts';
@@ -12,17 +12,13 @@ import { headerOf } from '../captures/headers.ts';
 import { NODES_MAX } from '../formats/graph.ts';
 import { payloadOf, Streams } from '../captures/streams.ts';
 import { bytesOfHex } from '../wire/kinds/hex.ts';
-import { bytesOf } from '../wire/kinds/utf8.ts';
-import { encode, type Protocol } from '../wire/protocol.ts';
-import { protocols } from '../wire/protocols.ts';
 import type { Sender } from '../wire/wire.ts';
 import { Addresses, groupMac } from './addresses.ts';
 import { Connection, STAMPED, stampOf } from './connections.ts';
 import { ETHERNET } from './pcapng.ts';
-import { frameOf, TCP, UDP, type Envelope } from './frame.ts';
-
-/** Bytes of a packet that are made; what lies beyond says nothing, and is only counted. */
-export const SNAP_LENGTH = 262_144;
+import { frameOf, SNAP_LENGTH, TCP, UDP, type Envelope } from './frame.ts';
+import { Parcels } from './parcels.ts';
+import { filled, formatNameOf, formatOf, written, type Written } from './written.ts';
 
 /** What a payload says, and to whom: enough to read it again. */
 export type Payload = { readonly format: string | null; readonly sender: Sender; readonly conversation: Json; readonly offset: number; /** What earlier packets have of its first message. */ readonly begun?: Uint8Array };
@@ -53,27 +49,12 @@ export type Frame = {
 type Send = Extract<Effect, { readonly kind: 'send' }>;
 type Sent = { readonly envelope: Envelope; readonly content: Uint8Array; readonly process: string; readonly payload: Payload; readonly arrived: () => void; /** The same with another message in its place. */ readonly rewrite?: (message: Json) => Pick<Sent, 'envelope' | 'content'> };
 
-/** A message that others carry, and where in the stream it begins. */
-type Carried = { readonly bytes: Uint8Array; readonly rewrite: ((message: Json) => Uint8Array) | null; start: number | null };
-
 /** One end of a connection that a message is said at; `openings` come before it where the connection is new. */
 type Side = { readonly connection: Connection; readonly sender: Sender; readonly openings: readonly Frame[] };
 
 /** Headers whose length is not the message's own business: Ethernet 14 and IPv4 20. */
 const LOWER = 34;
 const ETHERNET_CHECKSUM = 4;
-
-/** Messages that are remembered after they have arrived, and bytes of them. */
-const DELIVERED_MAX = 1000;
-const DELIVERED_BYTES_MAX = 64 * 1024 * 1024;
-
-/** Bytes that nobody has written anything in. */
-function filled(bytes: Uint8Array, length: number): Uint8Array {
-  if (bytes.length >= length) return bytes;
-  const whole = new Uint8Array(length);
-  whole.set(bytes);
-  return whole;
-}
 
 export class Framer {
   readonly addresses: Addresses;
@@ -87,9 +68,7 @@ export class Framer {
   /** The newest time stamp that a node has seen of another, in segments of the run's own connections. */
   readonly #echoes = new Map<string, number>();
   readonly #streams = new Streams();
-  readonly #delivered: { readonly packet: PacketId; readonly length: number }[] = [];
-  #deliveredBytes = 0;
-  readonly #parcels = new Map<PacketId, Carried>();
+  readonly #parcels = new Parcels();
 
   /** @param reads whether somebody wants to know what the streams of the run's own connections say */
   constructor({ topology, processes, ttl }: Scenario, registry: Registry, reads = false) {
@@ -112,20 +91,7 @@ export class Framer {
     }
     if (input.kind !== 'receive' && input.kind !== 'drop') return;
     this.#underway.delete(input.packet);
-    this.#deliver(input.packet);
-  }
-
-  /** Carried messages may be sent again although they have arrived: the newest are kept. */
-  #deliver(packet: PacketId): void {
-    const parcel = this.#parcels.get(packet);
-    if (!parcel) return;
-    this.#delivered.push({ packet, length: parcel.bytes.length });
-    this.#deliveredBytes += parcel.bytes.length;
-    while (this.#delivered.length > DELIVERED_MAX || this.#deliveredBytes > DELIVERED_BYTES_MAX) {
-      const oldest = this.#delivered.shift()!;
-      this.#deliveredBytes -= oldest.length;
-      this.#parcels.delete(oldest.packet);
-    }
+    this.#parcels.deliver(input.packet);
   }
 
   #first(event: TapeEvent, send: Send): readonly Frame[] {
@@ -140,7 +106,7 @@ export class Framer {
       const { bytes: content, conversation } = this.#encoded(event, send, bytes, side.sender, before);
       side.connection.conversation = conversation;
       const rewrite = this.#reads ? (message: Json): Uint8Array => this.#encoded(event, { ...send, message }, bytes, side.sender, before).bytes : null;
-      this.#parcels.set(send.packet, { bytes: content, rewrite, start: null });
+      this.#parcels.keep(send.packet, content, rewrite);
     }
     return send.flight === null ? [] : [...side.openings, ...this.#begin(event, send, this.#message(event, send, bytes, side))];
   }
@@ -222,7 +188,7 @@ export class Framer {
   #encoded({ node, state = null, process }: TapeEvent, { packet, to, message }: Pick<Send, 'packet' | 'to' | 'message'>, bytes: MessageBytes<Json>, sender: Sender, conversation: Json): Written {
     const size = this.#entries.get(process!)!.protocol.size(message);
     const fields = bytes.fields(message, { packet, from: node!, to, bytes: size, state, config: this.#configs.get(process!) ?? {}, addressOf: (one) => this.addresses.ipOf(one) });
-    const whole = written(formatOf(bytes, message), isList(fields) ? fields : [fields], sender, conversation);
+    const whole = written(formatOf(bytes, message), fields, sender, conversation);
     return bytes.filled ? { ...whole, bytes: filled(whole.bytes, Math.min(size, SNAP_LENGTH)) } : whole;
   }
 
@@ -282,59 +248,9 @@ export class Framer {
     const stamps = { tsval: stampOf(event.time), tsecr: this.#echoes.get(`${node} ${to}`) ?? 0 };
     const envelopeOf = (said: Json): Envelope => this.#envelope(event, packet, to, TCP, this.#withPorts(bytes.header(said, stamps), event.process!, bytes.port), LOWER);
     const arrived = (): void => void this.#echoes.set(`${to} ${node}`, stamps.tsval);
-    const rewrite = (said: Json): Pick<Sent, 'envelope' | 'content'> => ({ envelope: envelopeOf(said), content: this.#data(said, bytes, true) });
-    return { envelope: envelopeOf(message), content: this.#data(message, bytes, false), process: event.process!, payload: { format: null, sender: 'client', conversation: null, offset: 0 }, arrived, ...(this.#reads && { rewrite }) };
+    const rewrite = (said: Json): Pick<Sent, 'envelope' | 'content'> => ({ envelope: envelopeOf(said), content: this.#parcels.data(said, bytes, true) });
+    return { envelope: envelopeOf(message), content: this.#parcels.data(message, bytes, false), process: event.process!, payload: { format: null, sender: 'client', conversation: null, offset: 0 }, arrived, ...(this.#reads && { rewrite }) };
   }
-
-  /** The data of a segment. @param isChanged whether a person has changed it: what is longer or shorter than before moves what follows */
-  #data(message: Json, bytes: StreamBytes<Json>, isChanged: boolean): Uint8Array {
-    const known = bytes.parts(message).flatMap((part) => {
-      const content = this.#contentOf(part, isChanged);
-      return content ? [{ at: part.at, content, grown: isChanged ? content.length - (part.to - part.from) : 0 }] : [];
-    });
-    const data = new Uint8Array(Math.min(known.reduce((length, { grown }) => length + grown, bytes.length(message)), SNAP_LENGTH));
-    let moved = 0;
-    for (const { at, content, grown } of known) {
-      data.set(content.subarray(0, Math.max(0, data.length - at - moved)), Math.min(at + moved, data.length));
-      moved += grown;
-    }
-    return data;
-  }
-
-  #contentOf({ from, to, text, packet, parcel }: StreamPart, isChanged: boolean): Uint8Array | null {
-    if (text !== undefined) return bytesOf(text);
-    const carried = packet === undefined ? undefined : this.#parcels.get(packet);
-    if (!carried) return null;
-    // The first segment with any of its bytes has its first one.
-    carried.start ??= from;
-    const start = from - carried.start;
-    // It ends in the segment that tells what it says.
-    return isChanged && parcel && carried.rewrite ? carried.rewrite(parcel.message).subarray(start) : carried.bytes.subarray(start, start + to - from);
-  }
-}
-
-type Written = { readonly bytes: Uint8Array; /** What the conversation has become by them. */ readonly conversation: Json };
-
-/** The bytes of frames that follow each other. */
-function written(format: Protocol, frames: readonly JsonObject[], sender: Sender, before: Json): Written {
-  let conversation = before;
-  const parts = frames.map((fields) => {
-    const encoded = encode(format, fields, sender, conversation);
-    conversation = encoded.conversation;
-    return encoded.bytes;
-  });
-  return { bytes: parts.length === 1 ? parts[0]! : Uint8Array.from(parts.flatMap((part) => [...part])), conversation };
-}
-
-const isList = (fields: JsonObject | readonly JsonObject[]): fields is readonly JsonObject[] => Array.isArray(fields);
-
-const formatNameOf = (bytes: MessageBytes<Json>, message: Json): string => bytes.formatOf?.(message) ?? bytes.format;
-
-function formatOf(bytes: MessageBytes<Json>, message: Json): Protocol {
-  const name = formatNameOf(bytes, message);
-  const found = protocols.get(name);
-  if (!found) throw new Error(`No description of messages is called ${name}`);
-  return found;
 }
 
 /** Which packet of its sender it is: the identification of IP has 16 bits of it. */

@@ -1,5 +1,6 @@
 /** How a group's leader shares the partitions out among the members (kafka.apache.org, `partition.assignment.strategy`). */
-import type { Assignment, Config, Member } from './state.ts';
+import type { Assignment, Member } from './messages.ts';
+import type { Config } from './state.ts';
 
 type Strategy = Config['partition.assignment.strategy'];
 

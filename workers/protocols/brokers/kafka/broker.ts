@@ -15,7 +15,8 @@ import { produce, progressed, settle } from './producing.ts';
 import { emptyReplica } from './replica.ts';
 import { abortLate, addPartitions, endTransaction, initTransactions, LATE, loadTransactions, marked, nextProducerId, writeMarkers } from './transactions.ts';
 import { follow, replicate, watch } from './replicating.ts';
-import type { Asked, BrokerDisk, BrokerState, Config, LeaderOf, Message, MetadataRecord, Partition, Process, Replica } from './state.ts';
+import type { Asked, LeaderOf, Message } from './messages.ts';
+import type { BrokerDisk, BrokerState, Config, MetadataRecord, Partition, Process, Replica } from './state.ts';
 
 /** A number that no earlier life of a broker had (its incarnation id). */
 const INCARNATIONS = 1_000_000_000;

@@ -7,7 +7,9 @@ import type { NodeId } from '../../../model/topology.ts';
 import { CORRELATIONS } from './lines.ts';
 import { valueBytesOf } from './records.ts';
 import { CLIENT, hostOf } from './size.ts';
-import type { Answered, Asked, Batch, Config, Entry, ErrorName, Message, State } from './state.ts';
+import type { Batch, Entry } from './log.ts';
+import type { Answered, Asked, ErrorName, Message } from './messages.ts';
+import type { Config, State } from './state.ts';
 
 type Ask = Asked['kind'];
 

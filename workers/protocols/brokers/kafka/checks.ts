@@ -4,10 +4,11 @@ import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { deliveryMetrics } from '../delivery/delivery.ts';
-import { read, type Log } from './log.ts';
+import { read, type Log, type Batch } from './log.ts';
 import { topicPartitions } from './metadata.ts';
 import { isIdempotent } from './producer.ts';
-import type { Batch, BrokerState, Config, Message, State } from './state.ts';
+import type { Message } from './messages.ts';
+import type { BrokerState, Config, State } from './state.ts';
 
 function configOf(look: Look, node: NodeId): Config | undefined {
   return look.config(node, 'kafka') as Config | undefined;

@@ -1,9 +1,9 @@
 /** What a log loses with time: whole old segments, or records whose key has a newer one. */
 import { tableForEach, tableSet } from '../../../model/table.ts';
 import { MILLISECOND } from '../../../model/time.ts';
-import { allBatches, dropSegments, replaceCleaned, type Log } from './log.ts';
+import { allBatches, dropSegments, replaceCleaned, type Log, type Batch } from './log.ts';
 import { isInternal } from './metadata.ts';
-import type { Batch, BrokerState, Process, Replica } from './state.ts';
+import type { BrokerState, Process, Replica } from './state.ts';
 
 /** Every broker cleans its own copies, without asking anybody. */
 export function clean(self: Process, state: BrokerState, what: 'retention' | 'compact'): BrokerState {

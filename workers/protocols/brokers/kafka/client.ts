@@ -2,7 +2,8 @@
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { hangUp, nextRequest } from './lines.ts';
-import type { Asked, ClientState, LeaderOf, Pending, Process } from './state.ts';
+import type { Asked, LeaderOf } from './messages.ts';
+import type { ClientState, Pending, Process } from './state.ts';
 
 type Manner = {
   /** What the broker may take its time for, beyond `request.timeout.ms`. */

@@ -5,7 +5,8 @@ import { timeFor } from '../workload.ts';
 import { ask, leaderOf, reachableLeader, refresh, seekLeader } from './client.ts';
 import { endOf } from './log.ts';
 import { drain, enqueue, isTransactional } from './producer.ts';
-import type { Answered, Asked, ClientState, ConsumerState, Fetched, FetchOf, OffsetOf, Process, Reading, Taken } from './state.ts';
+import type { Answered, Asked, Fetched, FetchOf, OffsetOf } from './messages.ts';
+import type { ClientState, ConsumerState, Process, Reading, Taken } from './state.ts';
 
 export const newConsumer: ConsumerState = {
   phase: 'unjoined', coordinator: null, member: '', generation: -1, reading: [], fetched: [], polled: [], uncommitted: [], handled: 0, polledAt: 0, committedAt: 0, rejoins: false,

@@ -9,7 +9,8 @@ import type { NodeId } from '../../../model/topology.ts';
 import type { Told } from '../../consensus/raft/state.ts';
 import { nextRequest } from './lines.ts';
 import { changes, registrationOf } from './metadata.ts';
-import type { Asked, BrokerState, MetadataRecord, Process } from './state.ts';
+import type { Asked } from './messages.ts';
+import type { BrokerState, MetadataRecord, Process } from './state.ts';
 
 /** The process on the same node that replicates the metadata log. */
 const LOG = 'raft';

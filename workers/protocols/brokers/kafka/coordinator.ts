@@ -6,11 +6,12 @@ import type { Json } from '../../../model/json.ts';
 import { tableForEach, tableGet, tableSet } from '../../../model/table.ts';
 import { MILLISECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
-import { allBatches, read } from './log.ts';
+import { allBatches, read, type Batch } from './log.ts';
 import { coordinatorPartition, leads } from './metadata.ts';
 import { appendTo, wrote } from './producing.ts';
 import { ownBatch } from './records.ts';
-import type { Asked, Batch, BrokerState, ErrorName, Group, Joined, OffsetOf, Process } from './state.ts';
+import type { Asked, ErrorName, OffsetOf } from './messages.ts';
+import type { BrokerState, Group, Joined, Process } from './state.ts';
 
 const noGroup: Group = { phase: 'Empty', generation: 0, leader: '', members: [], expected: [], gathers: false, until: 0 };
 

@@ -5,7 +5,8 @@ import type { NodeId } from '../../../model/topology.ts';
 import { endOfEpoch, read } from './log.ts';
 import { leads } from './metadata.ts';
 import { lastStable } from './replica.ts';
-import type { Asked, BrokerState, ErrorName, Fetched, FetchOf, Follower, Process, Replica, WaitingFetch } from './state.ts';
+import type { Asked, ErrorName, Fetched, FetchOf } from './messages.ts';
+import type { BrokerState, Follower, Process, Replica, WaitingFetch } from './state.ts';
 
 type Fetch = Extract<Asked, { kind: 'Fetch' }>;
 

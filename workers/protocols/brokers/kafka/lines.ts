@@ -1,7 +1,8 @@
 /** Connections that a program opens to brokers. Whoever is asked answers over the same one. */
 import type { NodeId } from '../../../model/topology.ts';
 import type { News, Wish } from '../../messaging/tcp/socket.ts';
-import type { Line, Message, Process } from './state.ts';
+import type { Message } from './messages.ts';
+import type { Line, Process } from './state.ts';
 
 /** The process below, which carries the messages. */
 const BELOW = 'tcp';

@@ -1,6 +1,38 @@
 /** A partition's log as a value: batches in chunks that are shared by all states that hold them, so that appending one copies a chunk and not the log. */
+import type { Json } from '../../../model/json.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
-import type { Batch } from './state.ts';
+import type { NodeId } from '../../../model/topology.ts';
+
+/** A record: its place in its batch, and what it says. One without a value deletes its key (a tombstone). */
+export type Entry = {
+  readonly delta: number;
+  readonly key: string;
+  /** `origin` and `number` name a message of the workload. */
+  readonly origin?: NodeId;
+  readonly number?: number;
+  /** What Kafka itself writes into its own topics. */
+  readonly data?: Json;
+  readonly bytes: number;
+};
+
+export type Batch = {
+  /** Offset of its first record, given by the leader; 0 until then. */
+  readonly base: number;
+  /** How many offsets it takes. Compaction removes records, never their offsets. */
+  readonly span: number;
+  /** Epoch of the leader that appended it. */
+  readonly epoch: number;
+  readonly at: Nanoseconds;
+  readonly bytes: number;
+  /** Who wrote it, and the number of its first record there; −1 where nobody counts. */
+  readonly producer: number;
+  readonly producerEpoch: number;
+  readonly sequence: number;
+  readonly transactional: boolean;
+  /** It says how a transaction of its producer ended, and nothing else. */
+  readonly control: 'commit' | 'abort' | null;
+  readonly entries: readonly Entry[];
+};
 
 export type Log = {
   /** The first offset that is kept, and the next one to be given (the log end offset). */

@@ -5,7 +5,8 @@ import { assign } from './assigning.ts';
 import { anyBroker, ask } from './client.ts';
 import { askWhereToBegin, beginAt, commit, fetchMore, poll, withConsumer, work } from './consumer.ts';
 import { topicPartitions } from './metadata.ts';
-import type { Answered, ClientState, ErrorName, Process, Reading } from './state.ts';
+import type { Answered, ErrorName } from './messages.ts';
+import type { ClientState, Process, Reading } from './state.ts';
 
 /** Eager strategies let go of everything before they share out; the cooperative one only of what moves (KIP-429). */
 function isCooperative(self: Process): boolean {

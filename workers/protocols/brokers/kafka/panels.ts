@@ -4,7 +4,8 @@ import type { ProtocolView } from '../../../model/looks.ts';
 import type { Panel } from '../../../model/panel.ts';
 import type { Queue, QueueCell, View } from '../../../model/view.ts';
 import { isInternal } from './metadata.ts';
-import type { BrokerState, ClientState, ConsumerState, Message, Partition, State, Taken } from './state.ts';
+import type { Message } from './messages.ts';
+import type { BrokerState, ClientState, ConsumerState, Partition, State, Taken } from './state.ts';
 import { kafkaLooks } from './view.ts';
 
 /** Cells of a row, and rows of a table. */

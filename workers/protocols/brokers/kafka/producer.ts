@@ -7,7 +7,8 @@ import { anyBroker, ask, reachableLeader, refresh, seekLeader } from './client.t
 import { partitionName } from './metadata.ts';
 import { partitionOfKey } from './murmur2.ts';
 import { batchOf, BATCH_HEAD, messageEntry } from './records.ts';
-import type { Answered, ClientState, Config, ErrorName, Pending, ProducerState, Process, Queued } from './state.ts';
+import type { Answered, ErrorName } from './messages.ts';
+import type { ClientState, Config, Pending, ProducerState, Process, Queued } from './state.ts';
 
 export const newProducer: ProducerState = { producer: null, epoch: 0, sent: 0, sequences: emptyTable(), queue: [], sticky: null, renumbers: false, coordinator: null, partitions: [], ending: 'no', waitsUntil: 0 };
 

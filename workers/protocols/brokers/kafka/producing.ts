@@ -5,7 +5,9 @@ import type { NodeId } from '../../../model/topology.ts';
 import { answerFetches } from './fetching.ts';
 import { leads } from './metadata.ts';
 import { judge, withBatch } from './replica.ts';
-import type { Asked, Batch, BrokerState, ErrorName, Process, WaitingProduce } from './state.ts';
+import type { Batch } from './log.ts';
+import type { Asked, ErrorName } from './messages.ts';
+import type { BrokerState, Process, WaitingProduce } from './state.ts';
 
 type Result = WaitingProduce['results'][number];
 

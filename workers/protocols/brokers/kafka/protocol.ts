@@ -10,7 +10,8 @@ import { found, goOn, heartbeat, joined, leaveGroup, offsetsKnown, refused, sync
 import { beginProducing, confirm, drain, isTransactional, newProducer, produceNext, publish, unanswered, withProducer } from './producer.ts';
 import { foundForTransactions, interrupted, transact, transacted } from './transacting.ts';
 import { LOWER_HEADERS, sizeOf } from './size.ts';
-import type { BrokerDisk, ClientState, Config, Message, Pending, Process, Request, State } from './state.ts';
+import type { Message } from './messages.ts';
+import type { BrokerDisk, ClientState, Config, Pending, Process, Request, State } from './state.ts';
 
 function startClient(self: Process, { producers, consumers }: Config, disk: Json | undefined): ClientState {
   const consumes = consumers.includes(self.id) ? newConsumer : null;

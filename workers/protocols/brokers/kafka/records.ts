@@ -2,7 +2,8 @@
 import type { Json } from '../../../model/json.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
-import type { Batch, Entry, Process } from './state.ts';
+import type { Batch, Entry } from './log.ts';
+import type { Process } from './state.ts';
 
 /** The head of a batch, its offset and length included. */
 export const BATCH_HEAD = 61;

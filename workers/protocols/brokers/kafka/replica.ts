@@ -1,7 +1,7 @@
 /** What a broker does with its copy of a partition, whoever leads it: what it appends, and what it remembers of that. */
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import { allBatches, append, emptyLog, truncate } from './log.ts';
-import type { Aborted, Batch, Replica, Written } from './state.ts';
+import { allBatches, append, emptyLog, truncate, type Batch } from './log.ts';
+import type { Aborted, Replica, Written } from './state.ts';
 
 export const emptyReplica: Replica = { log: emptyLog, highWatermark: 0, written: emptyTable(), aborted: [], followers: [], epochStart: 0, asked: null };
 

@@ -6,7 +6,8 @@ import { emptyLog, lastEpoch, read } from './log.ts';
 import { hangUp, nextRequest } from './lines.ts';
 import { registrationOf } from './metadata.ts';
 import { emptyReplica, truncated, withBatch } from './replica.ts';
-import type { Answered, BrokerState, Fetched, FetchOf, Process, Replica } from './state.ts';
+import type { Answered, Fetched, FetchOf } from './messages.ts';
+import type { BrokerState, Process, Replica } from './state.ts';
 
 /** The most that one answer brings (`replica.fetch.response.max.bytes`). */
 const RESPONSE_MAX = 10_485_760;

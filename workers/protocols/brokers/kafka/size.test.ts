@@ -5,7 +5,7 @@ import { encode } from '../../../wire/protocol.ts';
 import { kafka } from '../../../wire/protocols/kafka.ts';
 import { batchOf, messageEntry } from './records.ts';
 import { sizeOf } from './size.ts';
-import type { Message } from './state.ts';
+import type { Message } from './messages.ts';
 
 const NULL = '[ Null ]';
 const batch = batchOf(1_700_000_000_000_000_000, [messageEntry(0, 0, 'ada', 'shop', 1, 5), messageEntry(1, 5_000_000, '', 'shop', 2, 200)]);

@@ -2,7 +2,8 @@
  * Exact lengths of the messages, field by field (kafka.apache.org/protocol), in the newest versions that are not flexible: what clients such
  * as kafkajs speak. A test holds them against what `workers/wire` makes of the same messages.
  */
-import type { Batch, Message } from './state.ts';
+import type { Batch } from './log.ts';
+import type { Message } from './messages.ts';
 
 export const CLIENT = 'shop';
 

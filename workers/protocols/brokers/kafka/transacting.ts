@@ -8,7 +8,8 @@ import { anyBroker, ask } from './client.ts';
 import { noteCommitted, offsetsDone, poll, withConsumer } from './consumer.ts';
 import { coordinatorPartition } from './metadata.ts';
 import { drain, isTransactional, withProducer } from './producer.ts';
-import type { Asked, ClientState, ErrorName, Pending, Process } from './state.ts';
+import type { Asked, ErrorName } from './messages.ts';
+import type { ClientState, Pending, Process } from './state.ts';
 
 const own: readonly Asked['kind'][] = ['FindCoordinator', 'InitProducerId', 'AddPartitionsToTxn', 'TxnOffsetCommit', 'EndTxn'];
 

@@ -12,7 +12,8 @@ import { allBatches } from './log.ts';
 import { coordinatorPartition, leads, OFFSETS } from './metadata.ts';
 import { appendTo, wrote } from './producing.ts';
 import { batchOf, ownBatch, recordBytes } from './records.ts';
-import type { Answered, Asked, BrokerState, ErrorName, Process, Transaction } from './state.ts';
+import type { Answered, Asked, ErrorName } from './messages.ts';
+import type { BrokerState, Process, Transaction } from './state.ts';
 
 type Of<Kind extends Asked['kind']> = Extract<Asked, { kind: Kind }>;
 

@@ -1,7 +1,7 @@
 import type { NoteKind, ProtocolLooks } from '../../../model/looks.ts';
 import type { View } from '../../../model/view.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
-import type { Message } from './state.ts';
+import type { Message } from './messages.ts';
 
 const group = ['node', 'group'];
 const partition = ['node', 'partition'];
