@@ -19,14 +19,12 @@ export function assign(strategy: Strategy, partitions: readonly string[], member
   }
 }
 
-/** Neighbouring partitions together; the first members get one more where it does not come out even. */
+/** Neighbouring partitions together, topic by topic; the first members get one more where it does not come out even. */
 function range(partitions: readonly string[], members: readonly Member[]): readonly Assignment[] {
-  const each = Math.floor(partitions.length / members.length);
-  const more = partitions.length % members.length;
-  return members.map(({ id }, at) => {
-    const from = each * at + Math.min(at, more);
-    return { member: id, partitions: partitions.slice(from, from + each + (at < more ? 1 : 0)) };
-  });
+  const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
+  const topics = [...new Set(partitions.map(topicOf))].map((topic) => partitions.filter((partition) => topicOf(partition) === topic));
+  const firstOf = (at: number, { length }: readonly string[]): number => Math.floor(length / members.length) * at + Math.min(at, length % members.length);
+  return members.map(({ id }, at) => ({ member: id, partitions: topics.flatMap((topic) => topic.slice(firstOf(at, topic), firstOf(at + 1, topic))) }));
 }
 
 /** As even as can be, and everybody keeps as much as that allows. */

@@ -61,7 +61,19 @@ describe('a machine is back before anybody has missed it', () => {
   });
 });
 
-test('min.insync.replicas: with a single replica in sync, acks=all is refused (Topic Configs)', () => {
+test('min.insync.replicas: with fewer replicas in sync, acks=all is refused and acks=1 is not (Topic Configs)', () => {
+  const refusals = (acks: string) => notes(play(8, { acks, 'num.partitions': 1, 'min.insync.replicas': 3, 'replica.lag.time.max.ms': 1000 }, [[2, { kind: 'crash', node: 'b3' }]]), 'kafka.too-few').length;
+  expect(refusals('all')).toBeGreaterThan(0);
+  expect(refusals('1')).toBe(0);
+});
+
+test('messages without a key stay in one partition until batch.size is reached (KIP-794)', () => {
+  const used = (size: number) => new Set(notes(play(3, { messageKeys: [], 'batch.size': size }), 'broker.publish').map(({ args }) => args['to'])).size;
+  expect(used(1_000_000)).toBe(1);
+  expect(used(300)).toBeGreaterThan(1);
+});
+
+test('with two of three brokers down, nothing is confirmed', () => {
   const done = play(16, { 'num.partitions': 1 }, [[2, { kind: 'crash', node: 'b2' }], [2, { kind: 'crash', node: 'b3' }]]);
   // Without a majority Raft decides nothing, so nobody is taken out of the in-sync replicas, and nothing is committed.
   expect(notes(done, 'broker.confirm').every(({ time }) => time < 2.1 * SECOND)).toBe(true);

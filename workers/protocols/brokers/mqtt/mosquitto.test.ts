@@ -126,6 +126,9 @@ describe('topic filters', () => {
     ['a/b', 'A/b', false],
     ['a//c', 'a//c', true],
     ['a/+/c', 'a//c', true],
+    ['foo/#', 'foo/', true],
+    ['#', '$SYS/broker/uptime', false],
+    ['$SYS/broker/+', '$SYS/broker/uptime', true],
     ['#', '$x/a', false],
     ['+/a', '$x/a', false],
     ['$x/#', '$x/a', true],
@@ -137,7 +140,7 @@ describe('topic filters', () => {
   });
 
   test('an invalid one costs the connection', () => {
-    expect(['a/#/b', 'a#', 'a+/b', ''].map((filter) => subscriptionOf(filter, 0))).toEqual([null, null, null, null]);
+    expect(['a/#/b', 'a#', 'a+/b', '+foo', ''].map((filter) => subscriptionOf(filter, 0))).toEqual([null, null, null, null, null]);
     const done = converse({ c: {} }, [[100, 'c', { kind: 'subscribe', filter: 'a#' }]], { until: SECOND });
     expect(notes(done, 'mqtt.gone').map(({ args }) => args['form'])).toEqual(['refused']);
     expect(received(done, 'SUBACK')).toEqual([]);
