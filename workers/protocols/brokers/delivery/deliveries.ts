@@ -14,10 +14,10 @@ const OTHERS_MAX = 64;
 
 type Span = ActivityRow['spans'][number];
 
-function spansOf({ storedAt, attempts, lost, keeper }: Copy): readonly Span[] {
+function spansOf({ storedAt, attempts, lost, deadAt, keeper }: Copy): readonly Span[] {
   const starts = [storedAt, ...attempts.map(({ until }) => until)];
   const waits = starts.flatMap((from, at): Span[] => {
-    const next = attempts[at]?.at ?? lost?.at ?? null;
+    const next = attempts[at]?.at ?? lost?.at ?? deadAt;
     const isOver = at > 0 && at === attempts.length && (keeper === null || attempts.at(-1)!.end === 'handled');
     return from === null || isOver || next === from ? [] : [{ kind: 'waits', from, until: next, text: '' }];
   });
@@ -30,12 +30,13 @@ function spansOfAttempt({ node, at, workedFrom, until }: Attempt): readonly Span
   return had.until === at ? worked : [had, ...worked];
 }
 
-function saysOf({ attempts, lost, group, keeper }: Copy): readonly TextRef[] {
+function saysOf({ attempts, lost, deadAt, group, keeper }: Copy): readonly TextRef[] {
   const handled = attempts.filter(({ end }) => end === 'handled');
   const last = attempts.at(-1);
   if (handled.length > 1) return [{ key: 'broker.delivery.again', args: { times: handled.length, nodes: handled.map(({ node }) => node) } }];
   if (handled.length === 1) return [{ key: 'broker.delivery.handled', args: { node: handled[0]!.node } }];
   if (lost) return [{ key: 'broker.delivery.lost', args: { node: lost.node } }];
+  if (deadAt !== null) return [{ key: 'broker.delivery.dead' }];
   if (last?.end === null) return [{ key: 'broker.delivery.at', args: { node: last.node } }];
   if (last && keeper === null) return [{ key: 'broker.delivery.left', args: { group } }];
   return [{ key: last ? 'broker.delivery.waits-again' : 'broker.delivery.waits', args: { group } }];
@@ -48,8 +49,8 @@ function rowOf(copy: Copy): ActivityRow {
 }
 
 /** When something happened to it last. */
-function changedAt({ attempts, lost, storedAt }: Copy): Nanoseconds {
-  return lost?.at ?? attempts.at(-1)?.until ?? storedAt;
+function changedAt({ attempts, lost, deadAt, storedAt }: Copy): Nanoseconds {
+  return lost?.at ?? deadAt ?? attempts.at(-1)?.until ?? storedAt;
 }
 
 export const deliveries: ChartFold = {

@@ -4,7 +4,7 @@
  * A broker's protocol writes the notes of `notes.ts` and says in its `definition.ts`:
  *
  *     metrics: [...deliveryMetrics, …]
- *     charts: [deliveries, …]
+ *     charts: [deliveries, publishedRate, handledRate, …]
  *     invariants: [handledOnce({ source: 'MQTT 5.0, 4.3.3', promised: … }), nothingLost({ source: …, keeps: … }), …]
  *
  * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts stand in this family's `text.*.ts`.
@@ -23,6 +23,7 @@ function metric(name: string, read: (ledger: Ledger) => number): Metric {
 
 export const deliveryMetrics: readonly Metric[] = [
   metric('messagesPublished', ({ published }) => published),
+  metric('messagesConfirmed', ({ confirms }) => confirms),
   metric('messagesHandled', ({ handled }) => handled),
   metric('messagesHandledAgain', ({ again }) => again),
   metric('messagesLost', ({ lost }) => lost),

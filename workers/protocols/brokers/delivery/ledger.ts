@@ -25,11 +25,14 @@ export type Copy = CopyName & {
   /** How often it was stored, and how often it came back. */
   readonly stored: number;
   readonly returned: number;
+  /** When it left for a dead-letter queue. */
+  readonly deadAt: Nanoseconds | null;
   readonly lost: { readonly node: NodeId; readonly at: Nanoseconds; readonly reason: string } | null;
 };
 
 export type Ledger = {
   readonly published: number;
+  readonly confirms: number;
   /** Copies that were handled, those of them that were handled more than once, every further time counted, and copies that were lost. */
   readonly handled: number;
   readonly again: number;
@@ -45,7 +48,7 @@ export type Ledger = {
   readonly flying: Flying;
 };
 
-export const noLedger: Ledger = { published: 0, handled: 0, again: 0, lost: 0, confirmed: emptyTable(), had: emptyTable(), repeated: emptyTable(), open: emptyTable(), done: emptyTable(), flying: emptyTable() };
+export const noLedger: Ledger = { published: 0, confirms: 0, handled: 0, again: 0, lost: 0, confirmed: emptyTable(), had: emptyTable(), repeated: emptyTable(), open: emptyTable(), done: emptyTable(), flying: emptyTable() };
 
 /** So many copies are remembered whose end is known. */
 const DONE_MAX = 64;
@@ -53,7 +56,7 @@ const DONE_MAX = 64;
 export const recorded: readonly string[] = [...Object.keys(deliveryNotes).sort(), 'intervention', 'drop'];
 
 function newCopy(name: CopyName, storedAt: Nanoseconds): Copy {
-  return { ...name, storedAt, keeper: null, home: null, lasting: false, attempts: [], stored: 0, returned: 0, lost: null };
+  return { ...name, storedAt, keeper: null, home: null, lasting: false, attempts: [], stored: 0, returned: 0, deadAt: null, lost: null };
 }
 
 function copyKey({ origin, number, group }: CopyName): string {
@@ -75,7 +78,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
   const node = String(args['node']);
   const number = Number(args['number']);
   if (key === 'broker.publish') return published(ledger, args, event);
-  if (key === 'broker.confirm') return { ...ledger, confirmed: withHad(ledger.confirmed, { origin: node, topic: '', number }) };
+  if (key === 'broker.confirm') return { ...ledger, confirms: ledger.confirms + 1, confirmed: withHad(ledger.confirmed, { origin: node, topic: '', number }) };
   if (key === 'broker.repeat') return { ...ledger, repeated: withHad(ledger.repeated, { origin: node, topic: '', number }) };
   const name = { origin: String(args['origin']), number, group: String(args['group']) };
   const place = copyKey(name);
@@ -84,7 +87,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
   const copy = typeof args['from'] === 'string' ? withAttempt(known, args['from'], { until: time, end: 'returned' }) : known;
   switch (key) {
     case 'broker.store':
-      return kept(landed(ledger, { ...name, group: '' }), { ...copy, keeper: node, home: node, lasting: args['lasting'] === true, stored: copy.stored + 1, lost: null });
+      return kept(landed(ledger, { ...name, group: '' }), { ...copy, keeper: node, home: node, lasting: args['lasting'] === true, stored: copy.stored + 1, deadAt: null, lost: null });
     case 'broker.deliver':
       return kept(landed(ledger, name), withTry(args['keeper'] === undefined ? copy : { ...copy, keeper: String(args['keeper']), lasting: true }, node, time));
     case 'broker.work':
@@ -95,6 +98,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     case 'broker.forget':
       return kept(ledger, withAttempt(copy, node, { until: time, end: 'returned' }));
     case 'broker.settle':
+      if (args['dead'] === true) return kept(ledger, { ...copy, keeper: null, deadAt: time });
       return kept(copy.attempts.length === 0 ? flown(ledger, name, event) : ledger, { ...copy, keeper: null });
     case 'broker.return':
       return kept(ledger, { ...copy, keeper: node, returned: copy.returned + 1 });
@@ -142,8 +146,8 @@ function withAttempt(copy: Copy, node: NodeId, change: Partial<Attempt>): Copy {
 }
 
 /** Whether nothing more can happen to it. */
-function isOver({ keeper, attempts, lost: isLost }: Copy): boolean {
-  return isLost !== null || (keeper === null && attempts.length > 0 && attempts.every(({ end }) => end !== null));
+function isOver({ keeper, attempts, deadAt, lost: isLost }: Copy): boolean {
+  return isLost !== null || deadAt !== null || (keeper === null && attempts.length > 0 && attempts.every(({ end }) => end !== null));
 }
 
 function kept(ledger: Ledger, copy: Copy): Ledger {

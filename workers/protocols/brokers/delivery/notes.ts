@@ -16,7 +16,7 @@ const reasons = { crash: [], full: [], refused: [], expired: [], unroutable: [],
  * - `deliver`: a consumer has it, for the `attempt`-th time; `work`: and begins with it; `handle`: and is done.
  * - `reject`: it cannot handle it; `forget`: it cannot answer for it any more. In both cases others may.
  * - `from` names a consumer that had it and gave it up.
- * - `settle`: the broker lets go of it, because it was acknowledged or because nobody has to acknowledge.
+ * - `settle`: the broker lets go of it, because it was acknowledged or because nobody has to acknowledge; `dead`: because it is dead-lettered.
  * - Where messages are read from a log, `form` is `log`: nobody counts deliveries, and `keeper` is the broker that gives the message again.
  * - `return`: it waits again. `lose`: nobody will get it any more; `form` says why.
  */

@@ -1,4 +1,6 @@
 import type { ProtocolEntry } from '../../../model/protocol.ts';
+import { deliveries } from '../delivery/deliveries.ts';
+import { handledRate } from '../delivery/throughput.ts';
 import { kafkaUnsimulated } from '../unsimulated.ts';
 import { kafkaBytes } from './bytes.ts';
 import { kafkaBugs } from './bugs.ts';
@@ -17,6 +19,6 @@ export const kafkaDefinition: ProtocolEntry = {
   requests: kafkaRequests,
   invariants: kafkaInvariants,
   metrics: kafkaMetrics,
-  charts: [kafkaLag],
+  charts: [kafkaLag, handledRate, deliveries],
   bugs: kafkaBugs,
 };

@@ -1,5 +1,6 @@
 import type { ProtocolEntry } from '../../../model/protocol.ts';
 import { deliveries } from '../delivery/deliveries.ts';
+import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { mqttUnsimulated } from '../unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
 import { mqttBugs, mqttInvariants, mqttMetrics } from './checks.ts';
@@ -7,4 +8,4 @@ import { mqttView } from './panels.ts';
 import { mqtt } from './protocol.ts';
 import { mqttRequests, mqttSettings } from './settings.ts';
 
-export const mqttDefinition: ProtocolEntry = { protocol: mqtt, bytes: mqttBytes, view: mqttView, settings: mqttSettings, unsimulated: mqttUnsimulated, requests: mqttRequests, invariants: mqttInvariants, metrics: mqttMetrics, charts: [deliveries], bugs: mqttBugs };
+export const mqttDefinition: ProtocolEntry = { protocol: mqtt, bytes: mqttBytes, view: mqttView, settings: mqttSettings, unsimulated: mqttUnsimulated, requests: mqttRequests, invariants: mqttInvariants, metrics: mqttMetrics, charts: [deliveries, publishedRate, handledRate], bugs: mqttBugs };

@@ -8,9 +8,10 @@ import { definitionsOf } from './definitions.ts';
 import { handshake } from './handshake.ts';
 import { pulse } from './link.ts';
 import { emptyQueue, headOf, recovered } from './queue.ts';
-import { deliver, follow, hand, isCopied, isFull, refuse, requeued, rulesOf, say, settle, store, tagKey } from './queueing.ts';
+import { deliver, follow, hand, isCopied, isFull, overflowed, refuse, requeued, rulesOf, say, settle, store, tagKey } from './queueing.ts';
 import { route } from './routing.ts';
 import type { BrokerState, Channel, Logged, Message, Process, Queue } from './state.ts';
+import { deleteIfUnused, renew, UNUSED } from './unused.ts';
 
 type Disk = { readonly queues: BrokerState['queues'] };
 
@@ -29,6 +30,7 @@ export function startBroker(self: Process, disk: Json | undefined): BrokerState 
   self.tell('tcp', { kind: 'listen' });
   pulse(self);
   const state: BrokerState = { role: 'broker', definitions, queues: tableFrom(names, queues), channels: emptyTable(), unsynced: [], expiry: null, leads: false };
+  for (const name of names) renew(self, state, name);
   return watchHeads(self, state);
 }
 
@@ -62,6 +64,7 @@ function hear(self: Process, state: BrokerState, key: string, message: Message):
     case 'Get': {
       const queue = tableGet(state.queues, message.queue);
       if (!queue) return closeChannel(self, state, key, 404, `NOT_FOUND - no queue '${message.queue}' in vhost '/'`);
+      renew(self, state, queue.name);
       const head = headOf(queue);
       return head ? hand(self, state, queue.name, head, key, false, { left: queue.ready.size - 1 }) : say(self, state, key, { kind: 'GetEmpty' });
     }
@@ -93,7 +96,7 @@ function publish(self: Process, state: BrokerState, key: string, message: Extrac
   // What has copies is confirmed when most of them have it: the last one in the log tells so.
   const last = confirms && refusing.length === 0 ? copies.findLast((queue) => isCopied(self, state, queue)) : undefined;
   for (const queue of copies) if (!refusing.includes(queue)) after = store(self, after, queue, content, queue === last ? { channel: key, tag } : null);
-  for (const queue of refusing) self.note('broker.lose', { ...named, group: queue, form: 'refused' });
+  for (const queue of refusing) after = overflowed(self, after, queue, content);
   if (!confirms || last !== undefined) return after;
   if (refusing.length > 0) return say(self, after, key, { kind: 'Nack', tag, multiple: false, requeue: false });
   const waitsForDisk = content.persistent && queues.some((queue) => rulesOf(state, queue).durable) && !self.bug('confirmed-unsynced');
@@ -101,16 +104,23 @@ function publish(self: Process, state: BrokerState, key: string, message: Extrac
 }
 
 /** What was delivered under a tag, or under all tags up to it, is settled. A tag that nobody knows closes the channel. */
-function answer(self: Process, state: BrokerState, key: string, { tag, multiple }: { readonly tag: number; readonly multiple: boolean }, settled: (state: BrokerState, queue: string, place: string) => BrokerState): BrokerState {
+function answer(self: Process, state: BrokerState, key: string, { tag, multiple }: { readonly tag: number; readonly multiple: boolean }, settled: Release): BrokerState {
   const channel = tableGet(state.channels, key)!;
   const tags = multiple ? tableKeys(channel.unacknowledged).filter((each) => tag === 0 || each <= tagKey(tag)) : [tagKey(tag)];
   const places = tags.flatMap((each) => tableGet(channel.unacknowledged, each) ?? []);
   if (places.length < tags.length || (places.length === 0 && tag !== 0)) return closeChannel(self, state, key, 406, `PRECONDITION_FAILED - unknown delivery tag ${tag}`);
   const unacknowledged = tags.reduce((left, each) => tableRemove(left, each), channel.unacknowledged);
   const without = { ...state, channels: tableSet(state.channels, key, { ...channel, unacknowledged }) };
-  // Of several that go back, the first ones come first again.
-  const after = places.reduce((before, { queue, place }) => settled(before, queue, place), without);
-  return [...new Set(places.map(({ queue }) => queue))].reduce((before, queue) => deliver(self, before, queue), after);
+  return release(self, without, places, settled);
+}
+
+type Release = (state: BrokerState, queue: string, place: string) => BrokerState;
+
+/** Ends deliveries whose queues still exist. Only then these deliver again, so that requeued messages keep their order. */
+function release(self: Process, state: BrokerState, places: readonly { readonly queue: string; readonly place: string }[], each: Release): BrokerState {
+  const left = places.filter(({ queue }) => tableGet(state.queues, queue));
+  const after = left.reduce((before, { queue, place }) => each(before, queue, place), state);
+  return [...new Set(left.map(({ queue }) => queue))].reduce((before, queue) => deliver(self, before, queue), after);
 }
 
 /** A mistake closes the whole channel; what it had not acknowledged waits again. */
@@ -129,10 +139,11 @@ function endChannel(self: Process, state: BrokerState, key: string): BrokerState
   tableForEach(state.queues, (_queue, name) => {
     const queue = tableGet(after.queues, name)!;
     const consumers = queue.consumers.filter((consumer) => consumer.channel !== key);
-    if (consumers.length < queue.consumers.length) after = { ...after, queues: tableSet(after.queues, name, { ...queue, consumers }) };
+    if (consumers.length === queue.consumers.length) return;
+    renew(self, after, name);
+    after = { ...after, queues: tableSet(after.queues, name, { ...queue, consumers }) };
   });
-  if (!self.bug('unacknowledged-forgotten')) for (const { queue, place } of places) after = requeued(self, after, queue, place, channel.peer);
-  return [...new Set(places.map(({ queue }) => queue))].reduce((before, queue) => deliver(self, before, queue), after);
+  return release(self, after, places, (before, queue, place) => (self.bug('unacknowledged-forgotten') ? before : requeued(self, before, queue, place, channel.peer)));
 }
 
 /** A program is turned away: it comes again, to the next broker. */
@@ -164,6 +175,7 @@ export function connectionEnded(self: Process, state: BrokerState, peer: NodeId,
 }
 
 export function expireAtBroker(self: Process, state: BrokerState, timer: string): BrokerState {
+  if (timer.startsWith(UNUSED)) return written(self, state, watchHeads(self, deleteIfUnused(self, state, timer.slice(UNUSED.length))));
   switch (timer) {
     case 'expire':
       return written(self, state, watchHeads(self, tableKeys(state.queues).reduce<BrokerState>((after, queue) => deliver(self, after, queue), { ...state, expiry: null })));

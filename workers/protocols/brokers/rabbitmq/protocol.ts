@@ -12,7 +12,7 @@ import type { Config, Message, Request, State, Timer } from './state.ts';
 /** Producers, brokers and consumers; TCP below them carries what they say. */
 export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
   name: 'rabbitmq',
-  behaviour: 1,
+  behaviour: 2,
   header: LOWER_HEADERS,
   settling: () => 0,
   size: sizeOf,

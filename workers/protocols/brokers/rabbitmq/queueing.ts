@@ -35,6 +35,14 @@ export function isFull(self: Process, state: BrokerState, name: string): boolean
   return overflow !== 'drop-head' && isOver(tableGet(state.queues, name)!, rules, length - 1);
 }
 
+/** A full queue refuses a message; with `reject-publish-dlx` it is dead-lettered as well. */
+export function overflowed(self: Process, state: BrokerState, name: string, content: Content): BrokerState {
+  const rules = rulesOf(state, name);
+  if (limitsOf(self.config, rules).overflow === 'reject-publish-dlx' && rules.deadExchange !== null) return bury(self, state, name, itemOf(self, state, name, content), 'maxlen');
+  self.note('broker.lose', { node: self.id, origin: content.origin, number: content.number, group: name, form: 'refused' });
+  return state;
+}
+
 /** Messages that were delivered and not acknowledged do not count. */
 function isOver({ ready }: Queue, { maxBytes }: QueueRules, length: number): boolean {
   if (ready.size > length) return true;
@@ -114,12 +122,14 @@ export function deliver(self: Process, state: BrokerState, name: string): Broker
     const queue = tableGet(after.queues, name)!;
     const head = headOf(queue);
     if (!head) return after;
-    if (head.item.expiresAt !== null && head.item.expiresAt <= self.now) {
+    const at = queue.consumers.findIndex((consumer, place) => hasRoom(consumer, self) && (!single || place === 0));
+    const consumer = queue.consumers[at];
+    const left = (head.item.expiresAt ?? Infinity) - self.now;
+    // With a TTL of 0 a message is delivered if a consumer can take it at once.
+    if (left < 0 || (left === 0 && !consumer)) {
       after = bury(self, leave(self, after, queue, head.place), name, head.item, 'expired');
       continue;
     }
-    const at = queue.consumers.findIndex((consumer, place) => hasRoom(consumer, self) && (!single || place === 0));
-    const consumer = queue.consumers[at];
     if (!consumer) return after;
     const held = consumer.noAck ? 0 : consumer.held + 1;
     const consumers = single ? [{ ...consumer, held }, ...queue.consumers.slice(1)] : [...queue.consumers.toSpliced(at, 1), { ...consumer, held }];
@@ -162,23 +172,22 @@ export function settle(self: Process, state: BrokerState, name: string, place: s
   return leave(self, state, relieved(queue, channel), place);
 }
 
-/** A delivery was refused: for good, or until the message has come back too often. */
+/** A delivery was rejected. */
 export function refuse(self: Process, state: BrokerState, name: string, place: string, channel: string, requeue: boolean): BrokerState {
   const queue = relieved(tableGet(state.queues, name)!, channel);
   const item = tableGet(queue.held, place);
   if (!item) return state;
-  const rules = rulesOf(state, name);
-  const isTooMuch = rules.quorum && item.attempts > limitsOf(self.config, rules).deliveries;
-  if (!requeue || isTooMuch) return bury(self, leave(self, state, queue, place), name, item, requeue ? 'delivery_limit' : 'rejected', tableGet(state.channels, channel)!.peer);
-  return requeued(self, withQueue(state, queue), name, place, tableGet(state.channels, channel)!.peer);
+  const { peer } = tableGet(state.channels, channel)!;
+  return requeue ? requeued(self, withQueue(state, queue), name, place, peer) : bury(self, leave(self, state, queue, place), name, item, 'rejected', peer);
 }
 
-/** A message waits again, in its old place. In a full queue it is the head, and is dropped first. */
+/** A message waits again, in its old place, unless it has come back too often. In a full queue it is the head, and is dropped first. */
 export function requeued(self: Process, state: BrokerState, name: string, place: string, from: string): BrokerState {
   const queue = tableGet(state.queues, name)!;
   const item = tableGet(queue.held, place);
   if (!item) return state;
   const rules = rulesOf(state, name);
+  if (rules.quorum && item.attempts > limitsOf(self.config, rules).deliveries) return bury(self, leave(self, state, queue, place), name, item, 'delivery_limit', from);
   self.note('broker.return', { node: self.id, origin: item.origin, number: item.number, group: name, from, attempt: item.attempts, priority: item.priority ?? 0 });
   if (self.bug('requeued-last')) return withQueue(state, put(forget(queue, place), { ...item, redelivered: true }, rules.maxPriority));
   return trim(self, withQueue(state, giveBack(queue, place)), name);
@@ -199,7 +208,7 @@ function bury(self: Process, state: BrokerState, name: string, item: Item, reaso
     return state;
   }
   self.note('rabbitmq.dead-letter', { ...named, to: queues.join(', '), attempts, form: reason });
-  self.note('broker.settle', { ...named, waiting: tableGet(state.queues, name)!.ready.size });
+  self.note('broker.settle', { ...named, waiting: tableGet(state.queues, name)!.ready.size, dead: true });
   return queues.reduce((after, queue) => store(self, after, queue, dead), state);
 }
 

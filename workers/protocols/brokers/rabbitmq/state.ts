@@ -134,5 +134,5 @@ export type ClientState = {
 };
 
 export type State = ClientState | BrokerState;
-export type Timer = 'publish' | 'handled' | 'connect' | 'beat' | 'look' | 'expire' | 'sync';
+export type Timer = 'publish' | 'handled' | 'connect' | 'beat' | 'look' | 'expire' | 'sync' | `unused:${string}`;
 export type Process = Self<Config, Message, Timer>;

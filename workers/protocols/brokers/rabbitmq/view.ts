@@ -39,10 +39,11 @@ export const rabbitmqLooks: ProtocolLooks<Message> = {
     'rabbitmq.silent': { weight: 88, slots: ['node', 'from', 'heartbeat'] },
     'rabbitmq.close': { weight: 88, slots: ['node', 'from', 'code', 'text'] },
     'rabbitmq.dead-letter': { weight: 86, slots: [...named, 'to', 'attempts'], about, forms: { rejected: [], expired: [], maxlen: [], delivery_limit: [] } },
+    'rabbitmq.unused': { weight: 88, slots: ['node', 'group', 'expires', 'messages'] },
     'rabbitmq.returned': { weight: 82, slots: ['node', 'number', 'key'] },
     'rabbitmq.refused': { weight: 82, slots: ['node', 'number', 'took'] },
     'rabbitmq.recover': { weight: 88, slots: ['node', 'messages'] },
     'rabbitmq.lead': { weight: 88, slots: ['node', 'messages', 'brokers'] },
-    'rabbitmq.ignored': { weight: 60, slots: ['node', 'argument'] },
+    'rabbitmq.ignored': { weight: 80, slots: ['node', 'argument'] },
   },
 };

@@ -1,5 +1,6 @@
 import type { ProtocolEntry } from '../../../model/protocol.ts';
 import { deliveries } from '../delivery/deliveries.ts';
+import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { zeromqUnsimulated } from '../unsimulated.ts';
 import { zeromqBytes } from './bytes.ts';
 import { zeromqBugs, zeromqInvariants, zeromqMetrics } from './checks.ts';
@@ -7,4 +8,4 @@ import { zeromqView } from './panels.ts';
 import { zeromq } from './protocol.ts';
 import { zeromqSettings } from './settings.ts';
 
-export const zeromqDefinition: ProtocolEntry = { protocol: zeromq, bytes: zeromqBytes, view: zeromqView, settings: zeromqSettings, unsimulated: zeromqUnsimulated, invariants: zeromqInvariants, metrics: zeromqMetrics, charts: [deliveries], bugs: zeromqBugs };
+export const zeromqDefinition: ProtocolEntry = { protocol: zeromq, bytes: zeromqBytes, view: zeromqView, settings: zeromqSettings, unsimulated: zeromqUnsimulated, invariants: zeromqInvariants, metrics: zeromqMetrics, charts: [deliveries, publishedRate, handledRate], bugs: zeromqBugs };

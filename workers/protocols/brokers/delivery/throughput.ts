@@ -1,0 +1,38 @@
+/** Messages a second that each producer publishes and each consumer handles. */
+import type { ChartFold } from '../../../model/chart.ts';
+import { emptyTable, tableFrom, tableGet, tableKeys, tableSet, type Table } from '../../../model/table.ts';
+import { SECOND, type Nanoseconds } from '../../../model/time.ts';
+import { withPoint, type Curve } from '../../curves.ts';
+
+/** `counts`: by node, in the second that ends at `until`. */
+type Rates = { readonly until: Nanoseconds; readonly counts: Table<number>; readonly curves: readonly Curve[] };
+
+/** A second's count is drawn from its end on, when it is known. */
+function upTo(rates: Rates, time: Nanoseconds): Rates {
+  const { until, counts } = rates;
+  if (time < until) return rates;
+  const nodes = tableKeys(counts);
+  let { curves } = rates;
+  for (const node of nodes) {
+    curves = withPoint(curves, node, [until, tableGet(counts, node)!]);
+    if (time >= until + SECOND) curves = withPoint(curves, node, [until + SECOND, 0]);
+  }
+  return { until: time - (time % SECOND) + SECOND, counts: tableFrom(nodes, nodes.map(() => 0)), curves };
+}
+
+function rateOf(note: string, id: string): ChartFold {
+  return {
+    name: `broker.${id}`,
+    on: [note],
+    initial: { until: SECOND, counts: emptyTable<number>(), curves: [] },
+    step(value, { node, effects, time }) {
+      const rates = upTo(value as Rates, time);
+      const more = effects.filter((effect) => effect.kind === 'note' && effect.key === note).length;
+      return { ...rates, counts: tableSet(rates.counts, node!, (tableGet(rates.counts, node!) ?? 0) + more) };
+    },
+    read: (value, time) => ({ charts: [{ kind: 'lines', id, title: { key: `broker.chart.${id}` }, unit: 'count', lines: upTo(value as Rates, time).curves }], warnings: [] }),
+  };
+}
+
+export const publishedRate = rateOf('broker.publish', 'published');
+export const handledRate = rateOf('broker.handle', 'handled');
