@@ -11,7 +11,7 @@ import { Act } from '../inspector/Head.tsx';
 import { EachField, FIELDS_MAX, OneField, SettingField, Switch } from './fields.tsx';
 import { offersAt } from './here.ts';
 import { ChoiceButton } from './PolicyButton.tsx';
-import { applies, controlsAt, deedOf, holderOf, named, OPEN_MAX, parameterOf, withMember } from './settings.ts';
+import { applies, controlsAt, deedOf, holderOf, named, OPEN_MAX, parameterOf, spelledOut, withMember } from './settings.ts';
 import { useSettings, type Settings } from './useSettings.ts';
 import './controls.css';
 
@@ -63,7 +63,7 @@ function ControlRow({ session, node, protocol, control, settingsOn }: RowProps):
   const text = useText();
   const { scenario } = session.store.getState().info;
   const { setting, at, each, members } = control;
-  const settings = settingsOn(protocol, holderOf(control, settingsOn(protocol, node), node));
+  const settings = spelledOut(control, settingsOn(protocol, holderOf(control, settingsOn(protocol, node), node)));
   const name = text(members || (each !== undefined && at === each) ? `setting.${setting}.one` : `setting.${setting}`);
   const change = (value: Json): void => void session.act(deedOf(control, settings, protocol, node, value));
   const field = <ControlField control={control} settings={settings} node={node} parameter={parameterOf(scenario, protocol, control)} name={name} change={change} />;

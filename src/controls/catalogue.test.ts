@@ -1,9 +1,10 @@
 // Every setting that can be changed while a run plays is written about in both languages, and offers what its parameter allows.
 import { describe, expect, test } from 'vitest';
 import { balancingScenarios } from '../../workers/protocols/balancing/scenarios.ts';
+import { registry } from '../../workers/protocols/registry.ts';
 import { loadChinese, loadProtocols } from '../i18n/catalogue.ts';
-import { controlsOf } from './catalogue.ts';
-import { applies, controlsAt, OPEN_MAX, parameterOf, settingsOf } from './settings.ts';
+import { controlsOf, declared } from './catalogue.ts';
+import { applies, controlsAt, OPEN_MAX, parameterOf, settingsOf, spelledOut, stepped } from './settings.ts';
 
 const english = await loadProtocols(['balance']);
 const chinese = await loadChinese();
@@ -42,4 +43,17 @@ test.each(balancingScenarios.filter(({ id }) => id !== 'balance').map((scenario)
     const shown = controlsAt(controlsOf(scenario, 'balance'), settings, id).filter((control) => applies(control, settings));
     expect(shown.length).toBeLessThanOrEqual(OPEN_MAX);
   }
+});
+
+test('the page knows every protocol that has a setting to change while it runs', () => {
+  const live = registry.filter(({ settings }) => Object.values(settings).some((setting) => setting.live));
+  expect(live.map(({ protocol }) => protocol.name).filter((name) => !declared.has(name))).toEqual([]);
+});
+
+test('a node beyond the end of a list that repeats has its last value', () => {
+  expect(spelledOut({ setting: 'times', at: 'nodes', each: 'nodes', repeats: true }, { nodes: ['a', 'b', 'c'], times: [7, 9] })['times']).toEqual([7, 9, 9]);
+});
+
+test('half of an integer is an integer, and more than 0 is 1', () => {
+  expect([stepped('double', 5, -1, { type: 'integer' }), stepped('double', 0, 1, { type: 'integer' })]).toEqual([2, 1]);
 });

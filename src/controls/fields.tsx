@@ -54,7 +54,7 @@ export function SettingField({ parameter, setting, step, value, name, change }: 
 type StepperProps = {
   readonly step: NonNullable<Control['step']>;
   readonly value: number;
-  readonly range: Pick<Parameter, 'minimum' | 'maximum'>;
+  readonly range: Parameter;
   readonly name: string;
   readonly change: (value: number) => void;
   readonly children: ReactNode;

@@ -43,6 +43,13 @@ export function named(settings: JsonObject, key: string): readonly NodeId[] {
 /** What a node has that was given nothing: weight 1, speed 1. */
 export const USUAL = 1;
 
+/** The settings with a value for each node, where the last one of a list also holds for the nodes after it. */
+export function spelledOut({ setting, each, repeats }: Control, settings: JsonObject): JsonObject {
+  const list = settings[setting];
+  if (!repeats || each === undefined || !Array.isArray(list)) return settings;
+  return { ...settings, [setting]: named(settings, each).map((_node, place): Json => list[place] ?? list.at(-1) ?? 0) };
+}
+
 /** The parameter that says what a setting may be. */
 export function parameterOf({ parameters }: Pick<Scenario, 'parameters'>, protocol: string, { setting }: Pick<Control, 'setting'>): Parameter | undefined {
   return parameters.find(({ sets }) => sets.some((set) => set.protocol === protocol && set.config === setting));
@@ -103,8 +110,9 @@ export function withMember(settings: JsonObject, setting: string, node: NodeId, 
 }
 
 /** A number made more (1) or less (−1), within what the parameter allows. */
-export function stepped(step: NonNullable<Control['step']>, value: number, direction: 1 | -1, { minimum = -Infinity, maximum = Infinity }: Pick<Parameter, 'minimum' | 'maximum'>): number {
+export function stepped(step: NonNullable<Control['step']>, value: number, direction: 1 | -1, { type, minimum = -Infinity, maximum = Infinity }: Partial<Parameter>): number {
   const unit = step === 'one' ? 1 : 10 ** Math.floor(Math.log10(Math.max(value, 1e-3) / 5));
   const next = step === 'double' ? (direction > 0 ? value * 2 : value / 2) : value + direction * unit;
-  return Math.min(maximum, Math.max(minimum, Number(next.toPrecision(12))));
+  const whole = direction > 0 ? Math.max(1, Math.ceil(next)) : Math.floor(next);
+  return Math.min(maximum, Math.max(minimum, type === 'integer' || type === 'duration' ? whole : Number(next.toPrecision(12))));
 }

@@ -13,6 +13,8 @@ export type Live = {
   readonly to?: string;
   /** Its value is a list: one for each of the nodes that the configuration names under this key, with whom it is shown as well. */
   readonly each?: string;
+  /** With `each`: the last value of the list also holds for the nodes after it. */
+  readonly repeats?: true;
   /** Its value is a list of nodes, those for which it holds. Needs no parameter. */
   readonly members?: true;
   /** Its value is a node: every node offers to be it, by the text `setting.NAME.here`. */

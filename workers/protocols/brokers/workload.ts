@@ -23,7 +23,7 @@ export const workloadSettings = {
   /** The key of each message, in turn: a routing key, a key that chooses the partition, a topic. */
   messageKeys: { type: 'text', list: true, default: [], ...workload },
   /** How long each consumer needs for a message, in their order; the last value also holds for all after it. */
-  handling: { type: 'duration', list: true, default: [100 * MILLISECOND], maximum: HOUR, ...workload, live: { at: 'consumers', each: 'consumers', step: 'double' } },
+  handling: { type: 'duration', list: true, default: [100 * MILLISECOND], maximum: HOUR, ...workload, live: { at: 'consumers', each: 'consumers', repeats: true, step: 'double' } },
   handlingSpread: { type: 'text', choices: ['constant', 'exponential'], default: 'constant', ...workload },
   /** When the first message is sent. */
   publishFrom: { type: 'duration', default: 0, maximum: DAY, ...workload },

@@ -1,4 +1,3 @@
-import type { Live } from '../../../model/control.ts';
 import type { Requests, Settings } from '../../../model/setting.ts';
 import { workloadSettings } from '../workload.ts';
 
@@ -14,7 +13,6 @@ const interval = { ...time, minimum: 1 } as const;
 const producing = { group: 'producer' } as const;
 const consuming = { group: 'consumer' } as const;
 const keeping = { group: 'broker' } as const;
-const choosing = (id: string, ...choices: readonly string[]) => ({ at: 'producers', groups: [{ id, choices }] }) as const satisfies Live;
 
 /**
  * Names, units and defaults of Kafka 4.0 (kafka.apache.org/40/documentation, "Configuration"): what ends in `.ms` is a number of milliseconds.
@@ -49,7 +47,7 @@ export const kafkaSettings = {
   'log.cleaner.min.cleanable.ratio': { type: 'number', default: 0.5, minimum: 0, maximum: 1, ...keeping },
 
   // Producers
-  acks: { type: 'text', choices: ['0', '1', 'all'], default: 'all', ...producing, live: choosing('acks', '0', '1', 'all') },
+  acks: { type: 'text', choices: ['0', '1', 'all'], default: 'all', ...producing, live: { at: 'producers' } },
   'enable.idempotence': { type: 'boolean', default: true, ...producing },
   /** With one, consumers that write do that in transactions, in which they also commit. */
   'transactional.id': { type: 'text', default: '', fixed: true, ...producing },

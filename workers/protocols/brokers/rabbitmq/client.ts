@@ -2,7 +2,7 @@
 import type { Json } from '../../../model/json.ts';
 import { emptyTable, tableValues } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
-import { receiveDelivery } from './consumer.ts';
+import { hasOldPrefetch, receiveDelivery } from './consumer.ts';
 import { handshake } from './handshake.ts';
 import { isOpen, pulse, say } from './link.ts';
 import { confirmed, planPublish, sendWaiting } from './producer.ts';
@@ -14,7 +14,7 @@ export function startClient(self: Process, disk: Json | undefined): ClientState 
   const { producers, consumers } = self.config;
   const part = producers.includes(self.id) ? 'producer' : consumers.includes(self.id) ? 'consumer' : 'program';
   const number = typeof disk === 'number' ? disk : 0;
-  const state: ClientState = { role: 'client', part, link: noLink, number, published: 0, unconfirmed: emptyTable(), unsent: [], line: [], until: null, handled: 0 };
+  const state: ClientState = { role: 'client', part, link: noLink, number, published: 0, unconfirmed: emptyTable(), unsent: [], line: [], until: null, handled: 0, prefetch: null };
   if (part === 'producer') planPublish(self, number);
   return connect(self, state);
 }
@@ -22,9 +22,10 @@ export function startClient(self: Process, disk: Json | undefined): ClientState 
 /** Nobody else uses this number, not even after a restart. */
 const CONNECTIONS = 1_000_000_000;
 
-function connect(self: Process, state: ClientState): ClientState {
+/** @param onward 1: to the next broker of the list; 0: to the same one */
+function connect(self: Process, state: ClientState, onward = 1): ClientState {
   const { brokers } = self.config;
-  const broker = brokers[(brokers.indexOf(state.link.broker) + 1) % brokers.length];
+  const broker = brokers[(brokers.indexOf(state.link.broker) + onward) % brokers.length];
   if (broker === undefined) return state;
   const connection = 1 + self.random(CONNECTIONS);
   self.tell('tcp', { kind: 'open', peer: broker, connection });
@@ -57,7 +58,16 @@ function opened(self: Process, state: ClientState): ClientState {
   if (state.part !== 'consumer') return sendWaiting(self, state);
   const { consumers, consume, prefetch } = self.config;
   const queue = consume[Math.min(consumers.indexOf(self.id), consume.length - 1)]!;
-  return say(self, state, { kind: 'Consume', queue, prefetch, noAck: self.config['no-ack'] });
+  return say(self, { ...state, prefetch }, { kind: 'Consume', queue, prefetch, noAck: self.config['no-ack'] });
+}
+
+/** `basic.qos` holds only for later subscriptions. So a consumer with a new prefetch finishes its message, and then connects again. */
+export function followPrefetch(self: Process, state: ClientState): ClientState {
+  if (state.until !== null || !hasOldPrefetch(self, state)) return state;
+  self.note('rabbitmq.resubscribe', { node: self.id, prefetch: self.config.prefetch });
+  const closed = lostLink(self, state, true);
+  self.clearTimer('connect');
+  return connect(self, closed, 0);
 }
 
 /** The connection is no more. What was delivered over it belongs to the broker again; only what is being worked on goes on. */
@@ -71,7 +81,7 @@ function lostLink(self: Process, state: ClientState, says: boolean): ClientState
     if (self.config['no-ack']) self.note('broker.lose', { ...named, form: 'unacknowledged' });
     else self.note('broker.forget', named);
   }
-  return { ...state, unsent, unconfirmed: emptyTable(), line: state.line.slice(0, begun), link: { ...state.link, connection: 0 } };
+  return { ...state, prefetch: null, unsent, unconfirmed: emptyTable(), line: state.line.slice(0, begun), link: { ...state.link, connection: 0 } };
 }
 
 export function endedAtClient(self: Process, state: ClientState, peer: NodeId, connection: number): ClientState {

@@ -10,10 +10,15 @@ export function receiveDelivery(self: Process, state: ClientState, message: Extr
   return beginWork(self, { ...state, line: [...state.line, message] });
 }
 
+/** Without acknowledgements the prefetch means nothing. */
+export function hasOldPrefetch({ config }: Process, { prefetch }: ClientState): boolean {
+  return prefetch !== null && prefetch !== config.prefetch && !config['no-ack'];
+}
+
 /** Begins with the first message, if it is free. A program that is led by hand does nothing by itself. */
 function beginWork(self: Process, state: ClientState): ClientState {
   const [first] = state.line;
-  if (!first || state.until !== null || state.part !== 'consumer') return state;
+  if (!first || state.until !== null || state.part !== 'consumer' || hasOldPrefetch(self, state)) return state;
   const { origin, number, attempt, queue } = first;
   const takes = timeFor(self, origin, number);
   self.note('broker.work', { node: self.id, origin, number, group: queue, attempt, takes: takes / MILLISECOND });

@@ -3,7 +3,7 @@ import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { Told } from '../../consensus/raft/state.ts';
 import type { News } from '../../messaging/tcp/socket.ts';
 import { connectionEnded, expireAtBroker, heardOfRaft, receiveAtBroker, startBroker } from './broker.ts';
-import { askClient, endedAtClient, pulseAtClient, receiveAtClient, startClient } from './client.ts';
+import { askClient, endedAtClient, followPrefetch, pulseAtClient, receiveAtClient, startClient } from './client.ts';
 import { finishWork } from './consumer.ts';
 import { publishNext } from './producer.ts';
 import { sizeOf } from './size.ts';
@@ -22,11 +22,12 @@ export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
   expire(self, state, timer) {
     if (state.role === 'broker') return expireAtBroker(self, state, timer);
     if (timer === 'publish') return publishNext(self, state);
-    return timer === 'handled' ? finishWork(self, state) : pulseAtClient(self, state, timer);
+    return timer === 'handled' ? followPrefetch(self, finishWork(self, state)) : pulseAtClient(self, state, timer);
   },
   request: (self, state, request) => (state.role === 'client' ? askClient(self, state, request) : state),
   told(self, state, layer, data) {
     if (layer === 'raft' && state.role === 'broker') return heardOfRaft(self, state, data as Told);
+    if (layer === 'config' && state.role === 'client') return followPrefetch(self, state);
     if (layer !== 'tcp') return state;
     const { peer, connection } = data as News;
     return state.role === 'broker' ? connectionEnded(self, state, peer, connection) : endedAtClient(self, state, peer, connection);

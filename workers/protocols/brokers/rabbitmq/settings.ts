@@ -15,7 +15,7 @@ export const rabbitmqSettings = {
   definitions: { type: 'json', default: { queues: [{ name: 'work', durable: true }] }, fixed: true },
 
   /** A policy for all queues, where their own arguments say nothing else. 0: none. */
-  'message-ttl': { type: 'duration', default: 0, maximum: 365 * DAY, ...policy, live: { at: 'brokers', step: 'double' } },
+  'message-ttl': { type: 'duration', default: 0, maximum: 365 * DAY, ...policy, live: { at: 'brokers' } },
   'max-length': { type: 'integer', default: 0, minimum: 0, maximum: NO_LIMIT, ...policy, live: { at: 'brokers', step: 'one' } },
   overflow: { type: 'text', choices: ['drop-head', 'reject-publish', 'reject-publish-dlx'], default: 'drop-head', ...policy, live: { at: 'brokers' } },
   /** Of quorum queues: how often a message may come back; 0: as often as it does. */

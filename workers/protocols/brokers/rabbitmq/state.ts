@@ -131,6 +131,8 @@ export type ClientState = {
   readonly line: readonly (Delivery & { readonly connection: number })[];
   readonly until: Nanoseconds | null;
   readonly handled: number;
+  /** With which a consumer has subscribed; null while it has not. */
+  readonly prefetch: number | null;
 };
 
 export type State = ClientState | BrokerState;

@@ -20,6 +20,7 @@ export const texts = {
   'rabbitmq.recover.sentence': '<n>{node}</n> is back with what was on its disk: persistent messages in durable queues.',
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>, marked as redelivered',
   'rabbitmq.ignored.sentence': '<n>{node}</n> does not simulate <b>{argument}</b>, and goes on without it.',
+  'rabbitmq.resubscribe.sentence': '<n>{node}</n> reconnects with a prefetch of <b>{prefetch}</b>: a new prefetch applies only to new subscriptions.',
   'rabbitmq.unused.sentence': '<n>{node}</n> deletes the queue <b>{group}</b>: it has been unused for too long.',
   'rabbitmq.unused.why': '<v>x-expires</v>= <b>{expires}</b> ms; messages lost with it: <b>{messages}</b>',
   'rabbitmq.timer.publish.next': '{node} sends its next message',

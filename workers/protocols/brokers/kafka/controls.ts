@@ -1,0 +1,2 @@
+/** The page has names for these settings; some may be changed while a run plays. */
+export { kafkaSettings } from './settings.ts';
