@@ -37,7 +37,11 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   const text = useText();
   const runs = useRuns(session);
   const box = useRef<HTMLDivElement>(null);
-  const width = useWidth(box);
+  const whole = useWidth(box);
+  // Rows of messages or files are many: below each other, the second run would be out of sight.
+  const isList = useMeasures(session)?.activity?.some(({ name }) => name !== undefined) ?? false;
+  const columns = isList && whole >= runs.length * NARROW ? runs.map((run) => [run]) : [runs];
+  const width = Math.floor(whole / columns.length);
   const stretch = useStretch(session, lengthOf);
   const isNarrow = width < NARROW;
   const x = scaleLinear([stretch.from, stretch.until], [isNarrow ? 50 : 74, width - (isNarrow ? 8 : 176)]);
@@ -45,16 +49,20 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
     <section className="drawerpage scrolls activity" aria-label={text('drawer.activity')} tabIndex={0}>
       <ActivityKey session={session} />
-      <div ref={box}>
-        {runs.map((run) => <RunActivity key={run.letter} run={run} x={x} width={width} isNarrow={isNarrow} />)}
-        <TimeAxis x={x} width={width} session={session} />
+      <div ref={box} className="activitycolumns">
+        {columns.map((column) => (
+          <div key={column[0]?.letter}>
+            {column.map((run) => <RunActivity key={run.letter} run={run} x={x} width={width} isNarrow={isNarrow} />)}
+            <TimeAxis x={x} width={width} session={session} />
+          </div>
+        ))}
       </div>
     </section>
   );
 }
 
 /** Below this width (px) there is no room beside the drawing. */
-const NARROW = 640;
+const NARROW = 520;
 
 /** Rows of one node are told apart by their names. */
 const keyOf = ({ node, name = '' }: ActivityRow): string => `${node} ${name}`;

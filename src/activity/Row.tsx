@@ -9,7 +9,7 @@ import { useText } from '../i18n/text.ts';
 export type Sizes = { readonly bar: number; readonly pitch: number; readonly isDense: boolean };
 
 /** More rows than this stand closer together, so that they are seen at once. */
-const ROOMY = 9;
+const ROOMY = 6;
 
 export function sizesFor(rows: number): Sizes {
   return rows > ROOMY ? { bar: 11, pitch: 14, isDense: true } : { bar: 16, pitch: 22, isDense: false };
@@ -31,7 +31,7 @@ export function Row({ row, x, sizes }: { readonly row: ActivityRow; readonly x: 
   const atBar = bar / 2 + 2;
   return (
     <>
-      {spans.map((span) => <Span key={span.from} span={span} x={x} end={end} bar={bar} />)}
+      {spans.map((span) => <Span key={`${span.kind} ${span.from}`} span={span} x={x} end={end} bar={bar} />)}
       {sends.map(({ at, text }, place) => (
         <g key={`${at} ${text}`} className="sends" transform={`translate(${x(at)} 2)`}>
           <rect x={-1.5} width={3} height={bar} rx={1} />
@@ -50,7 +50,7 @@ function Span({ span: { kind, from, until, text }, x, end, bar }: { readonly spa
   const [left, right] = [Math.max(x(from), x.range()[0]!), x(until ?? end)];
   if (right < left || (kind !== 'works' && right === left)) return null;
   return (
-    <g className={kind}>
+    <g className={until === null ? `${kind} unended` : kind}>
       {kind === 'pauses' ? <path d={`M${left} ${2 + bar / 2}H${right}`} /> : <rect x={left} y={2} width={Math.max(LEAST, right - left)} height={bar} rx={2} />}
       {right - left > widthOf(text) + 12 ? <text x={left + 7} y={bar / 2 + 6}>{text}</text> : null}
     </g>

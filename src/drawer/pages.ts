@@ -14,8 +14,8 @@ export function isStacked({ store }: Session): boolean {
 
 /** At which page the drawer opens: a run that tells what its nodes do, or has charts, is read there. */
 export function firstPage(session: Session): 'activity' | 'streams' | 'charts' | 'spacetime' {
-  const { activity = false, charts = false } = session.store.getState().info;
-  if (activity) return 'activity';
+  const { activity = false, charts = false, scenario } = session.store.getState().info;
+  if (activity && !scenario.processes.some(({ protocol }) => viewOf(protocol)?.opensAtCharts)) return 'activity';
   if (hasStreams(session)) return 'streams';
   return charts ? 'charts' : 'spacetime';
 }

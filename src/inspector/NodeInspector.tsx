@@ -31,7 +31,9 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
   const what = node.processes.map(({ process }) => process).join(', ');
   const plain = up && what === '' ? spec.label : text(up ? 'inspector.node.up' : 'inspector.node.down', { label: spec.label, what });
   const subtitle = roleLine(node, text, sessionNames(session)) ?? (up || spec.name !== undefined ? plain : text('inspector.node.crashed'));
-  const panels = frame.panels.filter((panel) => panel.node === spec.id).flatMap(({ process, panels: own }) => own.map((panel) => ({ id: `${process} ${panel.id}`, panel })));
+  // What a run is about stands before the connections that carry it.
+  const rank = ({ process }: { readonly process: string }): number => (viewOf(process)?.seenThrough ? 0 : viewOf(process)?.streams ? 2 : 1);
+  const panels = frame.panels.filter((panel) => panel.node === spec.id).toSorted((a, b) => rank(a) - rank(b)).flatMap(({ process, panels: own }) => own.map((panel) => ({ id: `${process} ${panel.id}`, panel })));
   return (
     <>
       <Head session={session} picture={<NodePicture node={node} />} title={spec.name ?? spec.label} subtitle={subtitle}>

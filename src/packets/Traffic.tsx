@@ -62,6 +62,7 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
         <ColumnsMenu names={list?.names ?? []} />
       </div>
       {problem ? <FilterProblem problem={problem} /> : null}
+      {list || problem ? null : <p className="empty">{text('packets.reading')}</p>}
       {list?.events.length === 0 ? <p className="empty">{text('packets.none')}</p> : null}
       {list && list.events.length > 0 ? <Rows session={session} list={list} ask={setFirst} columns={columns} /> : null}
     </section>

@@ -16,6 +16,7 @@ export const texts = {
   'packets.damage': 'Damage byte {place}',
   'packets.damage.why': 'Like a bad cable: the checksum is not updated, so the receiver drops the packet.',
   'packets.none': 'No packet matches.',
+  'packets.reading': 'Reading the packets…',
   'packets.number': 'No.',
   'packets.time': 'Time',
   'packets.from': 'From',

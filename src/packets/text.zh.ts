@@ -17,6 +17,7 @@ export const texts: { readonly [Key in keyof typeof english]: string } = {
   'packets.damage': '破坏字节 {place}',
   'packets.damage.why': '如同线路故障：校验和不会重算，接收方会发现。',
   'packets.none': '没有匹配的数据包。',
+  'packets.reading': '正在读取数据包…',
   'packets.number': '序号',
   'packets.time': '时间',
   'packets.from': '来源',

@@ -11,7 +11,9 @@ import './streams.css';
 /** A segment's cell, the room for the names of the ends, and for what is folded (px). */
 const CELL = 48;
 const [NAMES, FOLD] = [44, 92];
-const [TOP, ROW, BETWEEN] = [40, 32, 34];
+const [TOP, ROW, BETWEEN] = [44, 32, 30];
+/** A cell grows with the digits of its number (px). */
+const DIGIT = 8;
 
 /** Both ends of a connection, byte under byte: what was sent, what has arrived, and what is missing. */
 export function Streams({ session }: { readonly session: Session }): ReactNode {
@@ -33,10 +35,11 @@ function Strips({ session, ends, width }: { readonly session: Session; readonly 
   const names = sessionNames(session);
   const { from, to, sender, receiver } = ends;
   const left = NAMES + FOLD;
-  const cells = Math.max(3, Math.floor((width - left - 8) / CELL));
+  const pitch = Math.max(CELL, DIGIT * (String(sender.written).length + 1));
+  const cells = Math.max(3, Math.floor((width - left - 8) / pitch));
   const size = cellBytes(ends, cells);
   const reach = reachOf(ends, cells, size);
-  const x = (byte: number): number => left + ((byte - reach.from) / size) * CELL;
+  const x = (byte: number): number => left + ((byte - reach.from) / size) * pitch;
   const [upper, lower] = [TOP, TOP + ROW + BETWEEN];
   const missing = receiver.beyond[0] ? receiver.beyond[0].from - receiver.received : 0;
   const kept = receiver.beyond.reduce((sum, part) => sum + part.to - part.from, 0);
@@ -57,7 +60,7 @@ function Strips({ session, ends, width }: { readonly session: Session; readonly 
   const summary = [...said.above, ...said.below].filter(([, , bytes]) => bytes > 0).map(([, name, bytes]) => text('streams.part', { name, count: bytes, bytes: formatCount(bytes) })).join('; ');
   return (
     <svg className="chart strips" width={width} height={lower + ROW + 40} role="img" aria-label={summary}>
-      <Labels parts={said.above} x={x} y={upper - 22} reach={reach} end={width} />
+      <Labels parts={said.above} x={x} y={upper - 26} reach={reach} end={width} />
       <End name={names.node(from)} y={upper} />
       <Fold bytes={reach.from - 1} y={upper} />
       {window[1] > window[0] ? <rect className="window" x={x(window[0]) - 2} y={upper - 4} width={x(window[1]) - x(window[0]) + 3} height={ROW + 8} rx={6} /> : null}

@@ -84,6 +84,8 @@ export interface ProtocolLooks<Message> {
   holds?(message: Message): { readonly process: string; readonly message: Json } | undefined;
   /** Where its messages are carried, they are seen in the place of what carries them. */
   readonly seenThrough?: true;
+  /** Its charts say more than what its nodes do over time: the drawer opens there. */
+  readonly opensAtCharts?: true;
   /** Its views tell of connections, byte by byte (`View.stream`). */
   readonly streams?: true;
   /** What it has promised stands on a disk, which a crash may take along. Where a view has a strip, that goes without saying. */

@@ -77,6 +77,8 @@ export type Line = {
 /** Messages in their order, drawn as a row of cells. */
 export type Queue = {
   readonly name: string;
+  /** What is routed into it, such as the keys of its bindings: below its name, where there is room. */
+  readonly takes?: string;
   /** As they stand from left to right, at most 32; where there are more, those at the left are left out. */
   readonly cells: readonly QueueCell[];
   /** How many there are, however many are shown. */

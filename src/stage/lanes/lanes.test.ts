@@ -12,7 +12,7 @@ import { choicesOf, laneRole, outText } from './choices.ts';
 import { lanesOf } from './lanes.ts';
 import { isLong } from './lines.ts';
 import { laneSizes, planLanes } from './plan.ts';
-import { shortened } from './queues.ts';
+import { firstShown, shortened } from './queues.ts';
 import { shadeOf, slotsOf } from './slots.ts';
 
 const wide = { width: 1424, height: 456 };
@@ -219,4 +219,9 @@ test('where messages stand in places beside the last column, it leaves them room
   const links = ['S1', 'S2'].map((server) => link('C1', server));
   const right = (rows: ReadonlyMap<string, number>): number => planLanes(each, links, wide, null, rows)!.positions.get('S1')!.x;
   expect(wide.width - right(new Map([['S1', 1]]))).toBeGreaterThan(wide.width - right(new Map()));
+});
+
+test('a worker with more messages than places still shows the one that it works on', () => {
+  const waiting = Array.from({ length: 8 }, () => ({ text: '', state: 'waits' as const }));
+  expect([firstShown(waiting, 5), firstShown([{ text: '', state: 'works' }, ...waiting], 5)]).toEqual([3, 0]);
 });

@@ -31,7 +31,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
           const group = select<SVGGElement, unknown>(this);
           group.attr('transform', `translate(${mark.box.x.toFixed(1)} ${mark.box.y.toFixed(1)})`).selectChildren().remove();
           if (mark.outline === 'frame') drawRows(group, next.queues, mark);
-          else drawBeside(group, next.queues, mark, { high: roomAt(mark, scene.nodes), wide: width - mark.box.x });
+          else drawBeside(group, next.queues, mark, roomAt(mark, scene.nodes, width));
         });
     },
   };
@@ -70,8 +70,11 @@ function drawCopy(row: Group, { name, look, says, length }: Queue, halfWidth: nu
   if (height < NAME) return;
   const write = (className: string, x: number, text: string | number) => copy.append('text').attr('class', className).attr('x', x).attr('y', 4).text(text);
   const begin = left + WORD + name.length * LETTER + WORD;
-  write('qname', left + WORD, name);
   const end = right - WORD - textWidth(String(length), SMALL);
+  // In a narrow frame the length stands below the name.
+  const isStacked = end <= begin && height >= LETTERED;
+  write('qname', left + WORD, shortened(name, right - left - WORD)).attr('y', isStacked ? -3 : 4);
+  if (isStacked) write('qsays', left + WORD, length).attr('y', LINE - 3);
   if (end > begin) write('qsays', right - WORD, length).attr('text-anchor', 'end');
   const words = says ? translate(says.key, says.args ?? {}) : '';
   if (begin + textWidth(words, SMALL) + WORD < end) write('qsays', begin, words);
@@ -92,7 +95,7 @@ function drawRows(group: Group, queues: readonly Queue[], { box: { halfWidth, ha
   const isClose = (isLow && pitch < LETTERED) || isWordless;
   // A narrow, low frame with one queue has its name beside the label, and the queue below.
   const isTight = !isRoomy && !isLow && queues.length === 1 && pitch < 36;
-  const names = isRoomy ? Math.min(0.3 * 2 * halfWidth, Math.max(...queues.map(({ name }) => name.length)) * LETTER + PAD) : 0;
+  const names = isRoomy ? Math.min(0.3 * 2 * halfWidth, Math.max(...queues.map(({ name, takes = '' }) => Math.max(name.length, takes.length))) * LETTER + PAD) : 0;
   const said = queues.map(({ says, length }) => (says ? translate(says.key, says.args ?? {}) : String(length)));
   // Frames below each other say about as much: their cells stand below each other, too.
   const words = isRoomy ? Math.min(0.3 * 2 * halfWidth, Math.ceil(Math.max(...said.map((text) => textWidth(text, SMALL))) / STEP) * STEP + PAD) : 0;
@@ -110,7 +113,9 @@ function drawRows(group: Group, queues: readonly Queue[], { box: { halfWidth, ha
     drawCells(row, queue, { left: left + 5, right: right - 5, middle, height: Math.max(6, tall - (isClose ? 4 : 10)) });
     if (isWordless) return;
     const forName = isRoomy ? names - WORD : right - textWidth(said[at]!, SMALL) - WORD - nameAt;
-    row.append('text').attr('class', 'qname').attr('x', nameAt).attr('y', wordsAt).text(shortened(queue.name, forName));
+    const takes = isRoomy && pitch >= LETTERED ? queue.takes : undefined;
+    if (takes) row.append('text').attr('class', 'qsays').attr('x', nameAt).attr('y', wordsAt + LINE / 2).text(shortened(takes, forName));
+    row.append('text').attr('class', 'qname').attr('x', nameAt).attr('y', wordsAt - (takes ? LINE / 2 : 0)).text(shortened(queue.name, forName));
     row.append('text').attr('class', 'qsays').attr('x', isRoomy ? right + PAD - 2 : right).attr('y', wordsAt).attr('text-anchor', isRoomy ? 'start' : 'end').text(said[at]!);
   });
 }
@@ -158,39 +163,53 @@ function drawCell(row: Group, { text, state, attempt = 1 }: Omit<QueueCell, 'sta
 /** Free places that are drawn at most, and how broad a place is (px). */
 const FREE_MAX = 5;
 const PLACE = 26;
+const DOTS = 16;
 /** From one row of places to the next, and from one line of words to the next (px). */
 const ROW = 44;
 const LINE = 14;
 
-/** How far it is to the nearest node above or below (px). */
-function roomAt({ box, spec }: NodeMark, nodes: readonly NodeMark[]): number {
-  return Math.min(...nodes.flatMap((other) => (other.spec.id !== spec.id && Math.abs(other.box.x - box.x) < box.halfWidth ? [Math.abs(other.box.y - box.y)] : [])));
+/** From a node's middle to the nearest node above or below, and to the next one at its right or the edge of the stage (px). */
+type Room = { readonly high: number; readonly wide: number; /** Links leave it to the right. */ readonly isCrossed: boolean };
+
+function roomAt({ box, spec }: NodeMark, nodes: readonly NodeMark[], width: number): Room {
+  const others = nodes.flatMap((other) => (other.spec.id === spec.id ? [] : [other.box]));
+  const edges = others.map(({ x, halfWidth }) => x - halfWidth).filter((edge) => edge > box.x + box.halfWidth);
+  const high = Math.min(...others.filter(({ x }) => Math.abs(x - box.x) < box.halfWidth).map(({ y }) => Math.abs(y - box.y)));
+  return { high, wide: Math.min(width, ...edges) - box.x, isCrossed: edges.length > 0 };
+}
+
+/** From which cell on so many are shown: the last ones, unless that would hide the one that is worked on. */
+export function firstShown(cells: readonly QueueCell[], fitting: number): number {
+  const last = Math.max(0, cells.length - fitting);
+  const working = cells.findIndex(({ state }) => state === 'works');
+  return working < 0 ? last : Math.min(working, last);
 }
 
 /** The messages that a worker has, in its places; what is said of them stands below, or alone where there is no room for several rows. */
-function drawBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: { readonly high: number; readonly wide: number }): void {
+function drawBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: Room): void {
   const isRoomy = box.halfWidth > 12;
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
-  const pitch = isCrowded ? Math.min(LINE, room.high / queues.length) : ROW;
-  const width = isRoomy ? PLACE : PLAIN;
+  const pitch = isCrowded ? Math.min(LINE, room.high / queues.length) : room.isCrossed ? ROW + 2 * LINE : ROW;
+  const [width, height] = isRoomy ? [PLACE, 22] : [PLAIN, 14];
   const start = box.halfWidth + 12;
-  // Beyond the last place there is room for the dots of those who have none.
-  const fitting = Math.max(1, Math.min(FREE_MAX, Math.floor((room.wide - start - PAD) / (width + GAP))));
+  // Beside the places there is room for the dots of those who have none.
+  const fitting = Math.min(FREE_MAX, Math.floor((room.wide - start - DOTS) / (width + GAP)));
+  if (fitting < 1) return;
+  const belowLink = room.isCrossed && queues.length === 1 ? height : 0;
   queues.forEach((queue, at) => {
-    const { cells, room: most = 0, says, length } = queue;
-    const shown = cells.slice(-fitting);
-    const places = Math.max(shown.length, Math.min(fitting, most));
-    const row = group.append('g').attr('transform', `translate(${start} ${(at - (queues.length - 1) / 2) * pitch - (says && !isCrowded ? 6 : 0)})`);
-    if (isCrowded) {
-      if (isRoomy) row.append('text').attr('class', 'qsays').attr('y', 4).text(translate(says!.key, says!.args ?? {}));
-      return;
-    }
-    const height = isRoomy ? 22 : 14;
-    for (let place = 0; place < places; place += 1) {
-      const cell = shown[place] ?? { text: '', state: 'free' as const };
-      drawCell(row, cell, { x: place * (width + GAP), y: -height / 2, width, height });
-    }
-    if (length > shown.length) row.append('path').attr('class', 'more').attr('d', `M${places * (width + GAP) + 2} 0h.01m5 0h.01m5 0h.01`);
-    if (says && isRoomy) row.append('text').attr('class', 'qsays').attr('y', 26).text(translate(says.key, says.args ?? {}));
+    const { says } = queue;
+    const row = group.append('g').attr('transform', `translate(${start} ${belowLink + (at - (queues.length - 1) / 2) * pitch - (says && !isCrowded ? 6 : 0)})`);
+    if (!isCrowded) drawPlaces(row, queue, fitting, width, height);
+    if (says && isRoomy) row.append('text').attr('class', 'qsays').attr('y', isCrowded ? 4 : 26).text(translate(says.key, says.args ?? {}));
   });
+}
+
+/** Dots stand on the side where cells are left out. */
+function drawPlaces(row: Group, { cells, room = 0, length }: Queue, fitting: number, width: number, height: number): void {
+  const first = firstShown(cells, fitting);
+  const shown = cells.slice(first, first + fitting);
+  const places = Math.max(shown.length, Math.min(fitting, room));
+  const left = first > 0 ? DOTS : 0;
+  for (let place = 0; place < places; place += 1) drawCell(row, shown[place] ?? { text: '', state: 'free' }, { x: left + place * (width + GAP), y: -height / 2, width, height });
+  if (length > shown.length) row.append('path').attr('class', 'more').attr('d', `M${first > 0 ? 0 : places * (width + GAP)} 0h.01m5 0h.01m5 0h.01`);
 }

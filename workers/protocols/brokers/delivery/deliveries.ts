@@ -38,7 +38,8 @@ function saysOf({ attempts, lost, deadAt, group, keeper }: Copy): readonly TextR
   if (lost) return [{ key: 'broker.delivery.lost', args: { node: lost.node } }];
   if (deadAt !== null) return [{ key: 'broker.delivery.dead' }];
   if (last?.end === null) return [{ key: 'broker.delivery.at', args: { node: last.node } }];
-  if (last && keeper === null) return [{ key: 'broker.delivery.left', args: { group } }];
+  if (!last && keeper === null) return [{ key: 'broker.delivery.flying' }];
+  if (keeper === null) return [{ key: 'broker.delivery.left', args: { group } }];
   return [{ key: last ? 'broker.delivery.waits-again' : 'broker.delivery.waits', args: { group } }];
 }
 
@@ -59,16 +60,18 @@ export const deliveries: ChartFold = {
   ...fold,
   read(value) {
     const { open, done } = value as Ledger;
-    const over = tableValues(done).toSorted((a, b) => changedAt(b) - changedAt(a));
+    // A log keeps what was handled until it is committed: that is over, too.
+    const isHandled = ({ attempts }: Copy): boolean => attempts.at(-1)?.end === 'handled';
+    const over = [...tableValues(done), ...tableValues(open).filter(isHandled)].toSorted((a, b) => changedAt(b) - changedAt(a));
     const past = over.slice(0, DONE_MAX);
-    const now = tableValues(open);
+    const now = tableValues(open).filter((copy) => !isHandled(copy));
     const tried = now.filter(({ attempts }) => attempts.length > 0);
     const groups = new Set([...tried, ...past].map(({ group }) => group));
     // Where nobody reads, nothing happens.
     const waiting = now.filter(({ attempts, group }) => attempts.length === 0 && (groups.size === 0 || groups.has(group)));
     const all = [...past, ...tried, ...waiting];
     const shown = all.slice(0, ROWS_MAX).toSorted((a, b) => a.number - b.number).map(rowOf);
-    const others = [...over.slice(DONE_MAX), ...all.slice(ROWS_MAX, OTHERS_MAX)].map((copy): ActivityRow => ({ ...rowOf(copy), aside: true }));
+    const others = [...over.slice(DONE_MAX, DONE_MAX + OTHERS_MAX), ...all.slice(ROWS_MAX, OTHERS_MAX)].map((copy): ActivityRow => ({ ...rowOf(copy), aside: true }));
     return { charts: [], warnings: [], activity: [...shown, ...others] };
   },
 };

@@ -1,3 +1,4 @@
+import type { NoteArgs } from '../../../model/event.ts';
 import type { NoteKind } from '../../../model/looks.ts';
 
 const about = ['origin', 'number'];
@@ -21,7 +22,7 @@ const reasons = { crash: [], full: [], refused: [], expired: [], unroutable: [],
  * - `return`: it waits again. `lose`: nobody will get it any more; `form` says why.
  */
 export const deliveryNotes: { readonly [key: string]: NoteKind } = {
-  'broker.publish': { weight: 50, slots: ['node', 'number', 'to', 'bytes', 'sure'], about: ['node', 'number'] },
+  'broker.publish': { weight: 50, slots: ['node', 'number', 'to', 'bytes', 'sure'], about: ['node', 'number'], forms: { keyed: ['key'] } },
   'broker.repeat': { weight: 56, slots: ['node', 'number', 'to'], about: ['node', 'number'] },
   'broker.confirm': { weight: 32, slots: ['node', 'number', 'took'], about: ['node', 'number'] },
   'broker.store': { weight: 40, slots: [...copy, 'lasting', 'waiting'], about },
@@ -34,3 +35,8 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
   'broker.return': { weight: 80, slots: [...copy, 'from', 'attempt'], about },
   'broker.lose': { weight: 84, slots: copy, about, forms: reasons },
 };
+
+/** What `broker.publish` says besides of a message that has a key. */
+export function keyed(key: string): NoteArgs {
+  return key === '' ? {} : { form: 'keyed', key };
+}

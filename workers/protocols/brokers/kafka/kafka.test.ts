@@ -80,7 +80,7 @@ test('with two of three brokers down, nothing is confirmed', () => {
 });
 
 test('a key stays in one partition, and each partition in the order in which it was written', () => {
-  const done = play(10, { messageKeys: ['ada', 'ben', 'cho', 'dee'] });
+  const done = play(10, { 'linger.ms': 500, messageKeys: ['ada', 'ben', 'cho', 'dee'] });
   const places = notes(done, 'broker.publish').map(({ args }) => [Number(args['number']) % 4, args['to']] as const);
   for (const key of [0, 1, 2, 3]) expect(new Set(places.filter(([each]) => each === key).map(([, partition]) => partition)).size).toBe(1);
   expect(new Set(places.map(([, partition]) => partition)).size).toBeGreaterThan(1);

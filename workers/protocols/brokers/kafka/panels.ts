@@ -11,6 +11,8 @@ import { kafkaLooks } from './view.ts';
 /** Cells of a row, and rows of a table. */
 const CELLS_MAX = 8;
 const ROWS_MAX = 64;
+/** Cells for records that are not done yet: the row stays where the consumer is. */
+const OPEN_MAX = 3;
 
 /** `orders-2` is shown as `P2`. */
 function shortName(partition: string): string {
@@ -30,9 +32,10 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
     const replica = tableGet(state.replicas, name);
     if (isInternal(name) || !replica || !partition.replicas.includes(state.id)) return;
     const how = standing(state.id, partition);
-    rows.push({ name: shortName(name), cells: [], length: replica.log.end, look: looks[how], says: { key: `kafka.says.${how}` } });
+    rows.push({ name, cells: [], length: replica.log.end, look: looks[how], says: { key: `kafka.says.${how}` } });
   });
-  return rows;
+  // Partitions of several topics need their whole names.
+  return new Set(rows.map(({ name }) => shortName(name))).size < rows.length ? rows : rows.map((row) => ({ ...row, name: shortName(row.name) }));
 }
 
 function brokerPanels(state: BrokerState): readonly Panel[] {
@@ -113,9 +116,10 @@ function producerPanel({ produces }: ClientState): Panel | null {
 function readingOf({ reading, uncommitted, polled, fetched }: ConsumerState): readonly Queue[] {
   return reading.map(({ partition }) => {
     const of = (records: readonly Taken[], state: QueueCell['state']): readonly QueueCell[] => records.flatMap((record) => (record.partition === partition ? [{ text: String(record.offset), state }] : []));
-    const cells = [...of(uncommitted, 'over'), ...of(polled, 'held'), ...of(fetched, 'waits')];
+    const done = of(uncommitted, 'over');
+    const open = [...of(polled.slice(0, 1), 'works'), ...of([...polled.slice(1), ...fetched], 'waits')];
     const says = { key: 'kafka.says.reading', args: { partition: shortName(partition), uncommitted: countOf(uncommitted, partition), fetched: countOf([...polled, ...fetched], partition) } };
-    return { name: shortName(partition), cells: cells.slice(-CELLS_MAX), length: cells.length, says };
+    return { name: shortName(partition), cells: [...done, ...open.slice(0, OPEN_MAX)].slice(-CELLS_MAX), length: done.length + open.length, says };
   });
 }
 
@@ -123,7 +127,8 @@ function projectClient(state: ClientState): View {
   const { produces, consumes } = state;
   if (!consumes) return { glyph: 'producer', numbers: { sent: produces?.sent ?? 0, waiting: produces?.queue.reduce((sum, { entries }) => sum + entries.length, 0) ?? 0 } };
   const numbers = { handled: consumes.handled, uncommitted: consumes.uncommitted.length, waiting: consumes.fetched.length, left: consumes.phase === 'left' ? 1 : 0 };
-  if (consumes.phase !== 'stable') return { glyph: 'consumer', numbers, says: { key: `kafka.says.${consumes.phase}` } };
+  // In a cooperative rebalance it keeps its partitions.
+  if (consumes.phase !== 'stable' && consumes.reading.length === 0) return { glyph: 'consumer', numbers, says: { key: `kafka.says.${consumes.phase}` } };
   return { glyph: 'consumer', numbers, queues: readingOf(consumes) };
 }
 

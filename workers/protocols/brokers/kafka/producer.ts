@@ -2,6 +2,7 @@
 import { emptyTable, tableGet, tableSet } from '../../../model/table.ts';
 import { MILLISECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
+import { keyed } from '../delivery/notes.ts';
 import { gapAfter, keyAt } from '../workload.ts';
 import { anyBroker, ask, reachableLeader, refresh, seekLeader } from './client.ts';
 import { partitionName } from './metadata.ts';
@@ -51,7 +52,8 @@ export function publish(self: Process, state: ClientState, key: string): ClientS
   // So that no message of its next life has the number of an earlier one.
   self.persist(number);
   const after = enqueue(self, withProducer(state, { sent: number }), self.config.topic, { key, origin: self.id, number });
-  self.note('broker.publish', { node: self.id, number, to: after.produces!.queue.at(-1)!.partition, bytes: self.config.messageBytes });
+  const { partition } = after.produces!.queue.findLast(({ entries }) => entries.at(-1)?.number === number)!;
+  self.note('broker.publish', { node: self.id, number, to: partition, bytes: self.config.messageBytes, ...keyed(key) });
   return drain(self, after);
 }
 

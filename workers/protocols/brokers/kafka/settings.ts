@@ -47,7 +47,7 @@ export const kafkaSettings = {
   'log.cleaner.min.cleanable.ratio': { type: 'number', default: 0.5, minimum: 0, maximum: 1, ...keeping },
 
   // Producers
-  acks: { type: 'text', choices: ['0', '1', 'all'], default: 'all', ...producing, live: { at: 'producers' } },
+  acks: { type: 'text', choices: ['0', '1', 'all'], default: 'all', ...producing },
   'enable.idempotence': { type: 'boolean', default: true, ...producing },
   /** With one, consumers that write do that in transactions, in which they also commit. */
   'transactional.id': { type: 'text', default: '', fixed: true, ...producing },

@@ -55,6 +55,9 @@ export const kafkaLooks: ProtocolLooks<Message> = {
     Fetch: { shape: 'dot', hue: 'slate' },
     FetchResponse: { shape: 'square', hue: 'blue' },
   },
+  seenThrough: true,
+  opensAtCharts: true,
+  times: ['handling'],
   carries: () => [],
   asks: [
     { id: 'send', fields: [{ name: 'key', kind: 'text' }], offered: ({ glyph }) => glyph === 'producer', request: ({ key = '' }) => ({ kind: 'send', key }) },

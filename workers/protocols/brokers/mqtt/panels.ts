@@ -29,7 +29,7 @@ function rowOf(name: string, sending: Sending, waiting: Table<Copy>): Queue {
 function projectClient({ role, phase, line, sending, waiting, published, receiving }: ClientState): View {
   const unfinished = sending.flight.size + waiting.size;
   const numbers = { published, underway: sending.flight.size, waiting: role === 'producer' ? waiting.size : line.length, held: receiving.size };
-  const places = line.slice(0, CELLS_MAX).map((message, at) => cellOf({ content: message, group: '', qos: message.qos, retain: message.retain }, at === 0 ? 'held' : 'waits', message.attempt));
+  const places = line.slice(0, CELLS_MAX).map((message, at) => cellOf({ content: message, group: '', qos: message.qos, retain: message.retain }, at === 0 ? 'works' : 'waits', message.attempt));
   const queues = role === 'consumer' ? [{ name: '', cells: places, length: line.length }] : unfinished > 0 ? [rowOf('', sending, waiting)] : [];
   return { glyph: role, ...(phase !== 'connected' && { role: 'away' }), ...(queues.length > 0 && { queues }), numbers };
 }
@@ -37,7 +37,7 @@ function projectClient({ role, phase, line, sending, waiting, published, receivi
 function projectBroker({ sessions, retained }: BrokerState): View {
   const readers = tableValues(sessions).filter(({ subscriptions }) => subscriptions.length > 0);
   const sum = (count: (session: Session) => number): number => readers.reduce((total, session) => total + count(session), 0);
-  const queues = readers.slice(0, QUEUES_MAX).map(({ node, connection, sending, queue }): Queue => ({ ...rowOf(node, sending, queue), ...(connection === null && { says: { key: 'mqtt.says.away' } }) }));
+  const queues = readers.slice(0, QUEUES_MAX).map(({ node, connection, sending, queue, subscriptions }): Queue => ({ ...rowOf(node, sending, queue), takes: subscriptions.map(({ filter }) => filter).join(', '), ...(connection === null && { says: { key: 'mqtt.says.away' } }) }));
   return { glyph: 'broker', queues, numbers: { sessions: sessions.size, waiting: sum(({ queue }) => queue.size), underway: sum(({ sending }) => sending.flight.size), retained: retained.size } };
 }
 

@@ -30,6 +30,7 @@ export const mqttLooks: ProtocolLooks<Message> = {
     PINGRESP: { shape: 'dot', hue: 'slate', hollow: true },
   },
   carries: () => [],
+  times: ['handling'],
   seenThrough: true,
   marks: (message) => (message.kind === 'PUBLISH' && message.attempt > 1 ? { attempt: message.attempt } : {}),
   roles: { away: { look: 'dashed', hue: 'slate' } },

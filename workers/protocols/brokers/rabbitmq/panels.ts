@@ -24,15 +24,16 @@ function firstOf({ ready, held }: Queue, count: number): readonly Placed[] {
 }
 
 /** The head of a queue is at the right. */
-function rowOf(queue: Queue): Row {
+function rowOf(queue: Queue, { definitions, leads }: BrokerState): Row {
   const { name, ready, held } = queue;
   const cells = firstOf(queue, CELLS_MAX).map(({ item: { number, attempts, redelivered }, state }): QueueCell => ({ text: String(number), state, ...(redelivered && state === 'waits' && { attempt: attempts + 1 }) }));
-  return { name, cells: cells.toReversed(), length: ready.size + held.size, says: { key: 'rabbitmq.says.queue', args: { ready: ready.size, held: held.size } } };
+  const takes = definitions.bindings.flatMap(({ destination, toExchange, source, key }) => (destination === name && !toExchange ? [key || source] : [])).join(', ');
+  return { name, takes, cells: cells.toReversed(), length: ready.size + held.size, says: { key: leads ? 'rabbitmq.says.leads' : 'rabbitmq.says.queue', args: { ready: ready.size, held: held.size } } };
 }
 
-function placesOf({ line, until }: ClientState): Row {
+function placesOf({ line, until, prefetch }: ClientState): Row {
   const cells = line.slice(0, CELLS_MAX).map(({ number, attempt }, at): QueueCell => ({ text: String(number), state: at === 0 && until !== null ? 'works' : 'waits', attempt }));
-  return { name: '', cells, length: line.length, says: { key: 'rabbitmq.says.places', args: { count: line.length } } };
+  return { name: '', cells, length: line.length, room: prefetch ?? 0, says: { key: 'rabbitmq.says.places', args: { count: line.length } } };
 }
 
 function queuePanel(queue: Queue): Panel {
@@ -79,7 +80,7 @@ export const rabbitmqView: ProtocolView<State, Message> = {
   project(state) {
     if (state.role === 'broker') {
       const queues = state.definitions.queues.flatMap(({ name }) => tableValues(state.queues).filter((queue) => queue.name === name));
-      return { glyph: 'broker', queues: queues.map(rowOf), numbers: { ready: queues.reduce((sum, { ready }) => sum + ready.size, 0), unacknowledged: queues.reduce((sum, { held }) => sum + held.size, 0) } };
+      return { glyph: 'broker', queues: queues.map((queue) => rowOf(queue, state)), numbers: { ready: queues.reduce((sum, { ready }) => sum + ready.size, 0), unacknowledged: queues.reduce((sum, { held }) => sum + held.size, 0) } };
     }
     const { part, line, number, handled, link, unconfirmed } = state;
     if (part === 'producer') return { glyph: part, ...(link.connection === 0 && { says: { key: 'rabbitmq.says.apart' } }), numbers: { published: number, unconfirmed: unconfirmed.size } };

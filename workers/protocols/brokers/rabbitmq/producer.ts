@@ -2,6 +2,7 @@
 import type { Json, JsonObject } from '../../../model/json.ts';
 import { tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
 import { MILLISECOND } from '../../../model/time.ts';
+import { keyed } from '../delivery/notes.ts';
 import { gapAfter, keyAt } from '../workload.ts';
 import { isOpen, say } from './link.ts';
 import { tagKey } from './queueing.ts';
@@ -16,7 +17,7 @@ export function planPublish(self: Process, sent: number): void {
 export function publishNext(self: Process, state: ClientState): ClientState {
   const number = state.number + 1;
   const content = contentOf(self.config, self.id, number);
-  self.note('broker.publish', { node: self.id, number, to: state.link.broker, bytes: content.bytes, sure: self.config.confirms });
+  self.note('broker.publish', { node: self.id, number, to: state.link.broker, bytes: content.bytes, sure: self.config.confirms, ...keyed(content.key) });
   self.persist(number);
   planPublish(self, number);
   return sendWaiting(self, { ...state, number, unsent: [...state.unsent, { content, mandatory: self.config.mandatory, at: self.now, again: false }] });

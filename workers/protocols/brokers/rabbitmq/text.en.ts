@@ -32,6 +32,7 @@ export const texts = {
   'rabbitmq.timer.sync.next': 'The disk of {node} has flushed',
   'rabbitmq.timer.unused.next': '{node} deletes a queue if it is unused',
   'rabbitmq.says.queue': '{ready} ready, {held} unacked',
+  'rabbitmq.says.leads': 'leads: {ready} ready, {held} unacked',
   'rabbitmq.says.places': '{count} unacknowledged',
   'rabbitmq.says.apart': 'not connected',
   'rabbitmq.panel.queue': 'Queue {queue}, the head first',

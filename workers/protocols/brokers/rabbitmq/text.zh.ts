@@ -32,6 +32,7 @@ export const texts = {
   'rabbitmq.timer.sync.next': '{node} 的磁盘写入完成',
   'rabbitmq.timer.unused.next': '{node} 检查并删除闲置的队列',
   'rabbitmq.says.queue': '待投递 {ready}，未确认 {held}',
+  'rabbitmq.says.leads': '主副本：待投递 {ready}，未确认 {held}',
   'rabbitmq.says.places': '未确认 {count} 条',
   'rabbitmq.says.apart': '未连接',
   'rabbitmq.panel.queue': '队列 {queue}，队首在前',

@@ -10,7 +10,7 @@ const programs = rabbitScenario({
   id: 'broker-quorum-queue',
   en: {
     title: 'A quorum queue loses its leader',
-    watch: 'Three brokers have a copy of the queue work. The shop gets a confirm when two of them have its message. b1 leads, and dies for good. Another broker takes over, with every message that was confirmed.',
+    watch: 'Three brokers have a copy of one queue. The shop gets a confirm when two of them have its message. b1 leads, and dies for good. Another broker takes over, with every message that was confirmed.',
     try: 'Crash a second broker as well. Why does the shop get no more confirms, although one copy is left?',
   },
   zh: {

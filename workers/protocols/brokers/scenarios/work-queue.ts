@@ -7,7 +7,7 @@ export const workQueue = rabbitScenario({
   id: 'broker-work-queue',
   en: {
     title: 'A worker crashes mid-task',
-    watch: 'Two workers share the queue work. A message that a worker has is still in the queue, with a dashed place, until the worker acknowledges it. Then w1 crashes: what do you expect to become of its messages?',
+    watch: 'Two workers share one queue. A message that a worker has is still in the queue, with a dashed place, until the worker acknowledges it. Then w1 crashes: what do you expect to become of its messages?',
     try: 'Step back to before the crash and cut the power of w1 instead. Now nobody closes its connection: the broker has to miss its heartbeats first.',
   },
   zh: {

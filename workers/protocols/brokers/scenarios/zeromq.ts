@@ -16,12 +16,12 @@ const slowReader = zeromqScenario({
   en: {
     title: 'A slow subscriber and the high-water mark',
     watch: 'The camera publishes 20 pictures a second. The recorder keeps up, the phone needs 200 ms for each. Its messages pile up: with the phone, in TCP, then at the camera. There the high-water mark is reached, and the camera drops what the phone has no room for.',
-    try: 'Set the pattern to PUSH/PULL: nothing is dropped now, but the camera has to wait.',
+    try: 'Set the pattern to PUSH/PULL: nothing is dropped now, but each picture goes to only one of the two.',
   },
   zh: {
     title: '慢订阅者与高水位线',
     watch: '摄像头每秒发布 20 张图片。录像机跟得上，手机每张要 200 ms。手机的消息越积越多：先在手机上，再在 TCP 里，最后在摄像头上。到了高水位线，摄像头就丢弃手机装不下的图片。',
-    try: '把模式改成 PUSH/PULL：现在不再丢弃，但摄像头得等。',
+    try: '把模式改成 PUSH/PULL：现在不再丢弃，但每张图片只发给其中一方。',
   },
   producers: ['camera'],
   consumers: ['recorder', 'phone'],

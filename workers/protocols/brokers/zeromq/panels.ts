@@ -13,7 +13,7 @@ const ROWS_MAX = 40;
 function rowOf({ peer, queue, isOpen }: Pipe): Queue {
   const first = queue.chunks.slice(0, CELLS_MAX).flatMap(({ values }) => values).slice(0, CELLS_MAX);
   const cells = first.map(({ number }): QueueCell => ({ text: String(number), state: 'waits' }));
-  return { name: peer, cells: cells.toReversed(), length: queue.size, ...(!isOpen && { says: { key: 'zeromq.says.unconnected' } }) };
+  return { name: peer, cells: cells.toReversed(), length: queue.size, ...((!isOpen || queue.size > 0) && { says: { key: isOpen ? 'zeromq.says.queued' : 'zeromq.says.unconnected', args: { peer, count: queue.size } } }) };
 }
 
 function saysOf({ awaits, blocked }: State): Pick<View, 'says'> {
@@ -47,7 +47,7 @@ export const zeromqView: ProtocolView<State, Message> = {
   ...zeromqLooks,
   project(state) {
     const { role, pipes, line, made, answered, blocked } = state;
-    const places: Queue = { name: '', cells: line.slice(0, CELLS_MAX).map(({ number }, at) => ({ text: String(number), state: at === 0 ? 'held' : 'waits' })), length: line.length };
+    const places: Queue = { name: '', cells: line.slice(0, CELLS_MAX).map(({ number }, at) => ({ text: String(number), state: at === 0 ? 'works' : 'waits' })), length: line.length };
     const queues = role === 'consumer' ? [places] : pipes.slice(0, QUEUES_MAX).map(rowOf);
     return { glyph: role, badge: state.socket, queues, ...saysOf(state), numbers: { made, answered, blocked: blocked.length, waiting: line.length } };
   },

@@ -19,6 +19,7 @@ export const zeromqLooks: ProtocolLooks<Message> = {
     SUBSCRIBE: { shape: 'hexagon', hue: 'orange' },
   },
   carries: () => [],
+  times: ['handling'],
   seenThrough: true,
   notes: {
     ...deliveryNotes,

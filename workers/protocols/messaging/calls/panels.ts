@@ -8,8 +8,8 @@ export const callsView: ProtocolView<State, Message> = {
   project(state) {
     if (state.role === 'client') return { glyph: 'disc', numbers: { pending: state.pending.length }, says: { key: 'calls.says.client', args: { ok: state.ended.OK, made: state.made } } };
     const [task] = state.tasks;
-    const key = !task ? 'calls.says.idle' : task.vain ? 'calls.says.vain' : task.stage === 'works' ? 'calls.says.works' : 'calls.says.waits';
-    return { glyph: 'disc', numbers: { tasks: state.tasks.length }, says: { key } };
+    const role = task?.vain ? 'wasting' : task?.stage === 'works' ? 'handling' : null;
+    return { glyph: 'disc', numbers: { tasks: state.tasks.length }, ...(role ? { role } : { says: { key: task ? 'calls.says.waits' : 'calls.says.idle' } }) };
   },
   panels(state) {
     if (state.role === 'client') {

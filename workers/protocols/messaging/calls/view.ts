@@ -4,6 +4,7 @@ import type { Message } from './state.ts';
 /** Client and services stand in a line, in the order in which they call. */
 export const callsLooks: ProtocolLooks<Message> = {
   nodes: { disc: { name: 'calls.node.program', outline: 'disc' } },
+  roles: { handling: { look: 'solid', hue: 'blue' }, wasting: { look: 'dashed', hue: 'orange' } },
   glyphs: {
     Call: { shape: 'square', hue: 'blue' },
     Reply: { shape: 'square', hue: 'blue', hollow: true },

@@ -73,6 +73,7 @@ function told(doings: Doings, key: string, args: NoteArgs, time: Nanoseconds): D
     case 'patterns.reply':
     case 'patterns.send':
       return sent(doings, time, text, args['waits'] === true);
+    case 'patterns.hold':
     case 'patterns.blocked':
       return doings.spans.at(-1)?.until === null ? doings : begun(doings, 'waits', time, '');
     case 'patterns.answered':
@@ -123,7 +124,7 @@ function rowOf(node: NodeId, doings: Doings, named: boolean): ActivityRow {
 export const patternsActivity: ChartFold = {
   name: 'patterns.activity',
   activity: true,
-  on: ['patterns.send', 'patterns.reply', 'patterns.blocked', 'patterns.answered', 'patterns.lost', 'patterns.handle', 'patterns.next', 'patterns.handled', 'patterns.wait', 'patterns.full', 'start', 'intervention'],
+  on: ['patterns.send', 'patterns.reply', 'patterns.hold', 'patterns.blocked', 'patterns.answered', 'patterns.lost', 'patterns.handle', 'patterns.next', 'patterns.handled', 'patterns.wait', 'patterns.full', 'start', 'intervention'],
   initial: emptyTable<Doings>(),
   step(value, event) {
     let all = value as Table<Doings>;

@@ -7,7 +7,7 @@ export const fittingWindow = socketScenario({
   en: {
     title: 'A window that fits the link',
     watch: 'The link carries 20 Mb/s, and a byte and its acknowledgement need 50 ms: so 125,000 bytes can be in flight. The receive buffer of S holds only 32,000. C sends them in 13 ms and then waits for the rest of the round trip, again and again.',
-    try: 'Say which receive buffer fills the link: bandwidth × round trip. Set it, run it again, and look at C’s “window ÷ round trip” again. Does twice that buffer gain anything?',
+    try: 'Say which receive buffer fills the link: bandwidth × round trip. Set it, and look at C’s “window ÷ round trip”. Does twice that buffer gain anything?',
   },
   zh: {
     title: '与链路相配的窗口',
