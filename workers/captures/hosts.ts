@@ -26,12 +26,13 @@ export function introduced(seen: readonly Seen[]): ReadonlyMap<string, string> {
   return new Map([...machines, ...[...names].flatMap(([address, [name, another]]) => (another === undefined ? [[address, name!] as const] : []))]);
 }
 
-/** Programs on one machine: a server is where it listens. Clients that call themselves alike are one program, and so are all that give no name. */
+/** Programs on one machine: a server is where it listens. Clients that call themselves alike are one program, and so are all that give no name, except subscribers. */
 export function withPrograms(seen: readonly Seen[]): readonly Seen[] {
   const names = introduced(seen);
+  const subscribers = new Set(seen.filter(({ named }) => /Subscribe Request|basic\.consume/.test(named.name)).map(({ header }) => header.src));
   const first = new Map<string, string>();
   const program = (machine: string, client: string): string => {
-    const key = `${machine} ${names.get(client)}`;
+    const key = `${machine} ${names.get(client) ?? (subscribers.has(client) ? client : '')}`;
     if (!first.has(key)) first.set(key, client);
     return first.get(key)!;
   };

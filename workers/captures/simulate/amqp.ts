@@ -1,9 +1,9 @@
 /** The programs around a broker that speaks AMQP, as a capture shows them. */
 import type { Json, JsonObject } from '../../model/json.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../model/time.ts';
+import { SECOND, type Nanoseconds } from '../../model/time.ts';
 import type { NodeId } from '../../model/topology.ts';
 import { isObject } from '../../wire/kinds/octets.ts';
-import { median, rateOf, type Message } from './heard.ts';
+import { distinct, handlingOf, median, rateOf, type Message, type Receipts } from './heard.ts';
 import type { Simulated } from './simulate.ts';
 
 const argument = ({ fields }: Message, name: string): Json => (isObject(fields['arguments']) ? (fields['arguments'][name] ?? null) : null);
@@ -22,23 +22,7 @@ function declared(messages: readonly Message[], kind: 'exchange' | 'queue'): rea
   return [...found.values()];
 }
 
-/** How long a consumer needs for a message: since it came, or since it was done with the one before. */
-function handlingOf(messages: readonly Message[], consumer: NodeId, latency: Nanoseconds): Nanoseconds {
-  const delivered = new Map<Json, Nanoseconds>();
-  const times: Nanoseconds[] = [];
-  let before = 0;
-  for (const message of messages) {
-    const tag = argument(message, 'delivery_tag');
-    if (message.name === 'basic.deliver' && message.to === consumer) delivered.set(tag, message.time + latency);
-    const since = message.name === 'basic.ack' && message.from === consumer ? delivered.get(tag) : undefined;
-    if (since === undefined) continue;
-    times.push(Math.max(0, message.time - Math.max(since, before)));
-    before = message.time;
-  }
-  return median(times) ?? MILLISECOND;
-}
-
-const distinct = <Value>(values: readonly Value[]): readonly Value[] => [...new Set(values)];
+const receipts: Receipts = { delivery: 'basic.deliver', acknowledgement: 'basic.ack', tagOf: (message) => argument(message, 'delivery_tag') };
 
 /** @returns null where nobody publishes anything, or nobody takes it */
 export function amqpSetting(messages: readonly Message[], latencyOf: (a: NodeId, b: NodeId) => Nanoseconds): Simulated | null {
@@ -71,7 +55,7 @@ export function amqpSetting(messages: readonly Message[], latencyOf: (a: NodeId,
       publishRate: rateOf(own.map(({ time }) => time)),
       publishFrom: own[0]!.time,
       messageBytes: median(sizes) ?? 0,
-      handling: consumers.map((consumer) => handlingOf(messages, consumer, latencyOf(broker, consumer))),
+      handling: consumers.map((consumer) => handlingOf(messages, consumer, latencyOf(broker, consumer), receipts)),
       prefetch: settled('basic.qos', 'prefetch_count') ?? 0,
       'no-ack': argument(consumed[0]!, 'no_ack') === true,
       confirms: messages.some(({ name, sender }) => name === 'basic.ack' && sender === 'server'),

@@ -1,6 +1,6 @@
 /** Every message of a capture with what it says, by whom and when. */
-import type { JsonObject } from '../../model/json.ts';
-import type { Nanoseconds } from '../../model/time.ts';
+import type { Json, JsonObject } from '../../model/json.ts';
+import { MILLISECOND, type Nanoseconds } from '../../model/time.ts';
 import type { NodeId } from '../../model/topology.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
@@ -37,3 +37,24 @@ export function rateOf(times: readonly Nanoseconds[]): number {
   const [first, last] = [times[0] ?? 0, times.at(-1) ?? 0];
   return last > first ? Math.round((((times.length - 1) * 1e9) / (last - first)) * 1000) / 1000 : 1;
 }
+
+/** What a protocol calls a delivery and its acknowledgement, and by what the two belong together. */
+export type Receipts = { readonly delivery: string; readonly acknowledgement: string; readonly tagOf: (message: Message) => Json };
+
+/** How long a consumer needs for a message: since it came, or since it was done with the one before. */
+export function handlingOf(messages: readonly Message[], consumer: NodeId, latency: Nanoseconds, { delivery, acknowledgement, tagOf }: Receipts): Nanoseconds {
+  const delivered = new Map<Json, Nanoseconds>();
+  const times: Nanoseconds[] = [];
+  let before = 0;
+  for (const message of messages) {
+    const tag = tagOf(message);
+    if (message.name === delivery && message.to === consumer) delivered.set(tag, message.time + latency);
+    const since = message.name === acknowledgement && message.from === consumer ? delivered.get(tag) : undefined;
+    if (since === undefined) continue;
+    times.push(Math.max(0, message.time - Math.max(since, before)));
+    before = message.time;
+  }
+  return median(times) ?? MILLISECOND;
+}
+
+export const distinct = <Value>(values: readonly Value[]): readonly Value[] => [...new Set(values)];

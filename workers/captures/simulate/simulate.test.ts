@@ -21,6 +21,10 @@ test('a broker gets its queue, its programs and their pace again', () => {
   expect((config['handling'] as readonly number[]).map((time) => Math.round(time / MILLISECOND / 10))).toEqual([45, 45]);
 });
 
+test('an MQTT broker gets its topics, subscriptions and quality of service again', () => {
+  expect(settingOf('broker-session', 'mqtt')).toMatchObject({ messageKeys: ['labels'], subscriptions: ['labels'], qos: 1, subscriptionQos: 1, clean: false, keepalive: 10 * SECOND });
+});
+
 test('of other protocols, whoever asks goes on asking as often', () => {
   const config = settingOf('message-page-load', 'patterns');
   expect(config).toMatchObject({ pattern: 'point-to-point', manner: 'synchronous' });

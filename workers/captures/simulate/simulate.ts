@@ -8,6 +8,7 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../model/time.ts';
 import { DEFAULT_DETECTION, type NodeId } from '../../model/topology.ts';
 import { amqpSetting } from './amqp.ts';
 import { messagesIn, sightingsIn } from './heard.ts';
+import { mqttSetting } from './mqtt.ts';
 import { requestsSetting } from './requests.ts';
 
 /** A protocol with its settings, as a capture shows them. */
@@ -24,14 +25,15 @@ export type Simulated = {
 const LATENCY_MIN = MILLISECOND / 10;
 
 /** Protocols that stand on connections. */
-const carried = ['rabbitmq'];
+const carried = ['rabbitmq', 'mqtt'];
 
 /** @throws InputError where the capture has nothing that could be simulated */
 export function simulated(capture: Scenario, registry: Registry): Scenario {
   const packets = sightingsIn(capture);
   const latencies = new Map<string, Nanoseconds>(capture.topology.links.flatMap(({ ends: [a, b], directions: [{ latency }] }) => [[`${a} ${b}`, latency], [`${b} ${a}`, latency]] as const));
   const latencyOf = (a: NodeId, b: NodeId): Nanoseconds => latencies.get(`${a} ${b}`) ?? 0;
-  const found = amqpSetting(messagesIn(packets), latencyOf) ?? requestsSetting(packets, latencyOf);
+  const messages = messagesIn(packets);
+  const found = amqpSetting(messages, latencyOf) ?? mqttSetting(messages, latencyOf) ?? requestsSetting(packets, latencyOf);
   if (!found) throw new InputError('capture.no-setting');
   const { protocol, nodes, config, parameters } = found;
   const processes: readonly ProcessSpec[] = [...(carried.includes(protocol) ? [{ protocol: 'tcp', nodes, config: { carries: [protocol] } }] : []), { protocol, nodes, config }];
