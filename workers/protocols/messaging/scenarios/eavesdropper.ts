@@ -30,7 +30,7 @@ export const eavesdropper = scenarioOf(
       { protocol: 'tls', nodes: 'all', config: { encrypts: ['http'] } },
       { protocol: 'http', nodes: 'all', config: { browser: 'C', server: 'S', connections: 1, fileBytes: [3000, 5000] } },
     ],
-    parameters: [{ sets: [{ protocol: 'tls', config: 'encrypted' }] }, { sets: [{ protocol: 'tls', config: 'untrusted' }] }, { sets: [{ protocol: 'tls', config: 'clientCertificate' }] }, { sets: [{ protocol: 'http', config: 'version' }] }],
+    parameters: [{ sets: [{ protocol: 'tls', config: 'encrypted' }] }, { sets: [{ protocol: 'tls', config: 'untrusted' }] }, { sets: [{ protocol: 'tls', config: 'alerts' }] }, { sets: [{ protocol: 'tls', config: 'clientCertificate' }] }, { sets: [{ protocol: 'http', config: 'version' }] }],
     horizon: 2 * SECOND,
     opening: { time: 75 * MILLISECOND, speed: 0.01 },
   },

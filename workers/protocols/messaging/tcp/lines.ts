@@ -12,7 +12,7 @@ import type { State } from './state.ts';
 type Tidings = Pick<News, 'kind' | 'closed'> | Pick<Room, 'kind' | 'left'>;
 
 export function lineOf(peer: NodeId, { connection }: Pick<Parcel, 'connection'>): string {
-  return connection === undefined ? peer : `${peer} ${connection}`;
+  return connection === undefined || connection === 0 ? peer : `${peer} ${connection}`;
 }
 
 function tell(self: Process, { programs }: State, line: string, peer: NodeId, tidings: Tidings): void {

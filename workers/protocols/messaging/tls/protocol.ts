@@ -59,8 +59,10 @@ function lose(self: Process, state: State, news: News): State {
 function greeted(self: Process, state: State, session: Session, requests = false): State {
   const { peer } = session;
   if (self.config.untrusted.includes(peer)) {
-    self.note('tls.untrusted', { node: self.id, peer });
-    return end(self, state, session, 'unknown_ca');
+    const { alerts } = self.config;
+    self.note('tls.untrusted', { node: self.id, peer, ...(!alerts && { form: 'silent' }) });
+    if (!alerts) self.tell('tcp', { kind: 'close', peer, connection: session.connection });
+    return end(self, state, session, alerts ? 'unknown_ca' : null);
   }
   self.note('tls.open', { node: self.id, peer });
   const { clientCertificate: certificate } = self.config;

@@ -8,6 +8,8 @@ export const tlsSettings = {
   encrypted: { type: 'boolean', default: true, fixed: true },
   /** Servers whose certificate nobody vouches for, as that of somebody in the middle. */
   untrusted: { type: 'node', list: true, default: [] },
+  /** Whether a client says why it refuses such a server (RFC 8446, 6.2). Node.js only closes the connection. */
+  alerts: { type: 'boolean', default: true },
   /** Whether servers ask for a certificate of the client, and what it has: one that they trust, one that nobody vouches for, or none. */
   clientCertificate: { type: 'text', choices: ['not-requested', 'trusted', 'untrusted', 'missing'], default: 'not-requested' },
 } as const satisfies Settings;

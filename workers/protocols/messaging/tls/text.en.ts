@@ -8,6 +8,7 @@ export const texts = {
   'tls.open.why': '<v>on the way</v>sizes, times and addresses can still be seen',
   'tls.untrusted.sentence': '<n>{node}</n> does not trust the certificate of <n>{peer}</n>, and aborts the handshake.',
   'tls.untrusted.why': '<v>alert</v>unknown_ca: no trusted authority has signed it',
+  'tls.untrusted.why_silent': '<v>FIN</v>without an alert: the server does not learn why',
   'tls.client.sentence': '<n>{node}</n> verifies the client certificate of <n>{peer}</n>, and accepts it.',
   'tls.client.why': '<v>CertificateVerify</v>a signature over the handshake proves that the client has the private key',
   'tls.no-certificate.sentence': '<n>{node}</n> has asked <n>{peer}</n> for a certificate, gets none, and ends the session.',
@@ -24,6 +25,7 @@ export const texts = {
 
   'setting.tls.encrypted': 'encryption (TLS 1.3)',
   'setting.tls.untrusted': 'servers that nobody vouches for',
+  'setting.tls.alerts': 'the client refuses them with an alert',
   'setting.tls.clientCertificate': 'certificate of the client',
   'tls.node.host': 'host',
 } as const;

@@ -8,6 +8,7 @@ export const texts = {
   'tls.open.why': '<v>途中</v>仍能看到大小、时间和地址',
   'tls.untrusted.sentence': '<n>{node}</n> 不信任 <n>{peer}</n> 的证书，不再发送任何数据。',
   'tls.untrusted.why': '<v>警报</v> unknown_ca：它信任的机构都没有签署这张证书',
+  'tls.untrusted.why_silent': '<v>FIN</v> 不发警报：服务器无从得知原因',
   'tls.client.sentence': '<n>{node}</n> 要求 <n>{peer}</n> 出示证书，并信任这张证书。',
   'tls.client.why': '<v>CertificateVerify</v> 对握手内容的签名证明私钥确实属于对方',
   'tls.no-certificate.sentence': '<n>{node}</n> 要求 <n>{peer}</n> 出示证书，对方没有，于是结束会话。',
@@ -24,6 +25,7 @@ export const texts = {
 
   'setting.tls.encrypted': '加密（TLS 1.3）',
   'setting.tls.untrusted': '证书不可信的服务器',
+  'setting.tls.alerts': '客户端拒绝时发送警报',
   'setting.tls.clientCertificate': '客户端证书',
   'tls.node.host': '主机',
 } as const;

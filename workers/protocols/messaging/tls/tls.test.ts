@@ -36,6 +36,13 @@ describe('TLS 1.3', () => {
     expect(events.some(({ process, input }) => process === 'http' && input.kind === 'receive')).toBe(false);
   });
 
+  test('a client can refuse as Node.js was observed to: one record, then FIN, and no alert', () => {
+    const events = run({ untrusted: ['S'], alerts: false }).filter(({ node }) => node === 'C');
+    const sentBy = (layer: string) => events.flatMap(({ process, effects }) => effects.flatMap((effect) => (process === layer && effect.kind === 'send' ? [effect.message] : [])));
+    expect(sentBy('tls')).toMatchObject([{ kind: 'ClientHello' }]);
+    expect(JSON.stringify(sentBy('tcp'))).toContain('FIN');
+  });
+
   test('a server can ask who the client is, and refuses whoever cannot prove it (sections 4.3.2, 4.4.2.4)', () => {
     const answers = (clientCertificate: string): readonly string[] => {
       const events = run({ clientCertificate });

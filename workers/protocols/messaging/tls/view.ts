@@ -20,7 +20,7 @@ export const tlsLooks: ProtocolLooks<Message> = {
     'tls.hello': { weight: 84, slots: ends },
     'tls.answer': { weight: 82, slots: ends },
     'tls.open': { weight: 86, slots: ends },
-    'tls.untrusted': { weight: 94, slots: ends },
+    'tls.untrusted': { weight: 94, slots: ends, forms: { silent: [] } },
     'tls.client': { weight: 87, slots: ends },
     'tls.no-certificate': { weight: 94, slots: ends },
     'tls.bad-record': { weight: 95, slots: ends },
