@@ -266,7 +266,7 @@ class Service implements Simulator {
 
   async packet(run: RunId, branch: BranchId, packet: PacketId): Promise<PacketDetail | null> {
     const { tape } = this.#runs.find(run, branch).branch;
-    return this.#traffic.ask(tape, (reader) => this.#jobs.finish(Urgency.answer, reader.detail(tape.events, packet)));
+    return this.#traffic.ask(tape, (reader) => this.#jobs.run(Urgency.answer, reader.detail(tape.events, packet)).done);
   }
 
   async simulate(run: RunId): Promise<Answer<Scenario>> {

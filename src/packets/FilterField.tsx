@@ -47,7 +47,7 @@ export function FilterField({ session, list, problem, typed }: Props): ReactNode
         aria-invalid={problem !== null}
         autoComplete="off"
         spellCheck={false}
-        placeholder={list?.names.find((name) => name.endsWith('.term')) ? 'raft.term > 1 && ip.dst == 10.0.0.4' : 'ip.dst == 10.0.0.2'}
+        placeholder={list?.names.find((name) => name.endsWith('.term')) ? 'raft.term > 1 && ip.dst == 10.0.0.4 && !frame.lost' : 'ip.dst == 10.0.0.2'}
         value={typed}
         onFocus={() => setOpen(true)}
         onBlur={() => setOpen(false)}

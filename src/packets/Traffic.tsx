@@ -173,6 +173,7 @@ function Row({ session, row, columns, place, addresses, state, isSelected }: Row
     <tr className={state} aria-selected={isSelected} aria-rowindex={place}>
       {columns.filter((column) => column !== 'info').map(cell)}
       <td>
+        {row.lost ? <b className="lostmark">{text('packets.lost')}</b> : null}
         {message === null ? (
           <span className="muted">{text('packets.opening')}</span>
         ) : (

@@ -26,6 +26,7 @@ export const texts = {
   'packets.info': 'Info',
   'packets.opening': 'the connection is opened, before the run begins',
   'packets.flying': 'on its way',
+  'packets.lost': 'lost',
   'packets.held': 'held by you',
   'packets.bytes': 'On the wire',
   'packets.nth': 'No. {number}',

@@ -22,6 +22,8 @@ export type PacketRow = {
   readonly link: LinkId;
   /** Bytes on the link, all headers included. */
   readonly length: number;
+  /** It never arrives. */
+  readonly lost?: true;
   /** What it has under the names that were asked for, in their order. */
   readonly values?: readonly string[];
 };

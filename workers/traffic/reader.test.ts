@@ -92,3 +92,13 @@ test('what a person has changed in a message that a segment of TCP carries stand
   expect(method).toContain('77');
   expect(method).toContain('"orders"');
 });
+
+test('a packet that a branch does not have has no detail, which is no error', async () => {
+  const { simulator, run } = await opened('raft-election');
+  expect(await simulator.packet(run, 0, 'S1.999999')).toBeNull();
+});
+
+test('a lost packet is marked, and a filter finds it', async () => {
+  const { simulator, run } = await opened('message-socket');
+  expect(await simulator.packets(run, 0, 'frame.lost', 0)).toMatchObject({ value: { rows: [{ lost: true, message: { seq: 34_753 } }] } });
+});

@@ -22,6 +22,9 @@ import { headerLayers, payloadLayers } from './layers.ts';
 /** What can be typed as one word. */
 const plainName = /^[\w.-]+$/;
 
+/** What a simulation knows and a capture does not. */
+const LOST = 'frame.lost';
+
 /** Packets that are kept, and events between two pauses. */
 const PACKETS_MAX = 100_000;
 const PAUSE_EVENTS = 64;
@@ -31,10 +34,15 @@ const ROWS_MAX = 500;
 /** The packets that a filter lets through, of the first `looked`: as the tape grows, only what is new is looked at. */
 type Found = { readonly text: string; readonly places: number[]; looked: number };
 
+/** A packet on a link, and whether it was lost there or later. */
+type Seen = Frame & { lost?: true };
+
 export class TrafficReader {
   readonly #kernel: Kernel;
   readonly #framer: Framer;
-  readonly #frames: Frame[] = [];
+  readonly #frames: Seen[] = [];
+  /** Packets on their way, each on the last link on which it was seen. */
+  readonly #flying = new Map<PacketId, Seen>();
   /** The bytes of packets whose message a person has changed; null where they are not known. */
   readonly #changed = new Map<PacketId, Uint8Array | null>();
   readonly #damages: readonly Extract<Intervention, { readonly kind: 'damage' }>[];
@@ -42,7 +50,7 @@ export class TrafficReader {
   /** Nodes that were captured. */
   readonly #own: ReadonlyMap<NodeId, NodeSpec>;
   readonly #kinds = new Set<string>();
-  readonly #names = new Set<string>(['frame.number', 'frame.time', 'frame.len', 'ip.src', 'ip.dst', 'ip.addr']);
+  readonly #names = new Set<string>(['frame.number', 'frame.time', 'frame.len', LOST, 'ip.src', 'ip.dst', 'ip.addr']);
 
   constructor(setup: Setup) {
     // Nothing is judged on the way: the tape itself does that.
@@ -64,10 +72,22 @@ export class TrafficReader {
       }
       for (const frame of this.#framer.take(event)) {
         this.#frames.push(frame);
+        this.#flying.set(frame.packet, frame);
         this.#learn(frame);
       }
+      if (event.input.kind === 'receive') this.#flying.delete(event.input.packet);
+      for (const part of [event.input, ...event.effects]) if (part.kind === 'drop' || part.kind === 'lost') this.#lose(part.packet);
       if (event.event % PAUSE_EVENTS === 0) yield;
     }
+  }
+
+  #lose(packet: PacketId): void {
+    const frame = this.#flying.get(packet);
+    if (!frame) return;
+    frame.lost = true;
+    this.#flying.delete(packet);
+    // The filter may have judged it while it was on its way.
+    if (this.#found.text.includes(LOST)) this.#found = { text: '', places: [], looked: 0 };
   }
 
   /** The names of each kind of message, which are the same every time. */
@@ -154,9 +174,9 @@ function saidIn({ process, message, carried = [] }: Frame): readonly { readonly 
   return [{ process, message }, ...carried];
 }
 
-function rowOf({ event, time, packet, process, message, from, to, link, length, captured, carried = [] }: Frame, number: number): PacketRow {
+function rowOf({ event, time, packet, process, message, from, to, link, length, captured, lost, carried = [] }: Seen, number: number): PacketRow {
   const said = captured !== null && isObject(message) ? message['protocol'] : undefined;
-  return { number, event, time, packet, process, protocol: typeof said === 'string' ? said : (carried[0]?.process ?? process), message, from, to, link, length };
+  return { number, event, time, packet, process, protocol: typeof said === 'string' ? said : (carried[0]?.process ?? process), message, from, to, link, length, ...(lost && { lost }) };
 }
 
 /** The names of all fields, those of groups before what is in them. */
@@ -176,7 +196,7 @@ function valuesUnder(fields: readonly string[], frame: Frame, number: number): r
   return fields.map((name) => lookup(name).map((value) => (typeof value === 'string' ? value : JSON.stringify(value))).join(', '));
 }
 
-function lookupOf(frame: Frame, number: number): Lookup {
+function lookupOf(frame: Seen, number: number): Lookup {
   let layers: ReadonlyMap<string, Json> | null = null;
   const within = (name: string): readonly Json[] => {
     layers ??= layersOf(frame);
@@ -194,11 +214,12 @@ function lookupOf(frame: Frame, number: number): Lookup {
 }
 
 /** What needs no look into the bytes. */
-const simple: { readonly [name: string]: (frame: Frame, number: number) => readonly Json[] | undefined } = {
+const simple: { readonly [name: string]: (frame: Seen, number: number) => readonly Json[] | undefined } = {
   'frame.number': (_, number) => [number],
   'frame.time': ({ time }) => [time / SECOND],
   'frame.time_relative': ({ time }) => [time / SECOND],
   'frame.len': ({ length }) => [length],
+  [LOST]: ({ lost }) => (lost ? [true] : []),
   'frame.interface_name': ({ link }) => [link],
 };
 
