@@ -40,8 +40,8 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   const whole = useWidth(box);
   // Rows of messages or files are many: below each other, the second run would be out of sight.
   const isList = useMeasures(session)?.activity?.some(({ name }) => name !== undefined) ?? false;
-  const columns = isList && whole >= runs.length * NARROW ? runs.map((run) => [run]) : [runs];
-  const width = Math.floor(whole / columns.length);
+  const columns = isList && whole >= runs.length * (NARROW + GAP) ? runs.map((run) => [run]) : [runs];
+  const width = Math.floor((whole + GAP) / columns.length) - GAP;
   const stretch = useStretch(session, lengthOf);
   const isNarrow = width < NARROW;
   const x = scaleLinear([stretch.from, stretch.until], [isNarrow ? 50 : 74, width - (isNarrow ? 8 : 176)]);
@@ -49,7 +49,7 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
     <section className="drawerpage scrolls activity" aria-label={text('drawer.activity')} tabIndex={0}>
       <ActivityKey session={session} />
-      <div ref={box} className="activitycolumns">
+      <div ref={box} className="activitycolumns" style={{ gap: GAP }}>
         {columns.map((column) => (
           <div key={column[0]?.letter}>
             {column.map((run) => <RunActivity key={run.letter} run={run} x={x} width={width} isNarrow={isNarrow} />)}
@@ -62,7 +62,9 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
 }
 
 /** Below this width (px) there is no room beside the drawing. */
-const NARROW = 520;
+const NARROW = 480;
+/** Between two runs side by side (px). */
+const GAP = 24;
 
 /** Rows of one node are told apart by their names. */
 const keyOf = ({ node, name = '' }: ActivityRow): string => `${node} ${name}`;

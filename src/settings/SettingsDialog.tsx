@@ -18,6 +18,9 @@ import { RuleSwitches } from './RuleSwitches.tsx';
 import { isSame, misfitOf, ownOf, refusedBy, requestOf, typedOf, type Refused } from './typed.ts';
 import './settings.css';
 
+/** So many settings are all shown at once. */
+const UNFOLDED_MAX = 14;
+
 type Props = {
   readonly session: Session;
   /** Goes to a run that is known to open. */
@@ -87,7 +90,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
         </div>
         {groups.map((group, at) =>
           group.shown.length === 0 ? null : (
-            <ParameterGroup key={group.id} group={group} differing={group.shown.filter(differs).length} folded={at > 0 && group.id !== null}>
+            <ParameterGroup key={group.id} group={group} differing={group.shown.filter(differs).length} folded={at > 0 && original.parameters.length > UNFOLDED_MAX && group.id !== null}>
               {fields(group.shown)}
             </ParameterGroup>
           ),

@@ -6,7 +6,7 @@ import { groupsOf, meaningful, type Shown } from './groups.ts';
 import { typedOf } from './typed.ts';
 
 const balancing = builtinScenarios.filter(({ processes }) => processes.some(({ protocol }) => protocol === 'balance'));
-const others = builtinScenarios.filter((scenario) => !balancing.includes(scenario));
+const others = builtinScenarios.filter((scenario) => !balancing.includes(scenario) && scenario.family !== 'broker');
 const namesOf = (shown: readonly Shown[]): readonly string[] => shown.map(({ parameter }) => parameter.name);
 
 test.each(balancing)('every parameter of $id is in one group and has a name, and so has its group', (scenario) => {
@@ -21,7 +21,7 @@ test('the most used are the first', () => {
   for (const scenario of balancing) expect(namesOf(groupsOf(scenario)[0]!.shown.filter(({ control }) => !control?.when))).toEqual(['policy', 'weights', 'rate', 'requests', 'speeds']);
 });
 
-test('parameters of other families stay in one list, in their order', () => {
+test('parameters of families without groups stay in one list, in their order', () => {
   for (const scenario of others.filter(({ parameters }) => parameters.length > 0)) {
     expect(groupsOf(scenario).map(({ id, shown }) => ({ id, names: namesOf(shown), settings: shown.map(({ setting }) => setting) }))).toEqual([
       { id: null, names: scenario.parameters.map(({ name }) => name), settings: scenario.parameters.map(() => null) },

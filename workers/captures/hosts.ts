@@ -32,7 +32,8 @@ export function withPrograms(seen: readonly Seen[]): readonly Seen[] {
   const subscribers = new Set(seen.filter(({ named }) => /Subscribe Request|basic\.consume/.test(named.name)).map(({ header }) => header.src));
   const first = new Map<string, string>();
   const program = (machine: string, client: string): string => {
-    const key = `${machine} ${names.get(client) ?? (subscribers.has(client) ? client : '')}`;
+    if (subscribers.has(client) && names.get(client) === machine) return client;
+    const key = `${machine} ${names.get(client)}`;
     if (!first.has(key)) first.set(key, client);
     return first.get(key)!;
   };

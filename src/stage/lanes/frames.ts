@@ -14,6 +14,9 @@ type Column = { readonly shape: string; readonly abreast: boolean; readonly node
 const wide = { edge: 26, gap: 104, between: 44, right: 186, column: 76, most: 720 };
 const narrow = { edge: 8, gap: 22, between: 12, right: 52, column: 40, most: 240 };
 
+/** What all but the frames take of a wide stage, and what a frame with words and its gap needs (px). */
+const [CRAMPED, WORDED] = [530, 160];
+
 /** Height of a frame's head with what is around its rows, and of a row at most (px). */
 export const HEAD = 26;
 const FOOT = 10;
@@ -27,7 +30,9 @@ export function placeFrames(columns: readonly Column[], { width }: Size, isNarro
   const ground = isNarrow ? narrow : wide;
   const isFrame = ({ shape }: Column): boolean => shape === 'frame';
   const frames = columns.filter(isFrame).length;
-  const gapAfter = (place: number): number => (place === columns.length - 1 ? 0 : isFrame(columns[place]!) && isFrame(columns[place + 1]!) ? ground.between : ground.gap);
+  // On a small stage the gaps give way before the frames do.
+  const [between, gap] = [ground.between, ground.gap].map((most) => (isNarrow || width >= CRAMPED + frames * WORDED ? most : most / 2));
+  const gapAfter = (place: number): number => (place === columns.length - 1 ? 0 : isFrame(columns[place]!) && isFrame(columns[place + 1]!) ? between! : gap!);
   const gaps = columns.reduce((sum, _column, place) => sum + gapAfter(place), 0);
   const left = width - ground.edge - (isFrame(columns.at(-1)!) ? ground.edge : ground.right) - gaps - (columns.length - frames) * ground.column;
   const share = Math.min(ground.most, left / frames);

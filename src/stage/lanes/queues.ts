@@ -96,7 +96,7 @@ function drawRows(group: Group, queues: readonly Queue[], { box: { halfWidth, ha
   // A narrow, low frame with one queue has its name beside the label, and the queue below.
   const isTight = !isRoomy && !isLow && queues.length === 1 && pitch < 36;
   const names = isRoomy ? Math.min(0.3 * 2 * halfWidth, Math.max(...queues.map(({ name, takes = '' }) => Math.max(name.length, takes.length))) * LETTER + PAD) : 0;
-  const said = queues.map(({ says, length }) => (says ? translate(says.key, says.args ?? {}) : String(length)));
+  const said = queues.map((queue) => saidOf(queue, isRoomy ? Infinity : 2 * (halfWidth - PAD) - (isTight ? textWidth(spec.label, NAME, true) + PAD : 0)));
   // Frames below each other say about as much: their cells stand below each other, too.
   const words = isRoomy ? Math.min(0.3 * 2 * halfWidth, Math.ceil(Math.max(...said.map((text) => textWidth(text, SMALL))) / STEP) * STEP + PAD) : 0;
   queues.forEach((queue, at) => {
@@ -118,6 +118,12 @@ function drawRows(group: Group, queues: readonly Queue[], { box: { halfWidth, ha
     row.append('text').attr('class', 'qname').attr('x', nameAt).attr('y', wordsAt - (takes ? LINE / 2 : 0)).text(shortened(queue.name, forName));
     row.append('text').attr('class', 'qsays').attr('x', isRoomy ? right + PAD - 2 : right).attr('y', wordsAt).attr('text-anchor', isRoomy ? 'start' : 'end').text(said[at]!);
   });
+}
+
+/** What is said of a queue; only its length where there is no room (px) for more beside its name. */
+function saidOf({ name, says, length }: Queue, room: number): string {
+  const words = says ? translate(says.key, says.args ?? {}) : '';
+  return words !== '' && name.length * LETTER + WORD + textWidth(words, SMALL) <= room ? words : String(length);
 }
 
 /** A name in so much room (px): of a long one its end, which tells it from others below the same path. */
@@ -187,11 +193,11 @@ export function firstShown(cells: readonly QueueCell[], fitting: number): number
 
 /** The messages that a worker has, in its places; what is said of them stands below, or alone where there is no room for several rows. */
 function drawBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: Room): void {
-  const isRoomy = box.halfWidth > 12;
+  const isRoomy = box.halfWidth > 12 && room.wide - box.halfWidth > 2.5 * PLACE;
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
   const pitch = isCrowded ? Math.min(LINE, room.high / queues.length) : room.isCrossed ? ROW + 2 * LINE : ROW;
   const [width, height] = isRoomy ? [PLACE, 22] : [PLAIN, 14];
-  const start = box.halfWidth + 12;
+  const start = box.halfWidth + (isRoomy ? 16 : 12);
   // Beside the places there is room for the dots of those who have none.
   const fitting = Math.min(FREE_MAX, Math.floor((room.wide - start - DOTS) / (width + GAP)));
   if (fitting < 1) return;

@@ -1,5 +1,5 @@
 /** Programs that ask and are answered, in whatever protocol: their sizes, rates and times alone. */
-import { MICROSECOND, type Nanoseconds } from '../../model/time.ts';
+import { MICROSECOND, SECOND, type Nanoseconds } from '../../model/time.ts';
 import type { NodeId } from '../../model/topology.ts';
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
 import { median, rateOf } from './heard.ts';
@@ -23,6 +23,7 @@ function handlingOf(packets: readonly Sighting[], server: NodeId, latencyOf: (a:
 }
 
 const LEAST_BYTES = 64;
+const TIMEOUT_MAX = 3600 * SECOND;
 
 /** @returns null where nothing was sent */
 export function requestsSetting(all: readonly Sighting[], latencyOf: (a: NodeId, b: NodeId) => Nanoseconds): Simulated | null {
@@ -35,6 +36,7 @@ export function requestsSetting(all: readonly Sighting[], latencyOf: (a: NodeId,
   if (first === undefined) return null;
   const own = packets.filter(({ from }) => from === first);
   const receivers = senders.map((sender) => asked.get(sender)!);
+  const handling = [...new Set(receivers)].map((receiver) => Math.max(MICROSECOND, handlingOf(packets, receiver, latencyOf)));
   return {
     protocol: 'patterns',
     nodes: [...new Set([...senders, ...receivers])],
@@ -47,7 +49,9 @@ export function requestsSetting(all: readonly Sighting[], latencyOf: (a: NodeId,
       rate: rateOf(own.map(({ time }) => time)),
       start: own[0]!.time,
       bytes: Math.max(LEAST_BYTES, median(own.map(({ length }) => length)) ?? LEAST_BYTES),
-      handling: [...new Set(receivers)].map((receiver) => Math.max(MICROSECOND, handlingOf(packets, receiver, latencyOf))),
+      handling,
+      // An answer that the capture has must not come too late here.
+      timeout: Math.min(TIMEOUT_MAX, SECOND + 2 * senders.length * Math.max(...handling)),
     },
     parameters: ['manner', 'rate', 'bytes', 'handling', 'delivery'],
   };

@@ -15,16 +15,16 @@ function listOf(args: NoteArgs, slot: string): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }
 
-/** The log of each partition as its leader has it, and the offsets that groups have committed. */
+/** The log of each partition as its leader has it (without one, as another replica does), and the offsets that groups have committed. */
 function offsetsOf(look: Look): Chart {
   const brokers = look.nodes.flatMap((node) => brokerAt(look, node) ?? []);
   const readers = [...new Set(brokers.flatMap(({ groups }) => tableKeys(groups)))].toSorted();
-  const leading = brokers.flatMap(({ id, metadata, replicas }) =>
-    tableKeys(metadata.partitions).flatMap((name) => {
-      const replica = !isInternal(name) && tableGet(metadata.partitions, name)?.leader === id ? tableGet(replicas, name) : undefined;
-      return replica ? [{ name, log: replica.log }] : [];
-    }),
-  );
+  const names = new Set(brokers.flatMap(({ replicas }) => tableKeys(replicas)).filter((name) => !isInternal(name)));
+  const leading = [...names].map((name) => {
+    const holders = brokers.filter(({ replicas }) => tableGet(replicas, name));
+    const holder = holders.find(({ id, metadata }) => tableGet(metadata.partitions, name)?.leader === id) ?? holders[0]!;
+    return { name, log: tableGet(holder.replicas, name)!.log };
+  });
   const committed = (reader: string, name: string): number | null => {
     const known = brokers.flatMap(({ offsets }) => tableGet(offsets, offsetKey(reader, name)) ?? []);
     return known.length === 0 ? null : Math.max(...known);

@@ -170,8 +170,12 @@ export function commit(self: Process, state: ClientState): ClientState {
   if (isTransactional(self) || coordinator === null || generation < 0 || phase === 'left') return state;
   const after = withConsumer(state, { committedAt: self.monotonic });
   if (offsets.length === 0) return after;
-  self.note('kafka.commit', { node: self.id, group: self.config['group.id'], partitions: offsets.map(({ partition }) => partition), offsets: offsets.map(({ offset }) => String(offset)), records: state.consumes!.uncommitted.length });
+  noteCommit(self, state, offsets);
   return ask(self, after, coordinator, { kind: 'OffsetCommit', group: self.config['group.id'], generation, member, offsets }, { foreground: true });
+}
+
+export function noteCommit(self: Process, state: ClientState, offsets: readonly OffsetOf[]): void {
+  self.note('kafka.commit', { node: self.id, group: self.config['group.id'], partitions: offsets.map(({ partition }) => partition), offsets: offsets.map(({ offset }) => String(offset)), records: state.consumes!.uncommitted.length });
 }
 
 export function noteCommitted(self: Process, state: ClientState, { offsets }: { readonly offsets: readonly OffsetOf[] }): ClientState {

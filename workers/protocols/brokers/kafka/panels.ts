@@ -1,5 +1,5 @@
 /** What is shown of a process: beside its node, and in the inspector. */
-import { tableForEach, tableGet } from '../../../model/table.ts';
+import { tableForEach, tableGet, tableKeys } from '../../../model/table.ts';
 import type { ProtocolView } from '../../../model/looks.ts';
 import type { Panel } from '../../../model/panel.ts';
 import type { Queue, QueueCell, View } from '../../../model/view.ts';
@@ -38,30 +38,24 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
   return new Set(rows.map(({ name }) => shortName(name))).size < rows.length ? rows : rows.map((row) => ({ ...row, name: shortName(row.name) }));
 }
 
+/** Who has each partition, and how far this broker's copy goes: two tables, as one would be too wide. */
 function brokerPanels(state: BrokerState): readonly Panel[] {
-  const rows: { readonly cells: readonly { readonly value: string | number }[]; readonly highlight: boolean }[] = [];
-  tableForEach(state.metadata.partitions, (partition, name) => {
-    const replica = tableGet(state.replicas, name);
-    if (!replica || isInternal(name)) return;
-    const cells = [{ value: name }, { value: partition.leader ?? '–' }, { value: partition.isr.join(' ') }, { value: replica.log.start }, { value: replica.highWatermark }, { value: replica.log.end }, { value: partition.epoch }];
-    rows.push({ cells, highlight: partition.leader === state.id });
-  });
+  const own = tableKeys(state.replicas).filter((name) => !isInternal(name)).slice(0, ROWS_MAX).map((name) => ({ name, ...tableGet(state.metadata.partitions, name)!, ...tableGet(state.replicas, name)! }));
   const partitions: Panel = {
     kind: 'table',
     id: 'partitions',
     title: { key: 'kafka.panel.partitions' },
-    columns: [
-      { title: 'kafka.column.partition' },
-      { title: 'kafka.column.leader' },
-      { title: 'kafka.column.in-sync' },
-      { title: 'kafka.column.start', align: 'end' },
-      { title: 'kafka.column.committed', align: 'end' },
-      { title: 'kafka.column.end', align: 'end' },
-      { title: 'kafka.column.epoch', align: 'end' },
-    ],
-    rows: rows.slice(0, ROWS_MAX),
+    columns: [{ title: 'kafka.column.partition' }, { title: 'kafka.column.leader' }, { title: 'kafka.column.in-sync' }, { title: 'kafka.column.epoch', align: 'end' }],
+    rows: own.map(({ name, leader, isr, epoch }) => ({ cells: [{ value: name }, { value: leader ?? '–' }, { value: isr.join(' ') }, { value: epoch }], highlight: leader === state.id })),
   };
-  return [partitions, ...groupPanels(state)];
+  const offsets: Panel = {
+    kind: 'table',
+    id: 'offsets',
+    title: { key: 'kafka.panel.offsets' },
+    columns: [{ title: 'kafka.column.partition' }, { title: 'kafka.column.start', align: 'end' }, { title: 'kafka.column.committed', align: 'end' }, { title: 'kafka.column.end', align: 'end' }],
+    rows: own.map(({ name, log, highWatermark }) => ({ cells: [{ value: name }, { value: log.start }, { value: highWatermark }, { value: log.end }] })),
+  };
+  return [partitions, offsets, ...groupPanels(state)];
 }
 
 /** The groups that this broker coordinates. */
@@ -96,7 +90,7 @@ function consumerPanel({ reading, fetched, polled, uncommitted }: ConsumerState)
       { title: 'kafka.column.lag', align: 'end' },
     ],
     rows: reading.map(({ partition, committed, end }) => ({
-      cells: [{ value: partition }, { value: committed < 0 ? '–' : committed }, { value: countOf(uncommitted, partition) }, { value: countOf([...polled, ...fetched], partition) }, { value: Math.max(0, end - Math.max(0, committed)) }],
+      cells: [{ value: shortName(partition) }, { value: committed < 0 ? '–' : committed }, { value: countOf(uncommitted, partition) }, { value: countOf([...polled, ...fetched], partition) }, { value: Math.max(0, end - Math.max(0, committed)) }],
     })),
   };
 }

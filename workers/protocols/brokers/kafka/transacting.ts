@@ -5,7 +5,7 @@
 import { MILLISECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { anyBroker, ask } from './client.ts';
-import { noteCommitted, offsetsDone, poll, withConsumer } from './consumer.ts';
+import { noteCommit, noteCommitted, offsetsDone, poll, withConsumer } from './consumer.ts';
 import { coordinatorPartition } from './metadata.ts';
 import { drain, isTransactional, withProducer } from './producer.ts';
 import type { Asked, ErrorName } from './messages.ts';
@@ -84,7 +84,9 @@ export function transacted(self: Process, before: ClientState, request: Asked, e
 function ended(self: Process, state: ClientState, commit: boolean): ClientState {
   const over = withProducer(state, { ending: 'no', partitions: [] });
   if (!commit) return withConsumer(over, { reading: [], fetched: [], polled: [], uncommitted: [], phase: 'unjoined', member: '' });
-  return poll(self, noteCommitted(self, over, { offsets: offsetsDone(over.consumes!) }));
+  const offsets = offsetsDone(over.consumes!);
+  noteCommit(self, over, offsets);
+  return poll(self, noteCommitted(self, over, { offsets }));
 }
 
 /** Its epoch is over: another program goes by the same `transactional.id`. */

@@ -41,7 +41,7 @@ function queuePanel(queue: Queue): Panel {
     kind: 'table',
     id: `queue-${queue.name}`,
     title: { key: 'rabbitmq.panel.queue', args: { queue: queue.name } },
-    columns: [{ title: 'rabbitmq.column.message' }, { title: 'rabbitmq.column.origin' }, { title: 'rabbitmq.column.key' }, { title: 'rabbitmq.column.state' }, { title: 'rabbitmq.column.attempts', align: 'end' }, { title: 'rabbitmq.column.died' }],
+    columns: [{ title: 'rabbitmq.column.message' }, { title: 'rabbitmq.column.origin' }, { title: 'rabbitmq.column.key' }, { title: 'rabbitmq.column.state' }, { title: 'rabbitmq.column.attempts', align: 'end' }],
     rows: firstOf(queue, ROWS_MAX).map(({ item, state }) => ({
       cells: [
         { value: item.number, style: 'strong' },
@@ -49,10 +49,16 @@ function queuePanel(queue: Queue): Panel {
         { value: item.key, style: 'code' },
         { value: state === 'waits' ? 'ready' : 'unacked', style: 'code' },
         { value: item.attempts },
-        { value: item.deaths?.map(({ queue: from, reason, count }) => `${from} ${reason} ×${count}`).join(', ') ?? '', style: 'code' },
       ],
     })),
   };
+}
+
+/** Why the dead letters in a queue are there; nothing where it has none. */
+function deathPanels(queue: Queue): readonly Panel[] {
+  const rows = firstOf(queue, ROWS_MAX).flatMap(({ item: { number, deaths = [] } }) => deaths.map(({ queue: from, reason, count }) => ({ cells: [{ value: number }, { value: `${from} ${reason} ×${count}` }] })));
+  const columns = [{ title: 'rabbitmq.column.message' }, { title: 'rabbitmq.column.died' }];
+  return rows.length === 0 ? [] : [{ kind: 'table', id: `deaths-${queue.name}`, title: { key: 'rabbitmq.panel.deaths', args: { queue: queue.name } }, columns, rows }];
 }
 
 function channelPanel({ channels, queues }: BrokerState): Panel {
@@ -87,5 +93,5 @@ export const rabbitmqView: ProtocolView<State, Message> = {
     return { glyph: part, queues: [placesOf(state)], numbers: { delivered: line.length, handled } };
   },
   ring: (state) => (state.role === 'client' && state.until !== null ? 'handled' : null),
-  panels: (state) => (state.role === 'broker' ? [...tableValues(state.queues).map(queuePanel), channelPanel(state)] : [clientPanel(state)]),
+  panels: (state) => (state.role === 'broker' ? [...tableValues(state.queues).flatMap((queue) => [queuePanel(queue), ...deathPanels(queue)]), channelPanel(state)] : [clientPanel(state)]),
 };

@@ -16,7 +16,7 @@ export const texts = {
   'zeromq.timer.handled.next': '{node} is done with a message',
   'zeromq.timer.connect.next': '{node} connects again',
   'zeromq.timer.open.next': '{node} opens its socket',
-  'zeromq.says.unconnected': '{count} for {peer}, not connected',
+  'zeromq.says.unconnected': '{peer} not connected, {count} queued',
   'zeromq.says.queued': '{count} queued for {peer}',
   'zeromq.says.awaits': 'waits for {from}: {number}',
   'zeromq.says.blocked': '{count} cannot be sent',

@@ -21,9 +21,7 @@ export const tcpCharts: readonly ChartFold[] = [
     step: (value, event) => step(value as readonly Curve[], event),
     read(value, time) {
       const lines = (value as readonly Curve[]).map(({ name, points }): ChartLine => ({ name, points: [...points, [time, points.at(-1)![1]]] }));
-      // Below other protocols, windows that have never changed would only push their charts aside.
-      const isFlat = lines.length > 2 && lines.every(({ points }) => points.every(([, window]) => window === points[0]![1]));
-      return { charts: lines.length === 0 || isFlat ? [] : [{ kind: 'lines', id: 'congestion-window', title: { key: 'tcp.chart.window' }, unit: 'count', lines }], warnings: [] };
+      return { charts: lines.length === 0 ? [] : [{ kind: 'lines', id: 'congestion-window', title: { key: 'tcp.chart.window' }, unit: 'count', lines }], warnings: [] };
     },
   },
 ];
