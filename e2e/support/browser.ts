@@ -72,7 +72,9 @@ async function unpackShipped(folder: string): Promise<void> {
     const { default: shipped } = await import('@sparticuz/chromium');
     await shipped.executablePath();
   } finally {
-    process.env = before;
+    // One by one: a new object in the place of `process.env` would leave the real environment as it is, and `os.tmpdir` reads that.
+    for (const name of Object.keys(process.env)) if (!(name in before)) Reflect.deleteProperty(process.env, name);
+    Object.assign(process.env, before);
   }
 }
 
