@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3';
 import { useRef, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Reason, Wait } from '../../workers/contract.ts';
+import type { Course, Reason } from '../../workers/contract.ts';
 import { formatCount, formatDuration } from '../i18n/format.ts';
 import { Text } from '../i18n/Text.tsx';
 import { useLanguage, useText } from '../i18n/text.ts';
@@ -15,10 +15,12 @@ import './layers.css';
 /** From one lane to the next, where the time stands, beside the drawing, and from one step to the next in a lane (px). */
 const [PITCH, AXIS, LEFT, RIGHT, APART] = [30, 22, 150, 40, 22];
 /** Less room than this (px) has no word in it. */
-const WORDS_MIN = 70;
+const WORDS_MIN = 100;
 const [BESIDE, NARROW] = [14, 560];
 /** Height of a bar that is a wait (px). */
 const WAIT = 12;
+
+const middle = (lane: number): number => lane * PITCH + PITCH / 2 + 5;
 
 /** A step where it is drawn. `room`: how far it is to the next one in its lane. */
 type Place = { readonly reason: Reason; readonly number: number; readonly x: number; readonly lane: number; readonly room: number };
@@ -40,7 +42,7 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
       <div ref={box} className="layerlanes" style={{ height: (shown.length + 1) * PITCH + AXIS }}>
         {shown.map((layer, lane) => <Layer key={layer} session={session} layer={layer} style={{ top: lane * PITCH }} />)}
         <div className="layerlane" style={{ top: shown.length * PITCH }}><b>{text('why.network')}</b></div>
-        {steps.length > 0 ? <Way session={session} steps={steps} waits={answer?.course?.waits ?? []} shown={shown} width={width} /> : <p>{text('why.none')}</p>}
+        {steps.length > 0 ? <Way session={session} steps={steps} course={answer?.course ?? null} shown={shown} width={width} /> : <p>{text('why.none')}</p>}
       </div>
       {hidden.length === 0 ? null : <div className="hiddenlayers">{all.filter((layer) => hidden.includes(layer)).map((layer) => <Layer key={layer} session={session} layer={layer} />)}</div>}
     </section>
@@ -79,18 +81,16 @@ function placesOf(steps: readonly Reason[], shown: readonly string[], x: (time: 
   return places;
 }
 
-type WayProps = { readonly session: Session; readonly steps: readonly Reason[]; readonly waits: readonly Wait[]; readonly shown: readonly string[]; readonly width: number };
+type WayProps = { readonly session: Session; readonly steps: readonly Reason[]; readonly course: Course | null; readonly shown: readonly string[]; readonly width: number };
 
 /** One line from the cause to the effect, on an axis in ms after the cause. Its numbers are those of the list. */
-function Way({ session, steps, waits, shown, width }: WayProps): ReactNode {
-  const text = useText();
+function Way({ session, steps, course, shown, width }: WayProps): ReactNode {
   const violation = useStore(session.store, (state) => state.asked?.violation);
   const playhead = useFrame(session)?.playhead;
   const [effect, cause] = [steps[0]!.event.time, steps.at(-1)!.event.time];
   const x = scaleLinear([cause, Math.max(effect, cause + 1)], [LEFT + BESIDE, Math.max(LEFT + 2 * BESIDE, width - RIGHT)]);
   const after = scaleLinear([0, (effect - cause) / 1e6], x.range());
   const places = placesOf(steps, shown, x);
-  const middle = (lane: number): number => lane * PITCH + PITCH / 2 + 5;
   const line = places.map((place, at) => (at === 0 ? `M${place.x} ${middle(place.lane)}` : `V${middle(place.lane)}H${place.x}`)).join('');
   const foot = (shown.length + 1) * PITCH;
   return (
@@ -100,29 +100,41 @@ function Way({ session, steps, waits, shown, width }: WayProps): ReactNode {
           <g key={tick} transform={`translate(${after(tick)} 0)`}><path className="grid" d={`M0 0V${foot}`} /><text y={foot + 15}>{formatCount(tick)} ms</text></g>
         ))}
         {playhead && playhead.time >= cause && playhead.time <= effect ? <path className="now" d={`M${x(playhead.time)} 0V${foot}`} /> : null}
-        {waits.map(({ process, from, to }) => {
-          const lane = shown.indexOf(process);
-          const [start, end] = [x(Math.max(from, cause)), x(to)];
-          return lane < 0 ? null : (
-            <g key={`${process}/${from}`} className="wait">
-              <rect x={start} y={middle(lane) - WAIT / 2} width={Math.max(0, end - start)} height={WAIT} />
-              {end - start < WORDS_MIN ? null : <text x={(start + end) / 2} y={middle(lane) - WAIT / 2 - 3}>{text('why.waits', { time: formatDuration(to - from) })}</text>}
-            </g>
-          );
-        })}
+        {course ? <Bars course={course} shown={shown} cause={cause} x={x} /> : null}
         <path className="because" d={line} />
       </svg>
-      {places.map(({ reason, number, x: left, lane, room }) => {
+      {places.map(({ reason, number, x: left, lane, room }, at) => {
         const said = sayingOf(session, reason, number === 1 ? violation : undefined);
         const words = typeof said === 'string' ? said : <Text id={said.key} args={said.args} />;
-        const space = Math.min(room, width - left) - BESIDE;
+        // The only step of a lane has all of it for its words; the line reaches it from the step before.
+        const start = places[at - 1]?.x ?? left;
+        const isBefore = start - LEFT > width - left && places.every((other) => other.lane !== lane || other.number === number) && !course?.waits.some(({ process }) => process === shown[lane]);
+        const space = (isBefore ? start - LEFT : Math.min(room, width - RIGHT - left)) - BESIDE;
         return (
           <button key={number} type="button" className={reason.event.input.kind === 'intervention' ? 'hand' : undefined} style={{ left, top: middle(lane) }} aria-current={reason.event.event === playhead?.event ? 'step' : undefined} onClick={() => session.player.seekEvent(reason.event.event)}>
             <i>{formatCount(number)}</i>
-            <span className={space < WORDS_MIN ? 'unseen' : undefined} style={{ maxWidth: space }}>{words}</span>
+            <span className={space < WORDS_MIN ? 'unseen' : undefined} style={{ maxWidth: space, ...(isBefore && { left: 'auto', right: left - start + APART, top: -3 }) }}>{words}</span>
           </button>
         );
       })}
     </>
   );
+}
+
+type BarsProps = { readonly course: Course; readonly shown: readonly string[]; readonly cause: number; readonly x: (time: number) => number };
+
+/** What took time in each layer: the waits of timers, and routing until its last new route. */
+function Bars({ course: { waits, rerouted }, shown, cause, x }: BarsProps): ReactNode {
+  const text = useText();
+  const bars = waits.map(({ process, from, to }) => ({ process, from, to, look: 'wait', key: 'why.waits' }));
+  if (rerouted && rerouted.time > cause) bars.push({ process: rerouted.process, from: cause, to: rerouted.time, look: 'rerouting', key: 'why.rerouted' });
+  return bars.filter(({ process }) => shown.includes(process)).map(({ process, from, to, look, key }) => {
+    const [start, end, top] = [x(Math.max(from, cause)), x(to), middle(shown.indexOf(process)) - WAIT / 2];
+    return (
+      <g key={`${process}/${from}`} className={look}>
+        <rect x={start} y={top} width={Math.max(0, end - start)} height={WAIT} />
+        {end - start < WORDS_MIN ? null : <text x={look === 'wait' ? end - BESIDE : start} y={top - 3}>{text(key, { time: formatDuration(to - from) })}</text>}
+      </g>
+    );
+  });
 }

@@ -21,7 +21,7 @@ export function Trials({ session, loss, cause }: Props): ReactNode {
   const trials = useTrials(session, loss, cause);
   const { pair, compare } = use(CompareContext);
   const act = (change: Change): void => void (change.kind === 'without' ? session.edit({ kind: 'remove', id: change.id }) : compare({ [change.name]: change.value }));
-  const useless = trials?.filter(({ helps }) => !helps) ?? [];
+  const useless = trials?.filter(({ helps }) => !helps).map(({ change }) => nameOfChange(session, change, text)) ?? [];
   return (
     <section className="trials" aria-busy={trials === null}>
       <h3>{text('why.help')}</h3>
@@ -32,7 +32,12 @@ export function Trials({ session, loss, cause }: Props): ReactNode {
           <span>{nameOfChange(session, change, text)}<End session={session} end={end} /></span>
         </button>
       ))}
-      {useless.length > 0 ? <p>{text('why.useless', { list: useless.map(({ change }) => nameOfChange(session, change, text)).join(text('why.between')) })}</p> : null}
+      {useless.length > 0 ? (
+        <details>
+          <summary>{text('why.useless', { count: useless.length })}</summary>
+          {useless.map((name) => <p key={name}>{name}</p>)}
+        </details>
+      ) : null}
     </section>
   );
 }

@@ -51,6 +51,11 @@ describe('a saved write is lost', () => {
     expect(helped).toEqual(expect.arrayContaining([['without', true], ['mode: "semi-synchronous"', true], ['mode: "synchronous"', true], ['rewind: false', false]]));
   });
 
+  test('and not late: no time is accounted for', () => {
+    const last = tape.index(0, false).losses!.at(-1)!;
+    expect(finished(new CausesReader(tape).why(last.event, last.missing!)).course).toBeNull();
+  });
+
   test('at that moment, because the monitor heard nothing, because of the same cut', () => {
     expect(told(why.happened)).toEqual(['replication.promote', 'replication.choose', 'replication.stop', 'replication.suspect', 'lost: cut', 'partition']);
   });
@@ -79,6 +84,11 @@ describe('a late write', () => {
   test('is followed through all layers: application, broker, TCP, a lost packet, the cut fibre', () => {
     expect(told(happened).slice(-2)).toEqual(['lost: cut', 'cut']);
     expect(new Set(happened.map(({ event }) => event.process))).toEqual(new Set(['replication', 'mqtt', 'tcp', null]));
+  });
+
+  test('was sent while the routers still had their old routes', () => {
+    expect(course!.rerouted).toMatchObject({ process: 'link-state' });
+    expect(course!.rerouted!.time).toBeGreaterThan(happened.at(-2)!.event.time);
   });
 
   test('took as long as its waits and delays together', () => {

@@ -36,7 +36,13 @@ export function courseOf(events: readonly TapeEvent[], losses: readonly number[]
     const event = events[loss - first.event];
     return event?.input.kind === 'drop' ? linksOf(hopsBefore(event, causeOf), event.input.packet) : [];
   });
-  return { from: first.time, to: last.time, waits, queueing, transmission, propagation, rest: whole - waited - queueing - transmission - propagation, links: [...links], lost: [...new Set(lost)] };
+  const rest = whole - waited - queueing - transmission - propagation;
+  return { from: first.time, to: last.time, waits, queueing, transmission, propagation, rest, rerouted: lastRerouting(events), links: [...links], lost: [...new Set(lost)] };
+}
+
+function lastRerouting(events: readonly TapeEvent[]): Course['rerouted'] {
+  const last = events.findLast(({ effects }) => effects.some((effect) => effect.kind === 'routes' && effect.changed > 0));
+  return last?.process ? { process: last.process, time: last.time } : null;
 }
 
 /** The events before one, back to the first in which something was done and not only passed on. */

@@ -38,10 +38,12 @@ export class CausesReader {
       if (next.event % PAUSE_EVENTS === 0) yield;
     }
     const back = wayBack(this.#facts, event);
+    // Only what has arrived where it was missed has a duration to account for.
+    const isLate = missing !== null && missing.node === this.#facts.deedOf(event).node && this.#facts.follows(event, missing.from);
     return {
       missing: missing ? yield* this.#told(wayOfMissing(this.#facts, event, missing)) : [],
       happened: yield* this.#told(back),
-      course: missing && this.#facts.follows(event, missing.from) ? yield* this.#course(missing.from, event, back) : null,
+      course: isLate ? yield* this.#course(missing.from, event, back) : null,
     };
   }
 

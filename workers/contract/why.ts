@@ -26,6 +26,8 @@ export type Course = {
   readonly propagation: Nanoseconds;
   /** Everything else: packets held by hand, link failures that had to be detected. */
   readonly rest: Nanoseconds;
+  /** The last change to a forwarding table in this time, and the protocol that made it. */
+  readonly rerouted: { readonly process: string; readonly time: Nanoseconds } | null;
   /** Which links its messages took, and which those took that were lost. */
   readonly links: readonly LinkId[];
   readonly lost: readonly LinkId[];
