@@ -1,9 +1,9 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Allowance } from '../../workers/model/scenario.ts';
-import { invariantLine } from '../caption/violations.ts';
+import { invariantLine, invariantText } from '../caption/violations.ts';
 import { formatCount } from '../i18n/format.ts';
-import { useText } from '../i18n/text.ts';
+import { hasText, useText } from '../i18n/text.ts';
 import { Text } from '../i18n/Text.tsx';
 import { Dialog } from '../kit/Dialog.tsx';
 import type { Session } from '../simulation/types.ts';
@@ -82,16 +82,17 @@ function Progress({ state, most }: { readonly state: ExploreState; readonly most
   const text = useText();
   const { explored, statesPerSecond, problem } = state;
   if (problem) return <ProblemLine problem={problem} />;
-  const { states, depth } = explored ?? { states: 0, depth: 0 };
+  const { states, transitions, depth } = explored ?? { states: 0, transitions: 0, depth: 0 };
   const isDone = explored !== null && (explored.complete || explored.violations.length > 0);
   return (
     <>
       <div className="huntprogress">
         <progress max={most} value={isDone ? most : states} aria-label={text('explore.progress')} />
         <output>
-          {text('explore.done', { states: formatCount(states), depth, rate: formatCount(Math.round(statesPerSecond)) })} <Verdict state={state} />
+          {text('explore.done', { states: formatCount(states), transitions: formatCount(transitions), depth, rate: formatCount(Math.round(statesPerSecond)) })} <Verdict state={state} />
         </output>
       </div>
+      <Properties state={state} />
       <Found state={state} />
     </>
   );
@@ -101,9 +102,23 @@ function Progress({ state, most }: { readonly state: ExploreState; readonly most
 function Verdict({ state: { phase, explored } }: { readonly state: ExploreState }): ReactNode {
   const text = useText();
   if (phase !== 'over' || !explored || explored.violations.length > 0) return null;
-  if (explored.checks === 0) return text('explore.unchecked');
+  if (explored.always.length + explored.eventually.length === 0) return text('explore.unchecked');
   // States of the last step are not all there yet.
   return explored.complete ? text('explore.complete') : text('explore.more', { depth: explored.depth - 1 });
+}
+
+/** Which checks were judged, since those that need a run's past are not; and what can happen, of the notes that have a text `KEY.reached`. */
+function Properties({ state: { phase, explored } }: { readonly state: ExploreState }): ReactNode {
+  const text = useText();
+  if (phase !== 'over' || !explored || explored.violations.length > 0) return null;
+  const reached = Object.entries(explored.first).filter(([note]) => hasText(`${note}.reached`));
+  return (
+    <ul className="huntproperties">
+      {explored.always.map((name) => <li key={name}><b>{text('explore.always')}</b>{invariantText(name, text)}</li>)}
+      {explored.eventually.map((name) => <li key={name}><b>{text('explore.eventually')}</b>{invariantText(name, text)}</li>)}
+      {reached.map(([note, depth]) => <li key={note}><b>{text('explore.sometimes')}</b>{text('explore.first', { what: text(`${note}.reached`), depth })}</li>)}
+    </ul>
+  );
 }
 
 function Found({ state: { phase, explored, found } }: { readonly state: ExploreState }): ReactNode {

@@ -16,7 +16,7 @@ async function explored(request: ExploreRequest, most: number): Promise<readonly
 
 test('all 288 states of two-phase commit (Gray and Lamport) are found, and every check holds', async () => {
   const states = await explored({ scenario: 'commit-count', allowance: { ...nothing, duplicates: 'any' } }, 10_000);
-  expect(states.at(-1)).toMatchObject({ phase: 'over', explored: { states: 288, complete: true, violations: [] }, found: null, problem: null });
+  expect(states.at(-1)).toMatchObject({ phase: 'over', explored: { states: 288, always: ['commit.atomic', 'commit.all-voted'], first: { 'commit.commit': 7 }, complete: true, violations: [] }, found: null, problem: null });
 });
 
 test('it ends where enough states are known, and says that there are more', async () => {

@@ -25,10 +25,14 @@ export type ExploreRequest = Pick<OpenRequest, 'scenario' | 'set' | 'bugs'> & { 
 /** How far exploring has come. `depth`: steps to the farthest state; `complete`: there are no others. */
 export type Explored = {
   readonly states: number;
+  readonly transitions: number;
   readonly depth: number;
   readonly complete: boolean;
-  /** How many statements the states are judged by. */
-  readonly checks: number;
+  /** The invariants by which every state is judged, and those for states in which nothing more can happen. */
+  readonly always: readonly string[];
+  readonly eventually: readonly string[];
+  /** The fewest steps after which each note can be written. */
+  readonly first: { readonly [note: string]: number };
   /** The nearest first. */
   readonly violations: readonly { readonly invariant: string; readonly depth: number }[];
 };
