@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Figures } from '../charts/Figures.tsx';
 import { PolicyButton } from '../controls/PolicyButton.tsx';
 import { useText } from '../i18n/text.ts';
-import { viewOf } from '../kit/views.ts';
+import { kindsIn, viewOf } from '../kit/views.ts';
 import { useRuns } from '../simulation/runs.ts';
 import type { Session } from '../simulation/types.ts';
 import { Differences } from './Differences.tsx';
@@ -17,7 +17,7 @@ export function RunHead({ session }: { readonly session: Session }): ReactNode {
   const { figures = false } = session.store.getState().info;
   return (
     <>
-      <div className="runhead">
+      <div className={other && isNetwork(session) ? 'runhead abreast' : 'runhead'}>
         {letter ? <b className="letter" aria-hidden="true">{letter}</b> : null}
         <PolicyButton session={session} />
         {other ? <Differences session={session} other={other} /> : null}
@@ -30,6 +30,13 @@ export function RunHead({ session }: { readonly session: Session }): ReactNode {
       {letter === 'B' && figures ? <p className="arrivals">{text(asksOnAnswers(session) ? 'beside.closed' : 'beside.same')}</p> : null}
     </>
   );
+}
+
+/** Whether its nodes spread in both directions: not in lanes, and not in a chain. */
+function isNetwork(session: Session): boolean {
+  const { scenario } = session.store.getState().info;
+  const { nodes, links } = scenario.topology;
+  return links.length >= nodes.length && [...kindsIn(scenario).values()].every(({ column }) => column === undefined);
 }
 
 /** Whether clients ask again only when they are answered. */

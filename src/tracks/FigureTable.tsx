@@ -4,6 +4,10 @@ import { formatAmount } from '../charts/amounts.ts';
 import { formatBandwidth, formatBytes } from '../i18n/format.ts';
 import { useText } from '../i18n/text.ts';
 
+export function formatFigure({ value, unit }: TrackFigure): string {
+  return unit === 'bits' ? formatBandwidth(value) : unit === 'bytes' ? formatBytes(value) : formatAmount(value, unit);
+}
+
 /** The numbers of a drawing, by name. */
 export function FigureTable({ figures, caption }: { readonly figures: readonly TrackFigure[]; readonly caption: string }): ReactNode {
   const text = useText();
@@ -11,10 +15,10 @@ export function FigureTable({ figures, caption }: { readonly figures: readonly T
     <table className="tbl wide">
       <caption className="unseen">{caption}</caption>
       <tbody>
-        {figures.map(({ name, value, unit }) => (
-          <tr key={name.key}>
-            <th scope="row">{text(name.key, name.args)}</th>
-            <td className="n">{unit === 'bits' ? formatBandwidth(value) : unit === 'bytes' ? formatBytes(value) : formatAmount(value, unit)}</td>
+        {figures.map((figure) => (
+          <tr key={JSON.stringify(figure.name)}>
+            <th scope="row">{text(figure.name.key, figure.name.args)}</th>
+            <td className="n">{formatFigure(figure)}</td>
           </tr>
         ))}
       </tbody>

@@ -61,14 +61,17 @@ function placesOf(marks: readonly Timed[], x: Scale, y: (value: number) => numbe
   return new Set(marks.filter(([time]) => isIn(x, time)).map(([time, value]) => `${(Math.round(2 * x(time)) / 2).toFixed(1)} ${(Math.round(2 * y(value)) / 2).toFixed(1)}`));
 }
 
+/** Levels may be equal, so their labels stand side by side, each so wide (px). */
+const LEVEL_WIDTH = 84;
+
 function Values({ lane: { marks, unit, levels = [] }, x, y }: { readonly lane: Of<'values'>; readonly x: Scale; readonly y: Scale }): ReactNode {
   const [left, right] = x.range() as [number, number];
   return (
     <>
-      {levels.map(({ name, value }) => (
+      {levels.map(({ name, value }, at) => (
         <g key={name} className="level">
           <path d={`M${left} ${y(value)}H${right}`} />
-          <text x={left + 6} y={y(value) - 3}>{name} <tspan>{formatAmount(value, unit)}</tspan></text>
+          <text x={left + 6 + at * LEVEL_WIDTH} y={y(value) - 4}>{name} <tspan>{formatAmount(value, unit)}</tspan></text>
         </g>
       ))}
       <path className="trackdots" d={[...placesOf(marks, x, y)].map((place) => `M${place}h0`).join('')} />

@@ -18,6 +18,7 @@ import { useRuns, type RunOnPage } from '../simulation/runs.ts';
 import type { Session } from '../simulation/types.ts';
 import { drawerWindow } from '../timeline/drawer-window.ts';
 import { useWidth } from '../timeline/useWidth.ts';
+import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
 import { FigureTable } from './FigureTable.tsx';
 import { heightOf, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
@@ -45,7 +46,12 @@ export function Tracks({ session }: { readonly session: Session }): ReactNode {
     shown.setState({ shown: { kind: 'time', span: { start: stretch.from, end: stretch.until } } });
     return () => shown.setState({ shown: null });
   }, [session, stretch.from, stretch.until]);
-  return <div className="tracks">{runs.map((run) => <RunTracks key={run.letter} run={run} stretch={stretch} />)}</div>;
+  return (
+    <div className="tracks">
+      {runs.length > 1 ? <Compared runs={runs} /> : null}
+      {runs.map((run) => <RunTracks key={run.letter} run={run} stretch={stretch} />)}
+    </div>
+  );
 }
 
 function RunTracks({ run: { session, letter }, stretch }: { readonly run: RunOnPage; readonly stretch: Stretch }): ReactNode {

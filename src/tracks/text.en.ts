@@ -6,4 +6,5 @@ export const texts = {
   'tracks.link': 'Link',
   'tracks.packets': 'packets',
   'tracks.end-to-end': 'end to end, on average',
+  'tracks.so-far': 'So far',
 } as const;

@@ -6,4 +6,5 @@ export const texts = {
   'tracks.link': '链路',
   'tracks.packets': '数据包',
   'tracks.end-to-end': '端到端平均',
+  'tracks.so-far': '到目前为止',
 } as const;

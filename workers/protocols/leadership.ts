@@ -42,6 +42,8 @@ type Seen = {
   /** The last place of the log that somebody applied, and how many entries that were. */
   readonly applied: number;
   readonly entries: number;
+  /** When the first and the last command were applied, and the longest pause between two. A new leader's no-op serves no client, and only some protocols write one. */
+  readonly commits: { readonly first: Nanoseconds; readonly last: Nanoseconds; readonly pause: Nanoseconds } | null;
   readonly latencies: Histogram;
   /** When each entry was first applied; and, two numbers an entry, the same with how long it took. */
   readonly decisions: Newest<Nanoseconds>;
@@ -50,7 +52,7 @@ type Seen = {
 
 const nothing: Seen = {
   leaders: none, leader: null, lostAt: 0, stoodAt: null, gap: null, elected: 0, without: 0,
-  waiting: [], applied: 0, entries: 0, latencies: emptyHistogram, decisions: none, took: none,
+  waiting: [], applied: 0, entries: 0, commits: null, latencies: emptyHistogram, decisions: none, took: none,
 };
 
 /** Terms and marks that are drawn, and entries under way that are remembered. */
@@ -76,7 +78,9 @@ function apply(seen: Seen, index: number, entry: string, time: Nanoseconds): See
   const after = { ...seen, applied: index, entries: seen.entries + 1, decisions: withNewest(seen.decisions, [time], MARKS) };
   if (!proposed) return after;
   const took = time - proposed.at;
-  return { ...after, waiting: seen.waiting.filter((each) => each !== proposed), latencies: withSample(seen.latencies, took), took: withNewest(seen.took, [time, took], 2 * MARKS) };
+  const { first = time, last = time, pause = 0 } = seen.commits ?? {};
+  const commits = { first, last: time, pause: Math.max(pause, time - last) };
+  return { ...after, commits, waiting: seen.waiting.filter((each) => each !== proposed), latencies: withSample(seen.latencies, took), took: withNewest(seen.took, [time, took], 2 * MARKS) };
 }
 
 function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): Seen {
@@ -119,7 +123,7 @@ function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
   };
 }
 
-function commitTracks({ entries, latencies, decisions, took }: Seen, now: Nanoseconds): readonly Track[] {
+function commitTracks({ entries, commits, latencies, decisions, took }: Seen, now: Nanoseconds): readonly Track[] {
   if (entries === 0) return [];
   const rate = (entries * SECOND) / now;
   const speed: Track = {
@@ -127,7 +131,11 @@ function commitTracks({ entries, latencies, decisions, took }: Seen, now: Nanose
     finding: { key: 'leadership.rate', args: { rate: Math.round(100 * rate) / 100 } },
     sums: [{ key: 'leadership.rate.sum', args: { entries, seconds: Math.round(now / MILLISECOND) / 1000, rate: Math.round(100 * rate) / 100 } }],
     lanes: [{ kind: 'rate', name: { key: 'leadership.lane.commits' }, unit: 'rate', marks: newest(decisions).map((time) => [time, 1]) }],
-    figures: [{ name: { key: 'leadership.entries' }, value: entries, unit: 'count' }, { name: { key: 'leadership.rate.name' }, value: rate, unit: 'rate' }],
+    figures: [
+      ...(commits ? (['first', 'pause'] as const).map((name) => ({ name: { key: `leadership.${name}` }, value: commits[name], unit: 'time' as const })) : []),
+      { name: { key: 'leadership.entries' }, value: entries, unit: 'count' },
+      { name: { key: 'leadership.rate.name' }, value: rate, unit: 'rate' },
+    ],
   };
   const [median, p99] = [percentile(latencies, 50), percentile(latencies, 99)];
   if (median === null || p99 === null) return [speed];

@@ -25,5 +25,7 @@ export const texts = {
   'leadership.entries': 'entries committed',
   'leadership.latency': 'Half commit within {median} ms',
   'leadership.latency.sum': '<v>commit − proposal</v> of {entries} entries: p50 <b>{median}</b>, p99 <b>{p99} ms</b>',
-  'leadership.percentile': 'p{percent}',
+  'leadership.percentile': 'commit latency, p{percent}',
+  'leadership.first': 'first command committed at',
+  'leadership.pause': 'longest gap between commands',
 } as const;

@@ -25,5 +25,7 @@ export const texts = {
   'leadership.entries': '已提交的条目',
   'leadership.latency': '一半的条目在 {median} ms 内提交',
   'leadership.latency.sum': '<v>提交时刻 − 提议时刻</v>，共 {entries} 条：p50 <b>{median}</b>，p99 <b>{p99} ms</b>',
-  'leadership.percentile': 'p{percent}',
+  'leadership.percentile': '提交时延 p{percent}',
+  'leadership.first': '第一条命令提交于',
+  'leadership.pause': '命令提交的最长间隔',
 } as const;
