@@ -64,6 +64,12 @@ export function timerLine({ node, process, timer }: { readonly node: NodeId | nu
   return hasText(key) ? { key, args: { node, link } } : null;
 }
 
+/** Without a sentence of its own, a timer is told by its purpose; but only where it has sent something, since it may have found nothing to do. */
+function timerSentence(event: TapeEvent, timer: string, scene: Scene): Line | null {
+  const purpose = event.effects.some(({ kind }) => kind === 'send') ? timerLine({ ...event, timer }, 'next') : null;
+  return timerLine({ ...event, timer }, 'sentence') ?? (purpose && { key: 'caption.timer.purpose', args: { purpose: scene.label(purpose) } });
+}
+
 function describeInput(event: TapeEvent, scene: Scene): Said {
   const { input } = event;
   const args: NoteArgs = { node: event.node, ...inputArgs(event, scene) };
@@ -73,7 +79,7 @@ function describeInput(event: TapeEvent, scene: Scene): Said {
     case 'receive':
       return { sentence: { key: input.from === event.node ? 'caption.receive.self' : 'caption.receive', args }, why: delays(input, event.node, scene) };
     case 'timer':
-      return { sentence: timerLine({ ...event, timer: input.timer }, 'sentence') ?? { key: 'caption.timer', args }, why: waited(event, scene) };
+      return { sentence: timerSentence(event, input.timer, scene) ?? { key: 'caption.timer', args }, why: waited(event, scene) };
     case 'request':
       return { sentence: { key: 'caption.request', args }, why: null };
     case 'told':
@@ -101,7 +107,7 @@ function inputArgs({ process, input }: TapeEvent, scene: Scene): NoteArgs {
     case 'request':
       return { process, request: short(input.request) };
     case 'told':
-      return { process, layer: input.layer, data: short(input.data) };
+      return { process, layer: input.layer, data: short(kindOf(input.data)) };
     case 'link':
       return { link: input.link, cost: input.cost };
     case 'hop':
@@ -115,6 +121,11 @@ function inputArgs({ process, input }: TapeEvent, scene: Scene): NoteArgs {
 
 /** Longest piece of data that is shown inside a sentence (characters). */
 const SHORT = 40;
+
+/** What one layer tells another is named by its kind, as a message is. */
+function kindOf(data: Json): Json {
+  return typeof data === 'object' && data !== null && 'kind' in data ? (data['kind'] ?? data) : data;
+}
 
 function short(data: Json): string {
   const text = typeof data === 'string' ? data : JSON.stringify(data);

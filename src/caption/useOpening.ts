@@ -53,7 +53,9 @@ export function useOpening([first, second]: readonly RunOnPage[], wrong: boolean
     };
     const stops = sessions.flatMap(({ player, store }, at) => [
       player.onFrame(look),
-      store.subscribe(({ branch }) => {
+      store.subscribe(({ branch, playing }, before) => {
+        // Pausing draws no frame, and the place must be known before the first jump from it.
+        if (before.playing && !playing) look();
         if (branch === branches[at]) return;
         // Who asks for it afterwards reads it in this branch as well.
         branches[at] = branch;

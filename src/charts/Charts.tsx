@@ -44,7 +44,7 @@ export function Charts({ session, shown = all }: { readonly session: Session; re
   const height = fills ? Math.min(TALLEST, Math.max(LOWEST, room - AROUND)) : low ? 138 : 184;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
-    <section ref={page} className="drawerpage scrolls charts" aria-label={text(runs.length > 1 ? 'drawer.compare' : 'drawer.charts')} tabIndex={0}>
+    <section ref={page} className="drawerpage scrolls charts" data-charts={groups.length} aria-label={text(runs.length > 1 ? 'drawer.compare' : 'drawer.charts')} tabIndex={0}>
       {groups.map((group) => (
         <Figure key={group.id} group={group} height={height} looked={looked} heading={phone && ofKind(group, 'lines').some(({ chart }) => chart.warned) ? <Worst runs={runs} measures={measures} /> : null} />
       ))}
@@ -83,7 +83,23 @@ function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
       <div ref={box} className="paper" style={{ minHeight: height }}>
         {!inView ? null : asTable ? <FigureTable group={group} summary={summary} /> : <Drawing group={group} size={{ width, height }} looked={looked} />}
       </div>
+      <Findings group={group} />
     </figure>
+  );
+}
+
+/** What each run's lines show, in words. */
+function Findings({ group }: { readonly group: Group }): ReactNode {
+  const runs = ofKind(group, 'lines').filter(({ chart }) => chart.findings);
+  if (runs.length === 0) return null;
+  return (
+    <div className="findings">
+      {runs.map(({ letter, names, chart }) => (
+        <NamesContext key={letter} value={names}>
+          {chart.findings?.map(({ key, args }, at) => <p key={key} className={at === 0 ? 'first' : undefined}>{at === 0 && letter ? `${letter} · ` : null}<Text id={key} args={args ?? {}} /></p>)}
+        </NamesContext>
+      ))}
+    </div>
   );
 }
 
@@ -125,7 +141,7 @@ function Aside({ group }: { readonly group: Group }): ReactNode {
     const isOne = !other || other.count === one.count;
     return <em className="counts">{isOne ? countText(one, text) : text(`${one.counted}.both`, { a: formatCount(one.count), b: formatCount(other.count) })}</em>;
   }
-  const marks = ofKind(group, 'lines').find(({ chart }) => (chart.marks?.points.length ?? 0) > 0)?.chart.marks;
+  const marks = ofKind(group, 'lines').find(({ chart }) => chart.marks?.points.some(({ refused }) => refused))?.chart.marks;
   if (marks) return <em>{text(marks.title.key, marks.title.args)}</em>;
   const capacity = ofKind(group, 'shares').some(({ chart }) => chart.bars.some((bar) => bar.capacity !== undefined));
   return capacity ? <em><i className="capacitykey" />{text('charts.capacity')}</em> : <em />;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { plainNames } from '../i18n/names.ts';
 import type { Letter, RunChart } from './groups.ts';
-import { drawnLines, topLine, valueAt, type Line } from './lines.ts';
+import { drawnLines, topLine, valueAt, type Line, within } from './lines.ts';
 
 function line(name: string, ...values: readonly number[]): Line {
   return { name, points: values.map((value, time) => [time, value]) };
@@ -47,4 +47,8 @@ test('no line is the highest of none', () => {
 test('a value holds until the next one', () => {
   const steps: Line = { name: 's1', points: [[10, 1], [20, 3]] };
   expect([5, 10, 19, 20, 99].map((time) => valueAt(steps, time))).toEqual([null, 1, 1, 3, 3]);
+});
+
+test('a line in a period begins with the value that held when the period began', () => {
+  expect(within({ name: 's1', points: [[1, 2], [5, 3], [9, 4]] }, 3, 7).points).toEqual([[3, 2], [5, 3]]);
 });

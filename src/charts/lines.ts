@@ -51,3 +51,10 @@ export function valueAt({ points }: Line, time: number): number | null {
   }
   return value;
 }
+
+/** The part of a line between two times; it begins with the value that held at the first. */
+export function within(line: Line, from: number, until: number): Line {
+  const first = valueAt(line, from);
+  const later = line.points.filter(([time]) => time > from && time <= until);
+  return { ...line, points: first === null ? later : [[from, first], ...later] };
+}

@@ -25,6 +25,13 @@ export function timeScale(now: Nanoseconds, horizon: Nanoseconds, [left, right]:
   return scaleLinear([0, roundUp(Math.max(now, horizon / 60, 1), linearEnds)], [left, right]);
 }
 
+/** An axis that holds all these periods, with a margin on both sides for the labels of their first and last marks. */
+export function periodScale(periods: readonly { readonly from: Nanoseconds; readonly until: Nanoseconds }[], range: readonly [number, number]): Scale {
+  const start = Math.min(...periods.map(({ from }) => from));
+  const length = roundUp(Math.max(1, ...periods.map(({ until }) => until - start)), linearEnds);
+  return scaleLinear([Math.max(0, start - length / 8), start + length + length / 8], range);
+}
+
 /** From 0 to the highest; a whole is never more than 1, and of things there are at least five. The range may be upwards or to the right. */
 export function valueScale(highest: number, unit: ChartUnit, range: readonly [number, number]): Scale {
   const least = { count: 5, rate: 5, part: 0.1, time: 1_000_000 }[unit];

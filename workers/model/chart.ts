@@ -11,6 +11,9 @@ export type ChartUnit = 'count' | 'time' | 'rate' | 'part';
 /** One line of a chart. `title` is what it is called where its name is no node's. */
 export type ChartLine = { readonly name: string; readonly title?: TextRef; readonly points: readonly (readonly [time: Nanoseconds, value: number])[] };
 
+/** An event on the line of this name: a cross where something was `refused`, a dot otherwise. `text` stands beside it where there is room. */
+export type ChartMark = { readonly name: string; readonly time: Nanoseconds; readonly value: number; readonly refused: boolean; readonly text: TextRef };
+
 /** A chart of a run up to an event. The vocabulary is closed. Each also reads as a table. */
 export type Chart =
   | {
@@ -23,8 +26,12 @@ export type Chart =
       readonly warned?: true;
       /** The line whose `points` reached the highest is drawn heavy and named. */
       readonly lines: readonly ChartLine[];
-      /** What came to nothing, each a cross at its time, under the name of the line that it concerns; `title` says what a cross means. */
-      readonly marks?: { readonly title: TextRef; readonly points: readonly { readonly name: string; readonly time: Nanoseconds; readonly value: number }[] };
+      /** The period in which something happens; without it, the whole run so far is drawn. */
+      readonly period?: { readonly from: Nanoseconds; readonly until: Nanoseconds };
+      /** What the lines show, in sentences with the run's numbers; they stand beside the drawing. */
+      readonly findings?: readonly TextRef[];
+      /** `title` says what a cross means. */
+      readonly marks?: { readonly title: TextRef; readonly points: readonly ChartMark[] };
     }
   | {
       /** How a quantity is distributed: the values that so many per cent of the samples do not exceed. */

@@ -53,6 +53,12 @@ export type Ask = {
   request(values: { readonly [name: string]: string }): Json;
 };
 
+/**
+ * A task under "Break it": violate an invariant, or bring a node into a role with a single crash and no other fault.
+ * The text ID says what to do, and `ID.answer` how, or why it cannot be done.
+ */
+export type Challenge = { readonly id: string } & ({ readonly violates: string } | { readonly roleAfterOneCrash: string });
+
 /** What the page shows of a protocol by itself, as data and pure selectors: the looks and the weights. `view.ts` of a protocol exports it. */
 export interface ProtocolLooks<Message> {
   /** What a scenario that runs it is said to be about; without it, what its family is called. */
@@ -92,6 +98,7 @@ export interface ProtocolLooks<Message> {
   readonly remembers?: true;
   /** What a person may ask of a process, in the order in which it is offered. */
   readonly asks?: readonly Ask[];
+  readonly challenges?: readonly Challenge[];
   /** A request in a few characters that are the same in every language. */
   requestText?(request: Json): string;
   /** What a receiver has of the same kind as a field of a message, to be shown beside it. */

@@ -4,7 +4,7 @@ import { managersOf, sendToManagers, type Process } from './roles.ts';
 import type { Disk, ManagerState, Message, Phase } from './state.ts';
 
 export function startManager(self: Process, disk: Disk | undefined): ManagerState {
-  const state: ManagerState = { role: 'manager', phase: disk?.phase ?? 'idle', asked: [] };
+  const state: ManagerState = { role: 'manager', phase: disk?.phase ?? 'idle', asked: [], blocked: false };
   if (disk) return recoverManager(self, state);
   return self.config.told ? state : work(self, state);
 }
@@ -50,7 +50,7 @@ function end(self: Process, state: ManagerState, phase: 'committed' | 'aborted',
   for (const timer of ['work', 'patience', 'silence'] as const) self.clearTimer(timer);
   self.persist({ phase });
   self.note(note, { node: self.id, from });
-  return { ...state, phase, asked: [] };
+  return { ...state, phase, asked: [], blocked: false };
 }
 
 export function receiveAtManager(self: Process, state: ManagerState, from: NodeId, message: Message): ManagerState {
@@ -88,7 +88,7 @@ function preCommitted(self: Process, state: ManagerState, from: NodeId): Manager
   self.note('commit.pre-committed', { node: self.id, from });
   self.send(from, { kind: 'PreCommitted' });
   waitForOutcome(self);
-  return { ...state, phase: 'pre-committed' };
+  return { ...state, phase: 'pre-committed', blocked: false };
 }
 
 /**
@@ -124,6 +124,7 @@ function learn(self: Process, state: ManagerState, from: NodeId, phase: Phase): 
   if (phase === 'committed' || phase === 'aborted') return follow(self, state, from, phase);
   const others = managersOf(self).filter((manager) => manager !== self.id);
   const asked = others.filter((manager) => manager === from || state.asked.includes(manager));
-  if (asked.length === others.length) self.note('commit.blocked', { node: self.id, asked: asked.length, coordinator: self.config.coordinator });
-  return { ...state, asked };
+  const blocked = asked.length === others.length;
+  if (blocked) self.note('commit.blocked', { node: self.id, asked: asked.length, coordinator: self.config.coordinator });
+  return { ...state, asked, blocked: blocked || state.blocked };
 }

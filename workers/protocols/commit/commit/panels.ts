@@ -6,7 +6,8 @@ import type { Message, State } from './state.ts';
 import { commitLooks } from './view.ts';
 
 function project(state: State): View {
-  return { glyph: 'disc', role: state.phase, numbers: { coordinator: state.role === 'coordinator' ? 1 : 0 }, says: { key: `commit.says.${state.role}` } };
+  const role = state.role === 'manager' && state.blocked ? 'blocked' : state.phase;
+  return { glyph: 'disc', role, numbers: { coordinator: state.role === 'coordinator' ? 1 : 0 }, says: { key: `commit.says.${state.role}` } };
 }
 
 /** Those who have answered: a coordinator's question, or that of a manager which hears nothing. */

@@ -31,6 +31,8 @@ export type ManagerState = {
   readonly phase: Phase;
   /** While it asks the others what became of it: who has answered that it does not know either. */
   readonly asked: readonly NodeId[];
+  /** All of them have said so, and no outcome has come since. */
+  readonly blocked: boolean;
 };
 
 export type State = CoordinatorState | ManagerState;

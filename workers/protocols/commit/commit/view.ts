@@ -24,10 +24,12 @@ export const commitLooks: ProtocolLooks<Message> = {
     working: { look: 'open', hue: 'orange' },
     prepared: { look: 'dashed', hue: 'orange' },
     'pre-committed': { look: 'dashed', hue: 'violet' },
+    blocked: { look: 'solid', hue: 'orange' },
     committed: { look: 'solid', hue: 'blue' },
     aborted: { look: 'solid', hue: 'slate' },
   },
   asks: [{ id: 'begin', fields: [], offered: ({ numbers, role }) => numbers['coordinator'] === 1 && role === 'idle', request: (): Request => ({ kind: 'begin' }) }],
+  challenges: [{ id: 'commit.block', roleAfterOneCrash: 'blocked' }, { id: 'commit.disagree', violates: 'commit.atomic' }],
   notes: {
     'commit.begin': { weight: 80, slots: ['node', 'managers'] },
     'commit.work': { weight: 40, slots: ['node', 'from'] },

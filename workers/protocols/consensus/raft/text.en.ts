@@ -22,6 +22,7 @@ export const texts = {
   'raft.leader.sentence': '<n>{node}</n> was elected leader of term {term}.',
   'raft.leader.why': '<v>votes</v>= <b>{count}</b> of <b>{servers}</b> ≥ majority = <b>{majority}</b>',
   'raft.leader.why_joint': '<v>votes</v>= <b>{countOld}</b> of {serversOld} old and <b>{count}</b> of {servers} new voters; needed <b>{majorityOld}</b> and <b>{majority}</b>',
+  'raft.leader.reached': 'A leader is elected',
   'raft.vote.sentence': '<n>{node}</n> voted for <n>{for}</n> in term {term}: the log of <n>{for}</n> is at least as up to date as its own.',
   'raft.vote.why': '<v>(lastLogTerm, lastLogIndex)</v>= (<b>{lastLogTerm}</b>, <b>{lastLogIndex}</b>) ≥ own (<b>{lastTerm}</b>, <b>{lastIndex}</b>)',
   'raft.vote-again.sentence': '<n>{node}</n> had already voted for <n>{for}</n> in term {term}, and gave the same answer again.',

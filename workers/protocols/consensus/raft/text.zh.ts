@@ -22,6 +22,7 @@ export const texts = {
   'raft.leader.sentence': '<n>{node}</n> 当选为任期 {term} 的领导者。',
   'raft.leader.why': '<v>votes</v>= <b>{servers}</b> 票中的 <b>{count}</b> 票 ≥ 多数派 = <b>{majority}</b>',
   'raft.leader.why_joint': '<v>votes</v>= 旧配置 {serversOld} 票中的 <b>{countOld}</b> 票，新配置 {servers} 票中的 <b>{count}</b> 票；各需 <b>{majorityOld}</b> 票和 <b>{majority}</b> 票',
+  'raft.leader.reached': '选出领导者',
   'raft.vote.sentence': '<n>{node}</n> 在任期 {term} 把票投给 <n>{for}</n>：<n>{for}</n> 的日志至少和自己的一样新。',
   'raft.vote.why': '<v>(lastLogTerm, lastLogIndex)</v>= (<b>{lastLogTerm}</b>, <b>{lastLogIndex}</b>) ≥ 自己的 (<b>{lastTerm}</b>, <b>{lastIndex}</b>)',
   'raft.vote-again.sentence': '<n>{node}</n> 在任期 {term} 已经投票给 <n>{for}</n>，这次给出同样的答复。',

@@ -1,36 +1,103 @@
-/** The stairs of promises: each acceptor's highest ballot over time, and the proposals that came too late for it. */
-import type { ChartFold } from '../../../model/chart.ts';
-import type { TapeEvent } from '../../../model/event.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
+/** The stairs of promises: each acceptor's highest ballot over time, the accepts that came too late for it, and where two majorities overlap. */
+import type { Chart, ChartFold, ChartMark } from '../../../model/chart.ts';
+import type { NoteArgs } from '../../../model/event.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
+import type { NodeId } from '../../../model/topology.ts';
+import type { TextRef } from '../../../model/view.ts';
 import { withPoint, type Curve } from '../../curves.ts';
 
-type Late = { readonly name: string; readonly time: Nanoseconds; readonly value: number };
-type Stairs = { readonly promised: readonly Curve[]; readonly late: readonly Late[] };
+type Majority = { readonly ballot: number; readonly members: readonly NodeId[] };
 
-/** The newest late proposals; older ones are no longer to be told apart. */
-const LATE_MAX = 256;
+type Stairs = {
+  readonly promised: readonly Curve[];
+  readonly marks: readonly ChartMark[];
+  readonly ballots: number;
+  /** When the ballots that are shown began, and when the last thing happened in them. */
+  readonly begun: readonly Nanoseconds[];
+  readonly until: Nanoseconds;
+  /** The last two majorities of promises. */
+  readonly majorities: readonly Majority[];
+  /** The first accept that was refused in the newest ballot that had one, and the decision. */
+  readonly refused: NoteArgs | null;
+  readonly chosen: NoteArgs | null;
+};
 
-function climbed(stairs: Stairs, { effects, time }: TapeEvent): Stairs {
-  let { promised, late } = stairs;
-  for (const effect of effects) {
-    if (effect.kind !== 'note') continue;
-    const [name, ballot] = [String(effect.args['node']), Number(effect.args['ballot'])];
-    if (effect.key === 'paxos.accept-refused') late = [...late, { name, time, value: ballot }].slice(-LATE_MAX);
-    else if (effect.key === 'paxos.promise' || effect.key === 'paxos.promise-accepted') promised = withPoint(promised, name, [time, ballot]);
-  }
-  return { promised, late };
+const nothing: Stairs = { promised: [], marks: [], ballots: 0, begun: [], until: 0, majorities: [], refused: null, chosen: null };
+
+/** So many ballots can be read at once; with the next one, the older half leaves the chart. */
+const BALLOTS_SHOWN = 6;
+const MARKS_MAX = 64;
+
+type Step = (stairs: Stairs, args: NoteArgs, time: Nanoseconds) => Partial<Stairs>;
+
+function withMark({ marks }: Stairs, key: string, args: NoteArgs, time: Nanoseconds, refused: boolean): readonly ChartMark[] {
+  return [...marks, { name: String(args['node']), time, value: Number(args['ballot']), refused, text: { key, args } }].slice(-MARKS_MAX);
+}
+
+const begin: Step = ({ ballots, begun }, _args, time) => ({ ballots: ballots + 1, begun: [...(begun.length < BALLOTS_SHOWN ? begun : begun.slice(BALLOTS_SHOWN / 2)), time] });
+
+const promise: Step = (stairs, args, time) => ({
+  promised: withPoint(stairs.promised, String(args['node']), [time, Number(args['ballot'])]),
+  marks: withMark(stairs, 'paxos.chart.prepares', args, time, false),
+});
+
+const gather: Step = ({ majorities }, { ballot, from }) => ({ majorities: [...majorities.slice(-1), { ballot: Number(ballot), members: from as readonly NodeId[] }] });
+
+const refuse: Step = (stairs, said, time) => {
+  const outdone = stairs.promised.find(({ name }) => name === said['node'])?.points.find(([, ballot]) => ballot > Number(said['ballot']));
+  // An acceptor that has outdone the ballot with a proposal of its own has sent no promise.
+  if (!outdone) return { marks: withMark(stairs, 'paxos.chart.refused', said, time, true) };
+  const args = { ...said, promised: outdone[1], late: millisecondsOf(time - outdone[0]) };
+  const isNewer = Number(said['ballot']) > Number(stairs.refused?.['ballot'] ?? 0);
+  return { marks: withMark(stairs, 'paxos.chart.too-late', args, time, true), refused: isNewer ? args : stairs.refused };
+};
+
+const steps = new Map<string, Step>([
+  ['paxos.prepare', begin],
+  ['paxos.prepare-again', begin],
+  ['paxos.promise', promise],
+  ['paxos.promise-accepted', promise],
+  ['paxos.ask', gather],
+  ['paxos.adopt', gather],
+  ['paxos.accept-refused', refuse],
+  ['paxos.chosen', ({ chosen }, args) => ({ chosen: chosen ?? args })],
+]);
+
+/** What makes Paxos safe, with the sets of this run. */
+function overlapOf([one, other]: readonly Majority[]): readonly TextRef[] {
+  if (!one || !other) return [];
+  const shared = one.members.filter((member) => other.members.includes(member));
+  const args = { ballot: one.ballot, members: one.members, next: other.ballot, others: other.members, shared };
+  return [{ key: shared.length > 0 ? 'paxos.chart.overlap' : 'paxos.chart.disjoint', args }];
+}
+
+function chartOf({ promised, marks, ballots, begun, until, majorities, refused, chosen }: Stairs): Chart {
+  return {
+    kind: 'lines',
+    id: 'promises',
+    title: { key: 'paxos.chart.promises' },
+    unit: 'count',
+    lines: promised,
+    period: { from: begun[0] ?? 0, until },
+    marks: { title: { key: 'paxos.chart.late' }, points: marks },
+    findings: [
+      chosen ? { key: 'paxos.chart.chosen', args: chosen } : { key: 'paxos.chart.open', args: { count: ballots } },
+      ...(refused && !chosen ? [{ key: 'paxos.chart.reason', args: refused }] : []),
+      ...overlapOf(majorities),
+    ],
+  };
 }
 
 export const paxosCharts: readonly ChartFold[] = [
   {
     name: 'paxos.stairs',
-    on: ['paxos.promise', 'paxos.promise-accepted', 'paxos.accept-refused'],
-    initial: { promised: [], late: [] },
-    step: (value, event) => climbed(value as Stairs, event),
-    read(value) {
-      const { promised, late } = value as Stairs;
-      if (promised.length === 0) return { charts: [], warnings: [] };
-      return { charts: [{ kind: 'lines', id: 'promises', title: { key: 'paxos.chart.promises' }, unit: 'count', lines: promised, marks: { title: { key: 'paxos.chart.late' }, points: late } }], warnings: [] };
+    on: [...steps.keys()],
+    initial: nothing,
+    step(value, { effects, time }) {
+      let stairs = value as Stairs;
+      for (const effect of effects) if (effect.kind === 'note') stairs = { ...stairs, ...steps.get(effect.key)?.(stairs, effect.args, time), until: time };
+      return stairs;
     },
+    read: (value) => ({ charts: (value as Stairs).promised.length === 0 ? [] : [chartOf(value as Stairs)], warnings: [] }),
   },
 ];

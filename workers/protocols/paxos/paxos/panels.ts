@@ -20,7 +20,7 @@ function project(state: State): View {
     role: state.chosen ? 'informed' : state.wish ? 'proposer' : state.acceptor ? 'acceptor' : 'learner',
     ...(state.ballot > 0 && { badge: `B${state.ballot}` }),
     ...(says && { says }),
-    ...(state.wish && !state.chosen && { quorum: state.promises.map(({ from }) => from) }),
+    ...(state.wish && !state.chosen && { quorum: state.majority.length > 0 ? state.majority : state.promises.map(({ from }) => from) }),
     numbers: { ballot: state.ballot, accepted: state.accepted?.ballot ?? 0 },
   };
 }

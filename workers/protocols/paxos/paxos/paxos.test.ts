@@ -46,6 +46,15 @@ describe('section 2.4: "two proposers each keep issuing a sequence of proposals 
     expect(metric(done, 'ballots')).toBeGreaterThan(100);
   });
 
+  test('the chart says why: each accept reaches the acceptor that both majorities share just after a higher promise', () => {
+    const done = run(twoProposersNoDecision, 1255 * MILLISECOND);
+    const { folds, world, look } = done.kernel;
+    expect(folds.chartReading(world, look).charts).toMatchObject([
+      { findings: [{ key: 'paxos.chart.open' }, { args: { node: 'S4', ballot: 4, promised: 7, late: 10 } }, { args: { members: ['S4', 'S5'], others: ['S3', 'S4'], shared: ['S4'] } }] },
+    ]);
+    expect(['S1', 'S2'].map((node) => stateOf(done, node).majority)).toEqual([['S3', 'S4'], ['S4', 'S5']]);
+  });
+
   test.each([1, 2, 3, 4, 5, 6, 7, 8])('a pause at random ends it (seed %i)', (seed) => {
     const done = toEnd({ ...backOff, seed });
     expect(metric(done, 'firstChosenMs')).toBeLessThan(4000);

@@ -89,7 +89,7 @@ function ask(self: Process, state: ServerState): ServerState {
   if (newest) self.note('paxos.adopt', { ...said, newest: newest.ballot, own: state.wish!.value });
   else self.note('paxos.ask', said);
   sendToOthers(self, acceptors, { kind: 'Accept', ballot, wish });
-  const asked: ServerState = { ...state, wish };
+  const asked: ServerState = { ...state, wish, majority: self.config.refusals ? said.from : [] };
   if (!acceptors.includes(self.id)) return asked;
   return countedAccept(self, accept(self, asked, ballot, wish)!, self.id);
 }

@@ -9,7 +9,7 @@ import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { paxosService } from '../../../wire/protocols/consensus-services.ts';
 import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 
-const blank: ServerState = { role: 'server', acceptor: false, ballot: 0, accepted: null, wish: null, promises: [], accepts: [], attempts: 0, chosen: false };
+const blank: ServerState = { role: 'server', acceptor: false, ballot: 0, accepted: null, wish: null, promises: [], majority: [], accepts: [], attempts: 0, chosen: false };
 
 function startServer(self: Process, disk: Disk | undefined): ServerState {
   const fresh = { ...blank, acceptor: acceptorsOf(self).includes(self.id) };

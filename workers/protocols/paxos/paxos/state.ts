@@ -42,6 +42,8 @@ export type ServerState = {
   readonly wish: Wish | null;
   /** Who has promised in its ballot, and what they had accepted, in the order of the acceptors. */
   readonly promises: readonly { readonly from: NodeId; readonly accepted: Proposal | null }[];
+  /** Its last majority of promises, which stays on show while it tries again. Empty without refusals, so that the explored states are those of the published model. */
+  readonly majority: readonly NodeId[];
   /** Who has accepted in its ballot, in the order of the acceptors. */
   readonly accepts: readonly NodeId[];
   /** Ballots that it has begun since somebody's value is its own. */

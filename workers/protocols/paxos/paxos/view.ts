@@ -20,7 +20,7 @@ export const paxosLooks: ProtocolLooks<Message> = {
     Promise: { shape: 'triangle', hue: 'orange', hollow: true },
     Accept: { shape: 'diamond', hue: 'violet', line: 'solid' },
     Accepted: { shape: 'diamond', hue: 'violet', hollow: true },
-    Refused: { shape: 'dot', hue: 'slate' },
+    Refused: { shape: 'diamond', hue: 'slate', hollow: true },
     Chosen: { shape: 'square', hue: 'blue', line: 'solid' },
     Propose: { shape: 'circle', hue: 'slate' },
     Proposed: { shape: 'circle', hue: 'slate', hollow: true },
@@ -39,6 +39,7 @@ export const paxosLooks: ProtocolLooks<Message> = {
     client: { look: 'open', hue: 'slate' },
   },
   asks: [{ id: 'propose-value', fields: [{ name: 'wanted', kind: 'text' }], offered: ({ role }) => role !== 'client' && role !== 'informed', request: (values): Request => ({ kind: 'propose', value: values['wanted'] ?? '' }) }],
+  challenges: [{ id: 'paxos.disagree', violates: 'paxos.agreement' }],
   requestText: valueOf,
   notes: {
     'paxos.recover': { weight: 82, slots: ['node', 'promised', 'accepted', 'value'] },

@@ -1,0 +1,19 @@
+// The page sets a task, and sees when it is done.
+import { button, caption, goTo, node, openStoppedAt, settle } from './support/person.ts';
+import { expect, testInOpenPage as test } from './support/test.ts';
+
+test('one crash blocks two-phase commit, and the page says why nobody can be made to disagree', async ({ page }) => {
+  await openStoppedAt(page, 'commit-two-phase', '52ms');
+  await button(page, 'Break it').click();
+  const tasks = page.getByRole('list', { name: 'Break it' });
+  await expect(tasks.getByRole('status')).toHaveText(['Not yet.', 'Not yet.']);
+  await node(page, 'TM').click();
+  await page.keyboard.press('k');
+  await expect(caption(page)).toContainText('crash');
+  await settle(page);
+  await goTo(page, '1s');
+  await expect(node(page, 'R1')).toHaveAccessibleName(/blocked/i);
+  await expect(tasks.getByRole('status')).toHaveText(['Done.', 'Not yet.']);
+  await tasks.getByText('Can it be done?').last().click();
+  await expect(tasks.getByText(/cuts and crashes cannot do it/)).toBeVisible();
+});

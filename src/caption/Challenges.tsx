@@ -1,0 +1,45 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Challenge } from '../../workers/model/looks.ts';
+import { useText } from '../i18n/text.ts';
+import { Icon } from '../kit/icons.tsx';
+import { useFrame } from '../kit/useFrame.ts';
+import { findBranch } from '../simulation/branches.ts';
+import type { Session } from '../simulation/types.ts';
+import { isMet } from './challenge.ts';
+
+/** "Break it": the tasks that the protocols of a run set, whether each is done, and its answer on request. */
+export function Challenges({ session, challenges }: { readonly session: Session; readonly challenges: readonly Challenge[] }): ReactNode {
+  const text = useText();
+  const frame = useFrame(session);
+  const violations = useStore(session.store, ({ index }) => index?.violations) ?? [];
+  const interventions = useStore(session.store, ({ branches, branch }) => findBranch(branches, branch)?.interventions) ?? [];
+  return (
+    <ul className="challenges" aria-label={text('caption.challenges')}>
+      {challenges.map((challenge) => {
+        const met = frame !== null && isMet(challenge, frame, violations, interventions);
+        return (
+          <li key={challenge.id}>
+            <Icon name={met ? 'check' : 'flag'} size={14} />
+            <b>{text(challenge.id)}</b>
+            <output>{text(met ? 'caption.challenges.met' : 'caption.challenges.open')}</output>
+            <details>
+              <summary>{text('caption.challenges.answer')}</summary>
+              {text(`${challenge.id}.answer`)}
+            </details>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function ChallengesButton({ open, toggle }: { readonly open: boolean; readonly toggle: () => void }): ReactNode {
+  const name = useText()('caption.challenges');
+  return (
+    <button type="button" className="btn ghost breakit" aria-label={name} aria-expanded={open} onClick={toggle}>
+      <Icon name="flag" size={14} />
+      <span className="only-desk">{name}</span>
+    </button>
+  );
+}
