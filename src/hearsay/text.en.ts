@@ -1,5 +1,5 @@
 export const texts = {
-  'hearsay.key.from': 'told it the news',
-  'hearsay.key.doubted': 'doubted by so many',
-  'hearsay.key.gone': 'held for dead by so many',
+  'hearsay.key.from': 'who told whom',
+  'hearsay.key.doubted': 'share that suspects it',
+  'hearsay.key.gone': 'share that thinks it dead',
 } as const;

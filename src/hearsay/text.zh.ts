@@ -1,5 +1,5 @@
 export const texts = {
-  'hearsay.key.from': '由它告诉的',
-  'hearsay.key.doubted': '这么多节点怀疑它',
-  'hearsay.key.gone': '这么多节点认为它已死',
+  'hearsay.key.from': '传播路径',
+  'hearsay.key.doubted': '怀疑它的成员比例',
+  'hearsay.key.gone': '判定它失效的成员比例',
 } as const;

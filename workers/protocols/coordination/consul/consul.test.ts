@@ -27,6 +27,12 @@ describe('on both sides of a cut (Consistency Modes)', () => {
     expect(answers(done, 'app2')).toEqual(['web2', 'web2', 'web2']);
   });
 
+  test('the rows of “On one clock” end with the same answers', () => {
+    const { folds, world, look } = run(splitRegistry, 30 * SECOND).kernel;
+    const last = folds.chartReading(world, look).activity!.map(({ name, spans }) => [name, spans.at(-1)!.text]);
+    expect(Object.fromEntries(last)).toMatchObject({ 'app1 default': '', 'app1 stale': 'web1, web2', 'app2 consistent': 'web2' });
+  });
+
   test('a leader that does not notice answers default reads from an old catalogue, and consistent ones not at all', () => {
     const done = run(withSettings(splitRegistry, { checkQuorum: false }), 30 * SECOND);
     expect(answers(done, 'app1')).toEqual(['web1,web2', 'SILENCE', 'web1,web2']);

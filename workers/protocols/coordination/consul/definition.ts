@@ -1,5 +1,6 @@
 import type { ProtocolEntry } from '../../../model/protocol.ts';
 import { consulBytes } from './bytes.ts';
+import { answerChart } from './charts.ts';
 import { consulBugs, consulInvariants, consulMetrics } from './checks.ts';
 import { consulView } from './panels.ts';
 import { consul } from './protocol.ts';
@@ -13,5 +14,6 @@ export const consulDefinition: ProtocolEntry = {
   requests: consulRequests,
   invariants: consulInvariants,
   metrics: consulMetrics,
+  charts: [answerChart],
   bugs: consulBugs,
 };

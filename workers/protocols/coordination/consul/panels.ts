@@ -18,13 +18,22 @@ function catalogueRow({ store: { instances } }: ServerState): Queue {
   return { name: '', cells, length: instances.size };
 }
 
+/** Each lock with its holder; an empty row while its lock-delay keeps it from everybody. */
+function lockRows({ store: { locks, sessions }, delays }: ServerState): readonly Queue[] {
+  return [...new Set([...tableKeys(locks), ...tableKeys(delays)])].map((name): Queue => {
+    const holder = tableGet(sessions, tableGet(locks, name) ?? '');
+    if (holder === undefined) return { name, cells: [], length: 0, says: { key: 'consul.says.unlocked' } };
+    return { name, cells: [{ text: holder, state: 'works' }], length: 1, says: { key: 'consul.says.locked' } };
+  });
+}
+
 function foundRow({ mode, status, nodes }: Found): Queue {
   const cells = nodes.slice(0, CELLS_MAX).map((text): QueueCell => ({ text, state: 'waits' }));
   return { name: mode, cells, length: nodes.length, ...(status !== 'OK' && { says: { key: status === 'SILENCE' ? 'consul.says.silence' : 'consul.says.no-leader' } }) };
 }
 
 function project(state: State): View {
-  if (state.role === 'server') return { glyph: 'server', queues: [catalogueRow(state)], numbers: { instances: state.store.instances.size, usable: usable(state.store).length, index: state.index } };
+  if (state.role === 'server') return { glyph: 'server', queues: [catalogueRow(state), ...lockRows(state)], numbers: { instances: state.store.instances.size, usable: usable(state.store).length, index: state.index } };
   if (state.role === 'reader') return { glyph: 'reader', queues: state.found.map(foundRow), numbers: { asked: state.number } };
   return { glyph: 'instance', ...(state.works ? state.holds && { role: 'holder' } : { role: 'unhealthy' }), numbers: { asked: state.number } };
 }

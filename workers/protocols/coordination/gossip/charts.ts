@@ -1,7 +1,9 @@
-/** How many know a rumour after how many rounds, beside what the formula expects. */
+/** How many know a rumour after how many rounds, beside what the formula expects; and how often members accuse each other. */
 import type { ChartFold } from '../../../model/chart.ts';
 import type { Look } from '../../../model/invariant.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
+import type { TextRef } from '../../../model/view.ts';
+import { withPoint, type Curve } from '../../curves.ts';
 import type { Config } from './state.ts';
 import { expectedShare } from './timing.ts';
 
@@ -12,11 +14,33 @@ const HEARD_MAX = 1000;
 
 /** Then the formula says that all of a hundred thousand know it. */
 const ROUNDS_MAX = 50;
+const ROUNDS_SHOWN = 5;
+
+/** When round 0 ended: rounds follow the members' timers, so the first one is when the second member hears the rumour. */
+function originOf({ began, heard }: Rumour, { gossipInterval }: Config): Nanoseconds {
+  return Math.min(began, (heard[1] ?? Infinity) - gossipInterval);
+}
 
 /** What the formula expects after each round that has passed. */
-function expectedPoints({ began }: Rumour, { gossipInterval, gossipNodes }: Config, members: number, time: Nanoseconds): readonly (readonly [Nanoseconds, number])[] {
-  const rounds = Math.min(ROUNDS_MAX, Math.floor((time - began) / gossipInterval));
-  return Array.from({ length: rounds + 1 }, (_item, round) => [began + round * gossipInterval, expectedShare(round, members, gossipNodes)]);
+function expectedPoints(rumour: Rumour, config: Config, members: number, time: Nanoseconds): readonly (readonly [Nanoseconds, number])[] {
+  const { gossipInterval, gossipNodes } = config;
+  const origin = originOf(rumour, config);
+  const rounds = Math.min(ROUNDS_MAX, Math.floor((time - origin) / gossipInterval));
+  return Array.from({ length: rounds + 1 }, (_item, round) => [Math.max(rumour.began, origin + round * gossipInterval), expectedShare(round, members, gossipNodes)]);
+}
+
+/** The formula with the numbers of this run, up to the round in which the last member heard the rumour. */
+function findingsOf(rumour: Rumour, config: Config, members: number, time: Nanoseconds): readonly TextRef[] {
+  const { began, heard } = rumour;
+  const { gossipInterval, gossipNodes } = config;
+  const end = heard.length < members ? time : heard.at(-1)!;
+  const round = Math.floor((end - originOf(rumour, config)) / gossipInterval);
+  const share = Math.round(1000 * expectedShare(round, members, gossipNodes)) / 10;
+  return [
+    { key: 'gossip.chart.reached', args: { heard: heard.length, members, time: millisecondsOf(end - began) } },
+    { key: 'gossip.chart.formula' },
+    { key: 'gossip.chart.sum', args: { members, fanout: gossipNodes, round, share } },
+  ];
 }
 
 function configOf(look: Look): { readonly config: Config; readonly members: number } | null {
@@ -51,6 +75,8 @@ export const rumourCharts: ChartFold = {
           id: 'rumour',
           title: { key: 'gossip.chart.rumour', args: { event: rumour.event } },
           unit: 'part',
+          period: { from: rumour.began, until: Math.max(rumour.heard.at(-1)!, rumour.began + ROUNDS_SHOWN * config.gossipInterval) },
+          findings: findingsOf(rumour, config, members, time),
           lines: [
             { name: 'measured', title: { key: 'gossip.chart.measured' }, points: measured },
             { name: 'expected', title: { key: 'gossip.chart.expected' }, points: expectedPoints(rumour, config, members, time) },
@@ -59,5 +85,22 @@ export const rumourCharts: ChartFold = {
       ],
       warnings: [],
     };
+  },
+};
+
+/** Suspicions that members raised and deaths that they declared themselves, added up: what Lifeguard is meant to keep low. */
+export const accusationChart: ChartFold = {
+  name: 'gossip.accusations',
+  on: ['gossip.suspect', 'gossip.dead'],
+  initial: [{ name: 'suspect', points: [[0, 0]] }, { name: 'dead', points: [[0, 0]] }],
+  step: (value, { effects, time }) =>
+    effects.reduce((curves, effect) => {
+      const curve = effect.kind === 'note' && effect.args['form'] === 'own' ? curves.find(({ name }) => effect.key === `gossip.${name}`) : undefined;
+      return curve ? withPoint(curves, curve.name, [time, curve.points.at(-1)![1] + 1]) : curves;
+    }, value as readonly Curve[]),
+  read(value) {
+    const lines = (value as readonly Curve[]).map((curve) => ({ ...curve, title: { key: `gossip.chart.${curve.name}` } }));
+    if (lines.every(({ points }) => points.length === 1)) return { charts: [], warnings: [] };
+    return { charts: [{ kind: 'lines', id: 'accusations', title: { key: 'gossip.chart.accusations' }, unit: 'count', lines }], warnings: [] };
   },
 };

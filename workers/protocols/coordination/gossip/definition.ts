@@ -1,6 +1,6 @@
 import type { ProtocolEntry } from '../../../model/protocol.ts';
 import { gossipBytes } from './bytes.ts';
-import { rumourCharts } from './charts.ts';
+import { accusationChart, rumourCharts } from './charts.ts';
 import { gossipBugs, gossipInvariants, gossipMetrics } from './checks.ts';
 import { gossipView } from './panels.ts';
 import { gossipProtocol } from './protocol.ts';
@@ -14,6 +14,6 @@ export const gossipDefinition: ProtocolEntry = {
   requests: gossipRequests,
   invariants: gossipInvariants,
   metrics: gossipMetrics,
-  charts: [rumourCharts],
+  charts: [rumourCharts, accusationChart],
   bugs: gossipBugs,
 };

@@ -25,7 +25,7 @@ export const gossipLooks: ProtocolLooks<Message> = {
   marks: (message) => ('rumours' in message && message.kind !== 'Gossip' ? (message.rumours.length > 0 ? { entries: message.rumours.length } : { small: true }) : {}),
   roles: { leaving: { look: 'dashed', hue: 'slate' }, left: { look: 'open', hue: 'slate' } },
   asks: [
-    { id: 'gossip.event', fields: [{ name: 'text', kind: 'text' }], offered: ({ role }) => role !== 'left', request: ({ text }) => ({ kind: 'event', name: text || 'hello' }) },
+    { id: 'gossip.event', fields: [{ name: 'rumour', kind: 'text' }], offered: ({ role }) => role !== 'left', request: ({ rumour }) => ({ kind: 'event', name: rumour || 'hello' }) },
     { id: 'gossip.leave', fields: [], offered: ({ role }) => role === undefined, request: () => ({ kind: 'leave' }) },
     { id: 'gossip.join', fields: [], offered: ({ role }) => role === 'left', request: () => ({ kind: 'join' }) },
   ],

@@ -6,18 +6,30 @@ import { Kernel } from '../../../kernel/kernel.ts';
 import { survivableFaults } from '../../../model/fault.ts';
 import { SECOND } from '../../../model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
+import { run, violations } from '../../routing/testing/run.ts';
 
 const scenarioOf = (id: string) => builtinScenarios.find((each) => each.id === id)!;
 
 test.each([
   ['zookeeper-older-server', 'zookeeper.image', 1, 5],
   ['zab-unwritten', 'zookeeper.durable', 15, 30],
+  ['zab-no-truncate', 'zookeeper.order', 10, 25],
+  ['zab-election-blind', 'zookeeper.order', 29, 100],
 ])('hunting finds %s, which breaks %s, with one of the seeds %i to %i', (bug, invariant, first, last) => {
   const hunt = { scenario: applySettings(scenarioOf('coordination-old-leader'), { bugs: [bug] }, registry), registry, faults: survivableFaults };
   const seeds = Array.from({ length: last - first + 1 }, (_seed, at) => first + at);
   const seed = seeds.find((each) => huntSeed(hunt, each).outcome.result === 'violation');
   expect(seed).toBeDefined();
   expect(huntSeed(hunt, seed!).outcome).toMatchObject({ invariant });
+});
+
+test.each([
+  ['zab-half', 'zookeeper.order', 'coordination-old-leader'],
+  ['zookeeper-nodes-stay', 'zookeeper.ephemeral', 'coordination-session'],
+  ['lock-without-looking', 'zookeeper.lock', 'coordination-herd'],
+  ['lock-token-ignored', 'zookeeper.token', 'coordination-fencing'],
+])('%s breaks %s in %s without any further fault', (bug, invariant, id) => {
+  expect(violations(run({ ...scenarioOf(id), bugs: [bug] }, 20 * SECOND)).join()).toContain(invariant);
 });
 
 test('an observer answers from its own tree; sync() before a read has it catch up with the leader (Programmer’s Guide, "Consistency Guarantees")', () => {

@@ -14,6 +14,11 @@ import { epochOf, zxidText } from './zxid.ts';
 const ROWS_MAX = 40;
 const CELLS_MAX = 12;
 const QUEUES_MAX = 2;
+/** With more, the cells of the storage are too narrow for their tokens. */
+const WRITES_SHOWN = 5;
+
+/** A sequential node is named by its program, a hyphen and ten digits. */
+const ownerOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1, -11);
 
 /** Nodes that end with a session stand in a line: the lowest number, at the right, has what all wait for. */
 function linesOf({ database }: ServerState): readonly Queue[] {
@@ -21,7 +26,7 @@ function linesOf({ database }: ServerState): readonly Queue[] {
   tableForEach(database.nodes, ({ children, data }, path) => {
     const waiting = children.filter((name) => /\d{10}$/.test(name)).toSorted((a, b) => numberOf(a) - numberOf(b));
     if (waiting.length > 0) {
-      const cells = waiting.slice(0, CELLS_MAX).map((name, at) => ({ text: `${name.slice(0, -11)} ${numberOf(name)}`, state: at === 0 ? ('works' as const) : ('waits' as const) }));
+      const cells = waiting.slice(0, CELLS_MAX).map((name, at) => ({ text: `${ownerOf(name)} ${numberOf(name)}`, state: at === 0 ? ('works' as const) : ('waits' as const) }));
       lines.push({ name: path, cells: cells.toReversed(), length: waiting.length });
     } else if (data !== '') lines.push({ name: path, cells: [{ text: data, state: 'works' }], length: 1 });
   });
@@ -32,19 +37,19 @@ const roles = { LEADING: 'leader', FOLLOWING: 'follower', OBSERVING: 'observing'
 
 function projectServer(state: ServerState): View {
   const { standing, delivered, disk, database, connections, watches } = state;
-  const lines = linesOf(state);
+  const [first = { name: '/', cells: [], length: 0 }, ...others] = linesOf(state);
   return {
     glyph: 'server',
     role: roles[standing],
-    queues: lines.length > 0 ? lines : [{ name: '/', cells: [], length: 0 }],
+    queues: [{ ...first, says: { key: `role.${roles[standing]}` } }, ...others],
     numbers: { epoch: disk.currentEpoch, zxid: delivered, logged: lastOf(disk), nodes: database.nodes.size, sessions: database.sessions.size, clients: connections.size, watches: watches.data.size + watches.child.size },
   };
 }
 
 function projectClient({ phase, work, paused, sentAt, timeout, session }: ClientState): View {
   const { step, own, ahead, before } = work;
-  const role = step === 'holds' ? 'has-lock' : phase === 'connected' ? undefined : 'unconnected';
-  const waits = step === 'waits' ? { says: { key: 'zookeeper.says.waits', args: { number: numberOf(own), before: numberOf(before) } } } : {};
+  const role = step === 'holds' ? (paused || phase !== 'connected' ? 'assumes-lock' : 'has-lock') : phase === 'connected' ? undefined : 'unconnected';
+  const waits = step === 'waits' ? { says: { key: 'zookeeper.says.waits', args: { owner: ownerOf(before) } } } : {};
   const holds = step === 'holds' ? { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { token: numberOf(own) } } } : {};
   const counts = step === 'counts' ? { says: { key: 'zookeeper.says.counts', args: { value: work.value } } } : {};
   return {
@@ -59,7 +64,7 @@ function projectClient({ phase, work, paused, sentAt, timeout, session }: Client
 }
 
 function projectStorage({ newest, writes }: StorageState): View {
-  const cells = writes.map(({ token, accepted }) => ({ text: String(token), state: accepted ? ('works' as const) : ('over' as const) }));
+  const cells = writes.slice(-WRITES_SHOWN).map(({ token, accepted }) => ({ text: String(token), state: accepted ? ('works' as const) : ('over' as const) }));
   return { glyph: 'storage', queues: [{ name: '', cells, length: cells.length, says: { key: 'zookeeper.says.newest', args: { newest } } }], numbers: { newest } };
 }
 

@@ -84,6 +84,7 @@ export const zookeeperLooks: ProtocolLooks<Message> = {
     follower: { look: 'open', hue: 'slate' },
     observing: { look: 'open', hue: 'slate' },
     'has-lock': { look: 'solid', hue: 'blue' },
+    'assumes-lock': { look: 'dashed', hue: 'blue' },
     paused: { look: 'dashed', hue: 'blue' },
     unconnected: { look: 'dashed', hue: 'slate' },
   },
