@@ -33,7 +33,7 @@ export const texts = {
   'fleet.field.dropped': '因缓冲区满而丢失的读数',
   'fleet.column.gateway': '网关',
   'fleet.column.readings': '读数',
-  'fleet.chart.alarms': '警报从发出到得知的时间',
+  'fleet.chart.alarms': '最近一次警报的送达用时',
   'fleet.chart.deadline': '期限',
   'invariant.fleet.in-time': '警报按时送达',
   'invariant.fleet.in-time.broken': '<n>{from}</n> 处传感器 {device} 的警报用了 {took} ms 才送达，超过 {deadline} ms。',

@@ -38,7 +38,7 @@ export const manyPeers = sharingScenario({
   id: 'application-file-sharing',
   en: {
     title: 'A file from many peers',
-    watch: 'Four peers want the file that only origin has, in 12 pieces. In A whoever has a piece gives it to the others. In B everybody waits for origin alone, whose line they share.',
+    watch: 'Four peers download a file of 12 pieces that only origin has. In A they also upload to each other. In B all download from origin and share its bandwidth.',
     try: 'Click p1 in A and damage one of its pieces: who notices it, and how?',
   },
   zh: {
@@ -55,12 +55,12 @@ export const lastCopy = sharingScenario({
   en: {
     title: 'Gone with the only copy',
     watch: 'After 0.62 seconds origin leaves. In A everybody asked for the rarest piece first: together the peers have all that is needed, and complete the file. In B they asked in order, and all lack the same pieces.',
-    try: 'Step back and crash origin a little earlier: is it still enough in A?',
+    try: 'Step back and crash origin a little earlier. Can the peers in A still complete the file?',
   },
   zh: {
     title: '唯一的副本走了',
     watch: '0.62 秒后 origin 离开。A 中大家先要最稀有的分片：各节点合起来什么都不缺，都能下完。B 中按顺序下载，大家缺的是同样几片。',
-    try: '退回去，让 origin 早一点崩溃：A 里还够用吗？',
+    try: '后退几步，让 origin 早一点崩溃。A 里的节点还能下完整个文件吗？',
   },
   parameters: ['selection', 'uploadSlots', 'pieces'],
   interventions: [happens('origin leaves', 620 * MILLISECOND, { kind: 'crash', node: 'origin' })],

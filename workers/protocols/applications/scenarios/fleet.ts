@@ -17,8 +17,8 @@ export const sensorFleet = scenarioOf(
     text: {
       en: {
         title: 'Three thousand sensors and an alarm',
-        watch: 'Each gateway hears a thousand sensors, and sends their readings to the log in batches. An alarm has to be known within a second, but it waits in the same batch. From 10 s to 20 s port has no line: its buffer fills, and the oldest readings go.',
-        try: 'Let alarms not wait for a batch. Which of them are still late, and why?',
+        watch: 'Each gateway batches the readings of 1,000 sensors. An alarm must reach the log within a second, but waits for its batch. From 10 s to 20 s the gateway “port” is cut off, and its full buffer drops readings.',
+        try: 'In the settings, turn on “alarms do not wait for a batch”. Which alarms are still late, and why?',
       },
       zh: {
         title: '三千个传感器和一次警报',
@@ -47,12 +47,12 @@ export const fleetBroker = scenarioOf(
       en: {
         title: 'Sensors, a broker and a log that is cut off',
         watch: 'The three thousand sensors again; their batches now go through an MQTT broker, over TCP. From 10 s to 14 s the log is cut off. Its alarms arrive only at 17.2 s: TCP doubles its timeout after each failed attempt.',
-        try: 'Click “alarms late” at the top left, and follow the causes down through the broker and TCP to the cut.',
+        try: 'When “alarms late” appears at the top left, click it and follow the causes through the broker and TCP to the cut.',
       },
       zh: {
         title: '传感器、中间件和掉线的日志',
         watch: '还是那三千个传感器，批次现在经 MQTT 中间件走 TCP。第 10 到 14 秒日志断线，警报却到 17.2 秒才送到：TCP 每失败一次，等待时间就加倍。',
-        try: '点左上角的“警报迟到”，沿着原因往下，经过中间件和 TCP，一直追到断线。',
+        try: '等左上角出现“警报迟到”后点击它，沿着原因经过中间件和 TCP，一直追到断线。',
       },
     },
     topology: { nodes: nodesOf([...gateways, 'broker', 'log']), links: [...gateways.map((gateway) => link(gateway, 'broker', { latency: 60 * MILLISECOND, bandwidth: 2_000_000 })), link('broker', 'log', { latency: 5 * MILLISECOND, bandwidth: 100_000_000 })] },

@@ -29,12 +29,12 @@ export const layers = scenarioOf(
       en: {
         title: 'A cut fibre, seen from the application',
         watch: 'A shop writes to a database, which waits for its replica in Chicago. They talk through an MQTT broker, over TCP, over routers with Link-State routing. At 14 s the fibre Indianapolis–Kansas City is cut, and a write is late.',
-        try: 'Click “write late” at the top left, and follow its causes down through all layers to the fibre.',
+        try: 'When “write late” appears at the top left, click it and follow the causes through all layers to the fibre.',
       },
       zh: {
         title: '从应用看一根被切断的光纤',
         watch: '商店向数据库写入，数据库要等 Chicago 的副本。它们经 MQTT 中间件通信，下面是 TCP，再下面是运行链路状态路由的路由器。14 s 时 Indianapolis–Kansas City 的光纤被切断，一次写入迟到了。',
-        try: '点左上角的“写入迟到”，沿着原因逐层往下，一直追到光纤。',
+        try: '等左上角出现“写入迟到”后点击它，沿着原因逐层往下，一直追到光纤。',
       },
     },
     topology: { nodes: [...abilene.topology.nodes, ...hosts.map(([host]) => host)], links: [...abilene.topology.links, ...hosts.map(([{ id }, router]) => inHouse(id, router))] },

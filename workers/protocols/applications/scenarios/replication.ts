@@ -56,12 +56,12 @@ export const lostWrite = replicationScenario({
   en: {
     title: 'Saved, and lost',
     watch: 'db1 tells the shop “saved” before any replica has the write. Then a cut separates db1 from the others, db2 takes over, and what only db1 has is lost.',
-    try: 'Click “writes lost” at the top left: it says why, step by step, back to the cut.',
+    try: 'When “writes lost” appears at the top left, click it to trace the loss back to the cut.',
   },
   zh: {
     title: '已保存，却丢了',
     watch: 'db1 还没等副本收到，就告诉 shop“已保存”。随后 db1 与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
-    try: '点左上角的“写入丢失”：它会一步步说明原因，直到那次切断。',
+    try: '等左上角出现“写入丢失”后点击它，一步步追溯到那次切断。',
   },
   parameters: ['mode', 'fallback', 'misses', 'rewind'],
   interventions: away,

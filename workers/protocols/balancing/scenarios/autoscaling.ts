@@ -6,13 +6,13 @@ export const autoscaling = balanceScenario({
   id: 'balance-autoscaling',
   en: {
     title: 'Autoscaling comes late',
-    watch: 'At 8 s four times as many requests come. Every 5 s the rule counts them and asks for servers, which take 4 s to start. Until then two servers are overloaded. (Kubernetes looks every 15 s and waits 5 min before it removes any; here all is faster.)',
-    try: 'Go back to 7 s, click LB and set Scaling interval to 1 s: the rule sees the load sooner. What is left is the time to start.',
+    watch: 'At 8 s the load quadruples. The autoscaler measures it every 5 s, and new servers take 4 s to start; until then two servers are overloaded. (Kubernetes is slower: it measures every 15 s and waits 5 min to scale down.)',
+    try: 'Go back to 7 s, click LB and set Scaling interval to 1 s: the autoscaler reacts sooner, but servers still take 4 s to start.',
   },
   zh: {
     title: '自动扩缩总是迟到',
     watch: '8 s 时请求变为原来的四倍。规则每 5 s 数一次请求并要求增加服务器，而启动需要 4 s。在此之前，两台服务器不堪重负。（Kubernetes 每 15 s 看一次，缩减前要等 5 分钟；这里都快一些。）',
-    try: '退回 7 s，点 LB，把扩缩间隔设为 1 s：规则更早看到负载。剩下的是启动所需的时间。',
+    try: '退回 7 s，点 LB，把扩缩间隔设为 1 s：扩容开始得更早，但服务器启动仍要 4 s。',
   },
   clients: 3,
   servers: 8,

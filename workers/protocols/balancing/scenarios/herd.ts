@@ -6,13 +6,13 @@ export const herd = balanceScenario({
   id: 'balance-herd',
   en: {
     title: 'The herd',
-    watch: 'Four balancers hear of the lines every half second. In A they all run to the line that was shortest then. In B each goes by what it has under way itself, and by chance: the herd disperses.',
-    try: 'Click LB1 in A and set Health check interval to 20 ms: the news is fresh, and the herd is gone too.',
+    watch: 'Four balancers learn the queue lengths every half second. In A they all pick the queue that was shortest then. In B each picks at random and by its own requests under way, which spreads the load.',
+    try: 'Click LB1 in A and set Health check interval to 20 ms: with recent queue lengths the herd effect disappears.',
   },
   zh: {
     title: '羊群效应',
-    watch: '四台均衡器每半秒才听说一次各队列的长短。A 里它们全都涌向那时最短的一条。B 里各自只看自己发出的请求，再加一点随机：羊群就散开了。',
-    try: '点 A 的 LB1，把健康检查间隔设为 20 ms：消息是新鲜的，羊群也就没有了。',
+    watch: '四台均衡器每半秒才获知一次队列长度。A 里它们全都选当时最短的队列。B 里各自随机抽样，再比较自己未完成的请求数，负载就分散开了。',
+    try: '点 A 的 LB1，把健康检查间隔设为 20 ms：队列长度及时更新，羊群效应就消失了。',
   },
   clients: 4,
   balancers: 4,

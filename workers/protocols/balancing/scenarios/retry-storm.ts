@@ -6,7 +6,7 @@ export const retryStorm = balanceScenario({
   id: 'balance-retry-storm',
   en: {
     title: 'A retry storm, and its budget',
-    watch: 'The scenario takes S3 down from 1 s to 4 s, and what times out is sent again. In A retries are at most a fifth of the requests, so the lines clear once S3 is back. B has no such limit: every timeout becomes one more request, and the servers work for nobody long after that.',
+    watch: 'S3 is down from 1 s to 4 s, and requests that time out are retried. A limits retries to a fifth of the requests, so the queues clear once S3 is back. B has no limit, and its servers stay busy with requests that have already timed out.',
     try: 'Go back to 1 s, click LB in B and set the retry budget to 20: B recovers as A does.',
   },
   zh: {

@@ -7,7 +7,7 @@ export const roundRobin = balanceScenario({
   en: {
     title: 'Round-robin',
     watch: 'Each server in its turn, counted from 0: i = (i + 1) mod 3. All are alike and so are the requests, so nobody waits for long.',
-    try: 'Click S3 and make it slower: it gets as much as the others all the same, and its line grows.',
+    try: 'Click S3 and make it slower: it still gets a third of the requests, and its queue grows.',
   },
   zh: {
     title: '轮询',

@@ -6,7 +6,7 @@ export const turns = balanceScenario({
   id: 'balance-turns',
   en: {
     title: 'One request at a time',
-    watch: 'Five requests a second reach the load balancer LB, which gives them to S1, S2 and S3 in turn. It also asks each server every 300 ms whether it is well.',
+    watch: 'Five requests a second reach the load balancer LB, which gives them to S1, S2 and S3 in turn. It also checks the health of each server every 300 ms.',
     try: 'Crash S2: click it and press K. How many requests does LB still send there before it notices?',
   },
   zh: {

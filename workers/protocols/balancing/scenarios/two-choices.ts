@@ -6,8 +6,8 @@ export const twoChoices = balanceScenario({
   id: 'balance-two-choices',
   en: {
     title: 'The power of two choices',
-    watch: 'Ten equal servers, loaded to 90 %. A draws one of them: some lines grow long while others are empty. B draws two and takes the one with less under way: in the long run its requests wait less than a third as long.',
-    try: 'Click LB in B and set Servers drawn to 3: a third look is worth far less than the second.',
+    watch: 'Ten equal servers at 90% load. A picks one at random: some queues grow long while others are empty. B picks two and takes the less loaded one: in the long run its requests wait less than a third as long.',
+    try: 'Click LB in B and set Servers drawn to 3: a third choice helps far less than the second did.',
   },
   zh: {
     title: '两次选择的威力',

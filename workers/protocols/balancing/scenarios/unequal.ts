@@ -6,7 +6,7 @@ export const unequal = balanceScenario({
   id: 'balance-unequal',
   en: {
     title: 'Four unequal servers',
-    watch: 'S1 serves 72 requests a second, S2 and S3 serve 40, S4 serves 24. Round-robin (A) gives each 35: S4 drowns while S1 is half idle. B draws two at random and takes the one with less under way.',
+    watch: 'S1 serves 72 requests a second, S2 and S3 serve 40, S4 serves 24. Round-robin (A) gives each 35: S4 is overloaded while S1 is half idle. B picks two at random and takes the less loaded one.',
     try: 'Set the policy of B to Least connections: it looks at all four instead of two. Compare the 99th percentile.',
   },
   zh: {

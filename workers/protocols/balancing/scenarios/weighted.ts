@@ -6,7 +6,7 @@ export const weighted = balanceScenario({
   id: 'balance-weighted',
   en: {
     title: 'Weighted: in bursts or smoothly',
-    watch: 'S1 has weight 6, six others have 1. IPVS (A) gives S1 six requests in a row: a line forms, and then it idles. nginx (B) gives it the same share, every second request, and hardly anybody waits.',
+    watch: 'S1 has weight 6, six others have 1. IPVS (A) gives S1 six requests in a row: they queue up, and then S1 idles. nginx (B) gives it every second request, the same share, and hardly any wait.',
     try: 'Set the policy of B to Earliest deadline first, Envoy’s rule: with whole weights it comes in bursts just like IPVS.',
   },
   zh: {

@@ -12,12 +12,12 @@ export const count = commitScenario({
     en: {
       title: 'Every way a commit can go',
       watch: 'Two-phase commit as Gray and Lamport specify it. “Try every order” (⋯) visits every state that it can reach.',
-      try: 'Turn off the rule that only a yes from everybody commits, and explore again.',
+      try: 'Open “Try every order” (⋯) and start it. Then turn off “Only a yes from everybody commits” and start again.',
     },
     zh: {
       title: '提交的所有可能走向',
       watch: '按 Gray 和 Lamport 的规约实现的两阶段提交。“穷举所有顺序”（⋯）会访问它能到达的每一个状态。',
-      try: '关掉“全体赞成才提交”这条规则，再穷举一次。',
+      try: '打开“穷举所有顺序”（⋯）并开始。再关掉“全体赞成才提交”这条规则，重新穷举。',
     },
   },
   topology: { nodes: nodesOf(nodes), links: meshOf(nodes) },

@@ -49,12 +49,12 @@ export const blocked = commitScenario({
     en: {
       title: 'Everybody said yes, and nobody may go on',
       watch: 'TM crashes when all votes are in. The managers ask each other, but none of them knows what TM has decided. Until it is back, they hold their locks and wait.',
-      try: 'Restart TM: what does it decide? Then go back and crash it a little earlier or later. When are the managers not blocked?',
+      try: 'Play on until the managers are blocked, then restart TM: what does it decide?',
     },
     zh: {
       title: '全体赞成，却没有人能继续',
       watch: '选票刚收齐，TM 就崩溃了。资源管理器互相询问，但没有一个知道 TM 的决定。在它恢复之前，它们只能占着锁等待。',
-      try: '重启 TM：它会怎样决定？然后回到之前，让它早一点或晚一点崩溃。什么时候资源管理器不会被阻塞？',
+      try: '继续播放，直到资源管理器被阻塞，再重启 TM：它会怎样决定？',
     },
   },
   processes: commitOn(),
@@ -68,12 +68,12 @@ export const threePhase = commitScenario({
     en: {
       title: 'A third phase, and nobody waits for ever',
       watch: 'TM crashes in both runs when all votes are in. With two phases (B) the managers are blocked. With three (A), nobody commits before everybody knows that all voted yes. None has heard that yet, so they may abort.',
-      try: 'Go back, restart TM in A and crash it after the pre-commit instead: now the managers commit without it.',
+      try: 'Play on until the managers time out: in A they abort, in B they block. Then restart TM to release them.',
     },
     zh: {
       title: '多一个阶段，就没有人一直等待',
       watch: '两边的 TM 都在选票收齐时崩溃。两个阶段（B）时，资源管理器被阻塞。三个阶段（A）时，要等所有人都得知全体赞成，才有人提交；现在还没有谁收到这个消息，所以它们可以中止。',
-      try: '改为让 TM 在预提交之后崩溃：这次资源管理器不靠它就会提交。',
+      try: '继续播放，直到资源管理器超时：A 里它们中止，B 里它们被阻塞。再重启 TM，解除阻塞。',
     },
   },
   processes: commitOn({ phases: 3 }),
@@ -86,7 +86,7 @@ export const split = commitScenario({
   text: {
     en: {
       title: 'Can you make them disagree?',
-      watch: 'Three phases rely on silence meaning a crash. A split network is silent too. TM has just sent the pre-commit: it is on its way to R1, R2 and R3.',
+      watch: 'Three-phase commit assumes that a timeout means a crash, but a partition causes timeouts too. TM has just sent the pre-commit to R1, R2 and R3.',
       try: 'Make one manager commit and another one abort: cut R3 off from all others before the pre-commit reaches it, and play on.',
     },
     zh: {

@@ -10,12 +10,12 @@ export const small = raftScenario({
     en: {
       title: 'Three servers, every order of events',
       watch: 'Three servers elect a leader. “Try every order” (⋯) tries every order of their messages and timeouts, with one crash at any moment.',
-      try: 'Turn off the rule that a vote is stored before it is answered, and explore again: eight steps lead to two leaders in one term.',
+      try: 'In “Try every order” (⋯), turn off the rule that a vote is stored before it is answered: eight steps lead to two leaders in one term.',
     },
     zh: {
       title: '三台服务器，事件的所有顺序',
       watch: '三台服务器选举领导者。“穷举所有顺序”（⋯）会尝试消息和超时的所有顺序，其间任何时刻都可能有一次崩溃。',
-      try: '关掉“选票在答复前写入磁盘”这条规则，再穷举一次：八步之后，同一任期就有两个领导者。',
+      try: '在“穷举所有顺序”（⋯）里关掉“选票在答复前写入磁盘”：八步之后，同一任期就有两个领导者。',
     },
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers) },

@@ -9,13 +9,13 @@ export const falseSuspicion = gossipScenario({
   id: 'coordination-false-suspicion',
   en: {
     title: 'A false suspicion',
-    watch: 'From 2 s to 12 s nothing reaches m4, though it runs and can send. It suspects one after another; whoever hears of it says that it is alive. With Lifeguard, m4 doubts itself first.',
-    try: 'Set the length of a suspicion to 0: then every silence is a death at once.',
+    watch: 'From 2 s to 12 s m4 can send but receives nothing, so it suspects healthy members, which refute it. With Lifeguard (A), m4 notices that the fault may be its own and probes less often.',
+    try: 'In the settings, set the length of a suspicion to 0: one failed probe now declares a member dead.',
   },
   zh: {
     title: '错误的怀疑',
-    watch: '从第 2 秒到第 12 秒，m4 收不到任何消息，但它还在运行，也能发送。它一个接一个地怀疑别人；听说的成员就出来反驳。有了 Lifeguard，m4 会先怀疑自己。',
-    try: '把怀疑的时长设为 0：这样一来，一沉默就立刻被判死。',
+    watch: '2 s 到 12 s 之间，m4 能发不能收，于是怀疑健康的成员，对方随即反驳。启用 Lifeguard（A）后，m4 会意识到问题可能在自己，并放慢探测。',
+    try: '在设置里把怀疑的时长设为 0：一次探测失败，成员就被判定失效。',
   },
   members: MEMBERS,
   parameters: ['lifeguard', 'suspicionMult', 'suspicionMaxTimeoutMult', 'probeInterval', 'probeTimeout', 'indirectChecks', 'pushPullInterval', 'reconnectInterval'],

@@ -7,13 +7,13 @@ export const leaveOrDie = gossipScenario({
   id: 'coordination-leave-or-die',
   en: {
     title: 'Leaving is not dying',
-    watch: 'At 2 s m2 leaves and m6 loses its power. m2 says so itself, and all know within a second. Of m6 nobody hears anything: it has to be missed, suspected and declared dead.',
-    try: 'Start m6 again: it joins by asking others, learns that it is held for dead, and says that it is alive.',
+    watch: 'At 2 s m2 leaves and m6 loses power. m2 announces it, and all know within a second. m6 must first miss a probe, then be suspected, then be declared dead.',
+    try: 'Restart m6 after it was declared dead: it rejoins and refutes that with a higher incarnation number.',
   },
   zh: {
     title: '离开不等于死亡',
-    watch: '第 2 秒，m2 离开，m6 断电。m2 自己说了，大家一秒之内就知道。m6 什么也没说：别的成员要先发现它不回答，再怀疑它，最后宣布它已死。',
-    try: '重新启动 m6：它向别的成员请求加入，得知自己被当作已死，于是说自己还活着。',
+    watch: '2 s 时，m2 离开，m6 断电。m2 主动通告，所有成员一秒内就知道。m6 则要先探测失败，再被怀疑，最后才被判定失效。',
+    try: '等 m6 被判定失效后重启它：它重新加入，并用更高的 incarnation 编号反驳。',
   },
   members: 8,
   parameters: ['probeInterval', 'suspicionMult', 'lifeguard', 'reconnectInterval', 'pushPullInterval'],

@@ -7,12 +7,12 @@ export const lockDelay = registryScenario({
   id: 'coordination-lock-delay',
   en: {
     title: 'A lock waits for its last holder',
-    watch: 'db1 and db2 compete for one lock. At 8 s whoever is db1 loses its power. Its session ends when gossip declares it dead; then the lock stays free for 5 s more before db2 gets it.',
+    watch: 'db1 and db2 compete for a lock. At 8 s the holder db1 loses power and its session is soon invalidated. The lock-delay then keeps db2 waiting for another 5 s.',
     try: 'Set the lock-delay to 0. Then cut db1 off instead of crashing it: for a while both believe that they have the lock.',
   },
   zh: {
     title: '锁要等上一个持有者',
-    watch: 'db1 和 db2 争一把锁。第 8 秒 db1 断电。gossip 宣布它已死时，它的会话结束；之后锁还要空着 5 s，db2 才能拿到。',
+    watch: 'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电，它的会话随后失效；由于 lock-delay，db2 还要再等 5 s。',
     try: '把 lock-delay 设为 0。再把 db1 隔开而不是让它崩溃：有一段时间两边都以为自己有锁。',
   },
   readers: [],

@@ -6,12 +6,12 @@ export const lock = zookeeperScenario({
   id: 'coordination-lock',
   en: {
     title: 'A lock and its waiting line',
-    watch: 'Each program creates a node with the next number; the lowest number has the lock. Everybody else watches only the node just before its own, so a release wakes exactly one of them.',
+    watch: 'Each program creates an ephemeral sequential node, and the lowest number holds the lock. The others each watch the node just before their own, so a release wakes only one.',
     try: 'Crash the program that has the lock. Its node stays until its session has ended; only then does the next one get the lock.',
   },
   zh: {
     title: '一把锁和它的等待队列',
-    watch: '每个程序创建一个带顺序号的节点，号最小的持有锁。其余的只监视自己前面那个节点，所以每次释放只唤醒一个。',
+    watch: '每个程序创建一个临时顺序节点，序号最小的持有锁。其余的只监视自己前面那个节点，所以每次释放只唤醒一个。',
     try: '让持有锁的程序崩溃。它的节点要等会话结束才消失，之后下一个才拿到锁。',
   },
   clients: ['A', 'B', 'C', 'D'],

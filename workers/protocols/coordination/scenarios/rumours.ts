@@ -6,13 +6,13 @@ export const rumours = gossipScenario({
   id: 'coordination-rumours',
   en: {
     title: 'A rumour among thirty',
-    watch: 'At 1.1 s m1 has news for everybody. In each round of 200 ms whoever knows it tells three others, drawn by chance. The chart holds the share that knows it beside the formula.',
-    try: 'Let each round tell one member instead of three, or cut the cluster in two just before it.',
+    watch: 'At 1.1 s m1 starts a rumour. Every 200 ms, each member that knows it tells three others at random. The chart compares its spread with the formula.',
+    try: 'In the settings, tell one member per round instead of three. How many more rounds does the rumour need?',
   },
   zh: {
     title: '三十个成员之间的传闻',
     watch: '1.1 s 时，m1 有一条消息要让所有成员知道。每轮 200 ms，知道的成员各自随机告诉三个成员。图表把知道它的比例和公式放在一起。',
-    try: '把每轮告诉的成员数从三个改成一个，或者在这之前把集群切成两半。',
+    try: '在设置里把每轮通知的成员数从三个改成一个。传遍集群要多用几轮？',
   },
   members: 30,
   config: { stagger: false },

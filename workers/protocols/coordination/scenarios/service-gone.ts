@@ -7,8 +7,8 @@ export const serviceGone = registryScenario({
   id: 'coordination-service-gone',
   en: {
     title: 'A service disappears from the registry',
-    watch: 'At 3 s the program on web1 breaks: its agent finds out with the next check. At 12 s web2 loses its power: gossip has to find that out, and the leader writes it into the catalogue.',
-    try: 'Let the program report by itself (ttl), or check it every second: how long does app still get an instance that does not work?',
+    watch: 'At 3 s the service on web1 fails, and the next health check detects it. At 12 s web2 loses power: only gossip can detect that, and the leader then updates the catalogue.',
+    try: 'In the settings, use a TTL check, or check every second. For how long is app still given a failed instance?',
   },
   zh: {
     title: '从注册中心消失的服务',

@@ -10,13 +10,13 @@ export const splitRegistry = registryScenario({
   id: 'coordination-split-registry',
   en: {
     title: 'A split registry',
-    watch: 'At 4 s the leader S1 is cut off, with app1 and web1. Both readers ask in all three modes. app2 soon knows only web2. app1 gets an answer only in the mode stale, and it is the old one.',
-    try: 'Let leaders go on that hear from nobody (checkQuorum off): then the mode default is answered from an old catalogue too, and only consistent is not.',
+    watch: 'At 4 s the leader S1 is cut off together with app1 and web1. Once gossip declares web1 dead, app2 sees only web2. For app1 only stale reads succeed, and they return the old list.',
+    try: 'Turn CheckQuorum off in the settings: S1 stays leader, so default reads return the old list too. Only consistent reads fail.',
   },
   zh: {
     title: '被切开的注册中心',
-    watch: '第 4 秒，领导者 S1 连同 app1 和 web1 被隔开。两个查询方都用三种模式查询。app2 很快只知道 web2。app1 只有 stale 模式得到回答，而且是旧的。',
-    try: '让听不到别人的领导者继续当下去（关掉 checkQuorum）：这时 default 模式也会用旧目录回答，只有 consistent 不会。',
+    watch: '4 s 时，领导者 S1 连同 app1 和 web1 被隔离。gossip 判定 web1 失效后，app2 只能查到 web2。app1 只有 stale 读能成功，得到的是旧列表。',
+    try: '在设置里关掉 CheckQuorum：S1 不再退位，default 读也会返回旧列表，只有 consistent 读会失败。',
   },
   readers,
   instances,

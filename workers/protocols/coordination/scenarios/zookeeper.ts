@@ -10,7 +10,7 @@ const herd = zookeeperScenario({
   id: 'coordination-herd',
   en: {
     title: 'The herd: everybody wakes for one lock',
-    watch: 'All programs that wait watch the whole line. Each time the lock is given back, every one of them is told and reads the line again, though only one can have the lock.',
+    watch: 'Every waiting program watches the whole queue. Each release notifies all of them, and all read the queue again, although only one can get the lock.',
     try: 'Let each program watch only the one before it, and compare how many messages a release costs.',
   },
   zh: {
@@ -30,12 +30,12 @@ const session = zookeeperScenario({
   id: 'coordination-session',
   en: {
     title: 'A session ends',
-    watch: 'A crashes at 5 s with the lock in its hands. Nobody can know whether it is dead or slow, so its node stays until its session is over. Then B is told.',
+    watch: 'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A’s node stays until its session expires. Then B is notified.',
     try: 'Shorten the session timeout. The lock is free sooner, but a slow network now ends sessions of programs that are alive.',
   },
   zh: {
     title: '会话结束',
-    watch: 'A 在第 5 秒崩溃，锁还在它手里。没人能分辨它是挂了还是慢，所以它的节点要留到会话结束，那时 B 才收到通知。',
+    watch: 'A 在 5 s 时持锁崩溃。ZooKeeper 无法区分崩溃和缓慢，所以 A 的节点要保留到会话过期，那时 B 才收到通知。',
     try: '缩短会话超时。锁会更早空出来，但网络一慢，活着的程序也会失去会话。',
   },
   clients: ['A', 'B', 'C'],
@@ -51,12 +51,12 @@ const leader = zookeeperScenario({
   id: 'coordination-leader',
   en: {
     title: 'Programs elect their leader',
-    watch: 'The program with the lowest number leads for as long as it lives. When A loses its power at 6 s, its node ends with its session, and the next in line takes over.',
+    watch: 'The program with the lowest sequence number leads. A loses power at 6 s; when its session expires, its node is deleted and the next in the queue takes over.',
     try: 'Crash the ZooKeeper server that leads as well. The programs keep their leader, because their sessions last.',
   },
   zh: {
     title: '程序选出自己的领导者',
-    watch: '号最小的程序当领导者，直到它不在为止。A 在第 6 秒断电，它的节点随会话结束，由队列里的下一个接任。',
+    watch: '序号最小的程序是领导者。A 在 6 s 时断电；会话过期后，它的节点被删除，由队列里的下一个接任。',
     try: '让当领导者的 ZooKeeper 服务器也崩溃。程序的领导者不变，因为会话还在。',
   },
   clients: ['A', 'B', 'C'],
@@ -72,12 +72,12 @@ const asleep = zookeeperScenario({
   id: 'coordination-fencing',
   en: {
     title: 'Asleep with the lock',
-    watch: 'A stands still for 14 s with the lock. Its session ends, B gets the lock, and A goes on and writes as if nothing had happened. The storage refuses it: its token is too old.',
-    try: 'Turn off the comparison of tokens. Now A overwrites what B has written, and the lock alone cannot prevent it.',
+    watch: 'A pauses for 14 s while holding the lock. Its session expires and B gets the lock. When A resumes and writes, the storage rejects its outdated fencing token.',
+    try: 'In the settings, turn off “storage compares tokens”: A now overwrites B’s data, and the lock cannot prevent it.',
   },
   zh: {
     title: '拿着锁睡着了',
-    watch: 'A 拿着锁停顿了 14 秒。它的会话结束，锁归了 B，A 醒来却若无其事地写入。存储拒绝了它：令牌太旧。',
+    watch: 'A 持锁停顿了 14 s，会话过期，锁归了 B。A 恢复后继续写入，存储因它的隔离令牌（fencing token）过旧而拒绝。',
     try: '关掉令牌比较。这时 A 会覆盖 B 写的内容，单靠锁防不住。',
   },
   clients: ['A', 'B', 'C'],
@@ -94,7 +94,7 @@ const oldRead = zookeeperScenario({
   id: 'coordination-old-read',
   en: {
     title: 'Close by, and out of date',
-    watch: 'The writer counts on every second. The reader is 150 ms away and asks the observer O, which is close to it: it reads an old value. From 6.5 s on it first has O catch up with the leader (sync), and reads the new one.',
+    watch: 'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O and gets stale values. From 6.5 s on it calls sync first and gets the latest one.',
     try: 'Click “old values read” at the top left. Then compare how long a read takes with sync: the newest value has to come from far away.',
   },
   zh: {
@@ -127,13 +127,13 @@ const oldLeader = zookeeperScenario({
   id: 'coordination-old-leader',
   en: {
     title: 'It still believes that it leads',
-    watch: 'At 3 s S3, the leader, is cut off. Its clock is slow, so it goes on for long, while the others follow S2. At 6 s the reader can only reach S3. It is refused there: it has seen something newer.',
-    try: 'Set the clock of S3 right at 5 s, or crash it: how soon does it notice that nobody follows it?',
+    watch: 'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
+    try: 'Select S3 and set the drift of its clock to 0. How soon does it notice that it has no followers?',
   },
   zh: {
     title: '它还以为自己是领导者',
     watch: '第 3 秒，领导者 S3 被隔开。它的时钟走得慢，很久都不下台，另外两台已改由 S2 领导。第 6 秒起 reader 只连得到 S3，却被拒绝：它见过更新的内容。',
-    try: '第 5 秒把 S3 的时钟调准，或者让它崩溃：它多久才发现没有人跟随自己？',
+    try: '选中 S3，把它的时钟漂移设为 0。它多久才发现自己没有跟随者？',
   },
   clients: ['writer', 'reader'],
   config: { recipe: 'number', path: '/count', connectTo: ['S1', 'S2'], begins: [600 * MILLISECOND], tickTime: 200 * MILLISECOND, sessionTimeout: SECOND, writeInterval: 200 * MILLISECOND },

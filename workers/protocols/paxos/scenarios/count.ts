@@ -12,13 +12,13 @@ export const count: Scenario = paxosScenario({
   text: {
     en: {
       title: 'Small enough to try everything',
-      watch: 'Three servers propose, accept and learn; two clients each want their own value. “Try every order” (⋯) visits every state that they can reach.',
-      try: 'Turn a rule off in the settings and explore again: the shortest way to a disagreement has ten steps.',
+      watch: 'Three servers propose, accept and learn; two clients each want their own value. The system is small enough to check every state it can reach.',
+      try: 'Open “Try every order” (⋯) and start it. Then turn off one of the first three rules: ten steps lead to a disagreement.',
     },
     zh: {
       title: '小到可以穷举',
-      watch: '三台服务器都能提议、接受和学习；两个客户端各想要自己的值。“穷举所有顺序”（⋯）会访问它们能到达的每一个状态。',
-      try: '在设置里关掉一条规则再穷举一次：最短的分歧只需要十步。',
+      watch: '三台服务器都能提议、接受和学习；两个客户端各想要自己的值。系统足够小，可以检查它能到达的每一个状态。',
+      try: '打开“穷举所有顺序”（⋯）并开始。再关掉前三条规则中的任意一条：十步就会出现分歧。',
     },
   },
   topology: { nodes: nodesOf([...servers, ...clients]), links: meshOf([...servers, ...clients]) },

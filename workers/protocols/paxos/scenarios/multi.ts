@@ -40,12 +40,12 @@ export const gap = paxosScenario({
   text: {
     en: {
       title: 'A gap in the log',
-      watch: 'The first command is lost on all its ways, the second one arrives. Then S1 fails. The next leader hears of slot 2, but of nothing in slot 1: it closes the gap with a no-op.',
+      watch: 'Every Accept for the first command is lost; the second command arrives. Then S1 crashes. The next leader finds a value for slot 2 but none for slot 1, and fills the gap with a no-op.',
       try: 'Restart S1. Which command does it find in slot 1, and what becomes of its own?',
     },
     zh: {
       title: '日志中的空缺',
-      watch: '第一条命令在所有路上都丢失了，第二条到达了。接着 S1 失效。下一个领导者只听说槽位 2，槽位 1 没有任何消息，于是用空操作填补空缺。',
+      watch: '第一条命令的 Accept 全部丢失，第二条正常到达，随后 S1 崩溃。新的领导者发现槽位 2 有值而槽位 1 没有，于是用空操作填补空缺。',
       try: '重启 S1。它在槽位 1 里会看到什么命令，它自己的那条又怎样了？',
     },
   },
@@ -96,12 +96,12 @@ export const besideRaft = paxosScenario({
     en: {
       title: 'Raft and Multi-Paxos, side by side',
       watch: 'A runs on Raft, B on Multi-Paxos, with the same clients and the same faults. S1 leads in both and crashes at 2 s. Compare how long the clients get no answer, and what the next leader does first.',
-      try: 'Open “Metrics” and compare messages and latencies. Then cut the leader off instead of crashing it: both lose their majority in the same way.',
+      try: 'Press S and open “Compare”: it lists messages, bytes and the time without a leader for both runs.',
     },
     zh: {
       title: 'Raft 与 Multi-Paxos 并排比较',
       watch: 'A 用 Raft，B 用 Multi-Paxos，客户端和故障都相同。两边都由 S1 领导，它在 2 s 时崩溃。比较客户端多久得不到答复，以及下一个领导者首先做什么。',
-      try: '打开“指标”，比较消息数和延迟。然后不让领导者崩溃，而是把它与其他服务器断开：两边都会以同样的方式失去多数派。',
+      try: '按 S，打开“比较”：那里并列两次运行的消息数、字节数和没有领导者的时长。',
     },
   },
   topology: { nodes: nodesOf([...cluster, ...clients]), links: clientMesh(cluster, clients, { latency: 5 * MILLISECOND, jitter: 0 }) },

@@ -7,7 +7,7 @@ export const round = paxosScenario({
   text: {
     en: {
       title: 'One round, one value',
-      watch: 'S1 wants “tea”: first it collects promises, then it asks for the value. A majority accepts, and tea is chosen. Later S2 wants “coffee”, and learns that it is too late.',
+      watch: 'S1 wants “tea”: it collects promises, then asks the acceptors to accept the value. A majority does, so tea is chosen. Later S2 wants “coffee”, but it is too late.',
       try: 'Press → to step. Then crash S1 before it has told anybody the outcome, and see which value S2 proposes.',
     },
     zh: {

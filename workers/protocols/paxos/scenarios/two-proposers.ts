@@ -10,12 +10,12 @@ export const twoProposersNoDecision = paxosScenario({
     en: {
       title: 'Two proposers, no decision',
       watch: 'S4 is in both majorities. Each time S1 asks it to accept, S4 has just promised S2 a higher ballot, and the other way round. Nothing is ever chosen.',
-      try: 'Delay one message, or crash one of the proposers: the other one gets through. Then set a longest pause after a refusal in the settings.',
+      try: 'Crash one proposer, or delay its Prepare to S4: the other one gets its value chosen.',
     },
     zh: {
       title: '两个提议者，没有结果',
       watch: 'S4 属于两个多数派。每当 S1 请它接受提案时，S4 刚刚向 S2 承诺了更高的轮次；反过来也一样。于是永远选不出值。',
-      try: '推迟一条消息，或让一个提议者崩溃：另一个就能成功。然后到设置里给被拒绝后的等待设一个上限。',
+      try: '让一个提议者崩溃，或推迟它发给 S4 的 Prepare：另一个就能让值被选定。',
     },
   },
   topology: twoAboveThree,
@@ -55,7 +55,7 @@ export const distinguished = paxosScenario({
   text: {
     en: {
       title: 'One proposer for all',
-      watch: 'S2 passes what it is asked for on to S1, which alone proposes. Nobody gets in its way, so one round is enough. That is why practical systems elect a leader.',
+      watch: 'S2 forwards its request to S1, the only proposer. No ballot competes, so one round is enough. That is why practical systems elect a leader.',
       try: 'Crash S1 before it is done: now nobody proposes. Then restart it: does anybody still remember “tea”?',
     },
     zh: {

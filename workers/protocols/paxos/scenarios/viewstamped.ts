@@ -11,7 +11,7 @@ export const viewChange = paxosScenario({
   text: {
     en: {
       title: 'Viewstamped Replication: the next primary is known',
-      watch: 'S1 is primary of view 1 and fails. The number of the next view already says that S2 is next: a majority has to want view 2 and give S2 its logs.',
+      watch: 'S1, the primary of view 1, crashes. The view number determines the primary, so S2 is next. A majority must agree to view 2 and send their logs to S2.',
       try: 'Crash S2 as well, before it begins its view. Who comes next? Then restart S1: which log does it get?',
     },
     zh: {
