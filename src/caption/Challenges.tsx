@@ -37,9 +37,9 @@ export function Challenges({ session, challenges }: { readonly session: Session;
 export function ChallengesButton({ open, toggle }: { readonly open: boolean; readonly toggle: () => void }): ReactNode {
   const name = useText()('caption.challenges');
   return (
-    <button type="button" className="btn ghost breakit" aria-label={name} aria-expanded={open} onClick={toggle}>
+    <button type="button" className="btn ghost breakit" aria-label={name} title={name} aria-expanded={open} onClick={toggle}>
       <Icon name="flag" size={14} />
-      <span className="only-desk">{name}</span>
+      <span>{name}</span>
     </button>
   );
 }

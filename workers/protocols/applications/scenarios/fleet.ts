@@ -46,7 +46,7 @@ export const fleetBroker = scenarioOf(
     text: {
       en: {
         title: 'Sensors, a broker and a log that is cut off',
-        watch: 'The three thousand sensors again; their batches now go through an MQTT broker, over TCP. From 10 s to 14 s the log is cut off. Its alarms arrive only at 17.2 s: TCP doubles its timeout after each failed attempt.',
+        watch: 'The batches of 3,000 sensors go through an MQTT broker over TCP. The log is cut off from 10 s to 14 s, but alarms reach it only at 17.2 s: TCP doubles its timeout after each failed attempt.',
         try: 'When “alarms late” appears at the top left, click it and follow the causes through the broker and TCP to the cut.',
       },
       zh: {

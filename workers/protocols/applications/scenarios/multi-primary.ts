@@ -73,7 +73,7 @@ export const fastClock = multiPrimaryScenario({
   },
   zh: {
     title: '一个快了两秒的时钟',
-    watch: '网络完好，以时间戳较晚的为准。随后 west 的时钟被拨快两秒。从此 Mia 经 east 做的修改都得到“已保存”，却总比已有的购物车更旧。',
+    watch: '冲突时以时间戳较晚的为准，而 west 的时钟被拨快了两秒。Mia 在 east 上的修改都显示“已保存”，却因为时间戳显得更旧而被丢弃。',
     try: '在设置里改用向量时钟解决冲突：它不依赖物理时间，所以不会丢失修改。',
   },
   interventions: [happens('the clock of west is set', 2300 * MILLISECOND, { kind: 'set-clock', node: 'west', offset: 2 * SECOND })],

@@ -21,5 +21,5 @@ export const falseSuspicion = gossipScenario({
   parameters: ['lifeguard', 'suspicionMult', 'suspicionMaxTimeoutMult', 'probeInterval', 'probeTimeout', 'indirectChecks', 'pushPullInterval', 'reconnectInterval'],
   interventions: [happens('deaf', 2 * SECOND, deafen(MEMBERS, 'm4')), happens('hears', 12 * SECOND, undeafen(MEMBERS, 'm4'))],
   horizon: 60 * SECOND,
-  opening: { time: 1.9 * SECOND, speed: 1, select: 'm4', beside: { lifeguard: false } },
+  opening: { time: 1.9 * SECOND, speed: 1, beside: { lifeguard: false } },
 });

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { SECOND } from '../../../model/time.ts';
 import { happens } from '../../scenario.ts';
 import { registryScenario } from './consul-build.ts';
 
@@ -7,12 +7,12 @@ export const lockDelay = registryScenario({
   id: 'coordination-lock-delay',
   en: {
     title: 'A lock waits for its last holder',
-    watch: 'db1 and db2 compete for a lock. At 8 s the holder db1 loses power and its session is soon invalidated. The lock-delay then keeps db2 waiting for another 5 s.',
+    watch: 'db1 and db2 compete for a lock. At 8 s the holder db1 loses power. Its session ends once gossip declares it dead; the lock-delay then keeps db2 waiting for at least 5 s more.',
     try: 'Set the lock-delay to 0. Then cut db1 off instead of crashing it: for a while both believe that they have the lock.',
   },
   zh: {
     title: '锁要等上一个持有者',
-    watch: 'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电，它的会话随后失效；由于 lock-delay，db2 还要再等 5 s。',
+    watch: 'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。gossip 判定它失效后，会话结束；由于 lock-delay，db2 至少还要再等 5 s。',
     try: '把 lock-delay 设为 0。再把 db1 隔开而不是让它崩溃：有一段时间两边都以为自己有锁。',
   },
   readers: [],
@@ -21,5 +21,5 @@ export const lockDelay = registryScenario({
   parameters: ['lockDelay', 'sessionTtl'],
   interventions: [happens('power', 8 * SECOND, { kind: 'crash', node: 'db1', disk: 'synced' })],
   horizon: 60 * SECOND,
-  opening: { time: 7900 * MILLISECOND, speed: 1 },
+  opening: { time: 5 * SECOND, speed: 1 },
 });

@@ -176,7 +176,7 @@ export const texts = {
   'invariant.zookeeper.image': 'A program never sees an older tree than before',
   'invariant.zookeeper.image.broken': '<n>{node}</n> serves <n>{client}</n>, although the client has already seen a later transaction.',
   'invariant.zookeeper.newest': 'A read returns the latest write',
-  'invariant.zookeeper.newest.broken': '<n>{node}</n> has read {value} on <n>{from}</n>, though {newest} was already saved.',
+  'invariant.zookeeper.newest.broken': '<n>{node}</n> read the stale value {value} from <n>{from}</n>, although {newest} was already committed.',
   'invariant.zookeeper.newest.lost_one': '{count} old value read',
   'invariant.zookeeper.newest.lost_other': '{count} old values read',
   'rule.zab-half': 'A quorum is more than half of the servers',

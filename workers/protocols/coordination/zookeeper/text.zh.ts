@@ -170,7 +170,7 @@ export const texts = {
   'invariant.zookeeper.ephemeral': '临时节点随会话结束',
   'invariant.zookeeper.ephemeral.broken': '会话已结束，<n>{node}</n> 却还留着 {path}。',
   'invariant.zookeeper.lock': '拿到锁的程序号最小',
-  'invariant.zookeeper.lock.broken': '<n>{node}</n> 以 {token} 号拿了锁，而 {lower} 号还排在它前面。',
+  'invariant.zookeeper.lock.broken': '<n>{node}</n> 以序号 {token} 获得了锁，但序号 {lower} 还排在它前面。',
   'invariant.zookeeper.token': '存储不接受旧令牌',
   'invariant.zookeeper.token.broken': '<n>{node}</n> 在令牌 {newest} 之后又接受了 <n>{client}</n> 的令牌 {token}。',
   'invariant.zookeeper.image': '程序不会看到比以前更旧的树',

@@ -40,12 +40,12 @@ export const amnesia = paxosScenario({
   text: {
     en: {
       title: 'A replica without its memory',
-      watch: 'S3 crashes, loses its disk too, and comes back with nothing. It must not vote on what it has forgotten: first a majority tells it the view, and the primary its log.',
+      watch: 'S3 crashes, loses its disk and restarts with no state. It may take part again only after a majority has told it the current view and the primary has sent it the log.',
       try: 'Crash S2 just before S3 is back: S3 has to wait. Then restart S2 as well: why do both wait for ever?',
     },
     zh: {
       title: '失去记忆的副本',
-      watch: 'S3 崩溃，连磁盘也丢了，回来时一无所有。忘掉的事它不能参与表决：先要由多数副本告诉它现在的视图，由主副本给它日志。',
+      watch: 'S3 崩溃并丢失磁盘，重启后没有任何状态。它必须先从多数副本得知当前视图，并从主副本取得日志，才能重新参与协议。',
       try: '在 S3 回来之前让 S2 崩溃：S3 只能等待。再重启 S2：为什么两个都会一直等下去？',
     },
   },
@@ -68,7 +68,7 @@ export const viewChaos = paxosScenario({
   text: {
     en: {
       title: 'The longest log is not always the newest',
-      watch: 'All three replicas are asked for work, and only the primary takes it. Cut off, it goes on filling its log alone, while the others commit in a later view.',
+      watch: 'All three replicas get requests, and only the primary accepts them. If it is cut off, it keeps appending to its own log while the others commit in a later view.',
       try: 'Cut S1 off, wait for the next primary, crash that one, and heal S1’s links. Whose log does the new view take: the longer one, or the later one?',
     },
     zh: {
