@@ -1,4 +1,4 @@
-import { Suspense, useMemo, useState, type ReactNode } from 'react';
+import { Suspense, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Violation } from '../../workers/model/invariant.ts';
 import { NamesContext } from '../i18n/names.ts';
@@ -8,11 +8,10 @@ import { Text } from '../i18n/Text.tsx';
 import { IconButton } from '../kit/IconButton.tsx';
 import { Icon } from '../kit/icons.tsx';
 import { part } from '../kit/part.tsx';
-import { viewOf } from '../kit/views.ts';
 import { useRuns } from '../simulation/runs.ts';
 import type { Session, SessionState } from '../simulation/types.ts';
 import { ask } from '../why/ask.ts';
-import { Challenges, ChallengesButton } from './Challenges.tsx';
+import { useChallenges } from './Challenges.tsx';
 import { Computing } from './Computing.tsx';
 import type { Line } from '../deeds/deeds.ts';
 import { describe, describeNext, type Scene, type Spoken } from './describe.ts';
@@ -48,10 +47,8 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const stroke = useStore(session.store, (state) => state.stroke ?? null);
   const drawn = stroke ? strokeLines(stroke) : null;
   const text = useText();
-  const { scenario } = session.store.getState().info;
-  const words = scenario.text[language];
-  const challenges = [...new Set(scenario.processes.flatMap(({ protocol }) => viewOf(protocol)?.challenges ?? []))];
-  const [challenged, setChallenged] = useState(false);
+  const words = session.store.getState().info.scenario.text[language];
+  const challenges = useChallenges(session);
 
   const story = useStore(session.store, (state) => state.story ?? null);
   if (story) {
@@ -88,9 +85,9 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
         <IconButton className="about only-desk" icon="about" name={text('caption.about')} aria-pressed={opening} onClick={toggle} />
         <WrongStep session={session} violations={violations} event={event} />
         {violation ? <PlayOn session={session} violation={violation} /> : two || opening ? null : <Next session={session} topic={topic} scene={scene} lost={lost} />}
-        {challenges.length > 0 ? <ChallengesButton open={challenged} toggle={() => setChallenged(!challenged)} /> : null}
+        {challenges.button}
       </div>
-      {challenged && challenges.length > 0 ? <Challenges session={session} challenges={challenges} /> : null}
+      {challenges.list}
       <LiveRegion session={session} said={opening || two ? null : linesOf(said)} names={names} urgent={violation !== null} />
     </NamesContext>
   );

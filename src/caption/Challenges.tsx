@@ -1,15 +1,25 @@
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Challenge } from '../../workers/model/looks.ts';
 import { useText } from '../i18n/text.ts';
 import { Icon } from '../kit/icons.tsx';
 import { useFrame } from '../kit/useFrame.ts';
+import { viewOf } from '../kit/views.ts';
 import { findBranch } from '../simulation/branches.ts';
 import type { Session } from '../simulation/types.ts';
 import { isMet } from './challenge.ts';
 
-/** "Break it": the tasks that the protocols of a run set, whether each is done, and its answer on request. */
-export function Challenges({ session, challenges }: { readonly session: Session; readonly challenges: readonly Challenge[] }): ReactNode {
+/** "Break it": a button in the caption and the list that it opens below it; neither where the run's protocols set no task. */
+export function useChallenges(session: Session): { readonly button: ReactNode; readonly list: ReactNode } {
+  const [open, setOpen] = useState(false);
+  const { processes } = session.store.getState().info.scenario;
+  const challenges = [...new Set(processes.flatMap(({ protocol }) => viewOf(protocol)?.challenges ?? []))];
+  if (challenges.length === 0) return { button: null, list: null };
+  return { button: <ChallengesButton open={open} toggle={() => setOpen(!open)} />, list: open ? <Challenges session={session} challenges={challenges} /> : null };
+}
+
+/** Each task, whether it is done, and its answer on request. */
+function Challenges({ session, challenges }: { readonly session: Session; readonly challenges: readonly Challenge[] }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
   const violations = useStore(session.store, ({ index }) => index?.violations) ?? [];
@@ -34,7 +44,7 @@ export function Challenges({ session, challenges }: { readonly session: Session;
   );
 }
 
-export function ChallengesButton({ open, toggle }: { readonly open: boolean; readonly toggle: () => void }): ReactNode {
+function ChallengesButton({ open, toggle }: { readonly open: boolean; readonly toggle: () => void }): ReactNode {
   const name = useText()('caption.challenges');
   return (
     <button type="button" className="btn ghost breakit" aria-label={name} title={name} aria-expanded={open} onClick={toggle}>

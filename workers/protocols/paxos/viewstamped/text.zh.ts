@@ -19,7 +19,7 @@ export const texts = {
   'viewstamped.agreed.why': '<v>同意</v>= <b>{wanting}</b> ≥ 多数派 = <b>{majority}</b>；日志到 <b>{op}</b>，上次工作在视图 <b>{last}</b>',
   'viewstamped.log.sentence': '<n>{node}</n> 收到 <n>{from}</n> 为视图 {view} 交来的日志。',
   'viewstamped.log.why': '<v>日志</v>= <b>{logs}</b> 份；多数派 = <b>{majority}</b>',
-  'viewstamped.forgotten.sentence': '<n>{node}</n> 不采用 <n>{from}</n> 的日志：<n>{from}</n> 发出它之后崩溃过。',
+  'viewstamped.forgotten.sentence': '<n>{node}</n> 丢弃了 <n>{from}</n> 的日志：对方发出日志后崩溃过。',
   'viewstamped.forgotten.why': '它已不记得为视图 <b>{view}</b> 交过日志，此后可能又作了别的承诺',
   'viewstamped.leader.sentence': '<n>{node}</n> 成为视图 {view} 的主副本，采用 <n>{from}</n> 的日志。',
   'viewstamped.leader.why': '<v>日志</v>= <b>{logs}</b> 份 ≥ 多数派 = <b>{majority}</b>；取最近工作过的视图 <b>{last}</b> 中最长的一份，到 <b>{op}</b>',
