@@ -38,8 +38,9 @@ test('two policies under the same arrivals: four unequal servers are served far 
   expect(a).toMatch(/ s$/);
   expect(b).toMatch(/ ms$/);
   // The figures beside the runs' names are those of late.
-  const lately = await row(await tableOf(charts, 'Latency, last 3 s'), 'p99');
-  await expect(page.locator('.figures .large dd')).toHaveText(lately);
+  const lately = await tableOf(charts, 'Latency, last 3 s');
+  // Measures arrive after the playhead, so both are read until they agree.
+  await expect(async () => expect(await page.locator('.figures .large dd').allTextContents()).toEqual(await row(lately, 'p99'))).toPass();
 
   const [share, capacity] = await row(await tableOf(charts, 'Share of requests'), 'S4');
   expect([share, capacity]).toEqual(['25%', '14%']);
