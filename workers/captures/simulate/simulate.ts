@@ -56,6 +56,7 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
     processes,
     parameters: parametersOf(parameters.map((name) => ({ sets: [{ protocol, config: name }] })), processes, settings),
     horizon: capture.horizon + 5 * SECOND,
-    opening: { time: packets.find(({ from, to: [to = ''] }) => nodes.includes(from) && nodes.includes(to))?.time ?? 0, speed: 0.1 },
+    // At the first message, when programs have started and subscribed.
+    opening: { time: Number(config['publishFrom'] ?? config['start']), speed: 0.1 },
   };
 }

@@ -21,7 +21,7 @@ export const texts = {
   'mqtt.gone.sentence_refused': '<n>{client}</n> 违反了协议，<n>{node}</n> 关闭它的连接。',
   'mqtt.gone.sentence_replaced': '<n>{client}</n> 建立了新连接，<n>{node}</n> 关闭旧的那条。',
   'mqtt.gone.why': '<v>已发给它但未确认</v>= <b>{unfinished}</b>',
-  'mqtt.expired.sentence': '<n>{client}</n> 离开太久，<n>{node}</n> 删除它的会话。',
+  'mqtt.expired.sentence': '<n>{client}</n> 的会话已过期，<n>{node}</n> 将其删除。',
   'mqtt.refuse.sentence': '<n>{node}</n> 不接受 <n>{client}</n> 的 <b>{text}</b>：通配符必须独占一级。',
   'mqtt.subscribed.sentence': '<n>{client}</n> 在 <n>{node}</n> 订阅了 <b>{filter}</b>。',
   'mqtt.subscribed.why': '<v>最高 QoS</v> <b>{qos}</b>',

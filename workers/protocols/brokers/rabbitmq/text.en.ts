@@ -17,7 +17,7 @@ export const texts = {
   'rabbitmq.refused.why': '<v>answered after</v> <b>{took}</b> ms',
   'rabbitmq.lead.sentence': '<n>{node}</n> now leads the quorum queues, and serves producers and consumers.',
   'rabbitmq.lead.why': '<v>messages</v>= <b>{messages}</b> on a majority of <b>{brokers}</b> brokers, marked as redelivered',
-  'rabbitmq.recover.sentence': '<n>{node}</n> is back with what was on its disk: persistent messages in durable queues.',
+  'rabbitmq.recover.sentence': '<n>{node}</n> has restarted, and recovers the persistent messages of its durable queues from disk.',
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>, marked as redelivered',
   'rabbitmq.ignored.sentence': '<n>{node}</n> does not simulate <b>{argument}</b>, and goes on without it.',
   'rabbitmq.resubscribe.sentence': '<n>{node}</n> reconnects with a prefetch of <b>{prefetch}</b>: a new prefetch applies only to new subscriptions.',

@@ -35,7 +35,7 @@ export const texts = {
   'tcp.gap-closed.why': '<v>readable</v>= <b>{readable}</b> bytes, though only <b>{bytes}</b> have just come',
   'tcp.twice.sentence': '<n>{node}</n> already has segment {seq}, and discards the duplicate.',
   'tcp.twice.why': '<v>duplicate bytes</v>= <b>{bytes}</b>',
-  'tcp.acknowledge-late.sentence': '<n>{node}</n> sends a delayed ACK: it had no data to send it with.',
+  'tcp.acknowledge-late.sentence': '<n>{node}</n> sends a delayed ACK: there was no outgoing data to carry it.',
   'tcp.acknowledge-late.why': '<v>waited</v>= <b>{waited}</b> ms, at most',
   'tcp.acknowledged.sentence': '<n>{peer}</n> has everything up to byte {until}: the congestion window of <n>{node}</n> grows.',
   'tcp.acknowledged.why': '<v>window</v><b>{was}</b> → <b>{window}</b> segments: slow start, one more for each that arrived',

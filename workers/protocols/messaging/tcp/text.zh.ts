@@ -10,7 +10,7 @@ export const texts = {
   'tcp.open.why': '<v>往返时间</v>= <b>{roundTrip}</b> 毫秒；初始窗口 <b>{window}</b> 段；{peer} 的接收窗口 {room} 字节',
   'tcp.refuse.sentence': '<n>{node}</n> 不接受连接，向 <n>{peer}</n> 回复 RST。',
   'tcp.refused.sentence': '<n>{node}</n> 没能建立连接：<n>{peer}</n> 拒绝了。',
-  'tcp.half-open.sentence': '<n>{peer}</n> 还留着 <n>{node}</n> 重启之前的连接：<n>{node}</n> 让它复位。',
+  'tcp.half-open.sentence': '<n>{peer}</n> 还留着 <n>{node}</n> 重启之前的连接，<n>{node}</n> 发送 RST 将其重置。',
   'tcp.half-open.why': '{peer} 确认的序号，{node} 重启之后从未发送过',
   'tcp.reset.sentence': '<n>{node}</n> 的连接被 <n>{peer}</n> 重置。',
   'tcp.give-up.sentence': '<n>{node}</n> 放弃了与 <n>{peer}</n> 的连接。',
