@@ -49,7 +49,7 @@ const slowJoiner = zeromqScenario({
   config: { pattern: 'PUB/SUB', publishRate: 100, messages: 40, messageBytes: 50, messageKeys: ['tea', 'milk'], SUBSCRIBE: ['', 'tea'], handling: [MILLISECOND] },
   parameters: ['publishFrom', 'SUBSCRIBE', 'publishRate'],
   horizon: 10 * SECOND,
-  opening: { time: 0, speed: 0.01 },
+  opening: { time: MILLISECOND, speed: 0.01 },
 });
 
 const requests = {
