@@ -3,21 +3,19 @@ import type { NodeId } from '../../workers/model/topology.ts';
 import { sessionNames } from '../i18n/session-names.ts';
 import { onLanguage, translate } from '../i18n/text.ts';
 import { watchTokens } from '../kit/tokens.ts';
-import type { Frame, Selection, Session } from '../simulation/types.ts';
+import type { Frame, Session } from '../simulation/types.ts';
 import { textWidth } from '../stage/geometry.ts';
-import { moved, valueOf, zoomed } from '../timeline/axis.ts';
+import { valueOf, zoomed } from '../timeline/axis.ts';
 import { drawerWindow } from '../timeline/drawer-window.ts';
-import { Painter, type Lit, type Strengths } from './canvas.ts';
+import { Painter, type Strengths } from './canvas.ts';
 import { spacetimeTokens } from './colours.ts';
-import { deedAt, doToPacket } from './deeds.ts';
-import { mountGestures, type GestureTarget, type Place } from './gestures.ts';
+import { deedAt } from './deeds.ts';
+import { mountGestures } from './gestures.ts';
 import { mountKeys } from './keys.ts';
 import { mountLifelines } from './lifelines.ts';
-import { litByArrow, litByEvent } from './lit.ts';
-import type { Arrow } from './piece.ts';
 import { piecesOf } from './pieces.ts';
-import { toPlace, toValue, turned, type Plan } from './plan.ts';
-import { cursorAt, gripAt, pointedAt, type Pointed } from './pointing.ts';
+import { toPlace, type Plan } from './plan.ts';
+import { Pointer } from './pointer.ts';
 import { mountTips } from './tips.ts';
 import { remembered, Viewer, type Shape, type View } from './view.ts';
 import { Words } from './words.ts';
@@ -47,21 +45,29 @@ export function mountSpacetime(root: HTMLElement, session: Session): MountedSpac
     strengths = readStrengths(root);
     redraw();
   });
-  const lifelines = mountLifelines(root, { follow, light: (node) => light(node === null ? null : { kind: 'node', id: node }) });
+  const lifelines = mountLifelines(root, { follow, light: (node) => store.setState({ hover: node === null ? null : { kind: 'node', id: node } }) });
   const tips = mountTips(root, session);
   const gutter = remembered<number>();
-  const lit = remembered<Lit | null>();
-  const under = remembered<Pointed | null>();
   let strengths = readStrengths(root);
   let font = getComputedStyle(root).fontFamily;
   let view: View | null = null;
   let shape: Shape = { vertical: false, width: 0, height: 0, gutter: 44 };
   let followed: NodeId | null = null;
-  /** Where the pointer is, and what lies there: something else as soon as the paper moves. */
-  let pointer: Place | null = null;
-  let pointed: Pointed | null = null;
-  let pulled: { readonly arrow: Arrow; readonly place: Place } | null = null;
   let destroyed = false;
+  const pointer = new Pointer({
+    root,
+    session,
+    viewer,
+    tips,
+    zoomAround,
+    redraw,
+    get view() {
+      return view;
+    },
+    get vertical() {
+      return shape.vertical;
+    },
+  });
 
   function redraw(): void {
     const frame = player.frame();
@@ -74,7 +80,9 @@ export function mountSpacetime(root: HTMLElement, session: Session): MountedSpac
     view = viewer.at(frame, shape);
     if (!view) return;
     const { plan, kind } = view;
-    point(view);
+    pointer.point(view);
+    const { pulled } = pointer;
+    const { index, filter, hidden, selection } = store.getState();
     painter.paint({
       view,
       now: valueOf(kind, frame.playhead),
@@ -82,63 +90,19 @@ export function mountSpacetime(root: HTMLElement, session: Session): MountedSpac
       strengths,
       font,
       nameOf: names.node,
-      violations: store.getState().index?.violations ?? [],
+      violations: index?.violations ?? [],
       followed,
-      matching: store.getState().filter?.packets ?? null,
-      hidden: store.getState().hidden ?? nothingHidden,
-      selected: selectedPacket(),
-      lit: litIn(view, frame),
+      matching: filter?.packets ?? null,
+      hidden: hidden ?? nothingHidden,
+      selected: selection?.kind === 'packet' ? selection.id : null,
+      lit: pointer.litIn(view, frame),
       pulled: pulled && { ...pulled, deed: deedAt(pulled.arrow, pulled.place, plan, kind) },
     });
     const nodes = new Map(frame.nodes.map((node) => [node.spec.id, node]));
     lifelines.draw(plan, (node) => words.of(nodes.get(node)!), followed);
     tips.draw(view);
     root.dataset['playhead'] = toPlace(plan, valueOf(kind, frame.playhead)).toFixed(1);
-    tell(view);
-  }
-
-  /** Looks at what lies under the pointer now. */
-  function point(shown: View): void {
-    const found = under([shown.paper, pointer, pulled], () => (pointer && !pulled ? pointedAt(shown, pointer, false) : null));
-    if (found === pointed) return;
-    pointed = found;
-    if (!pulled) tips.point(found);
-    light(found && ('event' in found ? { kind: 'node', id: shown.plan.order.nodes[found.lane]! } : { kind: 'packet', id: found.arrow.packet }));
-  }
-
-  /** What is pointed at here is lit on the stage, too. */
-  function light(hover: Selection | null): void {
-    store.setState({ hover });
-  }
-
-  function selectedPacket(): string | null {
-    const { selection } = store.getState();
-    return selection?.kind === 'packet' ? selection.id : null;
-  }
-
-  /** What is pulled or pointed at is lit, otherwise the event under the playhead while one can look at it. */
-  function litIn(shown: View, { playhead }: Frame): Lit | null {
-    if (pulled) return litByArrow(pulled.arrow);
-    const { hover } = store.getState();
-    const inputs = [shown.arrows, pointed, hover, pointed || store.getState().playing ? -1 : playhead.event];
-    return lit(inputs, () => {
-      if (pointed) return 'event' in pointed ? litByEvent(shown, pointed.event, true) : shown.arrows.includes(pointed.arrow) ? litByArrow(pointed.arrow) : null;
-      // What is pointed at on the stage is on its way here.
-      const flying = hover?.kind === 'packet' ? shown.arrows.find(({ packet, sent, ended }) => packet === hover.id && sent <= playhead.event && ended > playhead.event) : undefined;
-      if (flying) return { ...litByArrow(flying), dims: false };
-      const { playing, index } = store.getState();
-      // What breaks a check stands out from all that is unrelated to it.
-      const wrong = index?.violations.some(({ event }) => event === playhead.event) === true;
-      return playing || playhead.event < 0 ? null : litByEvent(shown, playhead.event, wrong);
-    });
-  }
-
-  /** The rail shows what is in view between brackets. */
-  function tell({ kind, plan: { span } }: View): void {
-    const window = drawerWindow(session);
-    const { shown } = window.getState();
-    if (shown?.kind === kind && shown.span.start === span.start && shown.span.end === span.end) return;
-    window.setState({ shown: { kind, span } });
+    tellRail(session, view);
   }
 
   function name(): void {
@@ -157,66 +121,6 @@ export function mountSpacetime(root: HTMLElement, session: Session): MountedSpac
     viewer.look(zoomed(viewer.kind, viewer.span(), viewer.extent(), value, factor));
     redraw();
   }
-
-  const target: GestureTarget = {
-    placeOf({ clientX, clientY }) {
-      const box = root.getBoundingClientRect();
-      const [along, across] = turned(shape.vertical, clientX - box.left, clientY - box.top);
-      return { along, across };
-    },
-    gripAt: (place, touch) => (view ? gripAt(view, place, touch, valueOf(view.kind, player.playhead)) : { kind: 'paper' }),
-    hover(place) {
-      if (pulled) return;
-      pointer = place;
-      redraw();
-      root.style.cursor = place && view ? cursorAt(view, place, pointed !== null, valueOf(view.kind, player.playhead)) : '';
-    },
-    click(place, touch) {
-      if (!view) return;
-      const found = pointedAt(view, place, touch);
-      if (!found) return;
-      player.pause();
-      if ('event' in found) return player.seekEvent(found.event);
-      // There the packet is on its way, just where it was pointed at.
-      const { queuedAt, endedAt, packet, sent } = found.arrow;
-      if (view.kind === 'time') player.seekTime(Math.round(Math.min(endedAt - 1, Math.max(queuedAt, toValue(view.plan, place.along)))));
-      else player.seekEvent(sent);
-      session.select({ kind: 'packet', id: packet });
-    },
-    pan(along, across) {
-      if (!view) return;
-      player.pause();
-      const { plan } = view;
-      viewer.scroll = Math.min(plan.overflow, Math.max(0, viewer.scroll - across));
-      viewer.look(moved(plan.span, viewer.extent(), toValue(plan, 0) - toValue(plan, along)));
-      redraw();
-    },
-    zoom(factor, along) {
-      if (!view) return;
-      const { plan } = view;
-      zoomAround(factor, toValue(plan, Math.min(plan.along.end, Math.max(plan.along.start, along))));
-    },
-    scrub(along) {
-      if (!view) return;
-      player.pause();
-      const value = Math.max(0, Math.round(toValue(view.plan, along)));
-      if (view.kind === 'time') player.seekTime(value);
-      else player.seekEvent(value);
-    },
-    pull(arrow, place) {
-      pulled = { arrow, place };
-      if (view) tips.pull(arrow, place, deedAt(arrow, place, view.plan, view.kind));
-      redraw();
-    },
-    letGo(arrow, place) {
-      const deed = place && view && deedAt(arrow, place, view.plan, view.kind);
-      pulled = null;
-      pointer = null;
-      tips.point(null);
-      redraw();
-      if (deed) void doToPacket(session, arrow, deed);
-    },
-  };
 
   mountKeys(root, {
     walk: (direction) => walkTo(lifelines.walk(direction)),
@@ -261,7 +165,7 @@ export function mountSpacetime(root: HTMLElement, session: Session): MountedSpac
   const sizes = new ResizeObserver(resize);
   sizes.observe(root);
   const stops = [
-    mountGestures(root, target),
+    mountGestures(root, pointer),
     player.onFrame(draw),
     piecesOf(session).onChange(redraw),
     onLanguage(name),
@@ -285,6 +189,14 @@ export function mountSpacetime(root: HTMLElement, session: Session): MountedSpac
       root.replaceChildren();
     },
   };
+}
+
+/** The rail shows what is in view between brackets. */
+function tellRail(session: Session, { kind, plan: { span } }: View): void {
+  const window = drawerWindow(session);
+  const { shown } = window.getState();
+  if (shown?.kind === kind && shown.span.start === span.start && shown.span.end === span.end) return;
+  window.setState({ shown: { kind, span } });
 }
 
 function readStrengths(root: HTMLElement): Strengths {
