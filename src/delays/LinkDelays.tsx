@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
+import { SECOND } from '../../workers/model/time.ts';
 import type { LinkId } from '../../workers/model/topology.ts';
 import { useMeasures } from '../charts/measures.ts';
-import { formatDuration } from '../i18n/format.ts';
+import { formatBandwidth, formatCount, formatDuration, formatPercent } from '../i18n/format.ts';
 import { sessionNames } from '../i18n/session-names.ts';
 import { Text } from '../i18n/Text.tsx';
 import { useText } from '../i18n/text.ts';
@@ -31,8 +32,25 @@ export function LinkDelays({ session, link, isShort = false }: Props): ReactNode
           </li>
         ))}
       </ul>
+      {isShort ? null : <LinkSums session={session} link={link} />}
       <WhatACutMoves session={session} link={link} />
     </>
+  );
+}
+
+/** Throughput and reliability of a link so far, both directions together. */
+function LinkSums({ session, link }: Pick<Props, 'session' | 'link'>): ReactNode {
+  const { delays, time = 0 } = useMeasures(session) ?? {};
+  const ways = delays?.links.filter((each) => each.link === link) ?? [];
+  if (!ways[0] || time === 0) return null;
+  const { lost } = ways[0];
+  const bytes = ways.reduce((sum, way) => sum + way.bytes, 0);
+  const sent = ways.reduce((sum, way) => sum + way.packets, 0);
+  return (
+    <div className="linkdelays detours">
+      <p><Text id="delays.throughput" args={{ bytes: formatCount(bytes), time: formatDuration(time), rate: formatBandwidth((8 * bytes * SECOND) / time) }} /></p>
+      <p><Text id="delays.reliability" args={{ sent, lost, part: formatPercent(Math.max(0, sent - lost) / sent) }} /></p>
+    </div>
   );
 }
 

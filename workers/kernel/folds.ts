@@ -100,7 +100,9 @@ export class Folds {
   constructor(entries: readonly ProtocolEntry[], wanted: Setup['folds'] = 'all') {
     this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
     this.metrics = wanted === 'all' ? entries.flatMap((entry) => entry.metrics) : [];
-    this.charts = wanted === 'all' ? [...entries.flatMap((entry) => entry.charts ?? []), trafficChart] : [];
+    // What a run is about comes before the connections that carry it.
+    const charted = entries.toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
+    this.charts = wanted === 'all' ? [...charted.flatMap((entry) => entry.charts ?? []), trafficChart] : [];
     this.#deadlines = this.invariants
       .flatMap((invariant) => (invariant.deadline === undefined ? [] : [{ invariant, deadline: invariant.deadline }]))
       .sort((a, b) => a.deadline - b.deadline);

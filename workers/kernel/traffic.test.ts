@@ -47,6 +47,11 @@ describe.each(['routing-abilene', 'raft-chaos', 'message-raft-over-tcp', 'balanc
     expect(figure(delivery, 'network.share')).toBe(arrived.length / (arrived.length + lost));
   });
 
+  test('each link counts the packets that were lost on it', () => {
+    const lostOn = events.flatMap(({ input }) => (input.kind === 'drop' && input.reason !== 'queue' ? [input.link] : []));
+    for (const { link, lost } of delays.links) expect(lost).toBe(lostOn.filter((each) => each === link).length);
+  });
+
   test('each link has the delay of what was sent over it', () => {
     const { link, from, packets, queueing, transmission, propagation } = delays.links[0]!;
     const flights = events.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'send' && effect.flight?.link === link && effect.flight.from === from ? [effect.flight] : [])));

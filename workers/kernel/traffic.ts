@@ -4,6 +4,7 @@ import type { TapeEvent } from '../model/event.ts';
 import type { Look } from '../model/invariant.ts';
 import { newest, none, withNewest, type Newest } from '../model/newest.ts';
 import type { DropReason } from '../model/packet.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../model/table.ts';
 import { millisecondsOf, SECOND, type Nanoseconds } from '../model/time.ts';
 
 /** Sums over all packets that arrived (ns, bytes), how many were lost for which reason, and the newest of both. */
@@ -17,6 +18,8 @@ type Seen = {
   readonly arrivals: Newest<number>;
   readonly lost: readonly (readonly [reason: DropReason, count: number])[];
   readonly losses: Newest<Nanoseconds>;
+  /** By link: packets that were put on it and lost there. */
+  readonly lostOn: Table<number>;
 };
 
 /** Marks that a person can tell apart on one axis. */
@@ -38,16 +41,19 @@ function see(seen: Seen, { input, effects, time }: TapeEvent): Seen {
       arrivals: withNewest(seen.arrivals, [time, queueing + transmission + propagation, bytes], 3 * MARKS),
       lost: seen.lost,
       losses: seen.losses,
+      lostOn: seen.lostOn,
     };
   }
-  if (input.kind === 'drop') return input.reason === 'connection' ? seen : lose(seen, input.reason, time);
-  return effects.some(({ kind }) => kind === 'lost') ? lose(seen, 'hand', time) : seen;
+  if (input.kind === 'drop') return input.reason === 'connection' ? seen : lose(seen, input.reason, time, input.reason === 'queue' ? undefined : input.link);
+  const dropped = effects.find((effect) => effect.kind === 'lost');
+  return dropped ? lose(seen, 'hand', time, dropped.link) : seen;
 }
 
-function lose(seen: Seen, reason: DropReason, time: Nanoseconds): Seen {
+function lose(seen: Seen, reason: DropReason, time: Nanoseconds, link: string | undefined): Seen {
   const known = seen.lost.some(([other]) => other === reason);
   const lost = known ? seen.lost.map(([other, count]) => [other, other === reason ? count + 1 : count] as const) : [...seen.lost, [reason, 1] as const];
-  return { ...seen, lost, losses: withNewest(seen.losses, [time], MARKS) };
+  const lostOn = link === undefined ? seen.lostOn : tableSet(seen.lostOn, link, (tableGet(seen.lostOn, link) ?? 0) + 1);
+  return { ...seen, lost, lostOn, losses: withNewest(seen.losses, [time], MARKS) };
 }
 
 function marksOf(arrivals: Seen['arrivals'], mark: (arrival: readonly [time: Nanoseconds, delay: Nanoseconds, bytes: number]) => Timed): readonly Timed[] {
@@ -55,7 +61,7 @@ function marksOf(arrivals: Seen['arrivals'], mark: (arrival: readonly [time: Nan
   return Array.from({ length: numbers.length / 3 }, (_mark, at) => mark([numbers[3 * at]!, numbers[3 * at + 1]!, numbers[3 * at + 2]!]));
 }
 
-function delaysOf({ arrived, queueing, transmission, propagation }: Seen, look: Look): Delays {
+function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen, look: Look): Delays {
   const whole = { queueing: queueing / arrived, transmission: transmission / arrived, propagation: propagation / arrived };
   const form = (['propagation', 'transmission', 'queueing'] as const).reduce((most, part) => (whole[part] > whole[most] ? part : most));
   const mean = whole.queueing + whole.transmission + whole.propagation;
@@ -65,12 +71,12 @@ function delaysOf({ arrived, queueing, transmission, propagation }: Seen, look: 
     finding: { key: 'network.delay', args: { form, part: mean === 0 ? 0 : Math.round((100 * whole[form]) / mean) } },
     sum: { key: 'network.delay.sum', args: { ...parts, delay } },
     whole,
-    links: linkDelays(look),
+    links: linkDelays(look, lostOn),
   };
 }
 
 /** The mean delay on each link that carried something, those first that carried most. */
-function linkDelays({ links, traffic }: Look): Delays['links'] {
+function linkDelays({ links, traffic }: Look, lostOn: Seen['lostOn']): Delays['links'] {
   return links
     .flatMap(({ id, ends: [a, b] }, at) => {
       const [there, back] = traffic[at]!;
@@ -79,8 +85,8 @@ function linkDelays({ links, traffic }: Look): Delays['links'] {
     .filter(({ sent }) => sent.packets > 0)
     .sort((one, other) => other.sent.bytes - one.sent.bytes)
     .slice(0, LINKS)
-    .map(({ link, from, to, sent: { packets, queueing, transmission, propagation } }) => ({
-      link, from, to, packets, queueing: queueing / packets, transmission: transmission / packets, propagation: propagation / packets,
+    .map(({ link, from, to, sent: { packets, bytes, queueing, transmission, propagation } }) => ({
+      link, from, to, packets, bytes, lost: tableGet(lostOn, link) ?? 0, queueing: queueing / packets, transmission: transmission / packets, propagation: propagation / packets,
     }));
 }
 
@@ -132,7 +138,7 @@ function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
 export const trafficChart: ChartFold = {
   name: 'network.traffic',
   on: ['receive', 'drop', 'intervention'],
-  initial: { arrived: 0, bytes: 0, queueing: 0, transmission: 0, propagation: 0, arrivals: none, lost: [], losses: none },
+  initial: { arrived: 0, bytes: 0, queueing: 0, transmission: 0, propagation: 0, arrivals: none, lost: [], losses: none, lostOn: emptyTable<number>() },
   step: (value, event) => see(value as Seen, event),
   read(value, time, look) {
     const seen = value as Seen;

@@ -140,7 +140,7 @@ export type Delays = {
   /** From end to end, over all packets that arrived. */
   readonly whole: DelayParts;
   /** Of what was sent over each link in one direction: those first that carried most. */
-  readonly links: readonly (DelayParts & { readonly link: LinkId; readonly from: NodeId; readonly to: NodeId; readonly packets: number })[];
+  readonly links: readonly (DelayParts & { readonly link: LinkId; readonly from: NodeId; readonly to: NodeId; readonly packets: number; readonly bytes: number; /** On the link, in both directions. */ readonly lost: number })[];
 };
 
 /** How much of all data goes over a link: 1 is all of it, and more where it comes by several times. */
