@@ -1,11 +1,10 @@
 /** What a browser or a proxy saves of its requests (HTTP Archive 1.2). */
 import { InputError } from '../formats/input-error.ts';
-import type { Json, JsonObject } from '../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 import type { Sighting } from '../protocols/messaging/capture/state.ts';
 import { hexOf } from '../wire/kinds/hex.ts';
-import { isObject } from '../wire/kinds/octets.ts';
 import { bytesOf } from '../wire/kinds/utf8.ts';
 import { PACKETS_MAX } from './file.ts';
 import { MESSAGE_LINK } from './headers.ts';

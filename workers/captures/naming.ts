@@ -1,6 +1,6 @@
 /** What a message is called, and a few words on what it is about, as its protocol's people say it. */
-import type { Json, JsonObject } from '../model/json.ts';
-import { isObject, octetsOf } from '../wire/kinds/octets.ts';
+import { isObject, type Json, type JsonObject } from '../model/json.ts';
+import { octetsOf } from '../wire/kinds/octets.ts';
 
 export type Named = {
   readonly name: string;

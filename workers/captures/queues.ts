@@ -1,7 +1,6 @@
 /** What the packets of a capture do to the queues of a broker that speaks AMQP 0-9-1, as far as they show it. */
-import type { Json, JsonObject } from '../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import type { Sighting } from '../protocols/messaging/capture/state.ts';
-import { isObject } from '../wire/kinds/octets.ts';
 import type { Header } from './headers.ts';
 import type { Named } from './naming.ts';
 import type { Heard } from './streams.ts';

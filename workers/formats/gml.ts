@@ -1,11 +1,11 @@
-import type { Json, JsonObject } from '../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import { isTrue } from './attributes.ts';
 import { placesIn } from './decode.ts';
 import { parseGml } from './gml-text.ts';
 import { graphOf } from './graph.ts';
 import type { Graph } from './graph.ts';
 import { InputError } from './input-error.ts';
-import { attributesOf, elementsOf, isList, isObject } from './objects.ts';
+import { attributesOf, elementsOf, isList } from './objects.ts';
 import type { Element } from './objects.ts';
 import { placedError } from './placed-error.ts';
 

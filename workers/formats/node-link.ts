@@ -1,9 +1,9 @@
-import type { Json, JsonObject } from '../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import { isTrue } from './attributes.ts';
 import { graphOf } from './graph.ts';
 import type { Graph } from './graph.ts';
 import { InputError } from './input-error.ts';
-import { attributesOf, elementsOf, isEdge, isList, isObject } from './objects.ts';
+import { attributesOf, elementsOf, isEdge, isList } from './objects.ts';
 import type { Element } from './objects.ts';
 
 /** The object that holds the two lists, and where it stands. */

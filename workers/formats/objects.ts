@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from '../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import { isTrue } from './attributes.ts';
 import type { Attribute } from './attributes.ts';
 import type { FoundNode } from './graph.ts';
@@ -8,10 +8,6 @@ import { placedError } from './placed-error.ts';
 import type { Place } from './placed-error.ts';
 
 /** Graphs whose nodes and edges are objects with names and values: JSON in its dialects, and GML. */
-
-export function isObject(value: Json | undefined): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);

@@ -4,7 +4,7 @@
  * built-in scenario it holds only what differs, by its keys. What comes back from a link is as untrusted as a file.
  */
 import type { Recording } from '../contract.ts';
-import type { Json, JsonObject } from '../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import type { Registry } from '../model/protocol.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { canonicalText } from './canonical.ts';
@@ -48,10 +48,6 @@ export async function readLink(link: string, builtin: readonly Scenario[], regis
   if (code === undefined || code === '') throw new InputError('link.none');
   const document = parseJson(new TextDecoder().decode(await unpacked(fromText(code))));
   return readRecording(completed(document, builtin), registry);
-}
-
-function isObject(value: Json | undefined): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** The document with the built-in scenario below what the link says of it, and its scenario below that of the run beside it. */

@@ -1,6 +1,6 @@
 /** Display filters in the syntax of Wireshark: `raft.term > 3 && ip.dst == 10.0.0.5`. */
 import type { NoteArgs } from './event.ts';
-import type { Json, JsonObject } from './json.ts';
+import { isObject, type Json } from './json.ts';
 import { shown } from './shown.ts';
 
 /** What was typed is no filter: `key` names the sentence that says why. */
@@ -198,8 +198,6 @@ export function parseFilter(text: string): Filter {
 
 /** What two names mean together. */
 const pairs: { readonly [name: string]: readonly [string, string] } = { addr: ['src', 'dst'], port: ['srcport', 'dstport'] };
-
-const isObject = (value: Json): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Everything that stands at a path, in each element of the lists on the way. */
 export function valuesAt(value: Json, path: readonly string[]): readonly Json[] {

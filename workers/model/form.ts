@@ -1,11 +1,10 @@
 /** Whether a message that somebody changed has the form of the one that a protocol sent. */
-import type { Json, JsonObject } from './json.ts';
+import { isObject, type Json, type JsonObject } from './json.ts';
 import { shown } from './shown.ts';
 
 /** Where it has not (`entries[0].term`), what stands there, and what would fit. */
 export type Misfit = { readonly path: string; readonly found: string; readonly expected: string };
 
-const isObject = (value: Json): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
 
 /**

@@ -4,7 +4,7 @@ import { Kernel } from '../kernel/kernel.ts';
 import type { Steps } from '../kernel/tape.ts';
 import type { Setup } from '../kernel/world.ts';
 import type { TapeEvent } from '../model/event.ts';
-import { isObject } from '../wire/kinds/octets.ts';
+import { isObject } from '../model/json.ts';
 import type { Registry } from '../model/protocol.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { LinkId } from '../model/topology.ts';

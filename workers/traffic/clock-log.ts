@@ -1,10 +1,9 @@
 /** Who sent what to whom, with vector clocks, in the form that ShiViz reads (host, clock, and what happened in the next line). */
 import type { TapeEvent } from '../model/event.ts';
-import type { Json } from '../model/json.ts';
+import { isObject, type Json } from '../model/json.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { isObject } from '../wire/kinds/octets.ts';
 import { bytesOf } from '../wire/kinds/utf8.ts';
 import type { FileWriter } from './file-writer.ts';
 

@@ -1,5 +1,4 @@
-import type { Json } from '../model/json.ts';
-import { isObject } from './kinds/octets.ts';
+import { isObject, type Json } from '../model/json.ts';
 
 /** Fields that were given, of which each is taken once: what occurs several times is an array, taken one by one. */
 export class Given {

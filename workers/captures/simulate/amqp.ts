@@ -1,8 +1,7 @@
 /** The programs around a broker that speaks AMQP, as a capture shows them. */
-import type { Json, JsonObject } from '../../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../../model/json.ts';
 import { SECOND, type Nanoseconds } from '../../model/time.ts';
 import type { NodeId } from '../../model/topology.ts';
-import { isObject } from '../../wire/kinds/octets.ts';
 import { distinct, handlingOf, median, rateOf, type Message, type Receipts } from './heard.ts';
 import type { Simulated } from './simulate.ts';
 

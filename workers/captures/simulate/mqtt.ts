@@ -1,8 +1,7 @@
 /** The clients of an MQTT broker, as a capture shows them. */
-import type { Json } from '../../model/json.ts';
+import { isObject, type Json } from '../../model/json.ts';
 import { SECOND, type Nanoseconds } from '../../model/time.ts';
 import type { NodeId } from '../../model/topology.ts';
-import { isObject } from '../../wire/kinds/octets.ts';
 import { distinct, handlingOf, median, rateOf, type Message, type Receipts } from './heard.ts';
 import type { Simulated } from './simulate.ts';
 

@@ -1,5 +1,5 @@
 /** Bytes and texts. */
-import type { Json, JsonObject } from '../../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../../model/json.ts';
 import { bytesOfHex, hexOf, isHex } from './hex.ts';
 import type { Kind } from './kind.ts';
 import { bytesOf, textOf } from './utf8.ts';
@@ -15,9 +15,6 @@ export function octetsOf(bytes: Uint8Array, readable: (text: string) => boolean 
   const text = textOf(bytes);
   return text !== null && readable(text) ? text : { hex: hexOf(bytes) };
 }
-
-/** Whether a value has names for others. */
-export const isObject = (value: Json | undefined): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** A value as bytes stand in JSON, or undefined where it is something else. */
 export function asOctets(given: Json | undefined): Octets | undefined {

@@ -1,9 +1,9 @@
 /** AMQP 0-9-1 (amqp.org), with the field types that RabbitMQ and its clients use. */
-import type { Json } from '../../model/json.ts';
+import { isObject, type Json } from '../../model/json.ts';
 import { classes } from './amqp-methods.ts';
 import type { Kind, Names } from '../kinds/kind.ts';
 import { boolean, double, float, i16, i32, i64, i8, u16, u32, u64, u8 } from '../kinds/numbers.ts';
-import { bytesOfOctets, hex, isObject, octets, octetsOfSize, prefixed, text, type Octets } from '../kinds/octets.ts';
+import { bytesOfOctets, hex, octets, octetsOfSize, prefixed, text, type Octets } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
 import { instant } from '../kinds/timestamp.ts';
 import { unusualOf, type Unusual } from '../unusual.ts';

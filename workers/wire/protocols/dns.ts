@@ -1,11 +1,11 @@
 /** DNS (RFC 1035), with the records that services are found by. */
-import type { Json } from '../../model/json.ts';
+import { isObject, type Json } from '../../model/json.ts';
 import { classes, opcodes, responseCodes, types } from './dns-names.ts';
 import { hexOf } from '../kinds/hex.ts';
 import { ipv4, ipv6 } from '../kinds/addresses.ts';
 import { readFrom, type Kind } from '../kinds/kind.ts';
 import { u16, u32, u8 } from '../kinds/numbers.ts';
-import { bytesOfOctets, hex, isObject, octets, raw } from '../kinds/octets.ts';
+import { bytesOfOctets, hex, octets, raw } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
 import { unusualBytes } from '../unusual.ts';
 import type { Bits, Wire } from '../wire.ts';

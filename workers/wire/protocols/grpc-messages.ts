@@ -2,9 +2,8 @@
  * Messages of a program as protobuf over gRPC. Their types are described once: number and name of each field, which the program calls the
  * same in its own spelling (`last_log_index` is `lastLogIndex`). What is 0, false or missing takes no bytes.
  */
-import type { Json, JsonObject } from '../../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../../model/json.ts';
 import { hexOf } from '../kinds/hex.ts';
-import { isObject } from '../kinds/octets.ts';
 import { lengthOf } from '../kinds/utf8.ts';
 import { encode } from '../protocol.ts';
 import { protobufOf, type Message } from './protobuf.ts';

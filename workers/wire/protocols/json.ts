@@ -1,8 +1,8 @@
 /** JSON (RFC 8259), with the place of each value. */
-import type { Json } from '../../model/json.ts';
+import { isObject, type Json } from '../../model/json.ts';
 import type { Input, Kind } from '../kinds/kind.ts';
 import { u32 } from '../kinds/numbers.ts';
-import { isObject, octets, plain, type Octets } from '../kinds/octets.ts';
+import { octets, plain, type Octets } from '../kinds/octets.ts';
 import { bytesOf, textOf } from '../kinds/utf8.ts';
 import type { Protocol } from '../protocol.ts';
 import type { Wire } from '../wire.ts';
@@ -117,7 +117,6 @@ function members(wire: Wire): void {
   wire.entries(keys(), (name) => anyValue(wire, name), opening(OBJECT));
   wire.silent(sign(OBJECT_END), () => null);
 }
-
 
 /** An object as JSON, or a single value. */
 export const json: Protocol = {

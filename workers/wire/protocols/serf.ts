@@ -1,7 +1,8 @@
 /** Serf above memberlist: gossip of members and events, as MessagePack. */
+import { isObject } from '../../model/json.ts';
 import { readFrom, type Kind, type Names } from '../kinds/kind.ts';
 import { u16, u8 } from '../kinds/numbers.ts';
-import { digits, isObject, isTable, raw } from '../kinds/octets.ts';
+import { digits, isTable, raw } from '../kinds/octets.ts';
 import { encode, type Protocol } from '../protocol.ts';
 import type { Packing, Wire } from '../wire.ts';
 import { crc32 } from './crc32.ts';

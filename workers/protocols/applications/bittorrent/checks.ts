@@ -1,14 +1,11 @@
 /** What must hold of a shared file, and when a part of it is gone. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
+import type { NoteArgs } from '../../../model/event.ts';
 import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import type { NodeId } from '../../../model/topology.ts';
+import { counter, notesOf } from '../../notes.ts';
 import type { Message, State } from './state.ts';
 import { has } from './swarm.ts';
-
-function notes({ effects }: TapeEvent, key: string): readonly NoteArgs[] {
-  return effects.flatMap((effect) => (effect.kind === 'note' && effect.key === key ? [effect.args] : []));
-}
 
 /** Peers that are there now. */
 function peersIn(look: Look): readonly { readonly node: NodeId; readonly state: State }[] {
@@ -27,7 +24,7 @@ function ofNotes(name: string, source: string, key: string, isBroken: (args: Not
     on: [key],
     initial: null,
     step(value, event, _look, broken) {
-      for (const args of notes(event, key)) if (isBroken(args)) broken(args);
+      for (const args of notesOf(event, key)) if (isBroken(args)) broken(args);
       return value;
     },
   };
@@ -69,16 +66,12 @@ const told: Invariant = {
     const state = node === null ? undefined : (look.state(node, 'bittorrent') as State | undefined);
     const heard = effects.flatMap((effect) => (effect.kind === 'send' && (effect.message as Message).kind === 'Have' ? [effect.to] : []));
     const missed = state?.links.find(({ peer, isReady }) => isReady && !heard.includes(peer));
-    for (const { piece } of missed ? notes(event, 'bittorrent.piece') : []) broken({ node, piece: Number(piece), peer: missed!.peer });
+    for (const { piece } of missed ? notesOf(event, 'bittorrent.piece') : []) broken({ node, piece: Number(piece), peer: missed!.peer });
     return value;
   },
 };
 
 export const bittorrentInvariants: readonly Invariant[] = [whole, choked, available, told];
-
-function counter(name: string, key: string, of: (args: NoteArgs) => boolean): Metric {
-  return { name, on: [key], initial: 0, step: (value, event) => Number(value) + notes(event, key).filter(of).length, read: Number };
-}
 
 export const bittorrentMetrics: readonly Metric[] = [
   counter('filesComplete', 'bittorrent.piece', ({ form }) => form === 'complete'),

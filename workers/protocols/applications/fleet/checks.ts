@@ -1,12 +1,9 @@
 /** What must hold between gateways and their log, and which alarms came late. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
+import type { NoteArgs } from '../../../model/event.ts';
 import type { Invariant, Metric } from '../../../model/invariant.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
+import { notesOf } from '../../notes.ts';
 import type { State } from './state.ts';
-
-function notes({ effects }: TapeEvent, key: string): readonly NoteArgs[] {
-  return effects.flatMap((effect) => (effect.kind === 'note' && effect.key === key ? [effect.args] : []));
-}
 
 /** Alarms that are under way at most: of one that is older nobody asks any more. */
 const REMEMBERED = 64;
@@ -21,8 +18,8 @@ const inTime: Invariant = {
   initial: [],
   step(value, event, _look, broken) {
     let heard = value as readonly Heard[];
-    for (const { node, device } of notes(event, 'fleet.hear')) heard = [...heard, { gateway: String(node), device: Number(device), event: event.event }].slice(-REMEMBERED);
-    for (const { node, from, device, took, deadline, form } of notes(event, 'fleet.alarm')) {
+    for (const { node, device } of notesOf(event, 'fleet.hear')) heard = [...heard, { gateway: String(node), device: Number(device), event: event.event }].slice(-REMEMBERED);
+    for (const { node, from, device, took, deadline, form } of notesOf(event, 'fleet.alarm')) {
       const began = heard.find((alarm) => alarm.gateway === from && alarm.device === device);
       heard = heard.filter((alarm) => alarm !== began);
       if (form === 'late') broken({ node: String(node), from: String(from), device: Number(device), took: Number(took), deadline: Number(deadline) }, { allowed: true, ...(began && { missing: { node: String(node), from: began.event } }) });
@@ -39,7 +36,7 @@ const once: Invariant = {
   initial: {},
   step(value, event, _look, broken) {
     let known = value as { readonly [gateway: string]: readonly number[] };
-    for (const { node, from, number } of notes(event, 'fleet.store')) {
+    for (const { node, from, number } of notesOf(event, 'fleet.store')) {
       const numbers = known[String(from)] ?? [];
       if (numbers.includes(Number(number))) broken({ node: String(node), from: String(from), number: Number(number) });
       known = { ...known, [String(from)]: [...numbers, Number(number)].slice(-REMEMBERED) };
@@ -67,7 +64,7 @@ const kept: Invariant = {
 export const fleetInvariants: readonly Invariant[] = [inTime, once, kept];
 
 function sum(name: string, key: string, of: (args: NoteArgs) => number): Metric {
-  return { name, on: [key], initial: 0, step: (value, event) => notes(event, key).reduce((total, args) => total + of(args), Number(value)), read: Number };
+  return { name, on: [key], initial: 0, step: (value, event) => notesOf(event, key).reduce((total, args) => total + of(args), Number(value)), read: Number };
 }
 
 export const fleetMetrics: readonly Metric[] = [

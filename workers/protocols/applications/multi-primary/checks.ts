@@ -1,8 +1,9 @@
 /** What must hold of a cart that several databases change, what each resolution loses, and what is measured. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
+import type { TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import type { NodeId } from '../../../model/topology.ts';
+import { counter, notesIn } from '../../notes.ts';
 import type { Dot, Resolution, ServerState, State } from './state.ts';
 import { covers, itemsOf, knows } from './versions.ts';
 
@@ -15,10 +16,6 @@ type Change = { readonly client: NodeId; readonly number: number; readonly item:
 const changes = ['multi-primary.ask', 'multi-primary.write', 'multi-primary.too-old', 'multi-primary.done'];
 const reconciled = ['multi-primary.take', 'multi-primary.conflict'];
 
-function notes({ effects }: TapeEvent): readonly { readonly key: string; readonly args: NoteArgs }[] {
-  return effects.filter((effect) => effect.kind === 'note');
-}
-
 function serverAt(look: Look, node: NodeId): ServerState | undefined {
   const state = look.state(node, 'multi-primary') as State | undefined;
   return state?.role === 'server' ? state : undefined;
@@ -26,7 +23,7 @@ function serverAt(look: Look, node: NodeId): ServerState | undefined {
 
 /** The changes that clients have made, with what is known of them after this event. */
 function remembered(known: readonly Change[], event: TapeEvent): readonly Change[] {
-  return notes(event).reduce((all, { key, args }) => {
+  return notesIn(event).reduce((all, { key, args }) => {
     const [node, number] = [String(args['node']), Number(args['number'])];
     const change = (client: NodeId, more: Partial<Change>): readonly Change[] => all.map((one) => (one.client === client && one.number === number ? { ...one, ...more } : one));
     switch (key) {
@@ -115,10 +112,6 @@ const sameState: Invariant = {
 };
 
 export const multiPrimaryInvariants: readonly Invariant[] = [kept, removed, sameState];
-
-function counter(name: string, key: string): Metric {
-  return { name, on: [key], initial: 0, step: (value, event) => Number(value) + notes(event).filter((note) => note.key === key).length, read: Number };
-}
 
 export const multiPrimaryMetrics: readonly Metric[] = [counter('changesSaved', 'multi-primary.done'), counter('conflicts', 'multi-primary.conflict')];
 

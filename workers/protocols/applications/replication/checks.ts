@@ -3,6 +3,7 @@ import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import type { NodeId } from '../../../model/topology.ts';
+import { counter, notesIn } from '../../notes.ts';
 import { entryAt } from './log.ts';
 import type { Entry, ServerState, State } from './state.ts';
 
@@ -13,10 +14,6 @@ const REMEMBERED = 512;
 type Write = Entry & { readonly index: number; readonly event: number; readonly copies: number | null };
 type Failover = { readonly node: NodeId; readonly timeline: number; readonly heard: number; readonly servers: number };
 type Kept = { readonly writes: readonly Write[]; readonly told: readonly Write[]; readonly newest: Failover | null };
-
-function notes({ effects }: TapeEvent): readonly { readonly key: string; readonly args: NoteArgs }[] {
-  return effects.filter((effect) => effect.kind === 'note');
-}
 
 function serverAt(look: Look, node: NodeId): ServerState | undefined {
   const state = look.state(node, 'replication') as State | undefined;
@@ -52,7 +49,7 @@ const kept: Invariant = {
   on: ['replication.write', 'replication.confirm', 'replication.done', 'replication.promote'],
   initial: { writes: [], told: [], newest: null },
   step(value, event, look, broken) {
-    const after = notes(event).reduce((all, { key, args }) => (this.on.includes(key) ? remember(all, key, args, event) : all), value as Kept);
+    const after = notesIn(event).reduce((all, { key, args }) => (this.on.includes(key) ? remember(all, key, args, event) : all), value as Kept);
     const { newest } = after;
     const primary = newest && serverAt(look, newest.node);
     if (!newest || primary?.role !== 'primary') return after;
@@ -92,7 +89,7 @@ const ownWrites: Invariant = {
   initial: {},
   step(value, event, _look, broken) {
     let written = value as { readonly [client: NodeId]: number };
-    for (const { key, args } of notes(event)) {
+    for (const { key, args } of notesIn(event)) {
       if (key === 'replication.write') written = { ...written, [String(args['client'])]: event.event };
       if (key !== 'replication.stale') continue;
       const { node, from, number, value: read, own } = args;
@@ -111,7 +108,7 @@ const inTime: Invariant = {
   initial: {},
   step(value, event, _look, broken) {
     let asked = value as { readonly [client: NodeId]: number };
-    for (const { key, args } of notes(event)) {
+    for (const { key, args } of notesIn(event)) {
       const { node, number, took, deadline, form } = args;
       if (key === 'replication.ask') asked = { ...asked, [String(node)]: event.event };
       const from = asked[String(node)];
@@ -122,10 +119,6 @@ const inTime: Invariant = {
 };
 
 export const replicationInvariants: readonly Invariant[] = [kept, sameLog, ownWrites, inTime];
-
-function counter(name: string, key: string): Metric {
-  return { name, on: [key], initial: 0, step: (value, event) => Number(value) + notes(event).filter((note) => note.key === key).length, read: Number };
-}
 
 export const replicationMetrics: readonly Metric[] = [
   counter('writesConfirmed', 'replication.done'),

@@ -1,8 +1,9 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
+import type { NoteArgs } from '../../../model/event.ts';
 import type { Invariant, Look } from '../../../model/invariant.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../model/table.ts';
+import { notesOf } from '../../notes.ts';
 import { isEjected } from './available.ts';
 import { conservation, littlesLaw } from './checks-flow.ts';
 import { maglevSteady, ringMonotone } from './checks-hash.ts';
@@ -16,10 +17,6 @@ export const balanceBugs: readonly BugSwitch[] = [
   { name: 'no-retry-budget', rule: 'Envoy, retry budget: retries under way are at most a part of the requests under way' },
   { name: 'hash-modulo-n', rule: 'Karger et al. 1997, section 4, "monotone": a key moves only to a server that is new' },
 ];
-
-function notesOf(event: TapeEvent, key: string): readonly NoteArgs[] {
-  return event.effects.flatMap((effect) => (effect.kind === 'note' && effect.key === key ? [effect.args] : []));
-}
 
 /** Requests sent and not heard of, by balancer and by server. */
 type Underway = Table<Table<number>>;

@@ -1,8 +1,7 @@
 /** Frames of AMQP 0-9-1 (section 4.2): a method, and behind it the header and the body of the message that it carries. */
 import type { MessageBytes } from '../../../model/bytes.ts';
-import type { Json, JsonObject } from '../../../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../../../model/json.ts';
 import { SECOND } from '../../../model/time.ts';
-import { isObject } from '../../../wire/kinds/octets.ts';
 import { handshake, method } from './handshake.ts';
 import type { Content, Delivery, Message } from './state.ts';
 

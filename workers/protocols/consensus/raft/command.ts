@@ -1,4 +1,4 @@
-import type { Json } from '../../../model/json.ts';
+import { isObject, type Json } from '../../../model/json.ts';
 import type { Entry } from './state.ts';
 
 /** An entry in a few characters, such as `x ← 3`. It names fields and values only, so it is the same in every language. */
@@ -13,10 +13,6 @@ export function commandText(entry: Entry): string {
     case 'command':
       return dataText(entry.data);
   }
-}
-
-function isObject(data: Json | undefined): data is { readonly [key: string]: Json } {
-  return typeof data === 'object' && data !== null && !Array.isArray(data);
 }
 
 function text(value: Json | undefined): string {

@@ -1,13 +1,9 @@
 /** What must hold of calls, and what is measured. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Metric } from '../../../model/invariant.ts';
 import type { Json } from '../../../model/json.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
+import { notesOf } from '../../notes.ts';
 import type { Config } from './state.ts';
-
-function noted({ effects }: TapeEvent, key: string): readonly NoteArgs[] {
-  return effects.flatMap((effect) => (effect.kind === 'note' && effect.key === key ? [effect.args] : []));
-}
 
 /** Calls that ended last: none ends again much later. */
 const REMEMBERED = 256;
@@ -22,7 +18,7 @@ const oneStatus: Invariant = {
     // Whoever calls counts from the beginning again when it has started again.
     if (event.input.kind === 'start' && event.node !== null && (look.config(event.node, 'calls') as Config | undefined)?.chain[0] === event.node) return [];
     let ended = value as readonly number[];
-    for (const { call, status } of noted(event, 'calls.end')) {
+    for (const { call, status } of notesOf(event, 'calls.end')) {
       if (ended.includes(Number(call))) broken({ node: event.node, call: Number(call), status: String(status) });
       ended = [...ended, Number(call)].slice(-REMEMBERED);
     }
@@ -37,7 +33,7 @@ const shrinks: Invariant = {
   on: ['calls.pass'],
   initial: null,
   step(value, event, _look, broken) {
-    for (const { call, timeout, was, elapsed } of noted(event, 'calls.pass')) {
+    for (const { call, timeout, was, elapsed } of notesOf(event, 'calls.pass')) {
       // Each is told to a tenth of a millisecond.
       if (timeout !== null && Number(timeout) > Math.max(0, Number(was) - Number(elapsed)) + 0.2) broken({ node: event.node, call: Number(call), timeout: Number(timeout), was: Number(was), elapsed: Number(elapsed) });
     }
@@ -55,11 +51,11 @@ const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
   initial: { ok: 0, failed: 0, vain: 0 },
   step(value, event) {
     let { ok, failed, vain } = value as Counts;
-    for (const { status } of noted(event, 'calls.end')) {
+    for (const { status } of notesOf(event, 'calls.end')) {
       if (status === 'OK') ok++;
       else failed++;
     }
-    vain += noted(event, 'calls.vain').length;
+    vain += notesOf(event, 'calls.vain').length;
     return { ok, failed, vain };
   },
 };

@@ -6,7 +6,7 @@ import { draughtOf } from './draught.ts';
 import { answersEarlier, countedFrom, initialOf, isOfPeer } from './initial.ts';
 import { judge, type Verdict } from './loss.ts';
 import { noteArrival, noteSent, noteVerdict, noteWindow } from './notes.ts';
-import { wait } from './patience.ts';
+import { isOpening, wait } from './patience.ts';
 import { accept, emptyReceiving, firstOffer, isAcknowledgedAtOnce, readableUntil, type Arrival } from './receiving.ts';
 import { emit, emitAcknowledgement, isAllAcknowledged, isQuiet, transmit } from './sending.ts';
 import type { Connection, Draught, Outlet, Phase, Range, Segment } from './state.ts';
@@ -114,10 +114,6 @@ export function send(draught: Draught, outlet: Outlet): void {
   const outcome = transmit(draught, outlet);
   if (outcome.fresh + outcome.again.length > 0 || sending.waitsFor === null) wait(draught, outlet, outcome.held);
   noteSent(draught, outlet, from, outcome);
-}
-
-function isOpening({ phase }: Connection | Draught): boolean {
-  return phase === 'syn-sent' || phase === 'syn-received';
 }
 
 /** A segment has come. */

@@ -16,7 +16,7 @@ const SYN_LINEAR = 4;
 const SYN_TRIES = 6 + SYN_LINEAR;
 const TRIES = 15;
 
-function isOpening({ phase }: Draught): boolean {
+export function isOpening({ phase }: Draught): boolean {
   return phase === 'syn-sent' || phase === 'syn-received';
 }
 
