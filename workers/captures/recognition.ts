@@ -8,6 +8,8 @@ const beginnings: readonly (readonly [format: string, pattern: RegExp])[] = [
   ['http-2', /^505249202a20485454502f32/],
   ['mqtt-3.1.1', /^10(..){1,4}00044d51545404/],
   ['mqtt-5', /^10(..){1,4}00044d51545405/],
+  // Clients of Kafka begin with ApiVersions (18), at whatever port a container has given the broker.
+  ['kafka', /^000000..0012000[0-9]/],
   ['bgp', /^f{32}/],
   ['zmtp-3.1', /^ff.{16}7f/],
   ['tls-1.3', /^1[4-7]030[0-4]/],

@@ -7,9 +7,9 @@ import { readCapture } from '../read.ts';
 import { captured } from '../testing/files.ts';
 import { simulated } from './simulate.ts';
 
-function settingOf(id: string, protocol: string): { readonly [name: string]: unknown } {
+function settingOf(id: string, protocol: string, events = 600): { readonly [name: string]: unknown } {
   const scenario = builtinScenarios.find((one) => one.id === id)!;
-  const found = readScenario(JSON.parse(JSON.stringify(simulated(readCapture(`${id}.pcapng`, captured(scenario, 600))!, registry))), registry);
+  const found = readScenario(JSON.parse(JSON.stringify(simulated(readCapture(`${id}.pcapng`, captured(scenario, events))!, registry))), registry);
   return found.processes.find((process) => process.protocol === protocol)!.config;
 }
 
@@ -23,6 +23,12 @@ test('a broker gets its queue, its programs and their pace again', () => {
 
 test('an MQTT broker gets its topics, subscriptions and quality of service again', () => {
   expect(settingOf('broker-session', 'mqtt')).toMatchObject({ messageKeys: ['labels'], subscriptions: ['labels'], qos: 1, subscriptionQos: 1, clean: false, keepalive: 10 * SECOND });
+});
+
+test('Kafka gets its brokers, partitions, keys and group again', () => {
+  const config = settingOf('broker-dead-consumer', 'kafka', 2000);
+  expect(config).toMatchObject({ brokers: { length: 3 }, consumers: { length: 2 }, topic: 'orders', 'num.partitions': 2, 'default.replication.factor': 3, acks: 'all', messageKeys: ['ada', 'dee'], messageBytes: 200, 'session.timeout.ms': 10_000 });
+  expect(config['publishRate']).toBeCloseTo(8, 0);
 });
 
 test('of other protocols, whoever asks goes on asking as often', () => {

@@ -5,9 +5,10 @@ import { parametersOf } from '../../model/parameter.ts';
 import type { Registry } from '../../model/protocol.ts';
 import type { ProcessSpec, Scenario } from '../../model/scenario.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../model/time.ts';
-import { DEFAULT_DETECTION, type NodeId } from '../../model/topology.ts';
+import { DEFAULT_DETECTION, type LinkSpec, type NodeId } from '../../model/topology.ts';
 import { amqpSetting } from './amqp.ts';
 import { messagesIn, sightingsIn } from './heard.ts';
+import { kafkaSetting } from './kafka.ts';
 import { mqttSetting } from './mqtt.ts';
 import { requestsSetting } from './requests.ts';
 
@@ -16,6 +17,10 @@ export type Simulated = {
   readonly protocol: string;
   /** Those that take part. */
   readonly nodes: readonly NodeId[];
+  /** Those that all others must reach, also where the capture did not see them speak. */
+  readonly hubs?: readonly NodeId[];
+  /** What it needs below it besides TCP. */
+  readonly below?: readonly ProcessSpec[];
   readonly config: JsonObject;
   /** What can be chosen before a run. */
   readonly parameters: readonly string[];
@@ -25,7 +30,20 @@ export type Simulated = {
 const LATENCY_MIN = MILLISECOND / 10;
 
 /** Protocols that stand on connections. */
-const carried = ['rabbitmq', 'mqtt'];
+const carried = ['rabbitmq', 'mqtt', 'kafka'];
+
+/** The links between those that take part. One that the capture lacks is like the first that it has. */
+function linksOf(capture: Scenario, { nodes, hubs = [] }: Simulated): readonly LinkSpec[] {
+  const links = capture.topology.links.filter(({ ends }) => ends.every((end) => nodes.includes(end)));
+  for (const hub of hubs) {
+    const reached = new Set(links.flatMap(({ ends }) => (ends.includes(hub) ? ends : [])));
+    for (const node of nodes) if (node !== hub && !reached.has(node)) links.push({ ...links[0]!, id: `${node}-${hub}`, ends: [node, hub] });
+  }
+  return links.map((link) => {
+    const direction = { ...link.directions[0], latency: Math.max(LATENCY_MIN, link.directions[0].latency), bandwidth: 1_000_000_000 };
+    return { ...link, directions: [direction, direction], detection: DEFAULT_DETECTION };
+  });
+}
 
 /** @throws InputError where the capture has nothing that could be simulated */
 export function simulated(capture: Scenario, registry: Registry): Scenario {
@@ -33,17 +51,11 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   const latencies = new Map<string, Nanoseconds>(capture.topology.links.flatMap(({ ends: [a, b], directions: [{ latency }] }) => [[`${a} ${b}`, latency], [`${b} ${a}`, latency]] as const));
   const latencyOf = (a: NodeId, b: NodeId): Nanoseconds => latencies.get(`${a} ${b}`) ?? 0;
   const messages = messagesIn(packets);
-  const found = amqpSetting(messages, latencyOf) ?? mqttSetting(messages, latencyOf) ?? requestsSetting(packets, latencyOf);
+  const found = amqpSetting(messages, latencyOf) ?? mqttSetting(messages, latencyOf) ?? kafkaSetting(messages) ?? requestsSetting(packets, latencyOf);
   if (!found) throw new InputError('capture.no-setting');
-  const { protocol, nodes, config, parameters } = found;
-  const processes: readonly ProcessSpec[] = [...(carried.includes(protocol) ? [{ protocol: 'tcp', nodes, config: { carries: [protocol] } }] : []), { protocol, nodes, config }];
+  const { protocol, nodes, config, parameters, below = [] } = found;
+  const processes: readonly ProcessSpec[] = [...(carried.includes(protocol) ? [{ protocol: 'tcp', nodes, config: { carries: [protocol] } }] : []), ...below, { protocol, nodes, config }];
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
-  const links = capture.topology.links
-    .filter(({ ends }) => ends.every((end) => nodes.includes(end)))
-    .map((link) => {
-      const direction = { ...link.directions[0], latency: Math.max(LATENCY_MIN, link.directions[0].latency), bandwidth: 1_000_000_000 };
-      return { ...link, directions: [direction, direction] as const, detection: DEFAULT_DETECTION };
-    });
   const { en, zh } = capture.text;
   return {
     ...capture,
@@ -52,7 +64,7 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
       en: { title: `${en.title}, simulated`, watch: 'The same hosts, delays, sizes and rates as in the capture, simulated from there on.', try: 'Cut a link or crash a host, and see what would have happened.' },
       zh: { title: `${zh.title}（模拟）`, watch: '主机、延迟、大小和速率与抓包时相同，其余由模拟决定。', try: '切断一条链路，或者让一台主机崩溃，看看当时会发生什么。' },
     },
-    topology: { nodes: capture.topology.nodes.filter(({ id }) => nodes.includes(id)), links },
+    topology: { nodes: capture.topology.nodes.filter(({ id }) => nodes.includes(id)), links: linksOf(capture, found) },
     processes,
     parameters: parametersOf(parameters.map((name) => ({ sets: [{ protocol, config: name }] })), processes, settings),
     horizon: capture.horizon + 5 * SECOND,

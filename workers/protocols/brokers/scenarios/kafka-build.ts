@@ -23,21 +23,23 @@ const COMMON = ['acks', 'linger.ms', 'min.insync.replicas', 'session.timeout.ms'
 
 const three: readonly NodeId[] = ['b1', 'b2', 'b3'];
 
-/**
- * Brokers with a copy of each partition each, unless told otherwise. Their controller is the one whose Raft leads, with the times of KRaft
- * (`controller.quorum.election.timeout.ms`, `controller.quorum.fetch.timeout.ms`); the first broker asks for votes first.
- */
+/** The controller is the broker whose Raft leads, with the times of KRaft (`controller.quorum.election.timeout.ms`, `controller.quorum.fetch.timeout.ms`). */
+export function controllersOn(brokers: readonly NodeId[]): ProcessSpec {
+  const times = { electionTimeoutMin: SECOND, electionTimeoutMax: 2 * SECOND, heartbeatInterval: 500 * MILLISECOND, preVote: true, checkQuorum: true };
+  return { protocol: 'raft', nodes: brokers, config: { voters: brokers, stateMachine: 'kafka', ...times } };
+}
+
+/** Brokers with a copy of each partition each, unless told otherwise. The first one asks for votes first. */
 export function kafkaScenario({ brokers = three, config, others = [], late = [], requests = [], interventions = [], instead, parameters, ...draft }: Draft): Scenario {
   const own: JsonObject = { brokers, 'num.partitions': 3, 'default.replication.factor': brokers.length, 'min.insync.replicas': Math.min(2, brokers.length), 'offsets.topic.num.partitions': 1, 'auto.offset.reset': 'earliest', ...config };
   const coming = late.flatMap(([node, time]) => [happens(`${node} is not there`, 0, { kind: 'crash', node }), happens(`${node} starts`, time, { kind: 'restart', node })]);
   const choice: readonly ParameterDraft[] = instead === undefined ? [] : [{ name: 'system', type: 'text', choices: ['kafka', instead], default: 'kafka', sets: [], exchanges: true }];
   const scenario = brokerScenario({ ...draft, parameters: [...new Set([...choice, ...parameters, ...(instead === undefined && others.length === 0 ? COMMON : [])])], brokers, protocol: 'kafka', settings: kafkaSettings, config: own, interventions: [...coming, ...interventions].toSorted((a, b) => a.at.time - b.at.time) });
   const [tcp, programs] = scenario.processes;
-  const times = { electionTimeoutMin: SECOND, electionTimeoutMax: 2 * SECOND, heartbeatInterval: 500 * MILLISECOND, preVote: true, checkQuorum: true };
   const usual = scenario.topology.nodes.map(({ id }) => id).filter((id) => !others.some(([node]) => node === id));
   const processes: readonly ProcessSpec[] = [
     { ...tcp!, config: { carries: instead === undefined ? ['kafka'] : ['kafka', instead], nagle: false } },
-    { protocol: 'raft', nodes: brokers, config: { voters: brokers, stateMachine: 'kafka', ...times } },
+    controllersOn(brokers),
     { ...programs!, nodes: usual },
     ...others.map(([node, set]): ProcessSpec => ({ protocol: 'kafka', nodes: [node], config: { ...programs!.config, ...set } })),
   ];
