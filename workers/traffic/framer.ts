@@ -13,6 +13,7 @@ import { NODES_MAX } from '../formats/graph.ts';
 import { payloadOf, Streams } from '../captures/streams.ts';
 import { bytesOfHex } from '../wire/kinds/hex.ts';
 import type { Sender } from '../wire/wire.ts';
+import { WireError } from '../wire/wire-error.ts';
 import { Addresses, groupMac } from './addresses.ts';
 import { Connection, STAMPED, stampOf } from './connections.ts';
 import { ETHERNET } from './pcapng.ts';
@@ -67,6 +68,8 @@ export class Framer {
   readonly #underway = new Map<PacketId, Sent>();
   /** The newest time stamp that a node has seen of another, in segments of the run's own connections. */
   readonly #echoes = new Map<string, number>();
+  /** A person has changed a message. From then on any message may hold a value that its format has no bytes for: it is written as zeros. */
+  #isTampered = false;
   readonly #streams = new Streams();
   readonly #parcels = new Parcels();
 
@@ -82,6 +85,7 @@ export class Framer {
   /** The packets that an event puts on links. @param event with the state after it */
   *take(event: TapeEvent): Iterable<Frame> {
     const { input } = event;
+    if (input.kind === 'intervention' && input.intervention.do.kind === 'change') this.#isTampered = true;
     if (input.kind === 'receive') this.#underway.get(input.packet)?.arrived();
     for (const effect of event.effects) {
       if (effect.kind === 'added-node') this.addresses.add(effect.node.id);
@@ -188,8 +192,13 @@ export class Framer {
   #encoded({ node, state = null, process }: TapeEvent, { packet, to, message }: Pick<Send, 'packet' | 'to' | 'message'>, bytes: MessageBytes<Json>, sender: Sender, conversation: Json): Written {
     const size = this.#entries.get(process!)!.protocol.size(message);
     const fields = bytes.fields(message, { packet, from: node!, to, bytes: size, state, config: this.#configs.get(process!) ?? {}, addressOf: (one) => this.addresses.ipOf(one) });
-    const whole = written(formatOf(bytes, message), fields, sender, conversation);
-    return bytes.filled ? { ...whole, bytes: filled(whole.bytes, Math.min(size, SNAP_LENGTH)) } : whole;
+    try {
+      const whole = written(formatOf(bytes, message), fields, sender, conversation);
+      return bytes.filled ? { ...whole, bytes: filled(whole.bytes, Math.min(size, SNAP_LENGTH)) } : whole;
+    } catch (error) {
+      if (!(this.#isTampered && error instanceof WireError)) throw error;
+      return { bytes: new Uint8Array(Math.min(size, SNAP_LENGTH)), conversation };
+    }
   }
 
   #envelope(event: TapeEvent, packet: PacketId, to: NodeId, protocol: number, transport: JsonObject | null, lower: number, group?: string): Envelope {
@@ -224,6 +233,7 @@ export class Framer {
 
   /** The bytes of a packet on its way whose message a person has changed; null where they are not known. */
   changed(event: TapeEvent): Uint8Array | null {
+    this.#isTampered = true;
     const [effect] = event.effects;
     const sent = effect?.kind === 'flight' ? this.#underway.get(effect.packet) : undefined;
     if (effect?.kind !== 'flight' || !sent?.rewrite) return null;
