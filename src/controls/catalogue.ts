@@ -3,12 +3,17 @@ import type { Scenario } from '../../workers/model/scenario.ts';
 import type { Settings } from '../../workers/model/setting.ts';
 import { parameterOf } from './settings.ts';
 
-const modules = import.meta.glob<{ readonly [name: string]: Settings }>('../../workers/protocols/**/controls.ts', { eager: true });
+const modules = import.meta.glob<{ readonly [name: string]: Settings | true }>('../../workers/protocols/**/controls.ts', { eager: true });
+
+const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
 
 /** The settings of each protocol that the page has names for, by the name of its folder, which is its own. */
 export const declared: ReadonlyMap<string, Settings> = new Map(
-  Object.entries(modules).flatMap(([path, module]) => Object.values(module).map((settings) => [path.split('/').at(-2) ?? '', settings])),
+  Object.entries(modules).flatMap(([path, module]) => Object.values(module).filter((one) => one !== true).map((settings) => [protocolOf(path), settings])),
 );
+
+/** Protocols whose fields are labelled by their identifiers as well as by their names in words. */
+export const knownByIdentifiers: ReadonlySet<string> = new Set(Object.keys(modules).filter((path) => modules[path]!['knownByIdentifiers']).map(protocolOf));
 
 const controls: ReadonlyMap<string, readonly Control[]> = new Map([...declared].map(([protocol, settings]) => [protocol, controlsIn(settings)]));
 

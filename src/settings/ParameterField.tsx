@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Parameter, Scenario } from '../../workers/model/scenario.ts';
+import { knownByIdentifiers } from '../controls/catalogue.ts';
 import { formatDuration, formatNumber } from '../i18n/format.ts';
 import { useText, type Translate } from '../i18n/text.ts';
 import { Icon } from '../kit/icons.tsx';
@@ -27,8 +28,8 @@ export function ParameterField({ shown, scenario, id, value, own, change, read }
   const isTrace = parameter.type === 'trace';
   const range = isTrace ? text('trace.what') : rangeOf(parameter, text);
   const identifier = <code>{parameter.name}</code>;
-  // Where settings are in no group, fields were once labelled by the identifier alone: they are still found by it.
-  const inNote = setting === null ? <label htmlFor={id}>{identifier}</label> : identifier;
+  // Scripts find these fields by their identifiers.
+  const inNote = setting === null || parameter.sets.some(({ protocol }) => knownByIdentifiers.has(protocol)) ? <label htmlFor={id}>{identifier}</label> : identifier;
   const note = !isNamed(shown) && range === '' ? undefined : `${id}-note`;
   const field = { id, note, value, change };
   return (
