@@ -63,12 +63,13 @@ function stepText(step: Step): string {
   }
 }
 
-function explorationTable(scenario: Scenario, { states, transitions, depth, complete, ends, violations }: Exploration): string {
+function explorationTable(scenario: Scenario, { states, transitions, depth, complete, ends, violations, first: reached }: Exploration): string {
   const rows: readonly (readonly [string, string])[] = [
     ['states', `${states}${complete ? ', all there are' : ', and more'}`],
     ['transitions', String(transitions)],
     ['depth', String(depth)],
     ['states at rest', String(ends)],
+    ['first at depth', Object.entries(reached).map(([note, at]) => `${note} ${at}`).join(', ') || 'nothing'],
     ['violations', violations.map((found) => `${found.invariant} after ${found.depth} steps`).join(', ') || 'none'],
   ];
   const [first] = violations;

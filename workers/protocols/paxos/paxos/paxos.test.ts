@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../model/scenario.ts';
 import { MILLISECOND } from '../../../model/time.ts';
-import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { happens } from '../../consensus/scenarios/build.ts';
 import { paxosBugs } from './bugs.ts';
 import { ballotAbove } from './roles.ts';
@@ -10,12 +10,19 @@ import { wants } from '../scenarios/build.ts';
 import { forgetful, learner } from '../scenarios/memory.ts';
 import { round } from '../scenarios/round.ts';
 import { backOff, distinguished, twoProposersNoDecision } from '../scenarios/two-proposers.ts';
-import type { ServerState } from './state.ts';
+import type { Message, ServerState } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
 const stateOf = (done: Run, node: string): ServerState => done.kernel.look.state(node, 'paxos') as ServerState;
 const chosenBy = (done: Run): (string | null)[] => ['S1', 'S2', 'S3', 'S4', 'S5'].map((node) => (stateOf(done, node).chosen ? stateOf(done, node).accepted!.wish.value : null));
 const said = (done: Run, key: string): unknown[] => notes(done, key).map(({ node, args }) => [node, args['ballot'], args['value']]);
+
+test('section 2.1: a value that nobody proposed, put into a message on its way, violates validity', () => {
+  const sends = toEnd(round).events.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'send'));
+  const { packet, flight } = sends.find(({ message }) => (message as Message).kind === 'Accept')!;
+  const forged = at(flight!.arrive - 1, { kind: 'change', packet, message: { kind: 'Accept', ballot: 2, wish: { value: 'milk', client: null } } });
+  expect(violations(run(round, round.horizon, [forged]))[0]).toMatch(/^paxos.validity .*milk/);
+});
 
 describe('section 2.2', () => {
   test('phase 1: a proposer asks a majority; each promises and tells what it has accepted; phase 2: it asks to accept', () => {
