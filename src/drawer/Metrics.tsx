@@ -35,8 +35,8 @@ export function Metrics({ session }: { readonly session: Session }): ReactNode {
     <Page name={text('drawer.metrics')} className="metrics">
       <h2>{text('drawer.metrics.numbers')}</h2>
       <div ref={box} className="numbers">
-        {Array.from({ length: columns }, (_column, index) => numbers.slice(index * high, (index + 1) * high)).map((lines) => (
-          <Numbers key={lines[0]?.name ?? ''} lines={lines} measured={measured} />
+        {Array.from({ length: columns }, (_column, index) => numbers.slice(index * high, (index + 1) * high)).filter((lines) => lines.length > 0).map((lines) => (
+          <Numbers key={lines[0]!.name} lines={lines} measured={measured} />
         ))}
       </div>
       <h2>{text('drawer.metrics.drops')}</h2>

@@ -12,7 +12,7 @@ export const texts = {
   'network.lane.delay': 'delay',
   'network.lane.lost': 'lost',
   'network.lane.throughput': 'arriving',
-  'network.arrived': 'delivered',
+  'network.arrived': 'packets delivered',
   'network.share': 'share delivered',
   'network.bytes': 'delivered data',
   'network.time': 'time since the start',

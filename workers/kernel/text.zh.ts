@@ -12,7 +12,7 @@ export const texts = {
   'network.lane.delay': '时延',
   'network.lane.lost': '丢失',
   'network.lane.throughput': '到达速率',
-  'network.arrived': '已送达',
+  'network.arrived': '已送达的包',
   'network.share': '送达率',
   'network.bytes': '送达的数据',
   'network.time': '运行时间',

@@ -1,5 +1,6 @@
 /** Words that protocols of several families share. */
 export const texts = {
+  'ask.field.key': 'key',
   'rule.majority-floor-half': 'A majority is more than half',
   'rule.accepted-forgotten': 'A promise tells what was accepted',
   'rule.any-ballot-accepted': 'Nothing is accepted below a promised ballot',

@@ -1,5 +1,6 @@
 /** 几类协议共用的文字。 */
 export const texts = {
+  'ask.field.key': '键',
   'rule.majority-floor-half': '多数派必须超过半数',
   'rule.accepted-forgotten': '承诺时告知已接受的提案',
   'rule.any-ballot-accepted': '不接受低于所承诺轮次的提案',

@@ -55,7 +55,6 @@ export const texts = {
   'ask.get': 'Read a key',
   'ask.put': 'Write a key',
   'ask.cas': 'Change a key if it holds a value',
-  'ask.field.key': 'key',
   'ask.field.value': 'value',
   'ask.field.expected': 'if it holds',
   'kv.panel.store': 'Store',

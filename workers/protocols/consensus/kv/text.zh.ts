@@ -55,7 +55,6 @@ export const texts = {
   'ask.get': '读一个键',
   'ask.put': '写一个键',
   'ask.cas': '当键为某值时才改写',
-  'ask.field.key': '键',
   'ask.field.value': '值',
   'ask.field.expected': '当它为',
   'kv.panel.store': '存储',
