@@ -45,7 +45,7 @@ export function scenarioOf(scene: Scene): Scenario {
     text: { en: text, zh: text },
     seed: 1,
     topology: {
-      nodes: scene.nodes.map(({ id }) => ({ id, label: id })),
+      nodes: scene.nodes.map(({ id, column, row }) => ({ id, label: id, drawn: { x: column, y: row } })),
       links: scene.links.map(({ source, target }) => ({ id: `${source}-${target}`, ends: [source, target], directions: [direction, direction], detection: null })),
     },
     processes: streams.map(({ source, target, packets }, stream): ProcessSpec => {

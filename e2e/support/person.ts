@@ -103,7 +103,9 @@ export async function openStoppedAt(page: Page, scenario: string, where: string)
 export async function placeOfNode(mark: Locator): Promise<Place> {
   return mark.evaluate((element: SVGGElement) => {
     const matrix = element.getScreenCTM();
-    return { x: matrix?.e ?? 0, y: matrix?.f ?? 0 };
+    const dot = element.querySelector<SVGCircleElement>(':scope > circle');
+    const { x, y } = new DOMPoint(dot?.cx.baseVal.value, dot?.cy.baseVal.value).matrixTransform(matrix ?? undefined);
+    return { x, y };
   });
 }
 

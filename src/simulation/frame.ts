@@ -35,7 +35,7 @@ export function prepare(reel: Reel): void {
 
 /** The list that was given last time where it holds the same things: whoever compares by identity has nothing to do then. */
 function reuse<Item>(previous: readonly Item[] | undefined, next: readonly Item[]): readonly Item[] {
-  return previous?.length === next.length && previous.every((item, at) => item === next[at]) ? previous : next;
+  return previous !== next && previous?.length === next.length && previous.every((item, at) => item === next[at]) ? previous : next;
 }
 
 function stillAt(index: ReelIndex, reel: Reel, event: number): Still {

@@ -14,8 +14,11 @@ type Track<Value> = { readonly events: number[]; readonly values: Value[] };
 /** The set of nodes and links from an event on. */
 type Epoch = { readonly event: number; readonly nodes: readonly Track<NodeAt>[]; readonly links: readonly Track<LinkAt>[] };
 
+/** What all of some tracks hold after an event. */
+type Reading<Value> = (event: number) => readonly Value[];
+
 export type NetworkIndex = {
-  readonly epochs: readonly Epoch[];
+  readonly epochs: readonly { readonly event: number; readonly nodes: Reading<NodeAt>; readonly links: Reading<LinkAt> }[];
   /** One a process of the watched node. */
   readonly panels: readonly Track<ProcessPanels | null>[];
 };
@@ -162,7 +165,18 @@ export function indexNetwork(reel: Reel): NetworkIndex {
   for (const link of opening.links) recorder.addLink(opening.event, link);
   recorder.closeEpoch(opening.event);
   for (const event of reel.events) recorder.event(event);
-  return { epochs: recorder.epochs, panels: indexPanels(reel) };
+  return { epochs: recorder.epochs.map(({ event, nodes, links }) => ({ event, nodes: readingOf(nodes), links: readingOf(links) })), panels: indexPanels(reel) };
+}
+
+/** Within a reel most of a large network stays as it is: only the rest is searched. */
+function readingOf<Value>(tracks: readonly Track<Value>[]): Reading<Value> {
+  const last = tracks.map(latest);
+  const changing = [...tracks.keys()].filter((at) => tracks[at]!.values.length > 1);
+  return (event) => {
+    const values = changing.length === 0 ? last : [...last];
+    for (const at of changing) values[at] = valueAt(tracks[at]!, event)!;
+    return values;
+  };
 }
 
 function valuesAt<Value>(tracks: readonly Track<Value | null>[], event: number): Value[] {
@@ -178,13 +192,13 @@ function valuesAt<Value>(tracks: readonly Track<Value | null>[], event: number):
 export function networkAfter(
   index: NetworkIndex,
   event: number,
-): { readonly topology: number; readonly nodes: NodeAt[]; readonly links: LinkAt[]; readonly panels: ProcessPanels[] } {
+): { readonly topology: number; readonly nodes: readonly NodeAt[]; readonly links: readonly LinkAt[]; readonly panels: ProcessPanels[] } {
   const topology = lastIndexWhere(index.epochs, (epoch) => epoch.event <= event);
   const epoch = index.epochs[topology];
   return {
     topology,
-    nodes: valuesAt(epoch?.nodes ?? [], event),
-    links: valuesAt(epoch?.links ?? [], event),
+    nodes: epoch?.nodes(event) ?? [],
+    links: epoch?.links(event) ?? [],
     panels: valuesAt(index.panels, event),
   };
 }

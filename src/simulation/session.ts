@@ -39,8 +39,11 @@ const windowClock: AnimationClock = {
   cancel: (handle) => cancelAnimationFrame(handle),
 };
 
+let still: MediaQueryList | undefined;
+
 function prefersStill(): boolean {
-  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+  still ??= matchMedia('(prefers-reduced-motion: reduce)');
+  return still.matches;
 }
 
 /** Opens a run, goes to its opening and lets it play. */

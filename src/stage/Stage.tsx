@@ -39,7 +39,7 @@ export function Stage({ session, around: { mountKeyboard, StageChips, StageKey, 
     if (!element.current) return;
     const mounted = mountStage(element.current, session, { openMenu: (menu, at) => setOpened({ menu, at }), described: setDescription });
     stage.current = mounted;
-    const stop = session.store.subscribe(({ previewed = [] }, before) => previewed === before.previewed || mounted.preview(previewed));
+    const stop = session.store.subscribe(({ previewed }, before) => previewed === before.previewed || mounted.preview(previewed ?? []));
     return () => {
       stop();
       stage.current = null;

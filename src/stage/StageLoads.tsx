@@ -1,4 +1,4 @@
-import { useEffect, type ReactNode, type RefObject } from 'react';
+import { useEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { useMeasures } from '../charts/measures.ts';
 import type { Session } from '../simulation/types.ts';
 
@@ -8,13 +8,17 @@ const BROADEST = 14;
 /** Draws links as broad as what they carry just now. They keep their elements, and this is the only one to set their style. */
 export function StageLoads({ session, stage }: { readonly session: Session; readonly stage: RefObject<HTMLElement | null> }): ReactNode {
   const loads = useMeasures(session)?.loads;
+  const drawn = useRef(0);
   useEffect(() => {
-    const parts = new Map(loads?.map(({ link, part }) => [link, Math.min(1, part)]));
+    // In half pixels: a change that nobody sees would have all links painted again.
+    const widths = new Map(loads?.map(({ link, part }) => [link, Math.round(2 * BROADEST * Math.min(1, part)) / 2] as const).filter(([, width]) => width > 0));
+    if (widths.size === 0 && drawn.current === 0) return;
+    drawn.current = widths.size;
     for (const element of stage.current?.querySelectorAll<SVGGElement>('g.ln') ?? []) {
-      const part = parts.get(element.dataset['link'] ?? '') ?? 0;
+      const width = widths.get(element.dataset['link'] ?? '');
       // Not found by its style: each move of the camera sets one above all links, and the browser would look at each again.
-      element.toggleAttribute('data-load', part > 0);
-      element.style.setProperty('--load', part > 0 ? `${(BROADEST * part).toFixed(1)}px` : null);
+      element.toggleAttribute('data-load', width !== undefined);
+      element.style.setProperty('--load', width === undefined ? null : `${width}px`);
     }
   }, [loads, stage]);
   return null;

@@ -9,6 +9,7 @@ export type DrawnLayer = { draw(scene: Scene, frame: Frame): void };
 export class LateLayer {
   /** Whether any node has had something in it. */
   wanted = false;
+  private nodes: Frame['nodes'] = [];
   private layer: DrawnLayer | null = null;
   private readonly holds: (view: View) => boolean;
   private readonly load: () => Promise<DrawnLayer>;
@@ -22,7 +23,9 @@ export class LateLayer {
 
   draw(scene: Scene, frame: Frame): void {
     this.layer?.draw(scene, frame);
-    if (this.wanted || !frame.nodes.some(({ processes }) => processes.some(({ view }) => this.holds(view)))) return;
+    const before = this.nodes;
+    this.nodes = frame.nodes;
+    if (this.wanted || !frame.nodes.some((node, at) => node !== before[at] && node.processes.some(({ view }) => this.holds(view)))) return;
     this.wanted = true;
     void insist(this.load).then((layer) => {
       this.layer = layer;

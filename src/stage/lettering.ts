@@ -31,7 +31,7 @@ export function letterer(looks: Looks): (scene: Scene, version: number, size: { 
   const spoken = new Words(looks);
   return (scene, version, size, taken) => {
     const words = new Map<NodeId, NodeWords>();
-    for (const node of scene.nodes) {
+    for (const node of labelsAll(scene.detail) ? scene.nodes : looks.lookedAt.flatMap((id) => scene.node(id) ?? [])) {
       const said = spoken.of(node, scene.detail);
       if (said) words.set(node.spec.id, said);
     }
@@ -65,7 +65,7 @@ function pricesOf(scene: Scene, looks: Looks): readonly Price[] {
 }
 
 function cracksKey(scene: Scene, looks: Looks): string {
-  return scene.links.length > 400 ? '' : scene.links.map(({ spec }) => looks.linkAt(spec.id)?.state.cut.join() ?? '').join(';');
+  return !labelsAll(scene.detail) || scene.links.length > 400 ? '' : scene.links.map(({ spec }) => looks.linkAt(spec.id)?.state.cut.join() ?? '').join(';');
 }
 
 function write(scene: Scene, looks: Looks, words: ReadonlyMap<NodeId, NodeWords>, priced: readonly Price[], room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] }): Lettering {

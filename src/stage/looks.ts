@@ -3,6 +3,7 @@ import type { LinkId, NodeId } from '../../workers/model/topology.ts';
 import type { Panel } from '../../workers/model/panel.ts';
 import { currentLanguage } from '../i18n/text.ts';
 import { cutOf } from '../simulation/connection.ts';
+import { ById } from './by-id.ts';
 import { labelsIn } from './says.ts';
 import { islandsOf, powerless, type Islands } from './islands.ts';
 import type { LaneView } from './lanes/kit.ts';
@@ -42,23 +43,27 @@ export class Looks {
   attention: Attention = nobody;
   /** Goes up when anything has changed that the looks of all nodes depend on: then each is looked at again. */
   epoch = 0;
+  /** Nodes of which the run says something else, until they are drawn. */
+  readonly changed = new Set<NodeId>();
   readonly names = labelsIn((id) => this.nodeAt(id));
   private shared: readonly unknown[] = [];
   private frame: Frame | null = null;
   private tree: { readonly panels: Frame['panels']; readonly links: ReadonlySet<LinkId>; readonly distances: ReadonlyMap<NodeId, number>; readonly root: NodeId | null } | null = null;
-  private nodes: { readonly list: readonly NodeAt[]; readonly byId: ReadonlyMap<NodeId, NodeAt> } | null = null;
-  private links: { readonly list: readonly LinkAt[]; readonly byId: ReadonlyMap<LinkId, LinkAt>; readonly cutsAt: ReadonlyMap<NodeId, number> } | null = null;
+  private readonly nodes = new ById<NodeAt>();
+  private readonly links = new ById<LinkAt>();
+  private cuts: ReadonlyMap<NodeId, number> = new Map();
   private standing: { readonly nodes: Frame['nodes']; readonly links: Frame['links']; readonly islands: Islands | null; readonly powerless: readonly NodeId[] } | null = null;
 
   update(frame: Frame, attention: Attention): void {
+    if (this.frame?.links !== frame.links) this.cuts = countCuts(frame.links);
     this.frame = frame;
     this.attention = attention;
     const { selection } = attention;
     const shared = [currentLanguage(), attention.search?.search];
     if (shared.some((part, at) => part !== this.shared[at])) this.epoch += 1;
     this.shared = shared;
-    if (this.nodes?.list !== frame.nodes) this.nodes = { list: frame.nodes, byId: new Map(frame.nodes.map((node) => [node.spec.id, node])) };
-    if (this.links?.list !== frame.links) this.links = { list: frame.links, byId: new Map(frame.links.map((link) => [link.spec.id, link])), cutsAt: countCuts(frame.links) };
+    for (const { spec } of this.nodes.update(frame.nodes)) this.changed.add(spec.id);
+    this.links.update(frame.links);
     if (this.standing?.nodes !== frame.nodes || this.standing.links !== frame.links) {
       const islands = islandsOf(frame.nodes, frame.links);
       this.standing = { nodes: frame.nodes, links: frame.links, islands, powerless: powerless(frame.nodes, frame.links) };
@@ -92,20 +97,20 @@ export class Looks {
 
   /** Whether anything is cut, or parts of a cluster cannot reach each other. */
   get apart(): boolean {
-    return (this.links?.cutsAt.size ?? 0) > 0 || (this.islands?.list.length ?? 0) > 1;
+    return this.cuts.size > 0 || (this.islands?.list.length ?? 0) > 1;
   }
 
   nodeAt(id: NodeId): NodeAt | undefined {
-    return this.nodes?.byId.get(id);
+    return this.nodes.get(id);
   }
 
   linkAt(id: LinkId): LinkAt | undefined {
-    return this.links?.byId.get(id);
+    return this.links.get(id);
   }
 
   /** How many links of a node are cut. */
   cutsAt(id: NodeId): number {
-    return this.links?.cutsAt.get(id) ?? 0;
+    return this.cuts.get(id) ?? 0;
   }
 
   /** How far a node is from the root of the tree that is drawn. */
@@ -141,6 +146,12 @@ export class Looks {
   attentionTo(kind: 'node' | 'link', id: string): { readonly selected: boolean; readonly focused: boolean; readonly lit: boolean } {
     const { selection, focus, hover } = this.attention;
     return { selected: isOf(selection, kind, id), focused: isOf(focus, kind, id), lit: isOf(hover, kind, id) };
+  }
+
+  /** The ids of what is selected, pointed at or has the keyboard. */
+  get lookedAt(): readonly string[] {
+    const { selection, focus, hover } = this.attention;
+    return [selection, hover, focus].flatMap((each) => (each ? [each.id] : []));
   }
 
   isLookedAt(id: NodeId): boolean {

@@ -152,7 +152,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   root.addEventListener('pointerdown', () => picture.loadCuts(), { once: true });
   const stopFrames = player.onFrame(draw);
   const stopStore = store.subscribe((state, before) => {
-    root.dataset['tool'] = state.tool;
+    if (state.tool !== before.tool) root.dataset['tool'] = state.tool;
     if (state.selection !== before.selection || state.hover !== before.hover || state.branches !== before.branches || state.index !== before.index || state.playing !== before.playing || state.branch !== before.branch || state.filter?.packets !== before.filter?.packets || state.hidden !== before.hidden) redraw();
   });
   const first = player.frame();

@@ -25,7 +25,7 @@ export class News {
   update(nodes: readonly NodeAt[]): boolean {
     if (nodes === this.nodes) return false;
     let changed = false;
-    for (const node of nodes) {
+    for (const node of nodes.filter((each, at) => each !== this.nodes[at])) {
       if (this.seen.get(node.spec.id) === node) continue;
       this.seen.set(node.spec.id, node);
       for (const { process } of node.processes) this.spread(process);

@@ -49,6 +49,7 @@ export function mountNodes(svg: SVGSVGElement, above: SVGSVGElement): NodeLayer 
   const marks = new Portions<NodeMark>(select(svg).append('g').node()!, ({ spec }) => select(document.createElementNS(svg.namespaceURI, 'g') as SVGGElement).attr('role', 'button').attr('tabindex', -1).attr('data-node', spec.id).node()!);
   const words = select(above).append('g').attr('aria-hidden', 'true');
   const written = new WeakMap<SVGGElement, Written>();
+  const said = new WeakMap<SVGGElement, NodeLook['beside']>();
 
   return {
     join(scene, count) {
@@ -74,6 +75,8 @@ export function mountNodes(svg: SVGSVGElement, above: SVGSVGElement): NodeLayer 
         .join('g')
         .attr('transform', ({ node }) => `translate(${node.box.x.toFixed(1)} ${node.box.y.toFixed(1)})`)
         .each(function drawAnew({ beside }) {
+          if (said.get(this) === beside) return;
+          said.set(this, beside);
           select(this).selectChildren().remove();
           drawWords(this, 'lbl halo', beside);
         });
@@ -86,16 +89,25 @@ export function mountNodes(svg: SVGSVGElement, above: SVGSVGElement): NodeLayer 
 /** Writes what is different from what was written before. */
 function write(element: SVGGElement, node: NodeMark, detail: Detail, look: NodeLook, before: Written | undefined): Written {
   const { box } = node;
-  if (before?.box !== box) element.setAttribute('transform', `translate(${box.x.toFixed(1)} ${box.y.toFixed(1)})`);
   if (look.className !== before?.look.className) element.setAttribute('class', look.className);
   if (look.name !== before?.look.name) element.setAttribute('aria-label', look.name);
   const { beside } = look;
   const besideKey = beside ? `${beside.text}|${beside.value}|${beside.place.dx},${beside.place.dy}|${blockKey(beside.block)}` : '';
   const body = `${node.spec.label}|${detail}|${node.outline}|${box.halfWidth}|${box.halfHeight}|${look.selected}|${look.focused}|${look.badge}|${look.role}|${look.ring !== null}|${besideKey}`;
-  if (before && body === before.body) return { look, box, detail, body, moving: before.moving };
-  drawBody(element, node, detail, look);
+  const same = body === before?.body;
+  if (!same) drawBody(element, node, detail, look);
+  if (!same || before.box !== box) put(element, box);
+  if (same) return { look, box, detail, body, moving: before.moving };
   const moving = look.ring && { arc: element.querySelector<SVGPathElement>('.timer'), says: element.querySelector<SVGTextElement>('.says'), written: '' };
   return { look, box, detail, body, moving };
+}
+
+/** A mere dot is placed by its centre: the browser goes through every element with a transform in each frame in which anything is painted. */
+function put(element: SVGGElement, box: Box): void {
+  const [x, y] = [box.x.toFixed(1), box.y.toFixed(1)];
+  const dot = element.childElementCount === 1 ? element.querySelector('circle') : null;
+  select(element).attr('transform', dot ? null : `translate(${x} ${y})`);
+  select(dot).attr('cx', x).attr('cy', y);
 }
 
 function blockKey(block: Block | null): string {

@@ -50,6 +50,7 @@ export function mountPackets(canvas: HTMLCanvasElement): PacketLayer {
   const context = canvas.getContext('2d', { willReadFrequently: true });
   let places: PacketPlace[] = [];
   let size = { width: 0, height: 0, ratio: 1 };
+  let blank = true;
 
   return {
     resize(width, height) {
@@ -60,7 +61,10 @@ export function mountPackets(canvas: HTMLCanvasElement): PacketLayer {
     },
     draw(frame, scene, colours, options) {
       places = [];
-      if (!context) return;
+      const wasBlank = blank;
+      blank = frame.flights.length === 0 && frame.torn.length === 0 && !options.held;
+      // The browser copies a canvas that was touched, even one that stays empty.
+      if (!context || (blank && wasBlank)) return;
       context.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
       context.clearRect(0, 0, size.width, size.height);
       if (frame.flights.length > GLYPHS_MAX) drawDensity(context, frame, scene, colours);

@@ -149,16 +149,21 @@ export class Picture {
     });
   }
 
-  /** The marks that can look otherwise than when they were last drawn; null: all. Of thousands, nearly always only those change that somebody looks at or moves. */
-  private touched(frame: Frame, { scene, placings, moved }: Arrangement): ReadonlySet<string> | null {
-    const { selection, hover, focus, culprits, preview, lanes, search, outlineChanged } = this.looks.attention;
-    const from = [frame, scene, placings, this.looks.epoch, this.splits, selection?.kind === 'packet', culprits, preview, lanes, search, outlineChanged];
-    const lookedAt = [selection, hover, focus].flatMap((each) => (each ? [each.id] : []));
+  /**
+   * The marks that can look otherwise than when they were last drawn; null: all. Of thousands, nearly always only those change that somebody
+   * looks at or moves, and the nodes at which something has happened.
+   */
+  private touched(frame: Frame, { scene, placings, moved }: Arrangement): Readonly<Record<'nodes' | 'links', ReadonlySet<string> | null>> {
+    const { attention: { selection, culprits, preview, lanes, search, outlineChanged }, lookedAt, changed, epoch } = this.looks;
+    const from = [frame.links, frame.panels, scene, placings, epoch, this.splits, selection?.kind === 'packet', culprits, preview, lanes, search, outlineChanged && frame.current];
     const same = !labelsAll(scene.detail) && !lanes && this.opening.size === 0 && from.length === this.drawn.from.length && from.every((each, at) => each === this.drawn.from[at]);
-    const touched = same ? new Set([...lookedAt, ...this.drawn.lookedAt, ...moved]) : null;
+    const touched = same ? new Set([...lookedAt, ...this.drawn.lookedAt, ...moved, ...changed]) : null;
+    // Whether a node has news depends on what all the others know.
+    const spread = changed.size > 0 && this.news.spreading;
     this.drawn = { from, lookedAt };
     moved.clear();
-    return touched;
+    changed.clear();
+    return { nodes: spread ? null : touched, links: touched };
   }
 
   private drawMarks(frame: Frame, state: SessionState, arrangement: Arrangement): void {
@@ -170,11 +175,11 @@ export class Picture {
     const lettering = this.letter(scene, version, size, [...coveredBy(size, scene.detail, key), ...splits.boxes]);
     const until = performance.now() + CATCHING_UP;
     const touched = this.touched(frame, arrangement);
-    this.nodes.draw(scene, (node) => this.nodeLooks.of(node, lettering.words.get(node.spec.id) ?? null, lettering.places.get(node.spec.id)), frame.playhead.time, lettering.words.keys(), touched, until);
+    this.nodes.draw(scene, (node) => this.nodeLooks.of(node, lettering.words.get(node.spec.id) ?? null, lettering.places.get(node.spec.id)), frame.playhead.time, lettering.words.keys(), touched.nodes, until);
     lanes?.draw(size.width);
     search?.draw(scene);
     this.quorums.draw(scene, frame);
-    this.links.draw(scene, (link) => this.linkLooks.of(link, (id) => !splits.inSheet.has(id) && opening.delete(id)), splits.inSheet, touched, until);
+    this.links.draw(scene, (link) => this.linkLooks.of(link, (id) => !splits.inSheet.has(id) && opening.delete(id)), splits.inSheet, touched.links, until);
     cuts?.cracks.draw(splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
     this.links.drawTexts(lettering.costs);
     this.hearsay.draw(scene, frame);

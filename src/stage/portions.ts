@@ -20,6 +20,7 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
   private readonly layer: SVGGElement;
   private readonly create: (mark: Mark) => SVGGElement;
   private readonly list: Portion<Mark>[] = [];
+  private readonly places = new Map<string, number>();
   private camera = zoomIdentity;
   private drawMark: (element: SVGGElement, mark: Mark) => void = () => {};
 
@@ -37,6 +38,7 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
       const own = marks.slice(at * SIZE, (at + 1) * SIZE);
       if (own.length === portion.marks.length && own.every((mark, index) => mark === portion.marks[index])) return;
       portion.marks = own;
+      own.forEach(({ spec }, index) => this.places.set(spec.id, at * SIZE + index));
       portion.elements = select(portion.group)
         .selectChildren<SVGGElement, Mark>()
         .data(own, (mark) => mark.spec.id)
@@ -53,7 +55,8 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
   draw({ camera }: Scene, touched: ReadonlySet<string> | null, until: number, draw: (element: SVGGElement, mark: Mark) => void): void {
     this.camera = camera;
     this.drawMark = draw;
-    for (const portion of this.list) if (portion.camera === camera) this.drawPortion(portion, touched);
+    if (touched) for (const id of touched) this.drawOne(id);
+    else for (const portion of this.list) if (portion.camera === camera) this.drawPortion(portion);
     this.catchUp(until);
     for (const portion of this.list) if (portion.camera !== camera) portion.group.setAttribute('transform', fromTo(portion.camera, camera));
   }
@@ -62,7 +65,7 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
   catchUp(until: number): void {
     for (const portion of this.list) {
       if (portion.camera === this.camera) continue;
-      this.drawPortion(portion, null);
+      this.drawPortion(portion);
       portion.group.removeAttribute('transform');
       portion.camera = this.camera;
       if (performance.now() > until) return;
@@ -74,10 +77,17 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
     return this.list.some(({ camera }) => camera !== this.camera);
   }
 
-  private drawPortion({ elements, marks }: Portion<Mark>, touched: ReadonlySet<string> | null): void {
+  private drawOne(id: string): void {
+    const at = this.places.get(id) ?? -1;
+    const portion = this.list[Math.floor(at / SIZE)];
+    const [element, mark] = [this.element(at), portion?.marks[at % SIZE]];
+    if (element && mark && portion?.camera === this.camera) this.drawMark(element, mark);
+  }
+
+  private drawPortion({ elements, marks }: Portion<Mark>): void {
     elements.forEach((element, at) => {
       const mark = marks[at];
-      if (mark && touched?.has(mark.spec.id) !== false) this.drawMark(element, mark);
+      if (mark) this.drawMark(element, mark);
     });
   }
 

@@ -35,7 +35,7 @@ export function splitter(): (frame: Frame, state: Pick<SessionState, 'branches' 
     const inputs = [frame.links, branch, scene, version, apart, size];
     if (inputs.every((input, at) => input === seen[at])) return splits;
     seen = inputs;
-    splits = splitsOf(cutGroups(frame, branch), frame, scene, looks.islands, size);
+    splits = looks.apart ? splitsOf(cutGroups(frame, branch), frame, scene, looks.islands, size) : none;
     return splits;
   };
 }

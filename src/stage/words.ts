@@ -2,7 +2,7 @@ import type { NodeAt } from '../simulation/types.ts';
 import type { NodeId } from '../../workers/model/topology.ts';
 import { currentLanguage, translate } from '../i18n/text.ts';
 import type { SearchView } from '../search/kit.ts';
-import { labelsAll, type Detail } from './detail.ts';
+import type { Detail } from './detail.ts';
 import type { Looks } from './looks.ts';
 import { roleOf, roleText, type Block } from './roles.ts';
 import { saysOf } from './says.ts';
@@ -31,7 +31,6 @@ export class Words {
   /** The words beside a node, if any are to be seen. */
   of(node: NodeMark, detail: Detail): NodeWords | null {
     const { id } = node.spec;
-    if (!labelsAll(detail) && !this.looks.isLookedAt(id)) return null;
     const at = this.looks.nodeAt(id);
     if (at && node.inside && node.outline === 'disc') return this.ofRole(at, detail);
     const { search, attention } = this.looks;

@@ -24,7 +24,7 @@ export type KeptRun = {
 
 const KEY = 'netsplit.run';
 
-/** While something is dragged, it is written at most this often (ms). */
+/** What is dragged is written when it has been at rest for so long (ms). */
 const DRAGGING = 300;
 
 /** To write down a larger network takes long: a selection alone is not worth it, and the tab's own storage has time until the page is left. */
@@ -170,7 +170,10 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
     const done = now.branches !== before.branches || now.branch !== before.branch || (!isLarge && now.selection !== before.selection) || (before.playing && !now.playing);
     touched ||= done || now.positions !== before.positions;
     if (done) keep(false);
-    else if (now.positions !== before.positions || (now.idle && !before.idle)) timer ??= setTimeout(() => keep(false), DRAGGING);
+    else if (now.positions !== before.positions || (now.idle && !before.idle && timer === undefined)) {
+      clearTimeout(timer);
+      timer = setTimeout(() => keep(false), DRAGGING);
+    }
   };
   const stops = runs.map(({ store }) => store.subscribe(changed));
   const leave = (): void => keep(true);

@@ -50,6 +50,9 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
   );
 }
 
+/** The text node is kept: with a new one the browser would match selectors anew, up to the root. */
 function setText(element: HTMLElement | null, text: string): void {
-  if (element && element.textContent !== text) element.textContent = text;
+  const written = element?.firstChild;
+  if (!written) element?.append(text);
+  else if (written.nodeValue !== text) written.nodeValue = text;
 }
