@@ -1,16 +1,16 @@
 import { zoomIdentity, type ZoomTransform } from 'd3';
 import type { Reel } from '../../workers/contract.ts';
 import type { Scenario } from '../../workers/model/scenario.ts';
-import type { LinkSpec, NodeId } from '../../workers/model/topology.ts';
-import type { NodeKind } from '../../workers/model/looks.ts';
+import type { LinkSpec } from '../../workers/model/topology.ts';
 import type { Search } from '../../workers/model/view.ts';
 import { bringProblems } from '../i18n/text.ts';
 import { bring, insist } from '../kit/bring.ts';
-import { kindOf, kindOfNode, kindsIn, plainNode } from '../kit/views.ts';
 import type { Frame } from '../simulation/types.ts';
-import type { Camera, Insets } from './camera.ts';
+import type { Camera } from './camera.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX } from './detail.ts';
 import type { Point } from './geometry.ts';
+import { insetsOf } from './insets.ts';
+import { giveKinds, kindsOf, type Kinds } from './kinds.ts';
 import type * as LaneKit from './lanes/kit.ts';
 import type { SearchView } from '../search/kit.ts';
 import type { Layers, Size } from './layers.ts';
@@ -28,12 +28,6 @@ const PORTIONS_MAX = 40;
 const BESIDE = 60;
 /** A small network is not blown up beyond this many px a layout unit. */
 const CLOSEST = 3;
-/** Below this width (px) the edges are narrow. */
-const ROOMY_WIDTH = 560;
-/** Half of a stage beside an open drawer is lower than this (px): nodes stand between chips and tools, and nearer to the edges. */
-const LOW_HEIGHT = 320;
-/** Beside a disc stand its role, its log and a few words (px). */
-const BLOCK_ROOM = 200;
 /** Marks just beyond the edge count as seen (px). */
 const EDGE = 20;
 
@@ -74,7 +68,9 @@ export class Arrangement {
   private set = '';
   private kit: typeof LaneKit | null = null;
   /** What each node of the network is, as far as is known. */
-  private known: ReadonlyMap<NodeId, NodeKind> = new Map();
+  private known: Kinds = new Map();
+  /** The nodes as they were when their marks were given their kinds. */
+  private outlined: Frame['nodes'] = [];
   private stops: { layout: () => void; land: () => void; join: () => void } = { layout: () => {}, land: () => {}, join: () => {} };
 
   constructor(parts: ArrangementParts) {
@@ -130,7 +126,7 @@ export class Arrangement {
     const links = frame.links.map((link) => link.spec);
     const unplaced = nodes.filter((node) => !sheet.positions.has(node.id)).length;
     this.stops.layout();
-    this.known = this.kindsOf(frame);
+    this.known = kindsOf(frame.nodes, this.known, this.parts.reel(), this.parts.scenario());
     if (this.awaitsKit()) return;
     if ((!sheet.moved || !sheet.lanes) && this.layLanes(links)) {
       sheet.restore();
@@ -188,6 +184,7 @@ export class Arrangement {
 
   private takeUp(scene: Scene, first: boolean): void {
     this.scene = scene;
+    this.outlined = [];
     this.lanes = this.kit && this.parts.sheet.lanes ? (this.lanes ?? this.kit.mountLanes(this.parts.layers.nodes)) : null;
     scene.lanes = this.kit && this.parts.sheet.lanes ? this.kit.lanesOf(this.parts.sheet.lanes) : null;
     this.updateKinds();
@@ -224,35 +221,10 @@ export class Arrangement {
 
   /** @returns whether some node has got another outline. */
   private updateKinds(): boolean {
-    let changed = false;
-    for (const at of this.parts.frame()?.nodes ?? []) {
-      const mark = this.scene.node(at.spec.id);
-      // A machine that is down, or has not started yet, looks like what it will be.
-      const kind = at.processes.length > 0 ? kindOfNode(at.processes) : mark?.kind === plainNode ? (this.known.get(at.spec.id) ?? this.firstKind()) : mark?.kind;
-      if (!mark || !kind || mark.kind === kind) continue;
-      mark.kind = kind;
-      changed = true;
-    }
-    return changed;
-  }
-
-  /** What each node is, by what runs on it, or starts in what is loaded, or is to run on it. */
-  private kindsOf(frame: Frame): ReadonlyMap<NodeId, NodeKind> {
-    const starting = new Map((this.parts.reel()?.events ?? []).flatMap(({ process, view, node }): [NodeId, NodeKind][] => {
-      const kind = view && process !== null && kindOf({ process, view });
-      return kind && node !== null ? [[node, kind]] : [];
-    }));
-    const planned = kindsIn(this.parts.scenario());
-    return new Map(frame.nodes.flatMap((at): [NodeId, NodeKind][] => {
-      const kind = at.processes.length > 0 ? kindOfNode(at.processes) : (this.known.get(at.spec.id) ?? starting.get(at.spec.id) ?? planned.get(at.spec.id));
-      return kind ? [[at.spec.id, kind]] : [];
-    }));
-  }
-
-  /** What the first node is that starts in what is loaded. */
-  private firstKind(): NodeKind {
-    const first = this.parts.reel()?.events.find((event) => event.view);
-    return (first?.view && first.process !== null && kindOf({ process: first.process, view: first.view })) || plainNode;
+    const { nodes = [] } = this.parts.frame() ?? {};
+    const changed = nodes.filter((node, at) => node !== this.outlined[at]);
+    this.outlined = nodes;
+    return giveKinds(this.scene, changed, this.known, this.parts.reel());
   }
 
   /**
@@ -309,28 +281,12 @@ export class Arrangement {
       this.parts.camera().rest();
       return;
     }
-    this.parts.camera().fit(nodes.map((node) => node.home), this.insets(), nodes.length > LABELLED_MAX ? Infinity : CLOSEST);
+    this.parts.camera().fit(nodes.map((node) => node.home), insetsOf(this.scene, this.size, this.search), nodes.length > LABELLED_MAX ? Infinity : CLOSEST);
   }
 
   /** Shows some nodes, not too near. */
   fitTo(nodes: readonly NodeMark[]): void {
-    this.parts.camera().fit(nodes.map((node) => node.home), this.insets(), 4);
-  }
-
-  private insets(): Insets {
-    const narrow = this.size.width < ROOMY_WIDTH;
-    if (this.scene.lanes) return narrow ? { top: 64, right: 70, bottom: 30, left: 20 } : { top: 72, right: 158, bottom: 52, left: 70 };
-    if (this.search?.costSize) return narrow ? { top: 76, right: 44, bottom: 40, left: 44 } : { top: 110, right: 110, bottom: 130, left: 110 };
-    const discs = this.scene.nodes.filter(({ kind }) => kind.outline === 'disc');
-    if (narrow) return discs.length > 0 ? { top: 66, right: 44, bottom: 62, left: 44 } : { top: 68, right: 30, bottom: 34, left: 26 };
-    if (this.size.height < LOW_HEIGHT) return { top: 46, right: BLOCK_ROOM + 14, bottom: 64, left: BLOCK_ROOM + 14 };
-    const clients = this.leftmost()?.kind.end;
-    if (discs.length > 0) return { top: 84, right: BLOCK_ROOM, bottom: clients ? 130 : 100, left: clients ? 50 : BLOCK_ROOM };
-    return { top: 84, right: 124, bottom: 96, left: 76 };
-  }
-
-  private leftmost(): NodeMark | undefined {
-    return this.scene.nodes.toSorted((a, b) => a.home.x - b.home.x)[0];
+    this.parts.camera().fit(nodes.map((node) => node.home), insetsOf(this.scene, this.size, this.search), 4);
   }
 
   destroy(): void {
