@@ -43,6 +43,14 @@ describe('a network without coordinates', () => {
     expect(crossings.every((crossing) => crossing === null)).toBe(true);
   });
 
+  test.each([[10, 10], [20, 8]])('that is a grid of %i by %i is not folded', async (columns, rows) => {
+    const { nodes, links } = grid(columns, rows);
+    const { positions } = await laidOut(nodes, links);
+    const lines = links.map(({ ends }) => [positions.get(ends[0])!, positions.get(ends[1])!] as const);
+    const crossed = lines.filter((line) => lines.some((other) => new Set([...line, ...other]).size === 4 && crossSegments(...line, ...other) !== null));
+    expect(crossed).toHaveLength(0);
+  });
+
   test('has a place for each node of a network that does not hang together', async () => {
     const { positions } = await laidOut([node('a'), node('b'), node('c')], [link('a', 'b')]);
     expect([...positions.values()].every(({ x, y }) => Number.isFinite(x) && Number.isFinite(y))).toBe(true);

@@ -131,12 +131,32 @@ const TRIED_NODES = 40;
 
 /** Forces only pull a tangle tight, so the start decides: the one that comes to rest with fewer crossings. */
 function startOf(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[] {
-  if (nodes.length > TRIED_NODES) return scatter(nodes);
+  if (nodes.length > TRIED_NODES) return unfolded(nodes, links);
   const crossingsFrom = (start: Body[]): number => {
     forces(start, links).tick(300);
     return crossingsOf(start, links);
   };
   return crossingsFrom(circle(nodes, links)) < crossingsFrom(scatter(nodes)) ? circle(nodes, links) : scatter(nodes);
+}
+
+/** Length of a link at rest (layout units). */
+const LINK_LENGTH = 70;
+
+/** Each axis runs between two nodes that are many hops apart: a grid or a long backbone starts without folds. */
+function unfolded(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[] {
+  const neighbours = neighboursOf(links);
+  const hopsFromFarthest = (...others: readonly (readonly number[])[]): readonly number[] => {
+    const away = nodes.map((_, at) => others.reduce((product, hops) => product * hops[at]!, 1));
+    const hops = new Map([[nodes[away.indexOf(Math.max(...away))]!.id, 0]]);
+    for (const [id, count] of hops) for (const next of neighbours.get(id) ?? []) if (!hops.has(next)) hops.set(next, count + 1);
+    return nodes.map(({ id }) => hops.get(id) ?? 0);
+  };
+  const left = hopsFromFarthest(hopsFromFarthest());
+  const right = hopsFromFarthest(left);
+  const top = hopsFromFarthest(hopsFromFarthest(left, right));
+  const bottom = hopsFromFarthest(top);
+  // A little of the scatter keeps nodes with the same hops apart.
+  return scatter(nodes).map((body, at) => ({ ...body, x: body.x / 20 + (LINK_LENGTH / 2) * (left[at]! - right[at]!), y: body.y / 20 + (LINK_LENGTH / 2) * (top[at]! - bottom[at]!) }));
 }
 
 /** On a circle in the order of a walk along the links: a ring comes out as one. */
@@ -179,7 +199,7 @@ function forces(bodies: Body[], links: readonly LinkSpec[]): Simulation<Body, un
   return forceSimulation(bodies)
     .stop()
     .force('charge', forceManyBody<Body>().strength(-320).distanceMax(900))
-    .force('links', forceLink<Body, Wire>(wires).distance(70))
+    .force('links', forceLink<Body, Wire>(wires).distance(LINK_LENGTH))
     .force('apart', forceCollide<Body>(24))
     // Parts that hang together by nothing must not drift away from each other.
     .force('x', forceX<Body>().strength(0.035))
