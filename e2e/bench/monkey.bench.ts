@@ -8,6 +8,7 @@ import { expect, test, type CDPSession, type Page } from 'playwright/test';
 import { goal, table } from '../../workers/bench/table.ts';
 import { builtinScenarios } from '../../workers/protocols/registry.ts';
 import { drawsFrom } from '../../src/simulation/testing/tapes.ts';
+import { tasksWhile } from './tasks.ts';
 
 const SEED = Number(process.env['NETSPLIT_MONKEY_SEED'] ?? 1);
 const MINUTES = Number(process.env['NETSPLIT_MONKEY_MINUTES'] ?? 10);
@@ -75,22 +76,6 @@ async function deed({ page, draw, touch }: Walk): Promise<string> {
   }
 }
 
-/** Keeps the longest frame, as long as the page is there. */
-async function watchFrames(page: Page): Promise<void> {
-  await page.addInitScript(() => {
-    const look = (list: PerformanceObserverEntryList): void => {
-      for (const { duration } of list.getEntries()) document.documentElement.dataset['longest'] = String(Math.max(duration, Number(document.documentElement.dataset['longest'] ?? 0)));
-    };
-    new PerformanceObserver(look).observe({ type: 'longtask' });
-  });
-}
-
-const longest = (page: Page): Promise<number> => page.evaluate(() => {
-  const { longest: found = '0' } = document.documentElement.dataset;
-  delete document.documentElement.dataset['longest'];
-  return Number(found);
-});
-
 /** Opens a scenario of each family: what it loads of their words and looks stays in the page, however many runs follow. */
 async function seeFamilies(page: Page): Promise<void> {
   for (const { id } of new Map(builtinScenarios.map((scenario) => [scenario.family, scenario])).values()) {
@@ -108,52 +93,47 @@ async function memory(page: Page, session: CDPSession): Promise<number> {
   return (await session.send('Runtime.getHeapUsage')).usedSize;
 }
 
-test('a monkey', async ({ page }) => {
-  test.setTimeout((MINUTES + 3) * 60_000);
+/** What was done, and when it began (µs of the clock of tasks). */
+type Done = { readonly what: string; readonly began: number };
+
+const now = (): number => Number(process.hrtime.bigint() / 1000n);
+
+test('a monkey', async ({ browser, page }) => {
+  test.setTimeout((MINUTES + 5) * 60_000);
   const wrong: string[] = [];
   const slow: { readonly frame: number; readonly after: string }[] = [];
-  const done: string[] = [];
-  const lately = (): string => done.slice(-3).join('; ');
+  const done: Done[] = [];
+  const lately = (time = Infinity): string => done.filter(({ began }) => began <= time).slice(-3).map(({ what }) => what).join('; ');
   page.on('pageerror', (error) => wrong.push(`${error.message} after ${lately()}`));
   page.on('console', (message) => message.type() === 'error' && wrong.push(`${message.text()} after ${lately()}`));
   page.on('dialog', (dialog) => void dialog.dismiss());
-  await watchFrames(page);
   const session = await page.context().newCDPSession(page);
-  // The thread's own time: what other programs take meanwhile does not count.
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const busy = async (): Promise<number> => 1000 * ((await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')?.value ?? NaN);
   const draw = drawsFrom(SEED);
-  const walk: Walk = { page, draw, touch: session };
-  const open = async (): Promise<void> => {
-    const { id } = builtinScenarios[draw(builtinScenarios.length)]!;
-    done.push(id);
-    await page.goto(`#/${id}`);
-    await expect(page.locator('main')).toHaveAttribute('data-idle', /true|false/);
-  };
   await seeFamilies(page);
   const before = await memory(page, session);
   const end = performance.now() + MINUTES * 60_000;
-  let deeds = 0;
+  let most = 0;
   while (performance.now() < end) {
-    await open();
-    await longest(page);
-    for (let times = 0; times < DEEDS && performance.now() < end; times++) {
-      const start = await busy();
-      done.push(await deed(walk));
-      deeds += 1;
-      const frame = Math.min(await longest(page), (await busy()) - start);
-      if (frame > FRAME) slow.push({ frame, after: lately() });
+    const { id } = builtinScenarios[draw(builtinScenarios.length)]!;
+    const tasks = await tasksWhile(browser, page, async () => {
+      done.push({ began: now(), what: 'opening' });
+      await page.goto(`#/${id}`);
+      await expect(page.locator('main')).toHaveAttribute('data-idle', /true|false/);
+      for (let times = 0; times < DEEDS && performance.now() < end; times++) done.push({ began: now(), what: await deed({ page, draw, touch: session }) });
+    });
+    for (const { began, took } of tasks) {
+      most = Math.max(most, took);
+      if (took > FRAME) slow.push({ frame: took, after: `${lately(began)} (${id})` });
     }
   }
   const after = await memory(page, session);
-  const most = Math.max(0, ...slow.map(({ frame }) => frame));
   mkdirSync('build', { recursive: true });
   const rows = [
     ['errors', wrong.length, goal('none', wrong.length === 0)],
     ['frames over 100 ms', slow.length, goal('none', slow.length === 0)],
-    ['longest of them, ms', most, ''],
+    ['longest frame, ms', most, ''],
     ['memory afterwards ÷ before', after / before, goal('≤ 1.2', after <= GROWTH * before)],
   ] as const;
   const told = [...wrong, ...slow.toSorted((a, b) => b.frame - a.frame).slice(0, 20).map((each) => `${each.frame.toFixed(0)} ms after ${each.after}`)];
-  writeFileSync('build/bench-monkey.md', `## A monkey (seed ${SEED}, ${deeds} deeds)\n\n${table(['what', 'measured', 'goal'], rows)}\n${told.map((line) => `\n- ${line}`).join('')}\n`);
+  writeFileSync('build/bench-monkey.md', `## A monkey (seed ${SEED}, ${done.length} deeds)\n\n${table(['what', 'measured', 'goal'], rows)}\n${told.map((line) => `\n- ${line}`).join('')}\n`);
 });

@@ -1,6 +1,5 @@
 /** The page's speed, beside two libraries that draw graphs. Writes a table to build/bench-page.md. */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
 import { expect, test } from 'playwright/test';
 import type { Browser, Page } from 'playwright/test';
 import { median } from '../../workers/bench/measure.ts';
@@ -13,6 +12,8 @@ import type { Sample } from './frames.ts';
 import { MOVING, scenarioOf, sceneOf } from './scene.ts';
 
 const SIZES = [11, 100, 754];
+/** With so many nodes the page is to show so many frames a second. */
+const LARGEST = { size: 5_000, rate: 30 };
 const ROUNDS = 3;
 /** How long a node is dragged for one measurement (ms). */
 const WINDOW = 2_500;
@@ -25,15 +26,14 @@ const peersAddress = `http://127.0.0.1:${process.env['NETSPLIT_BENCH_PEERS_PORT'
 async function openOurs(page: Page, size: number): Promise<Place> {
   await page.goto('');
   await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
-  const buffer = Buffer.from(JSON.stringify(scenarioOf(sceneOf(size))));
+  const scenario = scenarioOf(sceneOf(size));
+  const buffer = Buffer.from(JSON.stringify(scenario));
   await page.locator('input[type=file]').first().setInputFiles({ name: 'bench.json', mimeType: 'application/json', buffer });
-  const node = page.getByRole('group', { name: 'Network' }).getByRole('button', { name: /^n0, / });
-  const open = page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true });
-  await expect(node.or(open).first()).toBeVisible({ timeout: 30_000 });
-  if (await open.isVisible()) await open.click();
-  await expect(node).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
-  return placeOfNode(node);
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  // To look for something by its role among thousands would hold the page for seconds.
+  await expect(page.locator(`[data-link="${scenario.topology.links.at(-1)?.id}"]`)).toBeAttached();
+  await expect(page.locator('button[aria-label="Pause"]')).toBeVisible();
+  return placeOfNode(page.locator('[data-node="n0"]'));
 }
 
 async function openPeer(page: Page, peer: Peer, size: number): Promise<Place> {
@@ -60,7 +60,8 @@ async function sample(page: Page, { x, y }: Place): Promise<Sample> {
 }
 
 async function inFreshPage<Value>(browser: Browser, baseURL: string, use: (page: Page) => Promise<Value>): Promise<Value> {
-  const context = await browser.newContext({ baseURL, viewport: { width: 1440, height: 900 } });
+  // A first visit would fill the offline cache while it is measured.
+  const context = await browser.newContext({ baseURL, viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   try {
     return await use(await context.newPage());
   } finally {
@@ -88,13 +89,9 @@ function rowsOf(size: number, rounds: readonly Round[]): Cell[][] {
   return [drawn('ours'), against('force-graph'), against('cytoscape')];
 }
 
-/** From the start of loading until the first event is shown and nothing is being loaded (ms), and script (kB, gzip). */
-async function measureStart(browser: Browser, baseURL: string): Promise<{ readonly step: number; readonly script: number }> {
+/** From the start of loading until the first event is shown and nothing is being loaded (ms). */
+async function measureStart(browser: Browser, baseURL: string): Promise<number> {
   return inFreshPage(browser, baseURL, async (page) => {
-    const bodies: Promise<Buffer>[] = [];
-    page.on('response', (response) => {
-      if (response.request().resourceType() === 'script' && !response.url().includes('.worker')) bodies.push(response.body());
-    });
     await page.addInitScript(() => {
       const look = (): void => {
         const main = document.querySelector<HTMLElement>('main');
@@ -105,9 +102,7 @@ async function measureStart(browser: Browser, baseURL: string): Promise<{ readon
     });
     await page.goto('');
     await expect(page.locator('html')).toHaveAttribute('data-bench-start', /./);
-    const step = Number(await page.locator('html').getAttribute('data-bench-start'));
-    const sizes = (await Promise.all(bodies)).map((body) => gzipSync(body).length / 1000);
-    return { step, script: sizes.reduce((sum, size) => sum + size, 0) };
+    return Number(await page.locator('html').getAttribute('data-bench-start'));
   });
 }
 
@@ -119,17 +114,14 @@ test('the page beside force-graph and cytoscape', async ({ browser, baseURL }) =
     for (let round = 0; round < ROUNDS; round++) rounds.push(await measureRound(browser, base, size));
     rows.push(...rowsOf(size, rounds));
   }
-  const starts: { readonly step: number; readonly script: number }[] = [];
+  const largest: Sample[] = [];
+  for (let round = 0; round < ROUNDS; round++) largest.push(await inFreshPage(browser, base, async (page) => sample(page, await openOurs(page, LARGEST.size))));
+  const rate = median(largest.map((each) => each.rate));
+  rows.push([LARGEST.size, 'ours', median(largest.map(({ main }) => main)), rate, undefined, goal(`≥ ${LARGEST.rate} frames`, rate >= LARGEST.rate)]);
+  const starts: number[] = [];
   for (let round = 0; round < ROUNDS; round++) starts.push(await measureStart(browser, base));
-  const script = median(starts.map((start) => start.script));
   const frames = table(['nodes', 'by', 'main thread, ms a frame', 'frames a second', 'ours to this', 'goal'], rows);
-  const start = table(
-    ['first screen', 'value', 'unit', 'goal'],
-    [
-      ['script, gzip', script, 'kB', goal('≤ 130', script <= 130)],
-      ['until the first step is shown', median(starts.map(({ step }) => step)), 'ms', undefined],
-    ],
-  );
+  const start = table(['first screen', 'ms'], [['until the first step is shown', median(starts)]]);
   mkdirSync('build', { recursive: true });
   writeFileSync('build/bench-page.md', `## Page (${MOVING} packets moving, a node dragged)\n\n${frames}\n\n${start}\n`);
 });

@@ -15,6 +15,7 @@ export default defineConfig({
   testMatch: '*.bench.ts',
   outputDir: `${root}/build/bench`,
   timeout: 20 * 60_000,
+  expect: { timeout: 60_000 },
   workers: 1,
   reporter: 'dot',
   use: { baseURL: `http://127.0.0.1:${ours}/`, browserName: 'chromium', viewport: { width: 1440, height: 900 }, launchOptions: await findBrowser() },

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import type { Browser, Page } from 'playwright/test';
 
-type TraceEvent = { readonly name: string; readonly ph: string; readonly pid: number; readonly tid: number; readonly dur?: number; readonly tdur?: number; readonly args: { readonly name?: string } };
+type TraceEvent = { readonly name: string; readonly ph: string; readonly pid: number; readonly tid: number; readonly ts: number; readonly dur?: number; readonly tdur?: number; readonly args: { readonly name?: string } };
 
 /** What follows from a deed is over after so many frames. */
 const SETTLING = 90;
@@ -13,15 +13,23 @@ async function paintFrames(page: Page, count: number): Promise<void> {
   }, count);
 }
 
-/** @returns the longest task of the main thread while `deed` is done, and what follows from it (ms of the thread's own time: what other programs take does not count). */
-export async function longestTask(browser: Browser, page: Page, deed: () => Promise<void>): Promise<number> {
+/** When it began (µs of the system's monotonic clock), and how long it took (ms of the thread's own time: what other programs take does not count). */
+export type Task = { readonly began: number; readonly took: number };
+
+/** @returns the tasks of the main thread while `deed` is done, and what follows from it. */
+export async function tasksWhile(browser: Browser, page: Page, deed: () => Promise<void>): Promise<readonly Task[]> {
   await browser.startTracing(page, { categories: ['toplevel'] });
   await deed();
   await paintFrames(page, SETTLING);
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as { readonly traceEvents: readonly TraceEvent[] };
   const mains = traceEvents.filter(({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain');
   const tasks = traceEvents.filter(({ name, ph, pid, tid }) => name === 'ThreadControllerImpl::RunTask' && ph === 'X' && mains.some((main) => main.pid === pid && main.tid === tid));
-  return Math.max(0, ...tasks.map(({ dur = 0, tdur = dur }) => tdur / 1000));
+  return tasks.map(({ ts, dur = 0, tdur = dur }) => ({ began: ts, took: tdur / 1000 }));
+}
+
+/** @returns how long the longest of them took (ms). */
+export async function longestTask(browser: Browser, page: Page, deed: () => Promise<void>): Promise<number> {
+  return (await tasksWhile(browser, page, deed)).reduce((most, { took }) => Math.max(most, took), 0);
 }
 
 /** The memory of the largest page that is open (MB). */
