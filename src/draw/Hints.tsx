@@ -10,13 +10,14 @@ export function Hints({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const touch = useMedia(TOUCH);
   const frame = useFrame(session);
-  if (!frame || frame.playhead.event !== -1 || frame.nodes.length === 0) return null;
+  if (!frame || frame.playhead.event !== -1) return null;
   const { nodes, links } = frame;
   const written = nodes.some(({ spec }) => spec.label !== spec.id) || links.some(({ state }) => state.directions[0].cost !== 1);
   const hints = [
-    ...(links.length === 0 ? ['link'] : []),
-    ...(nodes.length < 2 ? ['node'] : []),
-    ...(written ? [] : ['write']),
+    ...(nodes.length === 1 ? ['node'] : []),
+    ...(nodes.length > 0 && links.length === 0 ? ['link'] : []),
+    ...(nodes.length > 0 && !written ? ['write'] : []),
+    ...(links.length === 0 && !touch ? ['keys'] : []),
   ];
   return (
     <ul className="hints">

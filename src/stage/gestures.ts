@@ -37,6 +37,8 @@ export function mountGestures(context: StageContext): Gestures {
   let pressTimer: ReturnType<typeof setTimeout> | undefined;
   /** The last tap of a finger. */
   let tapped: { readonly at: Point; readonly time: number } | null = null;
+  /** What the last two presses were on. */
+  let pressed: readonly [Under, Under] = [null, null];
   /** When a finger was put down last. */
   let touched = -Infinity;
   /** The pointer is down on something, or with a tool: the camera has no part in it. */
@@ -60,6 +62,7 @@ export function mountGestures(context: StageContext): Gestures {
     if (event.button !== 0 || !event.isPrimary || isControl(event.target)) return;
     const at = place(event);
     const thing = under(context, event.target, at, coarse(event));
+    pressed = [pressed[1], thing];
     const does = begin(context, thing, at, { shift: event.shiftKey, finger: coarse(event) });
     gesture = { pointer: event.pointerId, start: at, does, moved: false };
     if (coarse(event)) {
@@ -124,7 +127,8 @@ export function mountGestures(context: StageContext): Gestures {
     // What is pressed has the pointer: the stage is told of the second click, whatever lies there.
     const target = document.elementFromPoint(event.clientX, event.clientY);
     if (isControl(target) || context.tool() !== 'select') return;
-    const thing = selectionOf(under(context, target, place(event), false));
+    // The first click opens the inspector, which moves the network from under the second.
+    const thing = selectionOf(pressed[0]);
     if (!thing) context.addNode(place(event));
     else context.write(thing);
   };

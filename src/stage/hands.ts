@@ -4,7 +4,7 @@ import type { LinkId, NodeId } from '../../workers/model/topology.ts';
 import { translate } from '../i18n/text.ts';
 import type { StageContext } from './context.ts';
 import { cutPosition, strokeDeed } from './deeds.ts';
-import { crossing, nearestOn, type Point } from './geometry.ts';
+import { crossing, nearestOn, rimPoint, type Point } from './geometry.ts';
 import type { Gesture } from './gestures.ts';
 import type { NodeMark } from './scene.ts';
 import { cutOf } from '../simulation/connection.ts';
@@ -16,16 +16,26 @@ export { grabPacket } from './grab.ts';
 /** A new link from a node's rim to another node. */
 export function drawWire(context: StageContext, from: NodeId): Gesture {
   const { over } = context;
-  const start = context.scene().node(from)?.box;
+  const start = context.scene().node(from);
+  const stop = (): void => {
+    over.wire(null);
+    over.tip(null);
+  };
   return {
-    move: (at) => over.wire(start ?? null, at),
+    move: (at) => {
+      if (!start) return;
+      const target = nodeAt(context, at);
+      if (target === start) return stop();
+      over.wire(rimPoint(start.box, target?.box ?? at, start.round), target ? rimPoint(target.box, start.box, target.round) : at);
+      over.tip(target ? at : null, translate('draw.wire', { from: start.spec.label, to: target?.spec.label ?? '' }), translate('draw.wire.then'));
+    },
     end: (at, moved) => {
-      over.wire(null);
+      stop();
       const target = moved ? nodeAt(context, at) : undefined;
       if (target && target.spec.id !== from) context.addLink(from, target.spec.id);
       else if (!moved) context.session.select({ kind: 'node', id: from });
     },
-    cancel: () => over.wire(null),
+    cancel: stop,
   };
 }
 

@@ -2,11 +2,11 @@ import type { Selection } from '../simulation/types.ts';
 import type { PacketId } from '../../workers/model/packet.ts';
 import type { LinkId, NodeId } from '../../workers/model/topology.ts';
 import type { StageContext } from './context.ts';
-import type { Point } from './geometry.ts';
+import { distance, type Point } from './geometry.ts';
 
 /** How near to a packet's middle one must point, with a mouse and with a finger (px). */
 const PACKET_REACH = 14;
-const PACKET_REACH_COARSE = 22;
+const FINGER_REACH = 22;
 
 /** What is under the pointer. A rim is a node's edge, from which a link is drawn. */
 /** A crack through the sheet goes by the key of the cuts that it belongs to. */
@@ -25,10 +25,16 @@ export function under(context: StageContext, target: EventTarget | null, at: Poi
   const node = element?.closest<SVGGElement>('[data-node]');
   const onRim = element?.classList.contains('rim') ?? false;
   // A packet on its way wins over the link under it, but a node wins over a packet that is about to arrive.
-  const packet = node && !onRim ? null : context.packets.at(at, coarse ? PACKET_REACH_COARSE : PACKET_REACH);
+  const packet = node && !onRim ? null : context.packets.at(at, coarse ? FINGER_REACH : PACKET_REACH);
   if (packet) return { kind: 'packet', id: packet.packet };
   if (node) return { kind: onRim && !coarse ? 'rim' : 'node', id: node.dataset['node'] ?? '' };
-  return lineUnder(element);
+  return lineUnder(element) ?? (coarse ? nodeNear(context, at) : null);
+}
+
+/** However small a node is drawn, a finger finds it. */
+function nodeNear(context: StageContext, at: Point): Under {
+  const [near] = context.scene().nodes.filter(({ box }) => distance(box, at) <= FINGER_REACH).sort((a, b) => distance(a.box, at) - distance(b.box, at));
+  return near ? { kind: 'node', id: near.spec.id } : null;
 }
 
 function lineUnder(element: Element | null): Under {

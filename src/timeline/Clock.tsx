@@ -24,7 +24,7 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       setText(seconds.current, formatInstant(time).replace(' s', ''));
       if (event === shown) return;
       shown = event;
-      const places = { step: formatCount(event), last: formatCount(Math.max(event, events - 1)) };
+      const places = { step: formatCount(event), last: formatCount(Math.max(0, event, events - 1)) };
       setText(long.current, event < 0 ? text('timeline.step.start') : text('timeline.step', places));
       setText(short.current, event < 0 ? `– / ${places.last}` : text('timeline.step.short', places));
     };
