@@ -4,7 +4,7 @@ import './search.css';
 import type { LinkId, LinkSpec, NodeId } from '../../workers/model/topology.ts';
 import type { Search, SearchedNode } from '../../workers/model/view.ts';
 import { translate } from '../i18n/text.ts';
-import type { Layers } from '../stage/layers.ts';
+import type { Layers, Size } from '../stage/layers.ts';
 import type { MarkSize, NodeMark, Scene } from '../stage/scene.ts';
 import { drawFaces } from './faces.ts';
 import { lengthText, ordinal } from './said.ts';
@@ -16,7 +16,7 @@ export type SearchView = {
   /** What is drawn: another object with every step. */
   readonly search: Search;
   /** Takes the room that there is. */
-  resize(nodes: number, width: number): void;
+  resize(nodes: readonly NodeMark[], scale: number, stage: Size): void;
   /** Draws what stands in the nodes, and the link that is being tried. */
   draw(scene: Scene): void;
   /** Size of the letters on links, where nodes have their distances written in them (px); null elsewhere. */
@@ -40,6 +40,7 @@ export function mountSearch({ links, nodes }: Pick<Layers, 'links' | 'nodes'>): 
   const faces = select(nodes).append('g').attr('class', 'faces').attr('aria-hidden', 'true');
   let view: SearchView | null = null;
   let size: FaceSize | null = null;
+  let room: Size = { width: 0, height: 0 };
   return (search) => {
     if (search === null) {
       for (const layer of [tried, faces]) layer.selectChildren().remove();
@@ -48,11 +49,12 @@ export function mountSearch({ links, nodes }: Pick<Layers, 'links' | 'nodes'>): 
       view = {
         ...wordsOf(search, () => size),
         search,
-        resize(count, width) {
-          size = faceSize(count, width);
+        resize(marks, scale, stage) {
+          size = faceSize(marks, scale, stage.width);
+          room = stage;
         },
         draw(scene) {
-          drawTried(tried, scene, search, size);
+          drawTried(tried, scene, search, size, room);
           drawFaces(faces, scene, search, size);
         },
         get costSize() {

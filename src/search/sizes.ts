@@ -1,4 +1,4 @@
-import { textWidth } from '../stage/geometry.ts';
+import { anyOverlap, textWidth } from '../stage/geometry.ts';
 import type { MarkSize, NodeMark } from '../stage/scene.ts';
 
 /** How large a node is drawn that has its distance written in it (px). */
@@ -22,11 +22,21 @@ const MIDDLE_FROM = 700;
 const FEW = 12;
 const SOME = 24;
 
-/** Null where distances have no room in the nodes. */
-export function faceSize(nodes: number, width: number): FaceSize | null {
-  if (nodes > SOME || (nodes > FEW && width < MIDDLE_FROM)) return null;
-  if (nodes > FEW || width < MIDDLE_FROM) return small;
-  return width < LARGE_FROM ? middle : large;
+/** Between two nodes there is at least so much of their link to see (px). */
+const APART = 16;
+
+/**
+ * The largest at which no node covers another; null where distances have no room in the nodes.
+ * @param scale px of a layout unit
+ */
+export function faceSize(nodes: readonly NodeMark[], scale: number, width: number): FaceSize | null {
+  if (nodes.length > SOME || (nodes.length > FEW && width < MIDDLE_FROM)) return null;
+  if (nodes.length > FEW || width < MIDDLE_FROM) return small;
+  const fits = (size: FaceSize): boolean => !anyOverlap(nodes.map((node) => {
+    const { halfWidth, halfHeight } = sizeOfFace(node, size);
+    return { x: node.home.x * scale, y: node.home.y * scale, halfWidth: halfWidth + APART / 2, halfHeight: halfHeight + APART / 2 };
+  }));
+  return (width < LARGE_FROM ? [middle] : [large, middle]).find(fits) ?? small;
 }
 
 /** A long label makes its box wider. */

@@ -2,6 +2,7 @@ import { select, type Selection } from 'd3-selection';
 import type { Search, TriedLink } from '../../workers/model/view.ts';
 import { translate } from '../i18n/text.ts';
 import { angleAt, lengthOf, overlap, pathOf, piece, pointAt, textWidth, type Box, type Curve } from '../stage/geometry.ts';
+import type { Size } from '../stage/layers.ts';
 import type { LinkMark, Scene } from '../stage/scene.ts';
 import { lengthText } from './said.ts';
 import type { FaceSize } from './sizes.ts';
@@ -12,7 +13,7 @@ type Group = Selection<SVGGElement, unknown, null, undefined>;
 const HEAD = { large: [22, 13], middle: [20, 12], small: [14, 8] } as const;
 
 /** Draws the link that is being tried as an arrow, with its sum beside it, and strikes out what is given up for it. */
-export function drawTried(layer: Group, scene: Scene, { tried }: Search, size: FaceSize | null): void {
+export function drawTried(layer: Group, scene: Scene, { tried }: Search, size: FaceSize | null, room: Size): void {
   layer.selectChildren().remove();
   const link = tried && scene.link(tried.link);
   if (!tried || !link) return;
@@ -30,7 +31,7 @@ export function drawTried(layer: Group, scene: Scene, { tried }: Search, size: F
   layer.append('path').attr('class', 'arrowhead').attr('d', `M0 0L${-length} ${half}V${-half}z`)
     .attr('transform', `translate(${tip.x.toFixed(1)} ${tip.y.toFixed(1)}) rotate(${((angle * 180) / Math.PI).toFixed(1)})`);
   if (tried.outcome === 'refused') strike(layer, link, forward ? 0.8 : 0.2);
-  if (size) drawSum(layer, scene, tried, link, size);
+  if (size) drawSum(layer, scene, tried, link, size, room);
 }
 
 /** A stroke across a link: this way is given up. */
@@ -60,14 +61,14 @@ function partsOf({ distance, cost, sum, known, outcome }: TriedLink, from: strin
 /** Letters of the numbers and of the words below them (px). */
 const LETTERS = { large: [29, 13], middle: [24, 12], small: [16, 0] } as const;
 
-function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize): void {
+function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize, room: Size): void {
   const [letters, words] = LETTERS[name];
   const parts = partsOf(tried, scene.node(tried.from)?.spec.label ?? '', scene.node(tried.to)?.spec.label ?? '');
   const gap = letters * 0.4;
   const widths = parts.map(({ text, unit }) => Math.max(textWidth(text, letters, true), words ? textWidth(unit, words) : 0));
   const halfWidth = (widths.reduce((sum, width) => sum + width + gap, gap)) / 2;
   const halfHeight = words ? letters * 0.85 + words * 0.55 : letters * 0.85;
-  const { x, y } = placeOnLink(link.curve, { halfWidth, halfHeight }, scene);
+  const { x, y } = placeOnLink(link.curve, { halfWidth, halfHeight }, scene, room);
   const group = select(layer.append('g').attr('class', 'sum').attr('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`).node()!);
   group.append('rect').attr('x', -halfWidth).attr('y', -halfHeight).attr('width', 2 * halfWidth).attr('height', 2 * halfHeight).attr('rx', 10);
   const baseline = words ? letters * 0.35 - words * 0.6 : letters * 0.35;
@@ -88,13 +89,13 @@ function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, {
 const WORDS = 115;
 const LINE = 22;
 
-/** Where on the link, or just beside it, the sum covers least of the nodes. */
-function placeOnLink(curve: Curve, size: Pick<Box, 'halfWidth' | 'halfHeight'>, { nodes }: Scene): Box {
+/** Where on the link, or just beside it, the sum covers least of the nodes; never beyond the stage's sides. */
+function placeOnLink(curve: Curve, size: Pick<Box, 'halfWidth' | 'halfHeight'>, { nodes }: Scene, { width }: Size): Box {
   const below = size.halfHeight + 12;
   const aside = size.halfWidth + 14;
   const places = [0.5, 0.42, 0.58, 0.34, 0.66].flatMap((at) => {
     const { x, y } = pointAt(curve, at);
-    return [[0, 0], [0, -below], [0, below], [-aside, 0], [aside, 0]].map(([dx = 0, dy = 0]): Box => ({ ...size, x: x + dx, y: y + dy }));
+    return [[0, 0], [0, -below], [0, below], [-aside, 0], [aside, 0]].map(([dx = 0, dy = 0]): Box => ({ ...size, x: Math.max(size.halfWidth + 4, Math.min(width - size.halfWidth - 4, x + dx)), y: y + dy }));
   });
   // The few words beside a node are in the way too, though much less than the node itself.
   const covered = (place: Box): number => nodes.reduce((sum, { box }) => sum + 50 * overlap(place, box) + overlap(place, { ...box, halfWidth: box.halfWidth + WORDS, halfHeight: box.halfHeight + LINE }), 0);

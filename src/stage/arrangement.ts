@@ -8,7 +8,7 @@ import { bring, insist } from '../kit/bring.ts';
 import type { Frame } from '../simulation/types.ts';
 import type { Camera } from './camera.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX } from './detail.ts';
-import type { Point } from './geometry.ts';
+import { anyOverlap, type Point } from './geometry.ts';
 import { insetsOf } from './insets.ts';
 import { giveKinds, kindsOf, type Kinds } from './kinds.ts';
 import type * as LaneKit from './lanes/kit.ts';
@@ -252,16 +252,27 @@ export class Arrangement {
     this.placed = transform;
     this.parts.layers.all.style.transform = '';
     // A small network keeps its detail, however near one goes; of a large one, as much as can be seen counts.
-    const seen = nodes.length <= LABELLED_MAX ? nodes.length : nodes.filter(({ home }) => this.isInView(transform.applyX(home.x), transform.applyY(home.y))).length;
+    const seen = nodes.length <= LABELLED_MAX ? nodes.length : nodes.filter((node) => this.isInView(node, EDGE)).length;
     this.scene.detail = this.scene.lanes?.scaled(transform.k) ?? detailFor(Math.max(seen, 1), this.size.width, this.size.height);
-    this.search?.resize(nodes.length, this.size.width);
+    this.search?.resize(nodes, transform.k, this.size);
     this.scene.faces = this.search;
     this.scene.place(transform);
+    // Labels give way before one node covers another.
+    if (this.scene.detail === 'full' && !this.scene.lanes && !this.parts.sheet.moved && anyOverlap(nodes.map(({ box, round, disc }) => (round ? { ...box, halfWidth: disc, halfHeight: disc } : box)))) {
+      this.scene.detail = 'compact';
+      this.scene.place(transform);
+    }
     this.parts.layers.land.setAttribute('transform', transform.toString());
   }
 
-  private isInView(x: number, y: number): boolean {
-    return x > -EDGE && y > -EDGE && x < this.size.width + EDGE && y < this.size.height + EDGE;
+  /** Whether no node is cut off by the edge. */
+  get showsAll(): boolean {
+    return this.scene.nodes.every((node) => this.isInView(node, -node.box.halfWidth));
+  }
+
+  private isInView({ home }: NodeMark, beyond: number): boolean {
+    const [x, y] = this.parts.camera().transform.apply([home.x, home.y]);
+    return x > -beyond && y > -beyond && x < this.size.width + beyond && y < this.size.height + beyond;
   }
 
   move(node: NodeMark, home: Point): void {

@@ -247,9 +247,15 @@ export function textWidth(text: string, size: number, bold = false): number {
   let units = 0;
   for (const character of text) {
     if (character > '⺀') units += 1;
+    else if (/[mwMW]/.test(character)) units += 0.87;
     else if (character >= 'A' && character <= 'Z') units += 0.68;
     else if (/[il.,:;|' ]/.test(character)) units += 0.3;
     else units += 0.57;
   }
   return units * size * (bold ? 1.06 : 1);
+}
+
+/** Whether one of a few boxes lies on another. */
+export function anyOverlap(boxes: readonly Box[]): boolean {
+  return boxes.some((box, at) => boxes.slice(0, at).some((other) => overlap(box, other) > 0));
 }

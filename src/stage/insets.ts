@@ -7,6 +7,8 @@ import type { Scene } from './scene.ts';
 const ROOMY_WIDTH = 560;
 /** Half of a stage beside an open drawer is lower than this (px): nodes stand between chips and tools, and nearer to the edges. */
 const LOW_HEIGHT = 320;
+/** A stage above an open drawer on a laptop is lower than this (px): its margins would take half of it. */
+const SHORT_HEIGHT = 420;
 /** Beside a disc stand its role, its log and a few words (px). */
 const BLOCK_ROOM = 200;
 
@@ -14,11 +16,12 @@ const BLOCK_ROOM = 200;
 export function insetsOf(scene: Scene, size: Size, search: SearchView | null): Insets {
   const narrow = size.width < ROOMY_WIDTH;
   if (scene.lanes) return narrow ? { top: 64, right: 70, bottom: 30, left: 20 } : { top: 72, right: 158, bottom: 52, left: 70 };
-  if (search?.costSize) return narrow ? { top: 76, right: 44, bottom: 40, left: 44 } : { top: 110, right: 110, bottom: 130, left: 110 };
+  const short = size.height < SHORT_HEIGHT;
+  if (search?.costSize) return narrow ? { top: 76, right: 44, bottom: 40, left: 44 } : { top: short ? 66 : 110, right: 110, bottom: short ? 100 : 130, left: 110 };
   const discs = scene.nodes.filter(({ kind }) => kind.outline === 'disc');
-  if (narrow) return discs.length > 0 ? { top: 66, right: 44, bottom: 62, left: 44 } : { top: 68, right: 30, bottom: 34, left: 26 };
+  if (narrow) return discs.length > 0 ? { top: 66, right: 44, bottom: 62, left: 44 } : { top: 68, right: 30, bottom: 46, left: 26 };
   if (size.height < LOW_HEIGHT) return { top: 46, right: BLOCK_ROOM + 14, bottom: 64, left: BLOCK_ROOM + 14 };
   const clients = scene.nodes.toSorted((a, b) => a.home.x - b.home.x)[0]?.kind.end;
   if (discs.length > 0) return { top: 84, right: BLOCK_ROOM, bottom: clients ? 130 : 100, left: clients ? 50 : BLOCK_ROOM };
-  return { top: 84, right: 124, bottom: 96, left: 76 };
+  return { top: short ? 58 : 84, right: 124, bottom: short ? 74 : 96, left: 76 };
 }

@@ -14,6 +14,8 @@ import { Words, type NodeWords } from './words.ts';
 const COST_SIZE = 11;
 /** Beyond this many links there is no room for their costs. */
 const PRICED_MAX = 60;
+/** So few have room for them even on a phone. */
+const PRICED_ALWAYS = 10;
 
 /** All words on the sheet, and where they stand. */
 export type Lettering = {
@@ -35,7 +37,7 @@ export function letterer(looks: Looks): (scene: Scene, version: number, size: { 
       const said = spoken.of(node, scene.detail);
       if (said) words.set(node.spec.id, said);
     }
-    const roomy = scene.detail === 'full' || scene.faces?.costSize;
+    const roomy = scene.detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
     const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, looks) : [];
     const nextKey = `${version}|${looks.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? id : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, looks)}`;
     if (lettering && nextKey === key) return { ...lettering, words };

@@ -127,12 +127,12 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     const { clientWidth: width, clientHeight: height } = root;
     const before = arrangement.size;
     if (destroyed || width === 0 || height === 0 || (width === before.width && height === before.height)) return;
-    const wasFitted = camera.fitted;
+    const [wasFitted, showedAll] = [camera.fitted, arrangement.showsAll];
     arrangement.size = { width, height };
     resizing = true;
     picture.packets.resize(width, height);
     camera.resize(width, height);
-    if (wasFitted) arrangement.fit();
+    if (wasFitted || (showedAll && !arrangement.showsAll)) arrangement.fit();
     resizing = false;
     arrangement.place();
     redraw();
@@ -145,11 +145,13 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   // To put a thousand marks elsewhere is a task of its own; the browser finishes the picture that it is making before.
   const sizes = new ResizeObserver(() => (arrangement.scene.nodes.length > BOXED_MAX ? void setTimeout(resize) : resize()));
   sizes.observe(root);
+  const listening = new AbortController();
+  const once = { once: true, signal: listening.signal };
   // Whoever lays a hand on the network may cut it: what that needs is there before it is seen.
-  for (const sign of ['pointerenter', 'focusin']) root.addEventListener(sign, loadHands, { once: true });
+  for (const sign of ['pointerenter', 'focusin']) root.addEventListener(sign, loadHands, once);
   // On a sheet the first thing that anybody does is to draw.
   if (store.getState().info.scenario.runs) loadHands();
-  root.addEventListener('pointerdown', () => picture.loadCuts(), { once: true });
+  root.addEventListener('pointerdown', () => picture.loadCuts(), once);
   const stopFrames = player.onFrame(draw);
   const stopStore = store.subscribe((state, before) => {
     if (state.tool !== before.tool) root.dataset['tool'] = state.tool;
@@ -179,6 +181,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
       arrangement.destroy();
       camera.destroy();
       sizes.disconnect();
+      listening.abort();
       root.replaceChildren();
     },
   };

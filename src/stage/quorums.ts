@@ -10,6 +10,9 @@ import type { DrawnLayer } from './late-layer.ts';
 const MARGIN = 18;
 /** Between the outline and its name (px). */
 const NAME_GAP = 6;
+/** Chips lie over the stage down to here: a name there stands so much lower, inside its outline (px). */
+const CHIPS = 50;
+const INSIDE = 24;
 
 /** `name`: what is written beside the outline. */
 type Quorum = { readonly of: string; readonly members: readonly NodeId[]; readonly name?: string };
@@ -36,7 +39,8 @@ function groupsIn(frame: Frame): readonly Quorum[] {
 /** Where the name of a group stands: above its topmost node, the left one of several. */
 function nameAt(places: readonly Point[], distance: number): Point {
   const top = places.reduce((best, place) => (place.y < best.y || (place.y === best.y && place.x < best.x) ? place : best));
-  return { x: top.x, y: top.y - distance - NAME_GAP };
+  const above = top.y - distance - NAME_GAP;
+  return { x: top.x, y: above < CHIPS ? above + INSIDE : above };
 }
 
 /** A closed line at this distance around some places: straight beside them, round at the corners. */

@@ -46,7 +46,8 @@ export class Words {
     const value = String(distance ?? badge ?? '');
     const text = node.inside ? (name === undefined || name === label ? '' : name) : label;
     const isShort = distance === undefined && value.length <= SHORT_BADGE;
-    const shown = detail === 'compact' && !isShort && !this.looks.isLookedAt(id) ? '' : value;
+    // Beside a label, the 0 of the root would read as a part of it.
+    const shown = detail === 'compact' && !isShort && (distance === 0 || !this.looks.isLookedAt(id)) ? '' : value;
     return text || shown ? { text, value: shown, block: null } : null;
   }
 
