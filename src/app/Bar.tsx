@@ -45,7 +45,7 @@ export function Bar({ actions, opened, open }: Props): ReactNode {
       </h1>
       <span className="sub">{text(pair ? 'app.seed.two' : 'app.seed', { seed: scenario.seed })}</span>
       {scenario.bugs.length > 0 ? <span className="sub rulesoff">{text('rules.off', { count: scenario.bugs.length })}</span> : null}
-      <span className="grow">{fixed ? null : <Hello className="only-desk" />}</span>
+      <span className="grow"><Hello session={session} className="only-desk" /></span>
       <History session={session} />
       <button type="button" className="find" onClick={() => open('palette')}>
         <Icon name="search" />

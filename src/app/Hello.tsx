@@ -1,10 +1,12 @@
 import { useEffect, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { useText } from '../i18n/text.ts';
 import { IconButton } from '../kit/IconButton.tsx';
+import type { Session } from '../simulation/types.ts';
 import { preferences, setPreference } from '../stores/preferences.ts';
 
 /** On the first visit, one line on what the page is, and where to begin. */
-export function Hello({ className }: { readonly className: 'only-desk' | 'only-phone' }): ReactNode {
+export function Hello({ session, className }: { readonly session: Session; readonly className: 'only-desk' | 'only-phone' }): ReactNode {
   const text = useText();
   const [shown, show] = useState(() => !preferences.getState().greeted);
   // A visit ends with its page: until then the line stays, also in the next run.
@@ -13,7 +15,9 @@ export function Hello({ className }: { readonly className: 'only-desk' | 'only-p
     window.addEventListener('pagehide', greeted);
     return () => window.removeEventListener('pagehide', greeted);
   }, []);
-  if (!shown) return null;
+  // A blank sheet, a story and a capture have no use for its advice.
+  const fits = useStore(session.store, ({ info, story }) => !info.fixed && !info.scenario.runs && !story);
+  if (!shown || !fits) return null;
   const close = (): void => {
     setPreference('greeted', true);
     show(false);

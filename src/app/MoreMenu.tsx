@@ -66,12 +66,12 @@ export function MoreMenu({ actions, share, first, done }: Props): ReactNode {
     { id: 'share', name: text('app.share'), icon: 'link', act: share },
     { id: 'redo', name: redo.name, icon: 'redo', disabled: !redo.possible, act: () => session.redo() },
     { id: 'restart', name: text('timeline.restart'), icon: 'restart', act: () => session.player.seekEvent(-1) },
-    { id: 'language', name: language === 'en' ? '中文' : 'English', act: () => setPreference('language', language === 'en' ? 'zh' : 'en') },
+    { id: 'language', name: language === 'en' ? '中文' : 'English', icon: 'right', act: () => setPreference('language', language === 'en' ? 'zh' : 'en') },
     { id: 'theme', name: theme.otherName, icon: theme.other === 'dark' ? 'moon' : 'sun', act: () => setPreference('theme', theme.other) },
   ];
   const run = pair && (pair.runs[0] === session ? 'A' : 'B');
-  const alone: readonly MenuItem[] = hasSettings ? [{ id: 'compare', name: text(charts ? 'app.compare' : 'app.compare.settings'), act: () => ask('compare') }] : [];
-  const besides = run ? [{ id: 'separate', name: text('app.separate', { run }), act: separate }] : alone;
+  const alone: readonly MenuItem[] = hasSettings ? [{ id: 'compare', name: text(charts ? 'app.compare' : 'app.compare.settings'), icon: 'beside', act: () => ask('compare') }] : [];
+  const besides: readonly MenuItem[] = run ? [{ id: 'separate', name: text('app.separate', { run }), icon: 'beside', act: separate }] : alone;
   const runAnew = async (request: OpenRequest): Promise<void> => {
     const beside = session.store.getState().info.scenario.opening.beside !== undefined || pair !== null;
     settle(beside ? (await insist(() => import('../beside/beside.ts'))).anew(pair, session, request) : request);
@@ -80,16 +80,16 @@ export function MoreMenu({ actions, share, first, done }: Props): ReactNode {
     ...(phone ? onPhone : []),
     ...besides,
     { id: 'afresh', name: text('app.afresh'), icon: 'restart', act: () => startAfresh(session.store.getState().info.scenario) },
-    { id: 'settings', name: text('parameters.title'), act: () => ask('settings') },
+    { id: 'settings', name: text('parameters.title'), icon: 'pen', act: () => ask('settings') },
     { id: 'hunt', name: text('app.hunt'), icon: 'search', act: () => ask('hunt') },
-    { id: 'explore', name: text('app.explore'), act: () => ask('explore') },
-    { id: 'svg', name: text('app.picture.svg'), icon: 'save', act: () => void savePicture(session, 'svg') },
+    { id: 'explore', name: text('app.explore'), icon: 'fork', act: () => ask('explore') },
+    { id: 'svg', name: text('app.picture.svg'), icon: 'save', separated: true, act: () => void savePicture(session, 'svg') },
     { id: 'png', name: text('app.picture.png'), icon: 'save', act: () => void savePicture(session, 'png') },
-    { id: 'large', name: text(large ? 'app.size.usual' : 'app.size.large'), icon: 'eye', act: () => setPreference('large', !large) },
+    { id: 'large', name: text(large ? 'app.size.usual' : 'app.size.large'), icon: 'eye', separated: true, act: () => setPreference('large', !large) },
     { id: 'palette', name: text('app.find'), icon: 'search', shortcut: keyName('K', 'command'), act: () => ask('palette') },
     { id: 'shortcuts', name: text('app.shortcuts'), icon: 'about', shortcut: '?', act: () => ask('shortcuts') },
-    { id: 'keys', name: text(singleKeys ? 'app.single-keys.off' : 'app.single-keys.on'), act: () => setPreference('singleKeys', !singleKeys) },
-    { id: 'gallery', name: text('app.all-scenarios'), separated: true, act: () => location.assign('#/') },
+    { id: 'keys', name: text(singleKeys ? 'app.single-keys.off' : 'app.single-keys.on'), icon: singleKeys ? 'close' : 'check', act: () => setPreference('singleKeys', !singleKeys) },
+    { id: 'gallery', name: text('app.all-scenarios'), icon: 'network', separated: true, act: () => location.assign('#/') },
   ];
   switch (asking) {
     case null:

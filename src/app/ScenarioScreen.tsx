@@ -99,7 +99,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   const [first = session] = stages;
   useEffect(() => keepRun(first, pair), [first, pair]);
   const language = useLanguage();
-  const { fixed, scenario: { family, text } } = session.store.getState().info;
+  const { family, text } = session.store.getState().info.scenario;
   const { title } = text[language];
   useEffect(() => {
     document.title = `${title} · Netsplit`;
@@ -111,7 +111,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
     <div className={`app ${family}`}>
       <Bar actions={actions} opened={opened} open={open} />
       <main ref={main} className="main">
-        {fixed ? null : <Hello className="only-phone" />}
+        <Hello session={session} className="only-phone" />
         <section className={classes('stage', { two: pair !== null })}>
           {stages.map((run) => (
             <Guard key={run.number}>

@@ -64,8 +64,10 @@ function onNetwork(sought: string, { actions: { session }, text }: Room): readon
   const frame = session.player.frame();
   if (!frame) return [];
   const names = sessionNames(session);
-  const nodes = frame.nodes.filter(({ spec }) => isNamed(sought, `${spec.label} ${spec.name ?? ''}`)).slice(0, TARGETS);
-  const links = frame.links.filter(({ spec }) => isNamed(sought, names.link(spec.id)) || spec.ends.some((end) => isNamed(sought, names.node(end)))).slice(0, TARGETS);
+  // In a small network a verb alone is enough: “cut” lists the links.
+  const few = frame.links.length <= TARGETS && frame.nodes.length <= TARGETS;
+  const nodes = frame.nodes.filter(({ spec }) => few || isNamed(sought, `${spec.label} ${spec.name ?? ''}`)).slice(0, TARGETS);
+  const links = frame.links.filter(({ spec }) => few || isNamed(sought, names.link(spec.id)) || spec.ends.some((end) => isNamed(sought, names.node(end)))).slice(0, TARGETS);
   const doing = (act: Act, about: Selection, what: string): Entry => ({
     id: `${act.id} ${about.id}`,
     name: text('palette.act', { act: text(`act.${act.id}`), what }),
@@ -120,7 +122,7 @@ function scenariosOf({ families }: Room): readonly Entry[] {
     scenarios.map(({ id, text: words }) => ({
       id: `scenario ${id}`,
       name: words[language].title,
-      icon: 'open',
+      icon: 'network',
       words: id,
       aside: name[language],
       act: () => {

@@ -55,7 +55,7 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
         <input type="text" autoComplete="off" maxLength={COMMENT_LENGTH_MAX} placeholder={text('share.comment.example')} value={comment} onChange={(event) => setComment(event.target.value)} />
       </label>
       {letter ? <p>{text(made.kind === 'link' && !made.all ? 'share.one' : 'share.both', { run: letter })}</p> : null}
-      <p className="muted">{text('share.what')}</p>
+      <p className="muted">{text('share.what')} {text('share.files')}</p>
       <div className="dialogacts">
         <button type="button" className="btn ghost" onClick={() => saveScenario(session)}>
           <Icon name="save" />
