@@ -15,7 +15,7 @@ test('the textbook graph waits to be stepped through, and each step says and sho
   await expect(node(page, 'x')).toHaveAccessibleName(/settled 2nd, distance 1/);
   await expect(node(page, 'w')).toHaveAccessibleName(/in the queue, distance 4/);
   await expect(node(page, 'z')).toHaveAccessibleName(/not found yet/);
-  await expect(network(page).getByText('old way 0 + 5 = 5')).toBeVisible();
+  await expect(network(page).getByText('old path 0 + 5 = 5')).toBeVisible();
   await expect(link(page, 'u–w')).toHaveClass(/given-up/);
   await expect(link(page, 'u–x')).toHaveClass(/shortest/);
 

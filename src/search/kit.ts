@@ -28,7 +28,7 @@ export type SearchView = {
   said(node: NodeId): string;
   tag(node: NodeId): string;
   distance(node: NodeId): string;
-  /** What the way that was just given up came to: `old way 0 + 5 = 5`; null for other links. */
+  /** What the way that was just given up came to: `old path 0 + 5 = 5`; null for other links. */
   sumOf(link: LinkSpec, directions: LinkSpec['directions']): string | null;
   /** Whether the best way to a node ends with this link: for good, so far, or until just now. */
   classOfLink(link: LinkId): 'shortest' | 'best' | 'given-up' | 'trying' | '';

@@ -13,9 +13,9 @@ export const texts = {
   'search.sum.distance': 'to {node}',
   'search.sum.new': 'new',
   'search.sum.known': 'old',
-  'search.old-way': 'old way {distance} + {cost} = {known}',
+  'search.old-way': 'old path {distance} + {cost} = {known}',
   'search.key.shortest': 'shortest path',
-  'search.key.best': 'best way so far',
+  'search.key.best': 'best path so far',
   'search.key.trying': 'being tried',
   'drawer.search': 'Queue',
 } as const;

@@ -35,7 +35,7 @@ export const texts = {
   'link-state.summary-flush.sentence': 'The border router <n>{node}</n> told the other area that it no longer reaches <n>{network}</n>.',
   'link-state.summary-flush.why': '<v>age</v>= <b>3600</b> s = MaxAge',
   'link-state.summary-route.sentence': '<n>{node}</n> changed its route to <n>{to}</n> in another area, without running Dijkstra. Changed routes: {changed}.',
-  'link-state.summary-route.why': '<v>d({to})</v>= way to the border router + what that announced = <b>{distance}</b>',
+  'link-state.summary-route.why': '<v>d({to})</v>= distance to the border router + the distance it announced = <b>{distance}</b>',
   'link-state.summary-lost.sentence': '<n>{node}</n> no longer reaches <n>{to}</n> in another area. It did not run Dijkstra for that.',
   'link-state.summary-lost.why': '<v>d({to})</v>= <b>∞</b>, was <b>{was}</b>',
   'link-state.learn-summary.sentence': '<n>{node}</n> learned from <n>{from}</n> how far it is from the border router <n>{by}</n> to <n>{origin}</n>.',

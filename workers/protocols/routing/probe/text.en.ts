@@ -27,12 +27,12 @@ export const texts = {
   'setting.probe.to': 'receiver of the probes',
   'setting.probe.interval': 'time between probes',
 
-  'probe.way.none': '{time} ms without a way',
-  'probe.way.found': 'Every probe has found a way',
-  'probe.way.none_named': '{from} to {to}: {time} ms without a way',
-  'probe.way.found_named': '{from} to {to}: every probe has found a way',
+  'probe.way.none': '{time} ms without a route',
+  'probe.way.found': 'Every probe has found a route',
+  'probe.way.none_named': '{from} to {to}: {time} ms without a route',
+  'probe.way.found_named': '{from} to {to}: every probe has found a route',
   'probe.way.sum': '<v>lost</v> {lost} ÷ {sent} probes = <b>{part}%</b>',
-  'probe.way.last': 'the last time without a way',
+  'probe.way.last': 'the last time without a route',
   'probe.lane.delay': 'delay',
   'probe.lane.lost': 'lost',
 } as const;

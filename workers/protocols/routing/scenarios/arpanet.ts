@@ -11,7 +11,7 @@ export const arpanet = routingScenario({
   text: {
     en: {
       title: 'Four nodes at 50 kb/s',
-      watch: 'The ARPANET of December 1969. On its slow lines, sending a packet takes longer than its way along the line. The routing protocol is a modern one.',
+      watch: 'The ARPANET of December 1969. On its slow lines, a packet’s transmission takes longer than its propagation. The routing protocol is a modern one.',
       try: 'Cut Menlo Park–Salt Lake City, the only line to UTAH: every router has to learn that UTAH is unreachable.',
     },
     zh: {

@@ -14,7 +14,7 @@ export const badNews = routingScenario({
   text: {
     en: {
       title: 'Good news travels fast, bad news slowly',
-      watch: 'The link x–y costs 60 instead of 4 from 165 s on. In A, y and z add 1 to each other’s distance to x, round after round: after 44 rounds z is at 49, after 47 all is right. In B, poisoned reverse needs 3 rounds.',
+      watch: 'The link x–y costs 60 instead of 4 from 165 s on. In A, y and z add 1 to each other’s distance to x, round after round: after 44 rounds z is at 49, after 47 the routes have converged. In B, poisoned reverse needs 3 rounds.',
       try: 'Go back before the change and set the cost of x–y to 1 instead: how many rounds does good news take?',
     },
     zh: {

@@ -10,7 +10,7 @@ export const besideRip = routingScenario({
   text: {
     en: {
       title: 'OSPF and RIP on the same cut',
-      watch: 'A sends to B over C until C–B is cut at 60 s. With OSPF every router learns of the cut and computes anew. With RIP, A knows only what its neighbours say, and D speaks up every 30 s.',
+      watch: 'A sends to B via C until C–B is cut at 60 s. With OSPF every router learns of the cut and recomputes its routes. With RIP, A knows only what its neighbours advertise, and D does so every 30 s.',
       try: 'Compare how long the probes are lost. Then cut another link in both runs.',
     },
     zh: {

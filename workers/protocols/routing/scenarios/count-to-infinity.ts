@@ -11,7 +11,7 @@ export const countToInfinity = routingScenario({
   text: {
     en: {
       title: 'Counting to infinity',
-      watch: 'C is cut off, and router A speaks before B does: it still knows a way to C. B believes it, although that way leads over B itself. So both count up to 16. In the second run, poisoned reverse prevents it.',
+      watch: 'C is cut off, but A advertises its old route to C before B can report the failure. B accepts it, although it leads through B itself, so both count up to 16. In the second run, poisoned reverse prevents this.',
       try: 'Step with → after the cut and read the distances beside the routers. Why does the count end at 16?',
     },
     zh: {

@@ -10,8 +10,8 @@ export const equalPaths = routingScenario({
   text: {
     en: {
       title: 'Three ways, six streams',
-      watch: 'L can reach R in three ways of equal cost. Each stream keeps to one of them, so that its packets stay in order; a hash of sender and receiver says which.',
-      try: 'Cut L–M1, and see who carries its streams. Do streams change their way that never went over M1?',
+      watch: 'L has three equal-cost paths to R. A hash of sender and receiver assigns each stream to one of them, so that its packets stay in order.',
+      try: 'Cut L–M1 and see where its streams go. Do streams that never used M1 change their path too?',
     },
     zh: {
       title: '三条路，六路数据流',

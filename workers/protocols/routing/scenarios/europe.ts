@@ -10,8 +10,8 @@ export const europe = routingScenario({
   text: {
     en: {
       title: 'Europe’s research network',
-      watch: 'Five streams of data cross a network simplified after GÉANT. The broader a link is drawn, the more of the data it carries.',
-      try: 'Cut Frankfurt–Geneva, and see which links become broader: they carry what it carried.',
+      watch: 'Five streams of data cross a simplified GÉANT network. The thicker a link is drawn, the more of the data it carries.',
+      try: 'Cut Frankfurt–Geneva (FRA–GVA), and see which links grow thicker as they take over its traffic.',
     },
     zh: {
       title: '欧洲科研网络',

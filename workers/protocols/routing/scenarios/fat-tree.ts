@@ -17,7 +17,7 @@ export const fatTree = routingScenario({
     en: {
       title: 'A fat tree',
       watch: 'The network of a data center: between two pods there are four paths of equal cost. A hash of sender and receiver chooses one for each stream.',
-      try: 'Do all four core switches have something to do? Crash the one with the broadest links.',
+      try: 'Do all four core switches carry traffic? Crash the one with the thickest links.',
     },
     zh: {
       title: '胖树网络',

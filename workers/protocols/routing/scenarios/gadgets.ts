@@ -30,7 +30,7 @@ export const goodGadget = gadget(
   {
     en: {
       title: 'Three policies that agree',
-      watch: '1 and 2 would rather reach 0 over a neighbour than directly; 3 goes directly. After a few changes of mind, everybody has the best way that the others leave open.',
+      watch: '1 and 2 prefer to reach 0 through a neighbour; 3 goes directly. After a few updates, each has the best route that the others’ choices allow.',
       try: 'Cut the link 0–3 when all is quiet: who has to choose again?',
     },
     zh: {
@@ -48,8 +48,8 @@ export const undecidedGadget = gadget(
   {
     en: {
       title: 'Two policies, two outcomes',
-      watch: '1 would rather go over 2, and 2 over 1. Only one of them can have its way: who it is depends on who spoke first.',
-      try: 'Change the seed in the settings and look who wins.',
+      watch: '1 prefers the route through 2, and 2 the route through 1. Only one of them can have it, depending on whose update arrives first.',
+      try: 'Change the seed in the settings and see who wins.',
     },
     zh: {
       title: '两种策略，两种结局',
@@ -66,8 +66,8 @@ export const badGadget = gadget(
   {
     en: {
       title: 'Three policies that never settle',
-      watch: 'Each of the three would rather reach 0 over its neighbour than directly. As soon as one gets its way, it takes away that of another, so the choices go round for ever.',
-      try: 'Open “Metrics”: in how many states could this network rest? Then cut the link 1–3.',
+      watch: 'Each of the three prefers to reach 0 through its neighbour. Whenever one switches to that route, another loses its own, so the routes oscillate for ever.',
+      try: 'Open “Metrics”: how many stable states does this network have? Then cut the link 1–3.',
     },
     zh: {
       title: '永远达不成一致的三种策略',

@@ -10,7 +10,7 @@ export const loopOfThree = routingScenario({
   text: {
     en: {
       title: 'The triangle that no cure helps',
-      watch: 'D is cut off from C at 40 s. C tells A and B that D is gone, but its message to B is lost. B still has its old way to D, and tells A; A tells C. So the three count to 16 in a circle, although poisoned reverse is on.',
+      watch: 'D is cut off from C at 40 s. C tells A and B that D is unreachable, but its message to B is lost. B still has its old route to D and advertises it to A, and A to C. The three count to 16 in a loop, although poisoned reverse is on.',
       try: 'Follow who believes whom: step with → and look at the next hop towards D in each router’s table.',
     },
     zh: {

@@ -11,7 +11,7 @@ export const lostHello = routingScenario({
   text: {
     en: {
       title: 'Only silence tells',
-      watch: 'No router here notices when a line goes dark. One Hello is lost at 20 s: nothing happens. At 32 s C–B is cut, and B is given up only after 40 s without a Hello. In the second run, Hellos come every second.',
+      watch: 'These routers detect a failed link only by missing Hellos. One Hello is lost at 20 s: nothing happens. At 32 s C–B is cut, and B is declared down only after 40 s without a Hello. In the second run, Hellos come every second.',
       try: 'Compare how long the probes are lost in both runs. What do more frequent Hellos cost?',
     },
     zh: {

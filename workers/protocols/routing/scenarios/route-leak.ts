@@ -7,13 +7,13 @@ export const routeLeak = routingScenario({
   text: {
     en: {
       title: 'A route leak',
-      watch: 'Shop buys from West and East, which exchange traffic as peers over their own line. In the second run, Shop tells each provider the ways of the other. A customer’s way is preferred, so all traffic between the two now squeezes through Shop.',
-      try: 'Click West in both runs and compare its ways to Museum.',
+      watch: 'Shop is a customer of West and East, which peer over their own link. In run B, Shop leaks each provider’s routes to the other. Routes from a customer are preferred, so all traffic between the two now goes through Shop.',
+      try: 'Skip ahead until the routes have settled. Then click West in both runs and compare its routes to Museum.',
     },
     zh: {
       title: '路由泄漏',
       watch: 'Shop 同时是 West 和 East 的客户，两家提供商之间本来有对等互联的线路。第二个运行里，Shop 把一家的路径告诉了另一家。提供商优先走客户的路，于是两家之间的流量全都挤进了 Shop。',
-      try: '在两个运行里分别点 West，比较它去 Museum 的路径。',
+      try: '先快进到路由稳定，再在两次运行里分别点 West，比较它去 Museum 的路径。',
     },
   },
   nodes: (

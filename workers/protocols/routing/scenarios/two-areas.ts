@@ -10,7 +10,7 @@ export const twoAreas = routingScenario({
   text: {
     en: {
       title: 'Two areas and a border router',
-      watch: 'D stands in both areas. It tells each how far it is to the routers of the other, but not which links there are. At 12 s E–F is cut in area 1: there every router runs Dijkstra, in area 0 nobody does.',
+      watch: 'D belongs to both areas. It tells each how far it is to the routers of the other, but not which links there are. At 12 s E–F is cut in area 1: there every router runs Dijkstra, in area 0 nobody does.',
       try: 'Select A: its database has no link of area 1. Then cut A–B: who has to run Dijkstra now?',
     },
     zh: {
