@@ -119,7 +119,7 @@ test('by keys alone', async ({ page, browser }) => {
     await node(page, a).focus();
     await page.keyboard.press('l');
     await expect(page.locator('.stagetip')).toBeVisible();
-    await node(page, b).focus();
+    for (const _ of names) if (await node(page, b).and(page.locator(':focus')).count() === 0) await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await write(page, String(cost));
   }
@@ -167,4 +167,21 @@ test.describe('on a phone', () => {
     await page.getByRole('menuitem', { name: 'Share' }).tap();
     await openElsewhere(page, browser);
   });
+});
+
+test('a typed list is kept when it is closed, and a slow double click renames its node', async ({ page }) => {
+  await page.goto('#/sheet-list');
+  await page.getByRole('button', { name: 'Start from a shape' }).click();
+  await page.getByLabel('Paste a list').fill('Home Lab 3');
+  await page.keyboard.press('Escape');
+  await expect(node(page, 'Home')).toBeVisible();
+  await settle(page);
+  await node(page, 'Home').hover();
+  const { x } = await placeOfNode(node(page, 'Home'));
+  await node(page, 'Home').click();
+  // The inspector has opened between the two clicks.
+  await expect.poll(async () => (await placeOfNode(node(page, 'Home'))).x).not.toBe(x);
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await expect(page.locator('.sheetfield')).toHaveValue('Home');
 });

@@ -5,7 +5,11 @@ type Props = { readonly name: string; /** It hangs below this, as far as there i
 /** Something to choose from, over the sheet; on a phone it comes from below. Esc and a press elsewhere close it. */
 export function Popover({ name, anchor, close, children }: Props): ReactNode {
   const panel = useRef<HTMLDialogElement>(null);
-  const leave = useEffectEvent(close);
+  const leave = useEffectEvent(() => {
+    // A field hands over what was typed when it loses the focus, but not when it is removed.
+    anchor.current?.focus();
+    close();
+  });
   useEffect(() => {
     const [element, opener] = [panel.current, anchor.current];
     if (!element || !opener) return;

@@ -62,3 +62,8 @@ test('a fat tree of 4 ports has 4 cores and 16 other switches, each core with a 
   expect([nodes.length, links.length]).toEqual([20, 32]);
   expect(links.filter(({ ends }) => ends.includes('n1'))).toHaveLength(4);
 });
+
+test('links between numbered nodes are not taken for a matrix', () => {
+  expect(readList('1 2 5\n2 3 4\n1 3 9')).toMatchObject({ nodes: ['1', '2', '3'], links: [{ costs: [5, 5] }, { costs: [4, 4] }, { costs: [9, 9] }] });
+  expect(readList('1 2 5\n2 3 4')).toMatchObject({ nodes: ['1', '2', '3'] });
+});

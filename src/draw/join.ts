@@ -2,6 +2,7 @@ import type { NodeId } from '../../workers/model/topology.ts';
 import { translate } from '../i18n/text.ts';
 import type { StageContext } from '../stage/context.ts';
 import { isControl, under } from '../stage/under.ts';
+import { readingOrder } from '../stage/walk.ts';
 
 /** A link without a drag: from this node to the one that is pressed next, or has the keyboard when Enter is. */
 export function beginLink(context: StageContext, from: NodeId): void {
@@ -30,7 +31,18 @@ export function beginLink(context: StageContext, from: NodeId): void {
     const thing = under(context, document.elementFromPoint(event.clientX, event.clientY), { x: event.clientX - frame.left, y: event.clientY - frame.top }, true);
     end(thing?.kind === 'node' ? thing.id : null);
   }, options);
+  root.addEventListener('keydown', (event) => {
+    const frame = context.frame();
+    if (event.key !== 'Tab' || !frame) return;
+    // Until the link has its other end, Tab goes round the nodes instead of leaving the stage.
+    mine(event);
+    const order = readingOrder(context.scene(), frame);
+    const at = order.findIndex(({ spec }) => spec.id === context.focus()?.id);
+    const next = order.at((at + (event.shiftKey ? -1 : 1)) % order.length);
+    if (next) context.focusOn({ kind: 'node', id: next.spec.id });
+  }, options);
   document.addEventListener('keydown', (event) => {
+    if (!root.isConnected) return end(null);
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
     mine(event);
     const focus = context.focus();

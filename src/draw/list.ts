@@ -64,6 +64,8 @@ function isMatrix(rows: readonly (readonly Word[])[]): boolean {
   if (!first || !second) return false;
   const header = !first.every(isEntry);
   const body = header ? rows.slice(1) : rows;
+  // Links between numbered nodes look like a small matrix, but for its diagonal.
+  if (second.length <= 4 && !body.every((row, at) => NONE.test(row.at(at - body.length)?.text ?? ''))) return false;
   return body.length >= 2 && body.every((row) => row.slice(-body.length).length === body.length && row.slice(-body.length).every(isEntry)) && (header ? first.length >= body.length : true) && second.length <= body.length + 1;
 }
 

@@ -36,7 +36,7 @@ export const texts = {
   'draw.shape.preferential': 'With hubs',
   'draw.shape.fat-tree': 'Fat tree',
   'draw.list': 'Paste a list',
-  'draw.list.how': 'a line is a link: name, name, cost',
+  'draw.list.how': '“A B 5” per line, or a matrix',
   'draw.list.one': 'Edit the list or the drawing: the other follows.',
   'draw.list.cost': 'Line {line}: the cost is not a number. Put names with spaces in quotes.',
   'draw.list.words': 'Line {line} has more than two names and two costs. Put names with spaces in quotes.',

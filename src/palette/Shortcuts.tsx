@@ -22,6 +22,8 @@ const stageKeys: readonly (readonly [id: string, ...keys: readonly string[]])[] 
   ['out', 'Esc'],
 ];
 
+const drawingKeys = [['shortcuts.draw.node', 'N'], ['stage.menu.join', 'L'], ['shortcuts.draw.write', 'F2'], ['shortcuts.draw.menu', '⇧F10']] as const;
+
 /** All keys on one sheet. */
 export function Shortcuts({ close }: { readonly close: () => void }): ReactNode {
   const text = useText();
@@ -34,6 +36,7 @@ export function Shortcuts({ close }: { readonly close: () => void }): ReactNode 
         <Group title={text('shortcuts.time')} rows={named('time')} />
         <Group title={text('shortcuts.run')} rows={[...named('run'), branches]} />
         <Group title={text('shortcuts.stage')} rows={stageKeys.map(([id, ...keys]) => ({ name: text(`shortcuts.stage.${id}`), keys }))} />
+        <Group title={text('shortcuts.draw')} rows={drawingKeys.map(([name, ...keys]) => ({ name: text(name), keys }))} />
         {(['node', 'link', 'message'] as const).map((target) => (
           <Group key={target} title={text(`shortcuts.${target}`)} rows={actKeys(target).map(({ id, key }) => ({ name: text(`act.${id}`), keys: [key] }))} />
         ))}

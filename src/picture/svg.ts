@@ -72,12 +72,15 @@ export class Drawing {
   }
 
   /** The box of an element, where it has a colour or a border of its own. */
-  private ground(element: Element, { backgroundColor, borderTopLeftRadius }: CSSStyleDeclaration): string {
+  private ground(element: Element, { backgroundColor, borderTopLeftRadius, boxShadow }: CSSStyleDeclaration): string {
     const fill = plainColour(backgroundColor);
-    if (fill.endsWith(',0.000)')) return '';
+    // The page draws borders as inset shadows.
+    const [, colour, line = 1] = /(\w+\([^)]*\)) 0px 0px 0px ([\d.]+)px inset/.exec(boxShadow) ?? [];
+    const border = colour === undefined ? '' : attribute('stroke', plainColour(colour)) + attribute('stroke-width', line);
+    if (fill.endsWith(',0.000)') && border === '') return '';
     const { left, top, width, height } = element.getBoundingClientRect();
     const radius = Math.min(parseFloat(borderTopLeftRadius) || 0, height / 2);
-    return `<rect${attribute('x', left - this.left)}${attribute('y', top - this.top)}${attribute('width', width)}${attribute('height', height)}${attribute('rx', radius)}${attribute('fill', fill)}/>`;
+    return `<rect${attribute('x', left - this.left)}${attribute('y', top - this.top)}${attribute('width', width)}${attribute('height', height)}${attribute('rx', radius)}${attribute('fill', fill)}${border}/>`;
   }
 
   /** Each line of a text where the browser has set it. */

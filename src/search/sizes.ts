@@ -23,7 +23,7 @@ const FEW = 12;
 const SOME = 24;
 
 /** Between two nodes there is at least so much of their link to see (px). */
-const APART = 16;
+const APART = 28;
 
 /**
  * The largest at which no node covers another; null where distances have no room in the nodes.

@@ -29,13 +29,23 @@ const RunsButton = part(() => import('../draw/RunsButton.tsx'), (module) => modu
 
 type Props = { readonly session: Session; readonly agreement: () => ReturnType<News['agreement']> };
 
+/** What runs, and how it stands. The first stays, with its focus, while another branch is computed. */
+export function StageChips(props: Props): ReactNode {
+  const sheet = useIsSheet(props.session);
+  return (
+    <div className="chips">
+      {sheet ? <Suspense fallback={null}><RunsButton session={props.session} /></Suspense> : null}
+      <Checks {...props} />
+    </div>
+  );
+}
+
 /** How the checks stand: what is broken first, good news quietly. Each opens its page in the drawer. */
-export function StageChips({ session, agreement }: Props): ReactNode {
+function Checks({ session, agreement }: Props): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
   const measured = useStore(session.store, (state) => state.info.charts);
   const fixed = useStore(session.store, (state) => state.info.fixed);
-  const sheet = useIsSheet(session);
   const frame = useFrame(session);
   if (!index || !frame) return null;
   const broken = [...new Set(index.violations.filter(({ event }) => event <= frame.playhead.event).map(({ invariant }) => invariant))];
@@ -45,9 +55,8 @@ export function StageChips({ session, agreement }: Props): ReactNode {
   const holding = index.invariants.filter(({ name }) => !broken.includes(name)).length;
   const openChecks = (): void => session.store.setState({ drawer: 'checks' });
   return (
-    <div className="chips">
+    <>
       {fixed ? <Suspense fallback={null}><RecordedChips session={session} /></Suspense> : null}
-      {sheet ? <Suspense fallback={null}><RunsButton session={session} /></Suspense> : null}
       {index.marks.some((mark) => mark.do?.kind === 'set-breakpoint') ? <Suspense fallback={null}><Breakpoints session={session} /></Suspense> : null}
       {broken.map((invariant) => (
         <button key={invariant} type="button" className="chip bad" onClick={openChecks}>
@@ -65,7 +74,7 @@ export function StageChips({ session, agreement }: Props): ReactNode {
       ) : null}
       {weak.slice(0, 1).map((leader) => <Powerless key={leader} session={session} frame={frame} leader={leader} />)}
       {agreed ? <span className="chip only-desk">{text(agreeKey(frame), agreed)}</span> : null}
-    </div>
+    </>
   );
 }
 

@@ -19,7 +19,7 @@ export function insetsOf(scene: Scene, size: Size, search: SearchView | null): I
   const short = size.height < SHORT_HEIGHT;
   if (search?.costSize) return narrow ? { top: 76, right: 44, bottom: 40, left: 44 } : { top: short ? 66 : 110, right: 110, bottom: short ? 100 : 130, left: 110 };
   const discs = scene.nodes.filter(({ kind }) => kind.outline === 'disc');
-  if (narrow) return discs.length > 0 ? { top: 66, right: 44, bottom: 62, left: 44 } : { top: 68, right: 30, bottom: 46, left: 26 };
+  if (narrow || (short && size.width < 4 * BLOCK_ROOM)) return discs.length > 0 ? { top: 66, right: 44, bottom: 62, left: 44 } : { top: 68, right: 30, bottom: 46, left: 26 };
   if (size.height < LOW_HEIGHT) return { top: 46, right: BLOCK_ROOM + 14, bottom: 64, left: BLOCK_ROOM + 14 };
   const clients = scene.nodes.toSorted((a, b) => a.home.x - b.home.x)[0]?.kind.end;
   if (discs.length > 0) return { top: 84, right: BLOCK_ROOM, bottom: clients ? 130 : 100, left: clients ? 50 : BLOCK_ROOM };

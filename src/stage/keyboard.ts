@@ -171,10 +171,10 @@ function view(context: StageContext, event: KeyboardEvent): boolean {
   return true;
 }
 
-/** Where a node has the most room, among places all over the stage. */
+/** Where a node has the most room, among places on an oval: no link between two of them runs through a third. */
 function freePlace({ root, scene }: StageContext): Point {
   const { clientWidth: width, clientHeight: height } = root;
-  const places = [0.5, 0.25, 0.75, 0.38, 0.62].flatMap((x) => [0.5, 0.28, 0.72].map((y) => ({ x: x * width, y: y * height })));
+  const places = Array.from({ length: 24 }, (_, at) => (at * Math.PI) / 12).map((angle) => ({ x: width * (0.5 - 0.3 * Math.cos(angle)), y: height * (0.48 - 0.27 * Math.sin(angle)) }));
   const room = ({ x, y }: Point): number => Math.min(width, ...scene().nodes.map(({ box }) => Math.hypot(box.x - x, box.y - y)));
   return places.reduce((best, place) => (room(place) > room(best) + 1 ? place : best));
 }

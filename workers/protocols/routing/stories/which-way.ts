@@ -10,18 +10,18 @@ export const whichWay: Story = {
   steps: [
     {
       when: { time: 11 * SECOND, note: 'probe.sent', after: 10 * MILLISECOND, facts: [{ kind: 'underway', message: 'Probe', link: 'A-C' }] },
-      says: { en: '<n>A</n> sends a message to <n>B</n>. It could go over <n>C</n> or over <n>D</n>.', zh: '<n>A</n> 给 <n>B</n> 发一条消息。它可以走 <n>C</n>，也可以走 <n>D</n>。' },
+      says: { en: '<n>A</n> sends a message to <n>B</n>. It could go via <n>C</n> or via <n>D</n>.', zh: '<n>A</n> 给 <n>B</n> 发一条消息。它可以走 <n>C</n>，也可以走 <n>D</n>。' },
     },
     {
       when: { after: 10 * MILLISECOND, facts: [{ kind: 'underway', message: 'Probe', link: 'C-B' }] },
-      says: { en: 'It goes over <n>C</n>: that way costs 10 + 10, the other one 15 + 15.', zh: '它走的是 <n>C</n>：这条路的代价是 10 + 10，另一条是 15 + 15。' },
+      says: { en: 'It goes via <n>C</n>: that way costs 10 + 10, the other one 15 + 15.', zh: '它走的是 <n>C</n>：这条路的代价是 10 + 10，另一条是 15 + 15。' },
     },
     {
       when: { note: 'probe.received' },
       says: { en: '<n>B</n> has the message. Everything that <n>A</n> sends takes this way.', zh: '<n>B</n> 收到了消息。<n>A</n> 发的消息都走这条路。' },
     },
     {
-      says: { en: 'Cut the link between <n>A</n> and <n>C</n>.', zh: '切断 <n>A</n> 和 <n>C</n> 之间的链路。' },
+      says: { en: 'Cut the link between <n>A</n> and <n>C</n>: click it, and choose Cut.', zh: '切断 <n>A</n> 和 <n>C</n> 之间的链路：点它，再选“切断”。' },
       task: { until: [{ kind: 'link', link: 'A-C', cut: true }], deeds: [{ kind: 'cut', link: 'A-C' }] },
     },
     {
@@ -30,15 +30,15 @@ export const whichWay: Story = {
     },
     {
       when: { note: 'probe.sent', after: 8 * MILLISECOND, facts: [{ kind: 'underway', message: 'Probe', link: 'A-C' }, { kind: 'link', link: 'A-C', cut: true }] },
-      says: { en: '<n>A</n> has not worked out a new way yet: this message still goes towards <n>C</n>, and is lost.', zh: '<n>A</n> 还没算出新的路：这条消息仍然发往 <n>C</n>，丢在了半路。' },
+      says: { en: '<n>A</n> has not worked out a new route yet: this message still goes towards <n>C</n>, and is lost.', zh: '<n>A</n> 还没算出新的路：这条消息仍然发往 <n>C</n>，丢在了半路。' },
     },
     {
       when: { note: 'link-state.spf-longer', slots: { node: 'A' } },
-      says: { en: 'Now <n>A</n> has looked for the shortest ways again, on a map without the dead link.', zh: '现在 <n>A</n> 在去掉断链的地图上，重新找了一遍最短的路。' },
+      says: { en: 'Now <n>A</n> has computed the shortest paths again, on a map without the dead link.', zh: '现在 <n>A</n> 在去掉断链的地图上，重新找了一遍最短的路。' },
     },
     {
       when: { after: 10 * MILLISECOND, facts: [{ kind: 'underway', message: 'Probe', link: 'D-B' }] },
-      says: { en: 'The next message goes over <n>D</n>. Nobody told <n>A</n> the way: each router has the whole map.', zh: '下一条消息走 <n>D</n>。没有人给 <n>A</n> 指路：每台路由器都有整张地图。' },
+      says: { en: 'The next message goes via <n>D</n>. Nobody told <n>A</n> the way: each router has the whole map.', zh: '下一条消息走 <n>D</n>。没有人给 <n>A</n> 指路：每台路由器都有整张地图。' },
     },
   ],
 };
