@@ -113,6 +113,8 @@ test('a monkey', async ({ browser, page }) => {
   const before = await memory(page, session);
   const end = performance.now() + MINUTES * 60_000;
   let most = 0;
+  // The script and words that were loaded and compiled on first use stay. What still grows in the second half is more likely a leak.
+  let halfway: number | undefined;
   while (performance.now() < end) {
     const { id } = builtinScenarios[draw(builtinScenarios.length)]!;
     const tasks = await tasksWhile(browser, page, async () => {
@@ -125,6 +127,7 @@ test('a monkey', async ({ browser, page }) => {
       most = Math.max(most, took);
       if (took > FRAME) slow.push({ frame: took, after: `${lately(began)} (${id})` });
     }
+    if (end - performance.now() < MINUTES * 30_000) halfway ??= await memory(page, session);
   }
   const after = await memory(page, session);
   mkdirSync('build', { recursive: true });
@@ -133,6 +136,8 @@ test('a monkey', async ({ browser, page }) => {
     ['frames over 100 ms', slow.length, goal('none', slow.length === 0)],
     ['longest frame, ms', most, ''],
     ['memory afterwards ÷ before', after / before, goal('≤ 1.2', after <= GROWTH * before)],
+    ['memory afterwards ÷ halfway', after / (halfway ?? before), ''],
+    ['memory afterwards, MB', after / 1e6, ''],
   ] as const;
   const told = [...wrong, ...slow.toSorted((a, b) => b.frame - a.frame).slice(0, 20).map((each) => `${each.frame.toFixed(0)} ms after ${each.after}`)];
   writeFileSync('build/bench-monkey.md', `## A monkey (seed ${SEED}, ${done.length} deeds)\n\n${table(['what', 'measured', 'goal'], rows)}\n${told.map((line) => `\n- ${line}`).join('')}\n`);

@@ -27,7 +27,7 @@ export function Bar({ actions, opened, open }: Props): ReactNode {
   const { session } = actions;
   const text = useText();
   const language = useLanguage();
-  const { scenario, fixed } = useStore(session.store, (state) => state.info);
+  const { scenario } = useStore(session.store, (state) => state.info);
   const { pair } = use(CompareContext);
   const [sharing, setSharing] = useState(false);
   const share = (): void => {

@@ -120,6 +120,9 @@ async function beside(session: OpenSession, open: (module: typeof Beside) => Pro
   try {
     const answer = await open(module);
     if (answer.ok) {
+      // What somebody has drawn looks the same in both.
+      const { info, positions } = session.store.getState();
+      if (info.scenario.runs) answer.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
       // It may run other protocols than the first.
       await Promise.all(answer.value.runs.map(({ store }) => bringWordsOf(store.getState().info.scenario)));
       return answer.value;
