@@ -55,7 +55,7 @@ test('a story is told to its first task, which notices when it is done', async (
   const story = page.getByRole('region', { name: 'Which way leads to B?' });
   await expect(story).toContainText('A sends a message to B.');
   const next = story.getByRole('button', { name: 'Next', exact: true });
-  for (const said of ['It goes over C', 'B has the message', 'Cut the link']) {
+  for (const said of ['It goes via C', 'B has the message', 'Cut the link']) {
     await next.click();
     await expect(story).toContainText(said);
   }

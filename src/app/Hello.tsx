@@ -4,6 +4,7 @@ import { useText } from '../i18n/text.ts';
 import { IconButton } from '../kit/IconButton.tsx';
 import type { Session } from '../simulation/types.ts';
 import { preferences, setPreference } from '../stores/preferences.ts';
+import { greets } from './greets.ts';
 
 /** On the first visit, one line on what the page is, and where to begin. */
 export function Hello({ session, className }: { readonly session: Session; readonly className: 'only-desk' | 'only-phone' }): ReactNode {
@@ -15,8 +16,7 @@ export function Hello({ session, className }: { readonly session: Session; reado
     window.addEventListener('pagehide', greeted);
     return () => window.removeEventListener('pagehide', greeted);
   }, []);
-  // A blank sheet, a story and a capture have no use for its advice.
-  const fits = useStore(session.store, ({ info, story }) => !info.fixed && !info.scenario.runs && !story);
+  const fits = useStore(session.store, greets);
   if (!shown || !fits) return null;
   const close = (): void => {
     setPreference('greeted', true);

@@ -3,6 +3,7 @@ export { Caption } from '../caption/Caption.tsx';
 export { Drawer, DrawerOpener } from '../drawer/Drawer.tsx';
 export { StageTable } from '../drawer/StageTable.tsx';
 export { Inspector } from '../inspector/Inspector.tsx';
+export { mountGestures } from '../stage/gestures.ts';
 export { mountKeyboard } from '../stage/keyboard.ts';
 export { StageChips } from '../stage/StageChips.tsx';
 export { StageKey } from '../stage/StageKey.tsx';

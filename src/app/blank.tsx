@@ -4,6 +4,7 @@ import { PHONE, useMedia } from '../kit/useMedia.ts';
 import type { Session } from '../simulation/types.ts';
 import { preferences } from '../stores/preferences.ts';
 import type * as Around from './around.ts';
+import { greets } from './greets.ts';
 
 type Props = { readonly session: Session };
 
@@ -15,8 +16,9 @@ export const blank: typeof Around = {
   Caption: FirstWords,
   Drawer,
   DrawerOpener: nothing,
-  Hello: ({ className }) => (preferences.getState().greeted ? null : <div className={`hello ${className}`}><span className="ib" /></div>),
+  Hello: ({ session, className }) => (preferences.getState().greeted || !greets(session.store.getState()) ? null : <div className={`hello ${className}`}><span className="ib" /></div>),
   Inspector: ({ session }) => (session.store.getState().selection ? <section className="inspector only-desk" /> : null),
+  mountGestures: () => () => {},
   mountKeyboard: () => () => {},
   showNow: () => () => {},
   StageChips: nothing,

@@ -23,10 +23,10 @@ type OpenMenu = { readonly menu: StageMenu; readonly at: Point };
 
 const unknown: StageDescription = { spreads: false, root: null, empty: false, cluster: false, searches: false, hears: false, lanes: null };
 
-type Props = { readonly session: Session; readonly around: Pick<typeof Around, 'mountKeyboard' | 'StageChips' | 'StageKey' | 'StageTools'> };
+type Props = { readonly session: Session; readonly around: Pick<typeof Around, 'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'StageTools'> };
 
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
-export function Stage({ session, around: { mountKeyboard, StageChips, StageKey, StageTools } }: Props): ReactNode {
+export function Stage({ session, around: { mountGestures, mountKeyboard, StageChips, StageKey, StageTools } }: Props): ReactNode {
   const language = useLanguage();
   const element = useRef<HTMLDivElement>(null);
   const stage = useRef<MountedStage | null>(null);
@@ -46,6 +46,7 @@ export function Stage({ session, around: { mountKeyboard, StageChips, StageKey, 
       mounted.destroy();
     };
   }, [session]);
+  useEffect(() => (stage.current ? mountGestures(stage.current.context) : undefined), [session, mountGestures]);
   useEffect(() => (stage.current ? mountKeyboard(stage.current.context) : undefined), [session, mountKeyboard]);
   useEffect(() => {
     if (language) stage.current?.redraw();

@@ -10,6 +10,8 @@ export type Camera = {
   fit(points: readonly Point[], insets: Insets, closest?: number): void;
   /** Shows the layout as it is: its units are px of the stage. */
   rest(): void;
+  /** Says which presses move the picture: those on nothing that has a gesture of its own. The wheel always does. */
+  panWhere(mayPan: (event: Event) => boolean): void;
   /** Zooms about the middle of the stage. */
   zoomBy(factor: number): void;
   /** After a change of size: what was in the middle stays there. */
@@ -23,9 +25,6 @@ export type Camera = {
   destroy(): void;
 };
 
-/** Where a gesture begins to move the picture: everywhere but on what has a gesture of its own. */
-export type MayPan = (event: Event) => boolean;
-
 /** What follows the camera. */
 export type Following = {
   /** A gesture moves the camera, and will go on. */
@@ -35,13 +34,13 @@ export type Following = {
 };
 
 /** Pan and zoom by wheel, pinch and drag. */
-export function mountCamera(element: HTMLElement, mayPan: MayPan, { moving, moved }: Following): Camera {
+export function mountCamera(element: HTMLElement, { moving, moved }: Following): Camera {
   let size = { width: element.clientWidth || 1, height: element.clientHeight || 1 };
   let transform = zoomIdentity;
   let fitted = true;
   let gesturing = false;
   const behaviour = zoom<HTMLElement, unknown>()
-    .filter((event: Event) => event.type === 'wheel' || mayPan(event))
+    .filter((event: Event) => event.type === 'wheel')
     .extent(() => [
       [0, 0],
       [size.width, size.height],
@@ -79,6 +78,9 @@ export function mountCamera(element: HTMLElement, mayPan: MayPan, { moving, move
       behaviour.scaleExtent([1 / 3, 20]);
       go(zoomIdentity);
       fitted = true;
+    },
+    panWhere(mayPan) {
+      behaviour.filter((event: Event) => event.type === 'wheel' || mayPan(event));
     },
     stay() {
       fitted = false;

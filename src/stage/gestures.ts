@@ -22,14 +22,8 @@ export type Gesture = {
   cancel(): void;
 };
 
-export type Gestures = {
-  /** Whether a press or wheel may move the picture: not while something is held, drawn or cut. */
-  readonly mayPan: (event: Event) => boolean;
-  readonly destroy: () => void;
-};
-
-/** Mouse, pen and finger on the stage. */
-export function mountGestures(context: StageContext): Gestures {
+/** Mouse, pen and finger on the stage. @returns removes the listeners. */
+export function mountGestures(context: StageContext): () => void {
   const { root, session } = context;
   const listening = new AbortController();
   const { signal } = listening;
@@ -151,15 +145,13 @@ export function mountGestures(context: StageContext): Gestures {
     cancel();
   }, { signal, capture: true });
 
-  return {
-    mayPan: (event) => {
-      if (isControl(event.target) || holding) return false;
-      return event instanceof MouseEvent ? event.button === 0 && !event.ctrlKey && !event.shiftKey : true;
-    },
-    destroy: () => {
-      cancel();
-      listening.abort();
-    },
+  context.camera.panWhere((event) => {
+    if (isControl(event.target) || holding) return false;
+    return event instanceof MouseEvent ? event.button === 0 && !event.ctrlKey && !event.shiftKey : true;
+  });
+  return () => {
+    cancel();
+    listening.abort();
   };
 }
 

@@ -7,7 +7,6 @@ import { contextOf, type StageContext } from './context.ts';
 import type { StageDescription } from './description.ts';
 import { BOXED_MAX } from './detail.ts';
 import { mountFocus } from './focus.ts';
-import { mountGestures, type Gestures } from './gestures.ts';
 import type { Point } from './geometry.ts';
 import { buildLayers } from './layers.ts';
 import type { StageMenu } from './menu.ts';
@@ -37,7 +36,7 @@ export type MountedStage = {
   preview(links: readonly LinkId[]): void;
   /** Where everything is drawn. */
   readonly scene: Scene;
-  /** What the keys of the stage may use. */
+  /** What the gestures and keys of the stage may use. */
   readonly context: StageContext;
   destroy(): void;
 };
@@ -48,14 +47,13 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   const sheet = sheetOf(session);
   const layers = buildLayers(root);
   const picture = new Picture({ root, layers, heal: (group) => context.heal(group.key), redraw, described: options.described });
-  let gestures: Gestures | null = null;
   let drawing = false;
   let resizing = false;
   let destroyed = false;
   /** Of thousands of marks that the camera has moved, some are drawn anew at a time. */
   let catchingUp: ReturnType<typeof setTimeout> | undefined;
 
-  const camera = mountCamera(root, (event) => gestures?.mayPan(event) ?? false, {
+  const camera = mountCamera(root, {
     moving() {
       clearTimeout(catchingUp);
       arrangement.followCamera();
@@ -93,7 +91,6 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   );
 
   const context = contextOf({ session, root, sheet, camera, picture, arrangement, focus, redraw, openMenu: options.openMenu });
-  gestures = mountGestures(context);
 
   function draw(frame: Frame): void {
     arrangement.follow(frame);
@@ -176,7 +173,6 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
       destroyed = true;
       clearTimeout(catchingUp);
       for (const stop of [stopFrames, stopStore, picture.colours.stop]) stop();
-      gestures?.destroy();
       focus.destroy();
       arrangement.destroy();
       camera.destroy();
