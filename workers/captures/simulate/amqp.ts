@@ -21,7 +21,7 @@ function declared(messages: readonly Message[], kind: 'exchange' | 'queue'): rea
   return [...found.values()];
 }
 
-const receipts: Receipts = { delivery: 'basic.deliver', acknowledgement: 'basic.ack', tagOf: (message) => argument(message, 'delivery_tag') };
+const receipts: Receipts = { delivery: 'basic.deliver', acknowledgements: ['basic.ack'], tagOf: (message) => argument(message, 'delivery_tag') };
 
 /** @returns null where nobody publishes anything, or nobody takes it */
 export function amqpSetting(messages: readonly Message[], latencyOf: (a: NodeId, b: NodeId) => Nanoseconds): Simulated | null {

@@ -1,5 +1,5 @@
 /** Every message of a capture with what it says, by whom and when. */
-import type { Json, JsonObject } from '../../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../../model/json.ts';
 import { MILLISECOND, type Nanoseconds } from '../../model/time.ts';
 import type { NodeId } from '../../model/topology.ts';
 import type { Scenario } from '../../model/scenario.ts';
@@ -39,17 +39,17 @@ export function rateOf(times: readonly Nanoseconds[]): number {
 }
 
 /** What a protocol calls a delivery and its acknowledgement, and by what the two belong together. */
-export type Receipts = { readonly delivery: string; readonly acknowledgement: string; readonly tagOf: (message: Message) => Json };
+export type Receipts = { readonly delivery: string; readonly acknowledgements: readonly string[]; readonly tagOf: (message: Message) => Json };
 
 /** How long a consumer needs for a message: since it came, or since it was done with the one before. */
-export function handlingOf(messages: readonly Message[], consumer: NodeId, latency: Nanoseconds, { delivery, acknowledgement, tagOf }: Receipts): Nanoseconds {
+export function handlingOf(messages: readonly Message[], consumer: NodeId, latency: Nanoseconds, { delivery, acknowledgements, tagOf }: Receipts): Nanoseconds {
   const delivered = new Map<Json, Nanoseconds>();
   const times: Nanoseconds[] = [];
   let before = 0;
   for (const message of messages) {
     const tag = tagOf(message);
     if (message.name === delivery && message.to === consumer) delivered.set(tag, message.time + latency);
-    const since = message.name === acknowledgement && message.from === consumer ? delivered.get(tag) : undefined;
+    const since = acknowledgements.includes(message.name) && message.from === consumer ? delivered.get(tag) : undefined;
     if (since === undefined) continue;
     times.push(Math.max(0, message.time - Math.max(since, before)));
     before = message.time;
@@ -58,3 +58,9 @@ export function handlingOf(messages: readonly Message[], consumer: NodeId, laten
 }
 
 export const distinct = <Value>(values: readonly Value[]): readonly Value[] => [...new Set(values)];
+
+/** Every value of a field, however deep it stands. */
+export function every(within: Json, name: string): readonly Json[] {
+  if (Array.isArray(within)) return within.flatMap((one: Json) => every(one, name));
+  return isObject(within) ? Object.entries(within).flatMap(([key, value]) => (key !== name ? every(value, name) : Array.isArray(value) ? value : [value])) : [];
+}

@@ -1,8 +1,10 @@
 /** The clients of an MQTT broker, as a capture shows them. */
-import { isObject, type Json } from '../../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../../model/json.ts';
 import { SECOND, type Nanoseconds } from '../../model/time.ts';
 import type { NodeId } from '../../model/topology.ts';
-import { distinct, handlingOf, median, rateOf, type Message, type Receipts } from './heard.ts';
+import { mqttSettings } from '../../protocols/brokers/mqtt/settings.ts';
+import { matches } from '../../protocols/messaging/patterns/topics.ts';
+import { distinct, every, handlingOf, median, rateOf, type Message, type Receipts } from './heard.ts';
 import type { Simulated } from './simulate.ts';
 
 /** A field by its path; of one that occurs several times, the first. */
@@ -13,12 +15,31 @@ function field({ fields }: Message, ...path: readonly string[]): Json {
   }, fields);
 }
 
-const receipts: Receipts = { delivery: 'Publish Message', acknowledgement: 'Publish Ack', tagOf: (message) => field(message, 'msgid') };
+const receipts: Receipts = { delivery: 'Publish Message', acknowledgements: ['Publish Ack', 'Publish Complete'], tagOf: (message) => field(message, 'msgid') };
 
 /** What is left of a PUBLISH without topic, packet identifier and properties (MQTT 5.0, 3.3.3). */
 function payloadBytes(message: Message): number {
   const properties = field(message, 'properties', 'property_len');
   return Number(field(message, 'len')) - 2 - Number(field(message, 'topic_len')) - (field(message, 'msgid') === null ? 0 : 2) - (properties === null ? 0 : 1 + Number(properties));
+}
+
+const topicsOf = (messages: readonly Message[]): readonly string[] => distinct(messages.flatMap(({ fields }) => every(fields, 'topic')).filter((topic) => typeof topic === 'string'));
+
+/** A simulated client has one filter: of those that it sent, the one that matches most topics. */
+function widestFilter(subscriptions: readonly Message[], topics: readonly string[]): string {
+  const matched = (filter: string): number => topics.filter((topic) => matches(filter, topic)).length;
+  return topicsOf(subscriptions).toSorted((a, b) => matched(b) - matched(a))[0] ?? '#';
+}
+
+/** What a client has asked for when it connected. */
+function sessionOf(connect: Message): JsonObject {
+  const expiry = every(connect.fields, 'property').filter(isObject).find((property) => property['ID'] === 'Session Expiry Interval');
+  return {
+    protocolVersion: field(connect, 'ver') === 5 ? '5' : '3.1.1',
+    clean: field(connect, 'conflags', 'cleansess'),
+    keepalive: Number(field(connect, 'kalive')) * SECOND,
+    sessionExpiryInterval: Math.min(mqttSettings.sessionExpiryInterval.maximum, Number(expiry?.['value'] ?? 0) * SECOND),
+  };
 }
 
 /** @returns null where nobody publishes anything, or nobody else subscribes */
@@ -31,7 +52,8 @@ export function mqttSetting(messages: readonly Message[], latencyOf: (a: NodeId,
   const producers = distinct(published.map(({ from }) => from));
   const subscribed = sent('Subscribe Request').filter(({ from }) => !producers.includes(from));
   const [subscription] = subscribed;
-  if (!subscription) return null;
+  const topics = topicsOf(published).slice(0, 50);
+  if (!subscription || topics.length === 0) return null;
   const consumers = distinct(subscribed.map(({ from }) => from));
   const connect = sent('Connect Command').find(({ from }) => from === subscription.from);
   const own = published.filter(({ from }) => from === first.from);
@@ -42,8 +64,8 @@ export function mqttSetting(messages: readonly Message[], latencyOf: (a: NodeId,
       broker,
       producers,
       consumers,
-      messageKeys: distinct(published.map((message) => field(message, 'topic'))).slice(0, 50),
-      subscriptions: consumers.map((consumer) => field(subscribed.find(({ from }) => from === consumer)!, 'topic')),
+      messageKeys: topics,
+      subscriptions: consumers.map((consumer) => widestFilter(subscribed.filter(({ from }) => from === consumer), topics)),
       qos: field(first, 'hdrflags', 'qos'),
       retain: field(first, 'hdrflags', 'retain'),
       subscriptionQos: field(subscription, 'qos') ?? field(subscription, 'subscription_options', 'subscription_options_qos'),
@@ -52,7 +74,7 @@ export function mqttSetting(messages: readonly Message[], latencyOf: (a: NodeId,
       publishFrom: first.time,
       messageBytes: median(published.map(payloadBytes)) ?? 0,
       handling: consumers.map((consumer) => handlingOf(messages, consumer, latencyOf(broker, consumer), receipts)),
-      ...(connect && { protocolVersion: field(connect, 'ver') === 5 ? '5' : '3.1.1', clean: field(connect, 'conflags', 'cleansess'), keepalive: Number(field(connect, 'kalive')) * SECOND }),
+      ...(connect && sessionOf(connect)),
     },
     parameters: ['publishRate', 'handling', 'qos', 'subscriptionQos', 'clean', 'keepalive'],
   };

@@ -1,14 +1,16 @@
 // From the capture of a run whose settings are known back to a run with the same ones.
 import { expect, test } from 'vitest';
 import { readScenario } from '../../formats/scenario.ts';
+import type { JsonObject } from '../../model/json.ts';
 import { MILLISECOND, SECOND } from '../../model/time.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { readCapture } from '../read.ts';
 import { captured } from '../testing/files.ts';
 import { simulated } from './simulate.ts';
 
-function settingOf(id: string, protocol: string, events = 600): { readonly [name: string]: unknown } {
-  const scenario = builtinScenarios.find((one) => one.id === id)!;
+function settingOf(id: string, protocol: string, events = 600, set: JsonObject = {}): { readonly [name: string]: unknown } {
+  const own = builtinScenarios.find((one) => one.id === id)!;
+  const scenario = { ...own, processes: own.processes.map((process) => (process.protocol === protocol ? { ...process, config: { ...process.config, ...set } } : process)) };
   const found = readScenario(JSON.parse(JSON.stringify(simulated(readCapture(`${id}.pcapng`, captured(scenario, events))!, registry))), registry);
   return found.processes.find((process) => process.protocol === protocol)!.config;
 }
@@ -23,6 +25,13 @@ test('a broker gets its queue, its programs and their pace again', () => {
 
 test('an MQTT broker gets its topics, subscriptions and quality of service again', () => {
   expect(settingOf('broker-session', 'mqtt')).toMatchObject({ messageKeys: ['labels'], subscriptions: ['labels'], qos: 1, subscriptionQos: 1, clean: false, keepalive: 10 * SECOND });
+});
+
+test('MQTT 5 keeps its session, and QoS 2 its handling time', () => {
+  const set = { protocolVersion: '5', sessionExpiryInterval: 60 * SECOND, qos: 2, subscriptionQos: 2 };
+  const config = settingOf('broker-session', 'mqtt', 600, { ...set, handling: [100 * MILLISECOND] });
+  expect(config).toMatchObject(set);
+  expect(Number(config['handling']) / SECOND).toBeCloseTo(0.1, 1);
 });
 
 test('Kafka gets its brokers, partitions, keys and group again', () => {
