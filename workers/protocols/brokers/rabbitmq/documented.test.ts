@@ -54,6 +54,10 @@ describe('queue TTL (x-expires)', () => {
   const deletedAt = (steps: readonly Step[]): number | undefined =>
     play(expiring, steps, { until: timeOf(200) }).events.find(({ effects }) => effects.some((effect) => effect.kind === 'note' && effect.key === 'rabbitmq.unused'))?.time;
 
+  test('180 days, more than any run lasts, delete nothing', () => {
+    expect(play(withDead({ 'x-expires': 15_552_000_000 }), [...published(1), get]).heard('c1')).toEqual([expect.not.objectContaining({ kind: 'Close' })]);
+  });
+
   test('publishing is no use: the queue is deleted, and nothing is dead-lettered', () => {
     const done = play(expiring, [...published(8), get]);
     expect(done.heard('c1')).toMatchObject([{ kind: 'Close', code: 404 }]);

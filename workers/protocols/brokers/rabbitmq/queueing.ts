@@ -35,10 +35,10 @@ export function isFull(self: Process, state: BrokerState, name: string): boolean
   return overflow !== 'drop-head' && isOver(tableGet(state.queues, name)!, rules, length - 1);
 }
 
-/** A full queue refuses a message; with `reject-publish-dlx` it is dead-lettered as well. */
+/** A full queue refuses a message; with `reject-publish-dlx` a classic queue dead-letters it as well. */
 export function overflowed(self: Process, state: BrokerState, name: string, content: Content): BrokerState {
   const rules = rulesOf(state, name);
-  if (limitsOf(self.config, rules).overflow === 'reject-publish-dlx' && rules.deadExchange !== null) return bury(self, state, name, itemOf(self, state, name, content), 'maxlen');
+  if (limitsOf(self.config, rules).overflow === 'reject-publish-dlx' && !rules.quorum && rules.deadExchange !== null) return bury(self, state, name, itemOf(self, state, name, content), 'maxlen');
   self.note('broker.lose', { node: self.id, origin: content.origin, number: content.number, group: name, form: 'refused' });
   return state;
 }

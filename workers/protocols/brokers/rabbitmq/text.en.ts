@@ -20,7 +20,7 @@ export const texts = {
   'rabbitmq.recover.sentence': '<n>{node}</n> has restarted, and recovers the persistent messages of its durable queues from disk.',
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>, marked as redelivered',
   'rabbitmq.ignored.sentence': '<n>{node}</n> does not simulate <b>{argument}</b>, and goes on without it.',
-  'rabbitmq.resubscribe.sentence': '<n>{node}</n> reconnects with a prefetch of <b>{prefetch}</b>: a new prefetch applies only to new subscriptions.',
+  'rabbitmq.resubscribe.sentence': '<n>{node}</n> reconnects with a prefetch of <b>{prefetch}</b>: a new prefetch applies only to new subscriptions. What it held is requeued, and that counts towards a delivery limit.',
   'rabbitmq.unused.sentence': '<n>{node}</n> deletes the queue <b>{group}</b>: it has been unused for too long.',
   'rabbitmq.unused.why': '<v>x-expires</v>= <b>{expires}</b> ms; messages lost with it: <b>{messages}</b>',
   'rabbitmq.timer.publish.next': '{node} sends its next message',

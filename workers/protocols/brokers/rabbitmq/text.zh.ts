@@ -20,7 +20,7 @@ export const texts = {
   'rabbitmq.recover.sentence': '<n>{node}</n> 恢复运行，磁盘上留有持久队列中的持久消息。',
   'rabbitmq.recover.why': '<v>恢复的消息</v>= <b>{messages}</b>，都标记为重新投递',
   'rabbitmq.ignored.sentence': '<n>{node}</n> 不模拟 <b>{argument}</b>，忽略它继续运行。',
-  'rabbitmq.resubscribe.sentence': '<n>{node}</n> 以预取数 <b>{prefetch}</b> 重新连接：新的预取数只对新的订阅生效。',
+  'rabbitmq.resubscribe.sentence': '<n>{node}</n> 以预取数 <b>{prefetch}</b> 重新连接：新的预取数只对新的订阅生效。它手上的消息会重新入队，并计入投递次数。',
   'rabbitmq.unused.sentence': '队列 <b>{group}</b> 闲置过久，<n>{node}</n> 将它删除。',
   'rabbitmq.unused.why': '<v>x-expires</v>= <b>{expires}</b> ms；随之丢失 <b>{messages}</b> 条消息',
   'rabbitmq.timer.publish.next': '{node} 发送下一条消息',

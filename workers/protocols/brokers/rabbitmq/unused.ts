@@ -1,6 +1,6 @@
 /** Queue TTL (`x-expires`, rabbitmq.com/docs/ttl): a queue without consumers and without `basic.get` is deleted after that time. */
 import { tableGet, tableRemove, tableValues } from '../../../model/table.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND, TIME_MAX } from '../../../model/time.ts';
 import { rulesOf } from './queueing.ts';
 import type { BrokerState, Process } from './state.ts';
 
@@ -10,7 +10,8 @@ export const UNUSED = 'unused:';
 /** The queue was declared, was asked for a message, or has lost a consumer: its time begins again. */
 export function renew(self: Process, state: BrokerState, name: string): void {
   const { expires } = rulesOf(state, name);
-  if (expires !== null) self.setTimer(`${UNUSED}${name}`, expires);
+  // In a cluster, classic queues live on the first broker. No run lasts until a time of months is over.
+  if (expires !== null && self.id === self.config.brokers[0] && self.monotonic + expires <= TIME_MAX) self.setTimer(`${UNUSED}${name}`, expires);
 }
 
 /** Its bindings go with it, and its messages are not dead-lettered. */
