@@ -2,7 +2,7 @@ import type { Frame, SessionState } from '../simulation/types.ts';
 import type { LinkId, NodeId } from '../../workers/model/topology.ts';
 import { boxesAlong, crackOn, sheetCrack, type SheetCrack } from './crack.ts';
 import { cutGroups, type CutGroup } from './deeds.ts';
-import { crossing, overlap, pointAt, type Box, type Point } from './geometry.ts';
+import { anyOverlap, crossing, overlap, pointAt, type Box, type Point } from './geometry.ts';
 import type { Island, Islands } from './islands.ts';
 import type { Size } from './layers.ts';
 import type { Looks } from './looks.ts';
@@ -165,10 +165,13 @@ export function islandNotes(islands: Islands | null, splits: Splits, scene: Scen
   const [crack] = cracks;
   const [one, other] = islands.list;
   if (!crack || cracks.length > 1 || islands.list.length > 2 || !one || !other) {
-    return islands.list.map((island) => {
+    const below = islands.list.map((island) => {
       const foot = footOf(island, scene);
       return note(island, foot.x, foot.y + 40, 'middle');
     });
+    if (!anyOverlap(below.map(({ island, x, y }) => ({ x, y, halfWidth: roomOf(island) / 2, halfHeight: 7 })))) return below;
+    // On a low stage all are pushed to its foot: there they share its width.
+    return below.toSorted((a, b) => a.x - b.x).map(({ island, y }, at) => note(island, (width * (at + 0.5)) / below.length, y, 'middle'));
   }
   const upright = isUpright(crack);
   const [before, after] = middleOf(one, scene, upright) <= middleOf(other, scene, upright) ? [one, other] : [other, one];
