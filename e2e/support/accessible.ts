@@ -3,6 +3,7 @@ import { expect, type Page } from 'playwright/test';
 
 /** axe finds nothing on the page, or in a part of it: every rule in the light theme, and contrast in the dark one too. */
 export async function isAccessible(page: Page, part?: string): Promise<void> {
+  if (part !== undefined) await expect(page.locator(part).first()).toBeAttached();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     // The page has no frames: their results need not be put together in a window of its own.

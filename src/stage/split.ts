@@ -169,9 +169,7 @@ export function islandNotes(islands: Islands | null, splits: Splits, scene: Scen
       const foot = footOf(island, scene);
       return note(island, foot.x, foot.y + 40, 'middle');
     });
-    if (!anyOverlap(below.map(({ island, x, y }) => ({ x, y, halfWidth: roomOf(island) / 2, halfHeight: 7 })))) return below;
-    // On a low stage all are pushed to its foot: there they share its width.
-    return below.toSorted((a, b) => a.x - b.x).map(({ island, y }, at) => note(island, (width * (at + 0.5)) / below.length, y, 'middle'));
+    return sideBySide(below, roomOf, width);
   }
   const upright = isUpright(crack);
   const [before, after] = middleOf(one, scene, upright) <= middleOf(other, scene, upright) ? [one, other] : [other, one];
@@ -189,6 +187,12 @@ export function islandNotes(islands: Islands | null, splits: Splits, scene: Scen
     note(before, ...beside(-1, 'end', x - gap - roomOf(before) > (clients ? KEY_WIDTH : 6))),
     note(after, ...beside(1, 'start', x + gap + roomOf(after) < width - (short ? 6 : CORNER))),
   ];
+}
+
+/** On a low stage all notes are pushed to its foot: where they meet there, they share its width. */
+function sideBySide(notes: readonly IslandNote[], roomOf: (island: Island) => number, width: number): readonly IslandNote[] {
+  if (!anyOverlap(notes.map(({ island, x, y }) => ({ x, y, halfWidth: roomOf(island) / 2, halfHeight: 7 })))) return notes;
+  return notes.toSorted((a, b) => a.x - b.x).map((note, at) => ({ ...note, x: (width * (at + 0.5)) / notes.length }));
 }
 
 /** A note keeps clear of nodes: a little higher or lower than it would stand, if that helps. */
