@@ -83,7 +83,11 @@ export function nothingLost({ source, promised, keeps }: Assurance & { readonly 
     },
     settled(look, value) {
       const ledger = value as Ledger | undefined;
-      const gone = ledger && tableValues(ledger.open).find((copy) => copy.keeper !== null && isConfirmed(ledger, copy) && promised(look, copy) && !keeps(look, copy));
+      if (!ledger) return null;
+      // A power failure can undo a move to a dead-letter queue that the disk did not have yet: the message is then where it came from.
+      const isBack = ({ origin, number, keeper }: Copy): boolean =>
+        tableValues(ledger.done).some((before) => before.deadAt !== null && before.origin === origin && before.number === number && keeps(look, { ...before, keeper }));
+      const gone = tableValues(ledger.open).find((copy) => copy.keeper !== null && isConfirmed(ledger, copy) && promised(look, copy) && !keeps(look, copy) && !isBack(copy));
       return gone ? { node: gone.keeper, origin: gone.origin, number: gone.number, group: gone.group } : null;
     },
   };

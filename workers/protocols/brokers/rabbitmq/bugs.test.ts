@@ -1,11 +1,14 @@
 // Each rule that can be turned off, and the check that finds it missing. With all rules on, the same runs break nothing.
 import { expect, test } from 'vitest';
+import { huntSeed } from '../../../checks/hunt.ts';
 import { applySettings } from '../../../formats/settings.ts';
+import { survivableFaults } from '../../../model/fault.ts';
 import type { AddressedIntervention } from '../../../model/intervention.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, run, violations } from '../../routing/testing/run.ts';
+import { poison } from '../scenarios/poison.ts';
 import { brokerRestart } from '../scenarios/restart.ts';
 import { topicExchange } from '../scenarios/topic.ts';
 import { workQueue } from '../scenarios/work-queue.ts';
@@ -29,3 +32,7 @@ test.each(cases.map(([bug, scenario, invariant, more = []]) => ({ bug, scenario,
 });
 
 test('every rule has its case', () => expect(cases.map(([bug]) => bug)).toEqual(rabbitmqBugs.map(({ name }) => name)));
+
+test('a dead letter that a power failure puts back into its first queue is not lost', () => {
+  expect(huntSeed({ scenario: poison, registry, faults: survivableFaults }, 301).outcome.result).toBe('fine');
+});

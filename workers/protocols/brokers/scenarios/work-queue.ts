@@ -8,12 +8,12 @@ export const workQueue = rabbitScenario({
   en: {
     title: 'A worker crashes mid-task',
     watch: 'Two workers share one queue. A message that a worker has is still in the queue, with a dashed place, until the worker acknowledges it. Then w1 crashes: what do you expect to become of its messages?',
-    try: 'Step back to before the crash and cut the power of w1 instead. Now nobody closes its connection: the broker has to miss its heartbeats first.',
+    try: 'Watch w1 crash. Then step back and cut its power instead: nobody closes its connection, so the broker has to miss its heartbeats first.',
   },
   zh: {
     title: '消费者处理到一半崩溃',
     watch: '两个消费者共用队列 work。消费者拿到的消息在确认之前仍留在队列里，位置用虚线表示。随后 w1 崩溃：你认为它手里的消息会怎样？',
-    try: '退回到崩溃之前，改为切断 w1 的电源。这次没有人关闭它的连接：中间件要等心跳超时才会发现。',
+    try: '先看 w1 崩溃，再退回去改为切断它的电源。这次没有人关闭它的连接：中间件要等心跳超时才会发现。',
   },
   producers: ['shop'],
   consumers: ['w1', 'w2'],
