@@ -5,7 +5,7 @@ export type Size = { readonly width: number; readonly height: number };
 export const LABEL_HEIGHT = 13;
 
 /** Ticks of a time axis lie at least so far apart. */
-export const TICK_GAP = 70;
+export const TICK_GAP = 85;
 
 /** About how wide small letters are: a Chinese one is a square. Measuring them would cost a layout for each picture. */
 export function widthOf(text: string): number {

@@ -9,7 +9,7 @@ import type { Scene } from './scene.ts';
 
 export type Kinds = ReadonlyMap<NodeId, NodeKind>;
 
-/** What each node is, by what runs on it, or starts in what is loaded, or is to run on it. */
+/** What each node is, by what runs on it, or is to run on it, or starts in what is loaded: that may be its lowest layer alone. */
 export function kindsOf(nodes: readonly NodeAt[], known: Kinds, reel: Reel | null, scenario: Scenario): Kinds {
   const starting = new Map((reel?.events ?? []).flatMap(({ process, view, node }): [NodeId, NodeKind][] => {
     const kind = view && process !== null && kindOf({ process, view });
@@ -17,7 +17,7 @@ export function kindsOf(nodes: readonly NodeAt[], known: Kinds, reel: Reel | nul
   }));
   const planned = kindsIn(scenario);
   return new Map(nodes.flatMap((at): [NodeId, NodeKind][] => {
-    const kind = at.processes.length > 0 ? kindOfNode(at.processes) : (known.get(at.spec.id) ?? starting.get(at.spec.id) ?? planned.get(at.spec.id));
+    const kind = at.processes.length > 0 ? kindOfNode(at.processes) : (known.get(at.spec.id) ?? planned.get(at.spec.id) ?? starting.get(at.spec.id));
     return kind ? [[at.spec.id, kind]] : [];
   }));
 }
