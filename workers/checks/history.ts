@@ -91,14 +91,23 @@ export type KeyJudgement = {
  * @param stepsMax for each key
  * @param initial what every key holds before the first operation
  */
-export function judgeHistory(history: readonly HistoryOperation[], stepsMax: number = STEPS_MAX, initial: Json = null): readonly KeyJudgement[] {
+export function judgeHistory(
+  history: readonly HistoryOperation[],
+  stepsMax: number = STEPS_MAX,
+  initial: Json = null,
+  progress?: (judged: number, keys: number) => void,
+): readonly KeyJudgement[] {
   const keys = new Map<string, number[]>();
   for (const [index, operation] of history.entries()) {
     const indices = keys.get(operation.key) ?? [];
     if (saysSomething(operation)) indices.push(index);
     keys.set(operation.key, indices);
   }
-  return [...keys].map(([key, operations]) => ({ key, operations, judgement: judgeRegister(operations.map((index) => operationOf(history[index]!)), stepsMax, initial) }));
+  return [...keys].map(([key, operations], judged) => {
+    progress?.(judged, keys.size);
+    const judgement = judgeRegister(operations.map((index) => operationOf(history[index]!)), stepsMax, initial);
+    return { key, operations, judgement };
+  });
 }
 
 /** The verdict on a whole history: a violation is one, whatever else is unknown. */

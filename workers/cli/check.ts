@@ -90,9 +90,10 @@ function typedValue(text: string): Value {
 /** Judges a history for linearizability. @returns 1 when it is not linearizable, or could not be judged */
 export async function check(name: string, options: CheckOptions, terminal: Terminal): Promise<number> {
   const steps = options.steps === undefined ? STEPS_MAX : wholeNumber('--steps', options.steps);
-  const file = readHistory(name);
+  const file = readHistory(name, (line) => terminal.progress?.(`reading line ${line}`));
   const initial = options.initial === undefined ? null : typedValue(options.initial);
-  const judged = judgeHistory(file.operations, steps, file.values.numberOf(initial));
+  const progress = (done: number, all: number): void => terminal.progress?.(`judging key ${done + 1} of ${all}`);
+  const judged = judgeHistory(file.operations, steps, file.values.numberOf(initial), progress);
   const verdict = verdictOf(judged);
   const keys = judged.map((key) => resultOf(file, key));
   const operations = file.operations.length;

@@ -5,7 +5,9 @@ import { compareAddresses } from '../model/intervention.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { SECOND } from '../model/time.ts';
 import { registry } from '../protocols/registry.ts';
+import type { Terminal } from './terminal.ts';
 
 /** Everything that is done to the network: what the scenario does itself, and what is added, in the order of their addresses. */
 export function interventionsOf(scenario: Scenario, added: readonly AddressedIntervention[]): AddressedIntervention[] {
@@ -19,26 +21,46 @@ export function kernelOf(scenario: Scenario, interventions: readonly AddressedIn
 /** How far a run goes. */
 export type End = { readonly until: number; readonly events: number; readonly atQuiescence: boolean };
 
+type Visit = (event: TapeEvent) => void;
+
+/** Events between two reports of progress. */
+const SLICE = 256;
+
+function progressText({ world }: Kernel, { events, until, atQuiescence }: End): string {
+  const ofEvents = Number.isFinite(events) ? ` of ${events}` : '';
+  const ofTime = Number.isFinite(until) && !atQuiescence ? ` of ${until / SECOND}` : '';
+  return `${world.event}${ofEvents} events, ${(world.time / SECOND).toFixed(3)}${ofTime} s of virtual time`;
+}
+
 /**
- * Runs a kernel to its end.
- * @param visit sees every event
+ * Runs a kernel to its end, and yields after each slice of events how far the run has come.
  * @throws InputError when the run stopped itself
  */
-export function run(kernel: Kernel, end: End, visit: (event: TapeEvent) => void = () => undefined): void {
+function* slices(kernel: Kernel, end: End, visit?: Visit): Generator<string> {
   const { world, setup } = kernel;
   while (world.event < end.events) {
     // Nothing is left to do but background work: it ends just before the event that makes the settling time full.
     const idle = end.atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
     const event = kernel.step(idle ? Math.min(end.until, world.lastForeground + kernel.settling - 1) : end.until);
     if (!event) break;
-    visit(event);
+    visit?.(event);
+    if (world.event % SLICE === 0) yield progressText(kernel, end);
   }
   if (kernel.halt) throw new InputError(kernel.halt.key, kernel.halt.args);
 }
 
+/**
+ * Runs a kernel to its end, with progress on the terminal.
+ * @param visit sees every event
+ * @throws InputError when the run stopped itself
+ */
+export function run(kernel: Kernel, end: End, terminal: Terminal, visit?: Visit): void {
+  for (const text of slices(kernel, end, visit)) terminal.progress?.(text);
+}
+
 /** Digest of all events of a run. */
-export function digestOf(kernel: Kernel, end: End): string {
+export function digestOf(kernel: Kernel, end: End, terminal: Terminal): string {
   const digest = new Digest();
-  run(kernel, end, (event) => digest.add(event));
+  run(kernel, end, terminal, (event) => digest.add(event));
   return digest.value();
 }

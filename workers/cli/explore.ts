@@ -92,7 +92,6 @@ export async function explore(name: string, options: ExploreOptions, terminal: T
     before = found.states;
     found = explorer.explore({ states: Math.min(before + BATCH, statesMax), depth });
   }
-  terminal.progress?.('');
   const seconds = Math.round(performance.now() - start) / 1000;
   const [first] = found.violations;
   const way = first && options.out !== undefined ? recordWay(scenario, registry, first) : null;

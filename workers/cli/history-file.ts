@@ -121,11 +121,12 @@ function historyOf(placed: readonly Placed<KeyedEntry>[], isTape: boolean): Hist
  * Reads a history: a line an invocation or a result, or a tape, whose clients' notes are taken.
  * @throws CommandError that names file, line and key
  */
-export function readHistory(file: string): HistoryFile {
+export function readHistory(file: string, progress?: (line: number) => void): HistoryFile {
   return inFile(file, () => {
     const placed: Placed[] = [];
     let isTape: boolean | null = null;
     for (const { entry: document, line } of documentsOf(file)) {
+      progress?.(line);
       const isHead: boolean = isTape === null && typeof document === 'object' && document !== null && 'netsplit' in document;
       isTape ??= isHead;
       if (isHead) continue;

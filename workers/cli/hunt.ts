@@ -76,7 +76,6 @@ async function runSeeds(crew: Crew, hunting: Hunting, seeds: readonly number[], 
     }
   };
   await Promise.all(Array.from({ length: crew.size }, work));
-  terminal.progress?.('');
   return outcomes;
 }
 
@@ -92,7 +91,6 @@ async function hunted(name: string, options: HuntOptions, terminal: Terminal, cr
   const [failure] = found.violations;
   if (failure && options.shrink) terminal.progress?.(`making seed ${failure.seed} small`);
   const recording = failure ? await crew.record(hunting, failure.seed, options.shrink === true) : null;
-  terminal.progress?.('');
   return {
     hunt: 1,
     scenario: scenario.id,

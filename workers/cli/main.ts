@@ -1,25 +1,38 @@
 import { isMainThread } from 'node:worker_threads';
 import { netsplit } from './command.ts';
 import { serve, threads } from './crew.ts';
+import { progressLine } from './progress.ts';
 import type { Terminal } from './terminal.ts';
 
-const terminal: Terminal = {
-  write(text) {
-    if (process.stdout.write(text)) return undefined;
-    return new Promise((resolve) => process.stdout.once('drain', resolve));
-  },
-  fail(line) {
-    process.stderr.write(`${line}\n`);
-  },
-  ...(process.stderr.isTTY && { progress: (text: string) => void process.stderr.write(`\r\u001b[K${text}`) }),
-};
+function processTerminal(): Terminal {
+  const { stdout, stderr } = process;
+  const progress = stderr.isTTY && process.env['TERM'] !== 'dumb' ? progressLine(stderr) : undefined;
+  let isClosed = false;
+  // A reader may stop early (`| head`). The command goes on without one, because its exit status is still wanted.
+  const failed = (error: NodeJS.ErrnoException): void => {
+    if (error.code !== 'EPIPE' && error.code !== 'ECONNRESET') process.exit(2);
+  };
+  stdout.on('error', failed);
+  stderr.on('error', failed);
+  return {
+    async write(text) {
+      if (isClosed) return;
+      progress?.('');
+      isClosed = await new Promise((resolve) => stdout.write(text, (error) => resolve(Boolean(error))));
+    },
+    fail(line) {
+      progress?.('');
+      stderr.write(`${line}\n`);
+    },
+    ...(progress && { progress }),
+    isClosed: () => isClosed,
+  };
+}
 
 async function main(): Promise<void> {
-  // Whoever reads us may stop early (`| head`): then there is nothing left to say.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    process.exit(error.code === 'EPIPE' ? 0 : 2);
-  });
+  const terminal = processTerminal();
   process.exitCode = await netsplit(process.argv.slice(2), terminal, () => threads(import.meta.filename));
+  terminal.progress?.('');
 }
 
 // The threads of a hunt run this same file: the bundle is all that there is.

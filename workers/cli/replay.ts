@@ -21,7 +21,7 @@ export async function replay(name: string, options: { readonly json?: true }, te
   const recording = await recordingFrom(name);
   const scenario = { ...scenarioIn(recording, recording.branch, registry), seed: recording.seed };
   const kernel = kernelOf(scenario, interventionsIn(recording, recording.branch));
-  const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false });
+  const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
   // A run that was kept while it was worked on has none: then there is nothing to compare.
   const same = recording.digest === undefined || digest === recording.digest;
   const result = { scenario: scenario.id, seed: recording.seed, events: kernel.world.event, same, digest, recorded: recording.digest ?? null, changed: changedProtocols(recording.behaviours, registry) };

@@ -76,15 +76,15 @@ function cutLinks(graph: Graph, texts: readonly string[]): string[] {
 }
 
 /** Runs to quiescence, cuts, and runs to quiescence again. */
-function converged(scenario: Scenario, cuts: readonly string[], totals: Totals): Kernel {
+function converged(scenario: Scenario, cuts: readonly string[], totals: Totals, terminal: Terminal): Kernel {
   let kernel = kernelOf(scenario, []);
-  run(kernel, toQuiescence);
+  run(kernel, toQuiescence, terminal);
   if (cuts.length > 0) {
     const { world } = kernel;
     const at = { time: Math.max(world.time, world.lastForeground + kernel.settling), done: 0, order: 0 };
     const interventions: AddressedIntervention[] = [{ id: 'cut', at, do: { kind: 'partition', cuts: cuts.map((link) => ({ link })) } }];
     kernel = new Kernel({ ...kernel.setup, interventions }, world);
-    run(kernel, toQuiescence);
+    run(kernel, toQuiescence, terminal);
   }
   totals.events += kernel.world.event;
   totals.time = Math.max(totals.time, kernel.world.time);
@@ -103,13 +103,19 @@ function runsOf(scenario: Scenario, sources: readonly string[]): readonly { read
 }
 
 /** The lines of one source after the other, so that nobody needs all of them at a time. */
-function* routeLines(graph: Graph, scenario: Scenario, sources: readonly string[], cuts: readonly string[], totals: Totals, broken: Violation[]): Generator<RouteLine[]> {
+function* routeLines(graph: Graph, scenario: Scenario, sources: readonly string[], cuts: readonly string[], totals: Totals, broken: Violation[], terminal: Terminal): Generator<RouteLine[]> {
   const ids = graph.nodes.map((node) => node.id);
+  let done = 0;
   for (const part of runsOf(scenario, sources)) {
-    const { look, world } = converged(part.scenario, cuts, totals);
+    const { look, world } = converged(part.scenario, cuts, totals, terminal);
     broken.push(...world.violations);
     const finder = new PathFinder(ids, look);
-    for (const source of part.sources) yield finder.lines(source, look.routes(source));
+    for (const source of part.sources) {
+      // Once nobody reads the routes, the runs go on for the exit status alone.
+      if (terminal.isClosed?.()) break;
+      terminal.progress?.(`routes of ${done++} of ${sources.length} nodes`);
+      yield finder.lines(source, look.routes(source));
+    }
   }
 }
 
@@ -164,7 +170,7 @@ export async function routes(file: string, options: RoutesOptions, terminal: Ter
   if (graph.oneWay > 0) terminal.fail(`netsplit: ${oneWayText(graph.oneWay)}`);
   const totals: Totals = { events: 0, time: 0, messages: 0 };
   const broken: Violation[] = [];
-  const groups = routeLines(graph, scenario, sources, cutLinks(graph, options.cut ?? []), totals, broken);
+  const groups = routeLines(graph, scenario, sources, cutLinks(graph, options.cut ?? []), totals, broken, terminal);
   await (options.json ? writeJson(graph, groups, totals, terminal) : writeTables(graph, groups, totals, terminal));
   const [first] = broken;
   if (first) terminal.fail(`netsplit: the invariant ${first.invariant} was violated at event ${first.event}`);

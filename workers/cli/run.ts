@@ -104,7 +104,7 @@ export async function run(name: string, options: RunOptions, terminal: Terminal)
   kernel.detail = { views: options.tape !== undefined, states: files.length > 0 };
   let stopped: InputError | null = null;
   try {
-    runKernel(kernel, end, (event) => {
+    runKernel(kernel, end, terminal, (event) => {
       digest.add(event);
       for (const file of files) file.take(event);
     });

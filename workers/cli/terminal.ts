@@ -6,8 +6,10 @@ export type Terminal = {
   write(text: string): void | Promise<void>;
   /** One line on standard error. */
   fail(line: string): void;
-  /** How far long work has come, where a person looks on; the empty text takes it away again. */
+  /** How far long work has come, where a person looks on. Whatever is written next takes its place. */
   progress?(text: string): void;
+  /** Whether the reader of standard output has gone, as `head` does. */
+  isClosed?(): boolean;
 };
 
 /** What is wrong with a command as it was typed. Texts for the page are not needed: only the terminal has commands. */
