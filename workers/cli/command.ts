@@ -150,7 +150,7 @@ function sentenceOf(error: unknown): string | null {
 /**
  * Runs one command.
  * @param crew who does the work of a hunt
- * @returns the exit status: 0 fine, 1 an invariant was violated or a check failed, 2 bad input
+ * @returns the exit status: 0 fine, 1 an invariant was violated or a check failed, 2 bad input, 130 interrupted
  */
 export async function netsplit(args: readonly string[], terminal: Terminal, crew: () => Crew = alone): Promise<number> {
   let status = 0;

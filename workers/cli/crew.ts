@@ -11,17 +11,23 @@ import { registry } from '../protocols/registry.ts';
 /** What is hunted in, as it travels to a thread. */
 export type Hunting = { readonly scenario: Scenario; readonly faults: readonly FaultKind[] };
 
+type Report = (outcome: HuntOutcome) => void;
+
 export interface Crew {
   /** How many work at the same time. */
   readonly size: number;
-  hunt(hunting: Hunting, seeds: readonly number[]): Promise<readonly HuntOutcome[]>;
+  /** @param report hears of each seed as soon as it is tried, so that an interrupted hunt loses none */
+  hunt(hunting: Hunting, seeds: readonly number[], report: Report): Promise<void>;
   record(hunting: Hunting, seed: number, shrink: boolean): Promise<Recording | null>;
+  /** Stops whatever is under way. */
   end(): Promise<void>;
 }
 
 /** What a thread can be asked to do. */
 const methods = {
-  hunt: (hunting: Hunting, seeds: readonly number[]): readonly HuntOutcome[] => seeds.map((seed) => huntSeed({ ...hunting, registry }, seed).outcome),
+  hunt(hunting: Hunting, seeds: readonly number[], report: Report = workerpool.workerEmit): void {
+    for (const seed of seeds) report(huntSeed({ ...hunting, registry }, seed).outcome);
+  },
   record: (hunting: Hunting, seed: number, shrink: boolean): Recording | null => counterexample({ ...hunting, registry }, seed, shrink)?.recording ?? null,
 };
 
@@ -41,10 +47,10 @@ export function threads(script: string): Crew {
   const pool = workerpool.pool(script, { workerType: 'thread', maxWorkers: size });
   return {
     size,
-    hunt: async (...args) => pool.exec('hunt', args),
+    hunt: async (hunting, seeds, report) => pool.exec('hunt', [hunting, seeds], { on: report }),
     record: async (...args) => pool.exec('record', args),
     async end() {
-      await pool.terminate();
+      await pool.terminate(true);
     },
   };
 }

@@ -7,6 +7,7 @@ import type { TapeEvent } from '../model/event.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { SECOND } from '../model/time.ts';
 import { registry } from '../protocols/registry.ts';
+import { isInterrupted } from './interrupt.ts';
 import type { Terminal } from './terminal.ts';
 
 /** Everything that is done to the network: what the scenario does itself, and what is added, in the order of their addresses. */
@@ -56,6 +57,24 @@ function* slices(kernel: Kernel, end: End, visit?: Visit): Generator<string> {
  */
 export function run(kernel: Kernel, end: End, terminal: Terminal, visit?: Visit): void {
   for (const text of slices(kernel, end, visit)) terminal.progress?.(text);
+}
+
+/**
+ * As `run`, but ends early when the signal is aborted.
+ * @returns whether the run came to its end
+ */
+export async function runUntilInterrupted(
+  kernel: Kernel,
+  end: End,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+  visit: Visit,
+): Promise<boolean> {
+  for (const text of slices(kernel, end, visit)) {
+    terminal.progress?.(text);
+    if (await isInterrupted(signal)) return false;
+  }
+  return true;
 }
 
 /** Digest of all events of a run. */

@@ -3,7 +3,9 @@ import { recordWay } from '../checks/explore/record.ts';
 import { writeRecording } from '../formats/recording.ts';
 import type { Allowance, Scenario } from '../model/scenario.ts';
 import { registry } from '../protocols/registry.ts';
-import { wholeNumber, writeFile } from './input.ts';
+import { inputsOf, wholeNumber } from './input.ts';
+import { interruptedStatus, isInterrupted } from './interrupt.ts';
+import { checkOutputs, writeFile } from './output.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
@@ -24,8 +26,8 @@ export type ExploreOptions = {
 export const STATES_USUAL = 1_000_000;
 const STATES_MAX = 20_000_000;
 
-/** States after which the terminal hears how far it has come. */
-const BATCH = 20_000;
+/** States after which the terminal hears how far it has come, and Ctrl+C is heard. */
+const BATCH = 1000;
 
 /** The scenario says what may go wrong, unless the options do. */
 function allowanceOf({ allows }: Scenario, { losses, duplicates, crashes }: ExploreOptions): Allowance {
@@ -78,25 +80,44 @@ function explorationTable(scenario: Scenario, { states, transitions, depth, comp
   return table(['scenario', scenario.id], rows) + (first ? `\n${first.steps.map((step, at) => `${String(at + 1).padStart(3)}  ${stepText(step)}\n`).join('')}` : '');
 }
 
+/** Explores batch by batch, up to a limit or until the command is interrupted. */
+async function explored(
+  explorer: Explorer,
+  { states, depth }: { readonly states: number; readonly depth: number },
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+): Promise<Exploration & { readonly interrupted?: true }> {
+  let found = explorer.explore({ states: Math.min(BATCH, states), depth });
+  for (let before = 0; !found.complete && found.states < states && found.states > before;) {
+    terminal.progress?.(`${found.states} states, up to ${found.depth} steps away, ${found.violations.length} violated`);
+    if (await isInterrupted(signal)) return { ...found, interrupted: true };
+    before = found.states;
+    found = explorer.explore({ states: Math.min(before + BATCH, states), depth });
+  }
+  return found;
+}
+
 /** Visits every state that a scenario can reach. @returns 1 when an invariant was violated */
 export async function explore(name: string, options: ExploreOptions, terminal: Terminal): Promise<number> {
+  checkOutputs({ '--out': options.out }, inputsOf(name, options));
   const scenario = prepared(name, options);
   checkOneProtocol(scenario);
   const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);
   const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);
   const explorer = new Explorer(scenario, registry, allowanceOf(scenario, options));
+  const signal = terminal.catchInterrupt?.();
   const start = performance.now();
-  let found = explorer.explore({ states: Math.min(BATCH, statesMax), depth });
-  for (let before = 0; found.states < statesMax && found.states > before;) {
-    terminal.progress?.(`${found.states} states, up to ${found.depth} steps away`);
-    before = found.states;
-    found = explorer.explore({ states: Math.min(before + BATCH, statesMax), depth });
-  }
+  const found = await explored(explorer, { states: statesMax, depth }, terminal, signal);
   const seconds = Math.round(performance.now() - start) / 1000;
   const [first] = found.violations;
   const way = first && options.out !== undefined ? recordWay(scenario, registry, first) : null;
-  if (way && options.out !== undefined) writeFile(options.out, writeRecording(way.recording));
-  await terminal.write(options.json ? jsonText({ scenario: scenario.id, bugs: scenario.bugs, ...found, seconds }) : explorationTable(scenario, found));
+  try {
+    if (way && options.out !== undefined) writeFile(options.out, writeRecording(way.recording));
+  } finally {
+    await terminal.write(options.json ? jsonText({ scenario: scenario.id, bugs: scenario.bugs, ...found, seconds }) : explorationTable(scenario, found));
+  }
   if (first && options.out !== undefined && !way) terminal.fail('netsplit: this way cannot be run as a tape, because another timeout would come first; nothing was written');
-  return first ? 1 : 0;
+  if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.states} states: the result is partial`);
+  if (first) return 1;
+  return found.interrupted ? interruptedStatus(signal) : 0;
 }

@@ -27,6 +27,8 @@ const schema = object({
   shardCount: whole,
   /** Which shares of the seeds are in it, from 1 on. */
   shards: list(whole, SEEDS_MAX),
+  /** Only where the hunt was interrupted before all of its seeds were tried. */
+  interrupted: v.exactOptional(v.literal(true)),
   tried: whole,
   fine: whole,
   violations: list(object({ seed: whole, invariant: name, event: whole, time }), SEEDS_MAX),
@@ -91,6 +93,7 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
   return {
     ...one,
     shards: [...seen.keys()].sort((a, b) => a - b),
+    ...(all.some((result) => result.interrupted) && { interrupted: true }),
     tried: sum('tried'),
     fine: sum('fine'),
     violations: bySeed(all.flatMap((result) => result.violations)),

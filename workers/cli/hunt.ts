@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { HuntOutcome } from '../contract.ts';
+import type { HuntOutcome, Recording } from '../contract.ts';
 import { shown } from '../formats/input-error.ts';
 import { nearest } from '../formats/nearest.ts';
 import { writeRecording } from '../formats/recording.ts';
@@ -7,7 +7,9 @@ import { faultKinds, survivableFaults, type FaultKind } from '../model/fault.ts'
 import { SECOND } from '../model/time.ts';
 import type { Crew, Hunting } from './crew.ts';
 import { merged, rate, readResult, SEEDS_MAX, tally, type HuntResult } from './hunt-result.ts';
-import { writeFile } from './input.ts';
+import { inputsOf } from './input.ts';
+import { interruptedStatus, unlessInterrupted } from './interrupt.ts';
+import { checkOutputs, writeFile } from './output.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
@@ -62,35 +64,67 @@ function share({ first, last }: { readonly first: number; readonly last: number 
 /** Seeds that a thread gets at once: few enough that all end together, enough that talking costs nothing. */
 const BATCH_MAX = 16;
 
-/** Runs all seeds, as many at a time as there are hands. */
-async function runSeeds(crew: Crew, hunting: Hunting, seeds: readonly number[], terminal: Terminal): Promise<HuntOutcome[]> {
-  const batch = Math.max(1, Math.min(BATCH_MAX, Math.floor(seeds.length / (4 * crew.size))));
+/** What a hunt needs besides its scenario. */
+type Context = { readonly terminal: Terminal; readonly newCrew: () => Crew; readonly signal: AbortSignal | undefined };
+
+/** Has a crew of its own do some work. @returns undefined when the command was interrupted */
+async function withCrew<Value>(
+  { newCrew, signal }: Context,
+  work: (crew: Crew) => Promise<Value>,
+): Promise<Value | undefined> {
+  const crew = newCrew();
+  try {
+    return await unlessInterrupted(signal, async () => work(crew));
+  } finally {
+    await crew.end();
+  }
+}
+
+/** Runs all seeds, one batch for each thread at a time, or as many as are done when the command is interrupted. */
+async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Context): Promise<HuntOutcome[]> {
   const outcomes: HuntOutcome[] = [];
-  let next = 0;
-  const work = async (): Promise<void> => {
-    while (next < seeds.length) {
-      const mine = seeds.slice(next, (next += batch));
-      outcomes.push(...(await crew.hunt(hunting, mine)));
-      const failed = outcomes.filter(({ result }) => result === 'violation').length;
-      terminal.progress?.(`${outcomes.length} of ${seeds.length} seeds, ${failed} failed`);
-    }
+  let failed = 0;
+  const showProgress = (): void => context.terminal.progress?.(`${outcomes.length} of ${seeds.length} seeds, ${failed} failed`);
+  const report = (outcome: HuntOutcome): void => {
+    outcomes.push(outcome);
+    if (outcome.result === 'violation') failed++;
+    showProgress();
   };
-  await Promise.all(Array.from({ length: crew.size }, work));
+  let next = 0;
+  const work = async (crew: Crew): Promise<void> => {
+    const batch = Math.max(1, Math.min(BATCH_MAX, Math.floor(seeds.length / (4 * crew.size))));
+    while (next < seeds.length && !context.signal?.aborted) await crew.hunt(hunting, seeds.slice(next, (next += batch)), report);
+  };
+  showProgress();
+  await withCrew(context, async (crew) => Promise.all(Array.from({ length: crew.size }, async () => work(crew))));
   return outcomes;
 }
 
-async function hunted(name: string, options: HuntOptions, terminal: Terminal, crew: Crew): Promise<HuntResult> {
+/** The recording of a seed that fails. Shrinking takes long, so an interrupted hunt records the failure as found. */
+async function recordSeed(hunting: Hunting, seed: number, shrink: boolean, context: Context): Promise<Recording | null> {
+  const { terminal } = context;
+  if (shrink) {
+    terminal.progress?.(`making seed ${seed} small`);
+    const small = await withCrew(context, async (crew) => crew.record(hunting, seed, true));
+    if (small !== undefined) return small;
+    terminal.fail(`netsplit: seed ${seed} was not made small; --seeds ${seed} --shrink does that`);
+  }
+  terminal.progress?.(`recording seed ${seed}`);
+  return (await withCrew({ ...context, signal: undefined }, async (crew) => crew.record(hunting, seed, false))) ?? null;
+}
+
+async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
   const scenario = prepared(name, options);
   const faults = faultsOf(options.faults);
   const seeds = seedsOf(options.seeds);
   const shard = shardOf(options.shard);
   const hunting = { scenario, faults };
+  const mine = share(seeds, shard);
   const start = performance.now();
-  const found = tally(await runSeeds(crew, hunting, share(seeds, shard), terminal));
+  const found = tally(await runSeeds(hunting, mine, context));
   const seconds = Math.round(performance.now() - start) / 1000;
   const [failure] = found.violations;
-  if (failure && options.shrink) terminal.progress?.(`making seed ${failure.seed} small`);
-  const recording = failure ? await crew.record(hunting, failure.seed, options.shrink === true) : null;
+  const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
   return {
     hunt: 1,
     scenario: scenario.id,
@@ -100,6 +134,7 @@ async function hunted(name: string, options: HuntOptions, terminal: Terminal, cr
     seeds,
     shardCount: shard.count,
     shards: [shard.index],
+    ...(found.tried < mine.length && { interrupted: true }),
     ...found,
     seconds,
     seedsPerSecond: rate(found.tried, seconds),
@@ -115,7 +150,7 @@ function resultTable(result: HuntResult): string {
     ...(shardCount > 1 ? [['shares', `${shards.join(', ')} of ${shardCount}`] as const] : []),
     ['faults', result.faults.join(', ') || 'none'],
     ...(result.bugs.length > 0 ? [['bugs', result.bugs.join(', ')] as const] : []),
-    ['tried', String(result.tried)],
+    ['tried', `${result.tried}${result.interrupted ? ', then interrupted' : ''}`],
     ['fine', String(result.fine)],
     ['violations', String(violations.length)],
     ...invariants.map((invariant) => [`  ${invariant}`, countText(violations.filter((violation) => violation.invariant === invariant))] as const),
@@ -136,18 +171,18 @@ function countText(violations: HuntResult['violations']): string {
 export async function hunt(name: string | undefined, options: HuntOptions, terminal: Terminal, newCrew: () => Crew): Promise<number> {
   if (options.merge && name !== undefined) throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
   if (!options.merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
-  let result: HuntResult;
-  if (options.merge) {
-    result = merged(options.merge.map((file) => [file, readResult(file)] as const));
-  } else {
-    const crew = newCrew();
-    try {
-      result = await hunted(name ?? '', options, terminal, crew);
-    } finally {
-      await crew.end();
-    }
+  checkOutputs({ '--out': options.out }, inputsOf(name, options));
+  const signal = options.merge ? undefined : terminal.catchInterrupt?.();
+  const result = options.merge
+    ? merged(options.merge.map((file) => [file, readResult(file)] as const))
+    : await hunted(name ?? '', options, { terminal, newCrew, signal });
+  try {
+    if (options.out !== undefined && result.recording) writeFile(options.out, writeRecording(result.recording));
+  } finally {
+    // Hours of work are printed even where the disk is full.
+    await terminal.write(options.json ? jsonText(result) : resultTable(result));
   }
-  if (options.out !== undefined && result.recording) writeFile(options.out, writeRecording(result.recording));
-  await terminal.write(options.json ? jsonText(result) : resultTable(result));
-  return result.violations.length > 0 || result.halted.length > 0 ? 1 : 0;
+  if (result.interrupted) terminal.fail(`netsplit: interrupted after ${result.tried} seeds: the result is partial`);
+  if (result.violations.length > 0 || result.halted.length > 0) return 1;
+  return result.interrupted ? interruptedStatus(signal) : 0;
 }

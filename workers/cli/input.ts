@@ -1,4 +1,4 @@
-import { closeSync, existsSync, openSync, readFileSync, statSync, writeFileSync, writeSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { CAPTURE_BYTES_MAX } from '../captures/file.ts';
 import { openScenario } from '../formats/file.ts';
 import { InputError, shown } from '../formats/input-error.ts';
@@ -14,11 +14,19 @@ const fileProblems: { readonly [code: string]: string } = {
   EACCES: 'this file may not be read or written',
   ENOTDIR: 'a part of this path is no folder',
   ENOSPC: 'the disk is full',
+  EROFS: 'this disk is read-only',
+  ELOOP: 'the symbolic links of this path form a loop',
+  ENAMETOOLONG: 'this name is too long',
 };
+
+/** The system's name for an error, such as `ENOENT`; empty for other errors. */
+export function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : '';
+}
 
 /** What the system says of a file, in words. */
 function fileError(file: string, error: unknown): CommandError {
-  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  const code = codeOf(error);
   return new CommandError('{file}: {problem}', { file, problem: fileProblems[code] ?? `the system says ${code || String(error)}` });
 }
 
@@ -42,54 +50,15 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
   });
 }
 
-/** @throws CommandError that names the file */
-export function writeFile(file: string, text: string): void {
-  try {
-    writeFileSync(file, text);
-  } catch (error) {
-    throw fileError(file, error);
-  }
-}
-
-/** Bytes that are gathered before they are written. */
-const GATHERED = 65_536;
-
-/** A file that is written piece by piece. */
-export class OutputFile {
-  readonly #file: string;
-  readonly #descriptor: number;
-  #pending: Uint8Array[] = [];
-  #bytes = 0;
-
-  constructor(file: string) {
-    this.#file = file;
-    try {
-      this.#descriptor = openSync(file, 'w');
-    } catch (error) {
-      throw fileError(file, error);
-    }
-  }
-
-  write(bytes: Uint8Array): void {
-    this.#pending.push(bytes);
-    this.#bytes += bytes.length;
-    if (this.#bytes > GATHERED) this.#flush();
-  }
-
-  #flush(): void {
-    try {
-      writeSync(this.#descriptor, Buffer.concat(this.#pending));
-    } catch (error) {
-      throw fileError(this.#file, error);
-    }
-    this.#pending = [];
-    this.#bytes = 0;
-  }
-
-  close(): void {
-    this.#flush();
-    closeSync(this.#descriptor);
-  }
+/** The files that a command reads: its scenario unless that is built in, `--with`, `--set NAME=@FILE`, `--merge`. */
+export function inputsOf(
+  scenario: string | undefined,
+  options: { readonly with?: string; readonly set?: readonly string[]; readonly merge?: readonly string[] },
+): readonly string[] {
+  const isBuiltin = builtinScenarios.some(({ id }) => id === scenario);
+  const traces = (options.set ?? []).map((text) => /^[^=]*=@(.*)$/s.exec(text)?.[1]);
+  const files = [isBuiltin ? undefined : scenario, options.with, ...traces, ...(options.merge ?? [])];
+  return files.filter((file) => file !== undefined);
 }
 
 /**

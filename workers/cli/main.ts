@@ -1,6 +1,7 @@
 import { isMainThread } from 'node:worker_threads';
 import { netsplit } from './command.ts';
 import { serve, threads } from './crew.ts';
+import { catchInterrupt } from './interrupt.ts';
 import { progressLine } from './progress.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -26,6 +27,7 @@ function processTerminal(): Terminal {
     },
     ...(progress && { progress }),
     isClosed: () => isClosed,
+    catchInterrupt,
   };
 }
 

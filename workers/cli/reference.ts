@@ -23,6 +23,28 @@ SCENARIO is the id of a [built-in scenario](scenarios.md) or a file. [File forma
 | 0 | fine |
 | 1 | an invariant was violated, a check failed, or a run stopped itself |
 | 2 | bad input: one line on standard error names the place and what was expected |
+| 130 | interrupted before anything was violated (143 after \`kill\`) |
+
+A reader that stops early, as \`| head -1\` does, changes no status: the command goes on to its end without printing.
+
+## Files that a command writes
+
+An output (\`--tape\`, \`--pcapng\`, \`--har\`, \`--shiviz\`, \`--out\`) is checked before the work begins. It is refused with status 2 if it cannot be
+written, or if it is an input or another output, under any name or link.
+
+A file is written under a temporary name in its folder and then renamed, so after a failure an earlier file is as it was. A symbolic link is
+followed and stays a link. \`/dev/stdout\`, \`/dev/null\` and pipes are written directly.
+
+## Progress and Ctrl+C
+
+Where standard error is a terminal, long commands show there how far they have come. After Ctrl+C or \`kill\`, these commands say that their
+result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C ends a command at once.
+
+| command | after Ctrl+C |
+| --- | --- |
+| \`hunt\` | prints the seeds tried so far, and writes the first failure among them to \`--out\`, without shrinking it. \`--merge\` takes such a result, and is then partial too |
+| \`explore\` | prints the states and violations found so far, and writes the way to the first violation to \`--out\` |
+| \`run\` | prints the run so far and writes no file; it names the \`--events\` with which the files are written up to there |
 `;
 
 const commandLineOutputs = `## What \`--json\` prints

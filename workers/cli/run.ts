@@ -4,17 +4,18 @@ import { decodeText } from '../formats/decode.ts';
 import { InputError } from '../formats/input-error.ts';
 import { parseJson } from '../formats/json-text.ts';
 import { readInterventions } from '../formats/recording.ts';
-import type { AddressedIntervention } from '../model/intervention.ts';
 import type { Violation } from '../model/invariant.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { SECOND } from '../model/time.ts';
 import { registry } from '../protocols/registry.ts';
-import { interventionsOf, kernelOf, run as runKernel } from './execution.ts';
-import { duration, readFile, wholeNumber } from './input.ts';
+import { interventionsOf, kernelOf, runUntilInterrupted, type End } from './execution.ts';
+import { duration, inputsOf, readFile, wholeNumber } from './input.ts';
+import { interruptedStatus } from './interrupt.ts';
+import { checkOutputs } from './output.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
-import { captureFile, tapeFile, type Written } from './written.ts';
+import { outputsOf, RunFiles } from './written.ts';
 
 export type RunOptions = {
   readonly seed?: string;
@@ -79,18 +80,47 @@ function summaryTable(summary: ReturnType<typeof summaryOf>): string {
   return table(['scenario', summary.scenario], rows);
 }
 
-function filesOf(options: RunOptions, scenario: Scenario, interventions: readonly AddressedIntervention[]): readonly Written[] {
-  const { tape, states } = options;
-  const captures = (['pcapng', 'har', 'shiviz'] as const).flatMap((form) => {
-    const name = options[form];
-    return name === undefined ? [] : [captureFile(name, scenario, interventions, form)];
-  });
-  return [...(tape === undefined ? [] : [tapeFile(tape, scenario, interventions, states === true)]), ...captures];
+type Outcome = { readonly digest: string; readonly interrupted: boolean; readonly stopped: InputError | null };
+
+/** Runs a kernel and writes the files. An interrupted run writes none: a part must not replace an earlier whole. */
+async function runIntoFiles(
+  kernel: Kernel,
+  end: End,
+  options: RunOptions,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+): Promise<Outcome> {
+  const digest = new Digest();
+  const files = new RunFiles();
+  try {
+    files.open(options, kernel.setup.scenario, kernel.setup.interventions);
+    kernel.detail = { views: options.tape !== undefined, states: !files.isEmpty };
+    const ended = await runUntilInterrupted(kernel, end, terminal, signal, (event) => {
+      digest.add(event);
+      files.take(event);
+    });
+    if (ended) files.commit();
+    return { digest: digest.value(), interrupted: !ended, stopped: null };
+  } catch (error) {
+    // What came before the stop is still worth telling: the violation that explains it, most of all.
+    if (!(error instanceof InputError && kernel.halt)) throw error;
+    files.commit();
+    return { digest: digest.value(), interrupted: false, stopped: error };
+  } finally {
+    files.close();
+  }
+}
+
+function interruptedText(events: number, options: RunOptions): string {
+  const hasFiles = Object.values(outputsOf(options)).some((file) => file !== undefined);
+  const advice = hasFiles ? `; no file was created or replaced (--events ${events} writes the run up to here)` : '';
+  return `netsplit: interrupted after ${events} events: the result is partial${advice}`;
 }
 
 /** Runs a scenario. @returns 1 when an invariant was violated */
 export async function run(name: string, options: RunOptions, terminal: Terminal): Promise<number> {
   if (options.states && options.tape === undefined) throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
+  checkOutputs(outputsOf(options), inputsOf(name, options));
   const scenario = prepared(name, options);
   const until = options.until === undefined ? undefined : duration('--until', options.until);
   const events = options.events === undefined ? undefined : wholeNumber('--events', options.events);
@@ -99,25 +129,12 @@ export async function run(name: string, options: RunOptions, terminal: Terminal)
   const kernel = kernelOf(scenario, interventions);
   const atQuiescence = until === undefined && events === undefined;
   const end = { until: until ?? (atQuiescence ? scenario.horizon : Infinity), events: events ?? Infinity, atQuiescence };
-  const digest = new Digest();
-  const files = filesOf(options, scenario, interventions);
-  kernel.detail = { views: options.tape !== undefined, states: files.length > 0 };
-  let stopped: InputError | null = null;
-  try {
-    runKernel(kernel, end, terminal, (event) => {
-      digest.add(event);
-      for (const file of files) file.take(event);
-    });
-  } catch (error) {
-    // What came before the stop is still worth telling: the violation that explains it, most of all.
-    if (!(error instanceof InputError)) throw error;
-    stopped = error;
-  } finally {
-    for (const file of files) file.close();
-  }
-  const summary = summaryOf(scenario, kernel, digest.value());
+  const signal = terminal.catchInterrupt?.();
+  const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal);
+  const summary = { ...summaryOf(scenario, kernel, digest), ...(interrupted && { interrupted }) };
   await terminal.write(options.json ? jsonText(summary) : summaryTable(summary));
   if (stopped) throw stopped;
-  return summary.violations.length > 0 ? 1 : 0;
+  if (interrupted) terminal.fail(interruptedText(summary.events, options));
+  if (summary.violations.length > 0) return 1;
+  return interrupted ? interruptedStatus(signal) : 0;
 }
-

@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import path from 'node:path';
 import open from 'open';
 import sirv from 'sirv';
-import { wholeNumber } from './input.ts';
+import { codeOf, wholeNumber } from './input.ts';
 import { CommandError } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -40,7 +40,7 @@ async function listen(server: Server, port: number): Promise<boolean> {
     await once(server, 'listening');
     return true;
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : '';
+    const code = codeOf(error);
     if (code === 'EADDRINUSE') return false;
     if (code === 'EACCES') throw new CommandError('port {port} may not be used here; one from 1024 on is expected', { port });
     throw error;

@@ -10,6 +10,8 @@ export type Terminal = {
   progress?(text: string): void;
   /** Whether the reader of standard output has gone, as `head` does. */
   isClosed?(): boolean;
+  /** From this call on, Ctrl+C aborts the signal, and leaves it to the command to end. */
+  catchInterrupt?(): AbortSignal;
 };
 
 /** What is wrong with a command as it was typed. Texts for the page are not needed: only the terminal has commands. */

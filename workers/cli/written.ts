@@ -6,34 +6,72 @@ import { RECORDING_VERSION } from '../model/recording.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { registry } from '../protocols/registry.ts';
 import { fileWriter } from '../traffic/capture.ts';
-import { OutputFile } from './input.ts';
+import { OutputFile } from './output.ts';
 
-export interface Written {
-  /** @param event with the state after it */
-  take(event: TapeEvent): void;
-  close(): void;
+/** What a file holds: before the first event, for each event, and after the last. */
+type Format = {
+  begin(): Iterable<Uint8Array>;
+  take(event: TapeEvent): Iterable<Uint8Array>;
+  end(): Iterable<Uint8Array>;
+};
+
+export type FileOptions = { readonly [form in 'tape' | CaptureForm]?: string } & { readonly states?: true };
+
+const FORMS = ['tape', 'pcapng', 'har', 'shiviz'] as const;
+
+/** The files by the options that name them. */
+export function outputsOf(options: FileOptions): { readonly [option: string]: string | undefined } {
+  return Object.fromEntries(FORMS.map((form) => [`--${form}`, options[form]]));
 }
 
 const lineOf = (value: unknown): Uint8Array => Buffer.from(`${JSON.stringify(value)}\n`);
 
 /** Every event as a line of JSON. */
-export function tapeFile(name: string, scenario: Scenario, interventions: readonly AddressedIntervention[], hasStates: boolean): Written {
-  const file = new OutputFile(name);
-  file.write(lineOf({ netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions }));
-  return { take: (event) => file.write(lineOf(hasStates ? event : { ...event, state: undefined })), close: () => file.close() };
+function tapeFormat(scenario: Scenario, interventions: readonly AddressedIntervention[], hasStates: boolean): Format {
+  return {
+    begin: () => [lineOf({ netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions })],
+    take: (event) => [lineOf(hasStates ? event : { ...event, state: undefined })],
+    end: () => [],
+  };
 }
 
-/** Every packet, for network analysers. */
-export function captureFile(name: string, scenario: Scenario, interventions: readonly AddressedIntervention[], form: CaptureForm): Written {
-  const file = new OutputFile(name);
-  const capture = fileWriter(form, { scenario, registry, interventions });
-  const write = (blocks: Iterable<Uint8Array>): void => {
-    for (const block of blocks) file.write(block);
-  };
-  write(capture.begin());
-  const close = (): void => {
-    write(capture.end());
-    file.close();
-  };
-  return { take: (event) => write(capture.take(event)), close };
+export class RunFiles {
+  readonly #files: { readonly output: OutputFile; readonly format: Format }[] = [];
+
+  open(options: FileOptions, scenario: Scenario, interventions: readonly AddressedIntervention[]): void {
+    for (const form of FORMS) {
+      const name = options[form];
+      if (name === undefined) continue;
+      const format = form === 'tape'
+        ? tapeFormat(scenario, interventions, options.states === true)
+        : fileWriter(form, { scenario, registry, interventions });
+      this.#files.push({ format, output: new OutputFile(name) });
+    }
+    this.#write((format) => format.begin());
+  }
+
+  get isEmpty(): boolean {
+    return this.#files.length === 0;
+  }
+
+  /** @param event with the state after it */
+  take(event: TapeEvent): void {
+    this.#write((format) => format.take(event));
+  }
+
+  commit(): void {
+    this.#write((format) => format.end());
+    // A disk that is full shows before the first earlier file is replaced.
+    for (const { output } of this.#files) output.flush();
+    for (const { output } of this.#files) output.commit();
+  }
+
+  /** Drops whatever was not committed. */
+  close(): void {
+    for (const { output } of this.#files) output.close();
+  }
+
+  #write(blocksOf: (format: Format) => Iterable<Uint8Array>): void {
+    for (const { output, format } of this.#files) for (const block of blocksOf(format)) output.write(block);
+  }
 }
