@@ -79,7 +79,7 @@ test('the run as a file comes back with its branches and its step', async ({ pag
   const download = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save as a file' }).click();
   const file = await (await download).path();
-  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ netsplit: 3, branch: 1, playhead: before.event });
+  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ netsplit: 4, branch: 1, playhead: before.event });
   await page.keyboard.press('Escape');
 
   await page.goto('#/');

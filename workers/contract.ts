@@ -5,7 +5,7 @@ import type { OperationHistory } from './contract/operations.ts';
 import type { CaptureForm, PacketDetail, PacketList } from './contract/packets.ts';
 import type { Besides, Recording } from './contract/recording.ts';
 import type { BranchEdit, BranchId } from './contract/branch.ts';
-import type { Answer, BranchInfo, RunId, RunInfo } from './contract/run.ts';
+import type { Answer, BranchInfo, Problem, RunId, RunInfo } from './contract/run.ts';
 import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest } from './contract/search.ts';
 import type { Detours, Inspection, MeasuredAt, Measures, Reel, ReelPort, ReelRequest, ReelSlot, TapeIndex } from './contract/tape.ts';
 import type { Trial, Why } from './contract/why.ts';
@@ -87,6 +87,11 @@ export interface Simulator {
   capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array>;
   /** SHA-256 over the events before `events` (all known ones to the horizon where nothing is said). */
   digest(run: RunId, branch: BranchId, events?: number): Promise<string>;
+  /**
+   * Of a run that was opened from a recording: sentences on whether its violations still happen, and whether its built-in
+   * scenario has changed. The answer comes when the recorded branch has been computed to its end.
+   */
+  findings(run: RunId, isSameTape: boolean): Promise<readonly Problem[]>;
   /** The run with all its branches, as it is looked at: `branch` at `playhead`. `besides` is what only the page knows. */
   export(run: RunId, branch: BranchId, playhead: number, besides?: Besides): Promise<Recording>;
   /** The same as a link: the part of an address from `#` on. Null where it would be too long; then a file is the way. */

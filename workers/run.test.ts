@@ -83,7 +83,7 @@ describe('a recording', () => {
     const again = new Run('again', recording.scenario, chatterRegistry, undefined, recording);
     for (const { parent, edit } of recording.branches) finish(again.fork(again.branch(parent)!, edit));
     expect(again.info.branches).toEqual(run.info.branches);
-    expect(again.info.recorded).toEqual({ branch: 2, playhead: 20, events: recording.events, digest: recording.digest, changed: [] });
+    expect(again.info.recorded).toEqual({ violations: [], branch: 2, playhead: 20, events: recording.events, digest: recording.digest, changed: [] });
     expect(finish(again.branch(2)!.tape.digest(recording.events))).toBe(recording.digest);
   });
 

@@ -2,10 +2,12 @@
 import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RecordedBranch, RunFacts, RunId, RunInfo } from './contract.ts';
 import { drawn } from './formats/drawn.ts';
 import { InputError } from './formats/input-error.ts';
+import { changedProtocols, violationFindings, type Finding } from './formats/replay-report.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from './kernel/keyframes.ts';
 import { edited, Tape, type Steps } from './kernel/tape.ts';
-import { protocolsOf } from './kernel/folds.ts';
+import { behavioursOf } from './kernel/folds.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from './model/intervention.ts';
+import { firstViolations } from './model/invariant.ts';
 import type { ProtocolEntry, Registry } from './model/protocol.ts';
 import { RECORDING_VERSION } from './model/recording.ts';
 import type { Scenario } from './model/scenario.ts';
@@ -59,7 +61,7 @@ export class Run {
     const figures = folds.some((fold) => fold.lately);
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
     const fixed = entries.some(({ view }) => view.recorded);
-    const behaviours = Object.fromEntries(protocolsOf(scenario, this.#registry).map(({ protocol }) => [protocol.name, protocol.behaviour]));
+    const behaviours = behavioursOf(scenario, this.#registry);
     return { scenario, ...(fixed && { fixed }), bugs, charts, chartTabs, figures, logs, activity, loads, behaviours };
   }
 
@@ -121,7 +123,21 @@ export class Run {
     const events = Math.max(playhead + 1, Math.min(branch.tape.events, EVENTS_DIGESTED));
     const digest = yield* branch.tape.digest(events);
     const { behaviours } = this.#factsOf(branch.tape.setup.scenario);
-    return { netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions, branches, branch: branch.info.branch, playhead, behaviours, events, digest };
+    const violations = firstViolations(branch.tape.head.world.violations);
+    return { netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions, branches, branch: branch.info.branch, playhead, behaviours, events, digest, violations };
+  }
+
+  /** What has become of the violations of the recording from which the run was opened. Computes its branch to the end. */
+  *violationFindings(isSameTape: boolean): Steps<Finding[]> {
+    const branch = this.#recorded && this.branch(this.#recorded.branch);
+    if (!branch) return [];
+    const { tape } = branch;
+    // The recorded violation may lie beyond the horizon.
+    branch.wanted = Math.max(branch.wanted, ...(this.#recorded.violations ?? []).map(({ time }) => time));
+    yield* this.ahead(branch);
+    // A run too long to be computed ahead may still fail later.
+    if (tape.nextTime !== null && tape.nextTime <= branch.wanted) return [];
+    return violationFindings(this.#recorded.violations, tape.head.world.violations, isSameTape);
   }
 
   /** Computes a branch ahead, as far as it is wanted. */
@@ -136,12 +152,6 @@ export class Run {
 
 function recordedOf({ netsplit: _version, scenario: _scenario, seed: _seed, interventions: _interventions, branches: _branches, behaviours, ...recorded }: Recording, registry: Registry): Recorded {
   return { ...recorded, changed: changedProtocols(behaviours, registry) };
-}
-
-/** Protocols that behave otherwise than they did when a recording was made. */
-export function changedProtocols(behaviours: Recording['behaviours'], registry: Registry): string[] {
-  const now = new Map(registry.map(({ protocol }) => [protocol.name, protocol.behaviour]));
-  return Object.entries(behaviours).flatMap(([name, behaviour]) => (now.get(name) === behaviour ? [] : [name]));
 }
 
 /** So many events tell two tapes apart, and are computed again in a moment. */

@@ -22,6 +22,7 @@ import {
   type OpenFileRequest,
   type OpenRequest,
   type OperationHistory,
+  type Problem,
   type Recording,
   type Reel,
   type ReelPort,
@@ -47,6 +48,7 @@ import { summaryOf } from './formats/graph-summary.ts';
 import { InputError } from './formats/input-error.ts';
 import { graphProtocolsOf, offersOf } from './formats/placement.ts';
 import { readRecording } from './formats/recording.ts';
+import { scenarioFindings } from './formats/replay-report.ts';
 import { checkIntervention, namesOf, readScenario } from './formats/scenario.ts';
 import { readLink, writeLink } from './formats/share.ts';
 import { applySettings } from './formats/settings.ts';
@@ -282,6 +284,12 @@ class Service implements Simulator {
     const { tape, wanted } = this.#runs.find(run, branch).branch;
     const known = events ?? (await this.#jobs.finish(Urgency.answer, tape.locate(wanted))) + 1;
     return this.#jobs.finish(Urgency.answer, tape.digest(known));
+  }
+
+  async findings(id: RunId, isSameTape: boolean): Promise<readonly Problem[]> {
+    const { run } = this.#runs.find(id, 0);
+    const violations = await this.#jobs.newest(`${id}/findings`, Urgency.background, run.violationFindings(isSameTape));
+    return [...(violations ?? []), ...(await scenarioFindings(run.scenario, this.#builtin))];
   }
 
   async export(run: RunId, branch: BranchId, playhead: number, besides: Besides = {}): Promise<Recording> {

@@ -1,12 +1,14 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import type { Problem } from '../../workers/contract.ts';
 import { formatCount } from '../i18n/format.ts';
-import { useText } from '../i18n/text.ts';
+import { useText, type Translate } from '../i18n/text.ts';
 import { IconButton } from '../kit/IconButton.tsx';
 import { insist } from '../kit/bring.ts';
 import { Icon } from '../kit/icons.tsx';
 import { useRuns, type RunOnPage } from '../simulation/runs.ts';
 import type { Session } from '../simulation/types.ts';
+import { invariantText } from './violations.ts';
 
 /** What has gone wrong with the page itself, said in one sentence, with the way on. */
 export function Trouble({ session }: { readonly session: Session }): ReactNode {
@@ -27,11 +29,11 @@ export function Trouble({ session }: { readonly session: Session }): ReactNode {
   }
   const problem = told ?? halted;
   if (!problem) return null;
-  const because = told?.because ? ` ${text(told.because.key, told.because.args)}` : '';
+  const sentences = [problem, ...(told?.because ? [told.because] : []), ...(told?.findings ?? [])];
   return (
     <div className="trouble" role="alert">
       <Icon name="warning" />
-      <p>{text(problem.key, problem.args) + because}</p>
+      <p>{sentences.map((sentence) => sentenceOf(sentence, text)).join(' ')}</p>
       {told?.save ? (
         <button type="button" className="btn primary" onClick={() => void save(runs)}>
           {text('share.save')}
@@ -40,6 +42,11 @@ export function Trouble({ session }: { readonly session: Session }): ReactNode {
       <IconButton icon="close" name={text('kit.close')} onClick={() => session.store.setState({ problem: null })} />
     </div>
   );
+}
+
+function sentenceOf({ key, args }: Problem, text: Translate): string {
+  const { invariant } = args;
+  return text(key, typeof invariant === 'string' ? { ...args, invariant: `“${invariantText(invariant, text)}”` } : args);
 }
 
 async function save(runs: readonly RunOnPage[]): Promise<void> {

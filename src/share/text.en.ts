@@ -19,5 +19,6 @@ export const texts = {
   'share.save': 'Save as a file',
   'share.unreadable': 'The recording in this link cannot be read, so the original scenario is shown.',
   'share.changed': 'These protocols have changed since the recording: {protocols}. The run was recomputed from its interventions and may differ.',
+  'share.checks-changed': 'The events are the same as in the recording, but a check has changed since.',
   'share.other': 'The run was computed again from its interventions, and it differs from the recording.',
 } as const;

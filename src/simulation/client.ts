@@ -171,6 +171,7 @@ export function connect(start: () => Worker): SimulatorClient {
       simulate: (run) => askOf<Answer<Scenario>>(run, (remote) => remote.simulate(run)),
       capture: (run, branch, form) => askOf(run, (remote) => remote.capture(run, branch, form)),
       digest: (run, branch, events) => askOf(run, (remote) => remote.digest(run, branch, events)),
+      findings: (run, isSameTape) => askOf(run, (remote) => remote.findings(run, isSameTape)),
       export: (run, branch, playhead, besides) => askOf(run, (remote) => remote.export(run, branch, playhead, besides)),
       share: (run, branch, playhead, besides) => askOf(run, (remote) => remote.share(run, branch, playhead, besides)),
       openLink: (link) => askToOpen((remote) => remote.openLink(link)),

@@ -231,7 +231,12 @@ describe('a shared run', () => {
     const other = await sessionOf((await shared({ digest: '0'.repeat(64) })).link);
     expect((await told(other))?.key).toBe('share.other');
     const changed = await sessionOf((await shared({ digest: '0'.repeat(64), behaviours: { ring: 0 } })).link);
-    expect(await told(changed)).toEqual({ key: 'share.changed', args: { protocols: 'ring' } });
+    expect(await told(changed)).toMatchObject({ key: 'share.changed', args: { protocols: 'ring' } });
+  });
+
+  test('whose recorded violation no longer happens says so, also where its events are the same', async () => {
+    const session = await sessionOf((await shared({ violations: [{ invariant: 'one-token', event: 50, time: 1e9 }] })).link);
+    expect(await told(session)).toMatchObject({ key: 'share.checks-changed', findings: [{ key: 'replay.gone', args: { invariant: 'one-token' } }] });
   });
 
   test('that cannot be read is replaced by its scenario, and what is wrong is told', async () => {

@@ -14,6 +14,7 @@ import { IndexWatch } from './index-watch.ts';
 import type { AnimationClock } from './playback.ts';
 import { TapePlayer } from './player.ts';
 import { Reels } from './reels.ts';
+import { reportChanges } from './replay-report.ts';
 import type { ScreenOptions } from './screen.ts';
 import { openRun, type Source } from './source.ts';
 import type { Stop } from './standing.ts';
@@ -159,16 +160,11 @@ export class OpenSession implements Session {
     if (!paused) this.player.play();
   }
 
-  /** A recording shows what its maker looked at. Says so when its tape has become another one, or may have. */
-  private standWhereRecorded({ branch, playhead, time, events, digest, changed }: Recorded): void {
-    this.player.goTo(branch, playhead, time ?? null);
-    const tell = (): void => {
-      if (this.closed) return;
-      const problem = changed.length > 0 ? { key: 'share.changed', args: { protocols: changed.join(', ') } } : { key: 'share.other', args: {} };
-      this.store.setState({ problem });
-    };
-    if (digest !== undefined) this.simulator.digest(this.run, branch, events).then((now) => now === digest || tell(), () => {});
-    else if (changed.length > 0) tell();
+  /** A recording shows what its maker looked at. */
+  private standWhereRecorded(recorded: Recorded): void {
+    this.player.goTo(recorded.branch, recorded.playhead, recorded.time ?? null);
+    // The death of the worker is reported by `onDeath`.
+    reportChanges(this, recorded, () => this.closed).catch(() => {});
   }
 
   act(intervention: Intervention): Promise<void> {

@@ -92,7 +92,14 @@ export type SessionState = {
   /** Nothing is being loaded for the picture under the playhead. */
   readonly idle: boolean;
   /** One sentence that the user should read; null when there is none. */
-  readonly problem: (Problem & { /** Said after it: what it comes from. */ readonly because?: Problem; /** The run can be saved as a file instead. */ readonly save?: boolean }) | null;
+  readonly problem: (Problem & {
+    /** Said after it: what it comes from. */
+    readonly because?: Problem;
+    /** Said after it: what has become of a recording. */
+    readonly findings?: readonly Problem[];
+    /** The run can be saved as a file instead. */
+    readonly save?: boolean;
+  }) | null;
   /** The worker died at this event; the stage stays, and the run can be restarted from there. */
   readonly stoppedAt: number | null;
 };

@@ -3,6 +3,7 @@
  * recent runs of this machine.
  */
 import type { Recording, Simulator } from '../../workers/contract.ts';
+import { firstViolations } from '../../workers/model/invariant.ts';
 import { RECORDING_VERSION } from '../../workers/model/recording.ts';
 import { bring } from '../kit/bring.ts';
 import type { Pair } from '../simulation/pair.ts';
@@ -76,7 +77,7 @@ export async function forgetRun(id: string): Promise<void> {
 
 /** A session as a recording. It has no digest: nobody waits for one while he works. */
 function recordingOf(session: Session, second?: Session): Recording {
-  const { info, branches, branch } = session.store.getState();
+  const { info, index, branches, branch } = session.store.getState();
   const { event: playhead } = session.player.playhead;
   // What was drawn since stands among the branches.
   const { scenario } = branches[0]?.facts ?? info;
@@ -90,6 +91,7 @@ function recordingOf(session: Session, second?: Session): Recording {
     playhead,
     behaviours: info.behaviours,
     events: playhead + 1,
+    violations: firstViolations(index?.violations ?? []),
     ...sightOf(session),
     ...(second && { beside: recordingOf(second) }),
   };

@@ -1,9 +1,10 @@
 /** A failure as a recording: it opens at the violation. */
 import type { Recording } from '../contract.ts';
 import { Digest } from '../kernel/digest.ts';
-import { protocolsOf } from '../kernel/folds.ts';
+import { behavioursOf } from '../kernel/folds.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { compareAddresses, type AddressedIntervention } from '../model/intervention.ts';
+import { firstViolations, type ViolationPlace } from '../model/invariant.ts';
 import { RECORDING_VERSION } from '../model/recording.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { huntSeed, type Hunt } from './hunt.ts';
@@ -18,15 +19,16 @@ export function counterexample(hunt: Hunt, seed: number, small: boolean): { read
   const trial = huntSeed(hunt, seed);
   if (trial.outcome.result !== 'violation') return null;
   if (small) {
-    const { interventions, event, time } = shrink(hunt, trial);
-    return { recording: recorded(hunt, seed, interventions, event), time };
+    const shrunk = shrink(hunt, trial);
+    return { recording: recorded(hunt, seed, shrunk.interventions, shrunk), time: shrunk.time };
   }
   const all = [...hunt.scenario.interventions, ...trial.faults.flat()].sort((a, b) => compareAddresses(a.at, b.at));
-  return { recording: recorded(hunt, seed, all, trial.outcome.event), time: trial.outcome.time };
+  return { recording: recorded(hunt, seed, all, trial.outcome), time: trial.outcome.time };
 }
 
-/** A run up to an event, as a recording that stands there. */
-export function recorded({ scenario, registry }: Hunt, seed: number, interventions: readonly AddressedIntervention[], event: number): Recording {
+/** A run up to a violation, as a recording that stands there. */
+export function recorded({ scenario, registry }: Hunt, seed: number, interventions: readonly AddressedIntervention[], violation: ViolationPlace): Recording {
+  const { event } = violation;
   const kernel = new Kernel({ scenario, seed, registry, interventions, folds: 'none' });
   const digest = new Digest();
   while (kernel.world.event <= event) {
@@ -34,6 +36,6 @@ export function recorded({ scenario, registry }: Hunt, seed: number, interventio
     if (!next) break;
     digest.add(next);
   }
-  const behaviours = Object.fromEntries(protocolsOf(scenario, registry).map(({ protocol }) => [protocol.name, protocol.behaviour]));
-  return { netsplit: RECORDING_VERSION, scenario: { ...scenario, seed }, seed, interventions, branches: [], branch: 0, playhead: event, behaviours, events: event + 1, digest: digest.value() };
+  const behaviours = behavioursOf(scenario, registry);
+  return { netsplit: RECORDING_VERSION, scenario: { ...scenario, seed }, seed, interventions, branches: [], branch: 0, playhead: event, behaviours, events: event + 1, digest: digest.value(), violations: firstViolations([violation]) };
 }

@@ -130,7 +130,7 @@ describe('run', () => {
     const said = await summary(squareFile(), '--events', '3000', '--until', '60s', '--tape', tape);
     const lines = readFileSync(tape, 'utf8').trimEnd().split('\n').map((line) => JSON.parse(line) as { readonly [key: string]: unknown });
     const [header, ...events] = lines;
-    expect(header).toMatchObject({ netsplit: 3, scenario: { id: 'square' }, seed: 5, interventions: [] });
+    expect(header).toMatchObject({ netsplit: 4, scenario: { id: 'square' }, seed: 5, interventions: [] });
     expect(events.map((event) => event['event'])).toEqual(Array.from({ length: said.events }, (_, number) => number));
     expect(events.some((event) => 'view' in event)).toBe(true);
     expect(events.some((event) => 'state' in event)).toBe(false);
@@ -170,7 +170,7 @@ describe('replay', () => {
 
   test('exit status 1 when it is another one', async () => {
     const { status, out } = await say(['replay', await recording({ digest: '0'.repeat(64) })]);
-    expect([status, out.split('\n')[2]]).toEqual([1, 'digest    not the same']);
+    expect([status, out.split('\n')[2]]).toEqual([1, expect.stringMatching(/^digest +not the same$/)]);
   });
 
   test('names the protocols that behave otherwise now', async () => {

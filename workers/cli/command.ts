@@ -69,7 +69,7 @@ function addRunning({ command, terminal, finished }: Adding): void {
     .option('--simulate', 'of a capture: a scenario with the same hosts, delays, sizes and rates')
     .option('--json', 'it is JSON in any case')
     .action(async (scenario: string, options: { readonly simulate?: true }) => finished(await show(scenario, options, terminal)));
-  command('run <scenario>', 'runs a scenario: a built-in id or a file')
+  command('run <scenario>', 'runs a scenario (a built-in id or a file), or a recording (a file or the text of a share link) to its end')
     .option('--seed <n>', 'another seed')
     .option('--until <time>', 'run up to this virtual time, such as 10s')
     .option('--events <n>', 'run this many events')
@@ -117,7 +117,7 @@ function addChecking({ command, terminal, crew, finished }: Adding): void {
     .option('--out <file>', 'write the shortest way to a violation as a recording')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string, options: ExploreOptions) => finished(await explore(scenario, options, terminal)));
-  command('replay <recording>', 'runs a recording, or the text of a share link, again and says whether the digest is the same')
+  command('replay <recording>', 'runs a recording, or the text of a share link, again; says whether the digest is the same, and whether its violations still happen')
     .option('--json', 'print one JSON document')
     .action(async (recording: string, options: { readonly json?: true }) => finished(await replay(recording, options, terminal)));
   command('check <history>', 'judges a history of clients (JSONL of invoke, ok, fail and info, or a tape) for linearizability')

@@ -20,7 +20,13 @@ export function kernelOf(scenario: Scenario, interventions: readonly AddressedIn
 }
 
 /** How far a run goes. */
-export type End = { readonly until: number; readonly events: number; readonly atQuiescence: boolean };
+export type End = {
+  readonly until: number;
+  readonly events: number;
+  readonly atQuiescence: boolean;
+  /** Events before which neither `until` nor quiescence ends the run. */
+  readonly eventsMin?: number;
+};
 
 type Visit = (event: TapeEvent) => void;
 
@@ -42,7 +48,8 @@ function* slices(kernel: Kernel, end: End, visit?: Visit): Generator<string> {
   while (world.event < end.events) {
     // Nothing is left to do but background work: it ends just before the event that makes the settling time full.
     const idle = end.atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
-    const event = kernel.step(idle ? Math.min(end.until, world.lastForeground + kernel.settling - 1) : end.until);
+    const until = idle ? Math.min(end.until, world.lastForeground + kernel.settling - 1) : end.until;
+    const event = kernel.step(world.event < (end.eventsMin ?? 0) ? Infinity : until);
     if (!event) break;
     visit?.(event);
     if (world.event % SLICE === 0) yield progressText(kernel, end);

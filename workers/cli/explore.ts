@@ -3,7 +3,7 @@ import { recordWay } from '../checks/explore/record.ts';
 import { writeRecording } from '../formats/recording.ts';
 import type { Allowance, Scenario } from '../model/scenario.ts';
 import { registry } from '../protocols/registry.ts';
-import { inputsOf, wholeNumber } from './input.ts';
+import { findScenario, inputsOf, wholeNumber } from './input.ts';
 import { interruptedStatus, isInterrupted } from './interrupt.ts';
 import { checkOutputs, writeFile } from './output.ts';
 import { prepared } from './prepare.ts';
@@ -100,7 +100,7 @@ async function explored(
 /** Visits every state that a scenario can reach. @returns 1 when an invariant was violated */
 export async function explore(name: string, options: ExploreOptions, terminal: Terminal): Promise<number> {
   checkOutputs({ '--out': options.out }, inputsOf(name, options));
-  const scenario = prepared(name, options);
+  const scenario = prepared(findScenario(name), options);
   checkOneProtocol(scenario);
   const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);
   const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);

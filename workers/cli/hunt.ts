@@ -7,7 +7,7 @@ import { faultKinds, survivableFaults, type FaultKind } from '../model/fault.ts'
 import { SECOND } from '../model/time.ts';
 import type { Crew, Hunting } from './crew.ts';
 import { merged, rate, readResult, SEEDS_MAX, tally, type HuntResult } from './hunt-result.ts';
-import { inputsOf } from './input.ts';
+import { findScenario, inputsOf } from './input.ts';
 import { interruptedStatus, unlessInterrupted } from './interrupt.ts';
 import { checkOutputs, writeFile } from './output.ts';
 import { prepared } from './prepare.ts';
@@ -114,7 +114,7 @@ async function recordSeed(hunting: Hunting, seed: number, shrink: boolean, conte
 }
 
 async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
-  const scenario = prepared(name, options);
+  const scenario = prepared(findScenario(name), options);
   const faults = faultsOf(options.faults);
   const seeds = seedsOf(options.seeds);
   const shard = shardOf(options.shard);

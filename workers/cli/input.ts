@@ -1,8 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { CAPTURE_BYTES_MAX } from '../captures/file.ts';
-import { openScenario } from '../formats/file.ts';
+import type { Recording } from '../contract.ts';
+import { openFile, openRecording, openScenario } from '../formats/file.ts';
 import { InputError, shown } from '../formats/input-error.ts';
 import { nearest } from '../formats/nearest.ts';
+import { recordedScenario } from '../formats/recording.ts';
+import { readLink } from '../formats/share.ts';
 import { parseDuration } from '../model/time.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { builtinScenarios, registry } from '../protocols/registry.ts';
@@ -66,9 +69,37 @@ export function inputsOf(
  * @throws CommandError
  */
 export function findScenario(name: string): Scenario {
+  return findBuiltin(name) ?? readFile(name, (file, bytes) => openScenario(file, bytes, registry));
+}
+
+const isLink = (name: string): boolean => !existsSync(name) && name.includes('#/');
+
+/** A recording from a file, or from the text of a share link: a whole address, or its part from `#` on. */
+export async function findRecording(name: string): Promise<Recording> {
+  if (isLink(name)) return readLink(name, builtinScenarios, registry);
+  return readFile(name, (file, bytes) => openRecording(file, bytes, registry));
+}
+
+/** What `run` takes: a scenario, or a recording with the branch that it looks at as the scenario. */
+export async function findRun(name: string): Promise<{ readonly scenario: Scenario; readonly recording?: Recording }> {
+  const runOf = (recording: Recording) => ({ scenario: recordedScenario(recording, registry), recording });
+  if (isLink(name)) return runOf(await findRecording(name));
+  const builtin = findBuiltin(name);
+  if (builtin) return { scenario: builtin };
+  return readFile(name, (file, bytes) => {
+    const opened = openFile(file, bytes, registry);
+    if (opened.kind === 'graph') throw new InputError('file.no-scenario', { kind: opened.kind });
+    return opened.kind === 'recording' ? runOf(opened.recording) : opened;
+  });
+}
+
+/**
+ * @returns undefined for the name of a file
+ * @throws CommandError for a name that is neither an id nor a file
+ */
+function findBuiltin(name: string): Scenario | undefined {
   const builtin = builtinScenarios.find((scenario) => scenario.id === name);
-  if (builtin) return builtin;
-  if (existsSync(name) || /[/\\]|\.json$/i.test(name)) return readFile(name, (file, bytes) => openScenario(file, bytes, registry));
+  if (builtin || existsSync(name) || /[/\\]|\.json$/i.test(name)) return builtin;
   const meant = nearest(name, builtinScenarios.map((scenario) => scenario.id));
   throw new CommandError('{name} is neither a built-in scenario (`netsplit list` names them) nor a file{meant}', {
     name: shown(name),

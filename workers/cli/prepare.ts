@@ -5,7 +5,7 @@ import { readTrace } from '../formats/trace.ts';
 import type { Json } from '../model/json.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { registry } from '../protocols/registry.ts';
-import { findScenario, readFile, wholeNumber } from './input.ts';
+import { readFile, wholeNumber } from './input.ts';
 import { CommandError } from './terminal.ts';
 
 /** `NAME=VALUE` as typed; the scenario says what type VALUE has. `NAME=@FILE` reads what may come from a file. */
@@ -32,8 +32,7 @@ export function withSettings(scenario: Scenario, texts: readonly string[]): Scen
  * The scenario with what the options lay over it.
  * @throws CommandError or InputError for what does not fit
  */
-export function prepared(name: string, options: { readonly seed?: string; readonly set?: readonly string[]; readonly bug?: readonly string[] }): Scenario {
-  const scenario = findScenario(name);
+export function prepared(scenario: Scenario, options: { readonly seed?: string; readonly set?: readonly string[]; readonly bug?: readonly string[] }): Scenario {
   const set = settingsOf(scenario, options.set ?? []);
   const seed = options.seed === undefined ? scenario.seed : wholeNumber('--seed', options.seed);
   return applySettings(scenario, { seed, set, bugs: options.bug ?? [] }, registry);

@@ -1,37 +1,68 @@
-import { existsSync } from 'node:fs';
 import type { Recording } from '../contract.ts';
-import { openRecording } from '../formats/file.ts';
-import { interventionsIn, scenarioIn } from '../formats/recording.ts';
-import { readLink } from '../formats/share.ts';
+import { filled, InputError } from '../formats/input-error.ts';
+import { recordedScenario } from '../formats/recording.ts';
+import { changedProtocols, scenarioFindings, violationFindings, type Finding } from '../formats/replay-report.ts';
+import { english } from '../formats/text.en.ts';
+import type { Kernel } from '../kernel/kernel.ts';
 import { builtinScenarios, registry } from '../protocols/registry.ts';
-import { changedProtocols } from '../run.ts';
-import { digestOf, kernelOf } from './execution.ts';
-import { readFile } from './input.ts';
+import { digestOf, interventionsOf, kernelOf, run } from './execution.ts';
+import { findRecording } from './input.ts';
+import { violationsText } from './run.ts';
 import { jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
 
-/** A file, or the text of a share link: a whole address, or what stands in it from `#` on. */
-async function recordingFrom(name: string): Promise<Recording> {
-  if (!existsSync(name) && name.includes('#/')) return readLink(name, builtinScenarios, registry);
-  return readFile(name, (file, bytes) => openRecording(file, bytes, registry));
+/**
+ * Goes on to the end of the run: a check at rest is judged after the last event, and a changed run may fail later than it did.
+ * @returns why the run stopped itself, if it did. Beyond the recorded events, that is no failure of the replay.
+ */
+function runOn(kernel: Kernel, terminal: Terminal): Finding[] {
+  try {
+    run(kernel, { until: kernel.setup.scenario.horizon, events: Infinity, atQuiescence: true }, terminal);
+    return [];
+  } catch (error) {
+    if (error instanceof InputError) return [{ key: error.key, args: error.args }];
+    throw error;
+  }
+}
+
+async function replayed(recording: Recording, terminal: Terminal) {
+  const scenario = recordedScenario(recording, registry);
+  const kernel = kernelOf(scenario, interventionsOf(scenario, []));
+  const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
+  const events = kernel.world.event;
+  // A run that was kept while it was worked on has no digest: then there is nothing to compare.
+  const same = recording.digest === undefined || digest === recording.digest;
+  const stops = runOn(kernel, terminal);
+  const { violations } = kernel.world;
+  const ofScenario = await scenarioFindings(scenario, builtinScenarios);
+  const findings = [...violationFindings(recording.violations, violations, same), ...stops, ...ofScenario];
+  const result = {
+    scenario: scenario.id,
+    seed: recording.seed,
+    events,
+    same,
+    digest,
+    recorded: recording.digest ?? null,
+    changed: changedProtocols(recording.behaviours, registry),
+    scenarioChanged: ofScenario.length > 0,
+    violations,
+    recordedViolations: recording.violations ?? null,
+  };
+  return { result, findings };
 }
 
 /** Runs a recording again. @returns 1 when its digest is another one now */
 export async function replay(name: string, options: { readonly json?: true }, terminal: Terminal): Promise<number> {
-  const recording = await recordingFrom(name);
-  const scenario = { ...scenarioIn(recording, recording.branch, registry), seed: recording.seed };
-  const kernel = kernelOf(scenario, interventionsIn(recording, recording.branch));
-  const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
-  // A run that was kept while it was worked on has none: then there is nothing to compare.
-  const same = recording.digest === undefined || digest === recording.digest;
-  const result = { scenario: scenario.id, seed: recording.seed, events: kernel.world.event, same, digest, recorded: recording.digest ?? null, changed: changedProtocols(recording.behaviours, registry) };
+  const { result, findings } = await replayed(await findRecording(name), terminal);
   const rows = [
     ['events', String(result.events)],
-    ['digest', same ? 'the same' : 'not the same'],
-    ['now', digest],
-    ['recorded', recording.digest ?? '–'],
+    ['digest', result.same ? 'the same' : 'not the same'],
+    ['now', result.digest],
+    ['recorded', result.recorded ?? '–'],
     ...(result.changed.length > 0 ? [['changed since', result.changed.join(', ')]] : []),
+    ['violations', violationsText(result.violations)],
   ];
-  await terminal.write(options.json ? jsonText(result) : table(['scenario', scenario.id], rows));
-  return same ? 0 : 1;
+  const sentences = findings.map(({ key, args }) => `\n${filled(english[key], args)}`).join('');
+  await terminal.write(options.json ? jsonText(result) : table(['scenario', result.scenario], rows) + (sentences && `${sentences}\n`));
+  return result.same ? 0 : 1;
 }

@@ -4,12 +4,12 @@ import { decodeText } from '../formats/decode.ts';
 import { InputError } from '../formats/input-error.ts';
 import { parseJson } from '../formats/json-text.ts';
 import { readInterventions } from '../formats/recording.ts';
-import type { Violation } from '../model/invariant.ts';
+import { firstViolations, type Violation } from '../model/invariant.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { SECOND } from '../model/time.ts';
 import { registry } from '../protocols/registry.ts';
 import { interventionsOf, kernelOf, runUntilInterrupted, type End } from './execution.ts';
-import { duration, inputsOf, readFile, wholeNumber } from './input.ts';
+import { duration, findRun, inputsOf, readFile, wholeNumber } from './input.ts';
 import { interruptedStatus } from './interrupt.ts';
 import { checkOutputs } from './output.ts';
 import { prepared } from './prepare.ts';
@@ -56,10 +56,8 @@ function rounded(value: number | null): string {
   return value === null ? '–' : String(Math.round(value * 1000) / 1000);
 }
 
-/** The first one of each invariant: the others say only that it goes on. */
-function violationsText(violations: readonly Violation[]): string {
-  const firsts = violations.filter((violation, at) => violations.findIndex((other) => other.invariant === violation.invariant) === at);
-  return firsts.map(({ invariant, event, time }) => `${invariant} at event ${event} (${seconds(time)})`).join(', ') || 'none';
+export function violationsText(violations: readonly Violation[]): string {
+  return firstViolations(violations).map(({ invariant, event, time }) => `${invariant} at event ${event} (${seconds(time)})`).join(', ') || 'none';
 }
 
 function entriesText(entries: readonly (readonly [string, number | null])[]): string {
@@ -121,14 +119,17 @@ function interruptedText(events: number, options: RunOptions): string {
 export async function run(name: string, options: RunOptions, terminal: Terminal): Promise<number> {
   if (options.states && options.tape === undefined) throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
   checkOutputs(outputsOf(options), inputsOf(name, options));
-  const scenario = prepared(name, options);
+  const found = await findRun(name);
+  const scenario = prepared(found.scenario, options);
   const until = options.until === undefined ? undefined : duration('--until', options.until);
   const events = options.events === undefined ? undefined : wholeNumber('--events', options.events);
   const added = options.with === undefined ? [] : readFile(options.with, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
   const interventions = interventionsOf(scenario, added);
   const kernel = kernelOf(scenario, interventions);
   const atQuiescence = until === undefined && events === undefined;
-  const end = { until: until ?? (atQuiescence ? scenario.horizon : Infinity), events: events ?? Infinity, atQuiescence };
+  // A recording may look at an event beyond the horizon.
+  const eventsMin = atQuiescence ? (found.recording?.playhead ?? -1) + 1 : 0;
+  const end = { until: until ?? (atQuiescence ? scenario.horizon : Infinity), events: events ?? Infinity, atQuiescence, eventsMin };
   const signal = terminal.catchInterrupt?.();
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal);
   const summary = { ...summaryOf(scenario, kernel, digest), ...(interrupted && { interrupted }) };

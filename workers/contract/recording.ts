@@ -1,5 +1,6 @@
 /** A run as a file or a link holds it, with how somebody has it before them. */
 import type { AddressedIntervention } from '../model/intervention.ts';
+import type { ViolationPlace } from '../model/invariant.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { StoryAt } from '../model/story.ts';
@@ -48,6 +49,8 @@ export type Recording = Sight & {
   /** The digest of so many events of that branch; a run that is kept while it is worked on has none. */
   readonly events: number;
   readonly digest?: string;
+  /** The first violation of each invariant in that branch, as far as it was computed. Missing before version 4. */
+  readonly violations?: readonly ViolationPlace[];
   /** The run that stands beside it, where two are compared. */
   readonly beside?: Omit<Recording, 'beside'>;
 };
@@ -56,7 +59,7 @@ export type Recording = Sight & {
 export type Besides = Sight & Pick<Recording, 'comment' | 'beside'>;
 
 /** How the person had the run who made a recording, and the digest of the first `events` events of that branch, where it was taken. */
-export type Recorded = Sight & Pick<Recording, 'branch' | 'playhead' | 'events' | 'digest' | 'comment' | 'beside'> & {
+export type Recorded = Sight & Pick<Recording, 'branch' | 'playhead' | 'events' | 'digest' | 'violations' | 'comment' | 'beside'> & {
   /** The page has kept it for whoever made it: what was done in it, he did. */
   readonly own?: boolean;
   /** Protocols that behave otherwise now than when the recording was made. */

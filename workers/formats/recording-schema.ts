@@ -6,6 +6,9 @@ import { list, name, object, time, whole } from './validate.ts';
 /** Far more than a person makes. */
 const BRANCHES_MAX = 1_000;
 
+/** Far more than all protocols have together. */
+const INVARIANTS_MAX = 1_000;
+
 const edit = v.variant('kind', [
   object({ kind: v.literal('add'), id: name, at: addressSchema, do: interventionSchema }),
   object({ kind: v.literal('remove'), id: name }),
@@ -47,6 +50,7 @@ const oneRun = {
   behaviours: tableOf(whole),
   events: whole,
   digest: v.exactOptional(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'value.digest'))),
+  violations: v.exactOptional(list(object({ invariant: name, event: numberOfEvent, time }), INVARIANTS_MAX)),
   comment: v.exactOptional(v.pipe(v.string(), v.maxLength(COMMENT_LENGTH_MAX, 'value.id'))),
 };
 

@@ -15,7 +15,7 @@ const branches: readonly RecordedBranch[] = [
   { parent: 1, edit: { kind: 'replace', id: 'i1', do: { kind: 'crash', node: 'n1' } } },
   { parent: 1, edit: { kind: 'remove', id: 'i1' } },
 ];
-const recording = { netsplit: 3, scenario, seed: 3, interventions: [], branches, branch: 2, playhead: 4, behaviours: { ring: 1 }, events: 10, digest: 'ab'.repeat(32) };
+const recording = { netsplit: 4, scenario, seed: 3, interventions: [], branches, branch: 2, playhead: 4, behaviours: { ring: 1 }, events: 10, digest: 'ab'.repeat(32) };
 const read = (change: object) => readRecording(JSON.parse(JSON.stringify({ ...recording, ...change })) as Json, registry);
 
 test('come back as they were written', () => {
@@ -30,11 +30,12 @@ test('a branch has what its parents have, edited on the way', () => {
 test('version 1 had one branch and no playhead', () => {
   const { branches: _branches, branch: _branch, playhead: _playhead, ...rest } = recording;
   const old = { ...rest, netsplit: 1, interventions: [{ id: 'i1', at, do: { kind: 'crash', node: 'n0' } }] };
-  expect(readRecording(JSON.parse(JSON.stringify(old)) as Json, registry)).toEqual({ ...old, netsplit: 3, branches: [], branch: 0, playhead: 9 });
+  expect(readRecording(JSON.parse(JSON.stringify(old)) as Json, registry)).toEqual({ ...old, netsplit: 4, branches: [], branch: 0, playhead: 9 });
 });
 
 test('version 2 did not say how its maker had it before him', () => {
   expect(read({ netsplit: 2 })).toEqual(recording);
+  expect(read({ netsplit: 3 })).toEqual(recording);
 });
 
 test('what was looked at, where nodes were put, a sentence and the run beside it come back', () => {
@@ -45,8 +46,8 @@ test('what was looked at, where nodes were put, a sentence and the run beside it
 
 describe('what is wrong is said in one sentence', () => {
   test.each([
-    [{ netsplit: 9 }, 'netsplit is 9; this program reads recordings of version 3.'],
-    [{ netsplit: 'constructor' }, 'netsplit is "constructor"; this program reads recordings of version 3.'],
+    [{ netsplit: 9 }, 'netsplit is 9; this program reads recordings of version 4.'],
+    [{ netsplit: 'constructor' }, 'netsplit is "constructor"; this program reads recordings of version 4.'],
     [{ comment: 'x'.repeat(281) }, `comment is ${shown('x'.repeat(281))}; a text of 1 to 280 characters is expected.`],
     [{ positions: { n0: [1e9, 0] } }, 'positions.n0[0] is 1000000000; expected <=100000.'],
     [{ beside: { ...recording, branch: 4 } }, 'beside.branch is 4; the recording has branches 0 to 3.'],

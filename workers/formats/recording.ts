@@ -1,11 +1,12 @@
 import type { BranchId, Recording } from '../contract.ts';
 import { edited } from '../kernel/tape.ts';
 import type { Address, AddressedIntervention } from '../model/intervention.ts';
-import type { Json, JsonObject } from '../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import type { Registry } from '../model/protocol.ts';
 import { RECORDING_VERSION } from '../model/recording.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { parseDuration } from '../model/time.ts';
+import revisions from '../protocols/revisions/current.json' with { type: 'json' };
 import { drawn } from './drawn.ts';
 import { InputError, shown } from './input-error.ts';
 import { recordingSchema } from './recording-schema.ts';
@@ -23,12 +24,34 @@ const migrations: { readonly [version: number]: (document: JsonObject) => JsonOb
   1: (document) => ({ ...document, netsplit: 2, branches: [], branch: 0, playhead: typeof document['events'] === 'number' ? document['events'] - 1 : -1 }),
   // Version 2 did not say how its maker had it before him: it is seen as the scenario opens.
   2: (document) => ({ ...document, netsplit: 3 }),
+  // Version 3 named neither its violations, which stay unknown, nor the revision of its scenario: see `withRevision`.
+  3: (document) => ({ ...document, netsplit: 4 }),
 };
+
+/** The revision that all built-in scenarios had while recordings had this version. Later recordings name theirs. */
+export function impliedRevision(version: Json | undefined): number | undefined {
+  if (version === 3) return 2;
+  return version === 1 || version === 2 ? 1 : undefined;
+}
+
+/** An old recording of a built-in scenario, with the revision that its version implies. */
+function withRevision(document: JsonObject): JsonObject {
+  const { scenario } = document;
+  const revision = impliedRevision(document['netsplit']);
+  if (revision === undefined || !isObject(scenario)) return document;
+  const isBuiltin = typeof scenario['id'] === 'string' && Object.hasOwn(revisions, scenario['id']);
+  return isBuiltin ? { ...document, scenario: { ...scenario, revision } } : document;
+}
 
 /** Brings a recording of an older version up to the present one. */
 function migrated(document: Json): Json {
-  if (typeof document !== 'object' || document === null || Array.isArray(document)) return document;
-  let now = document as JsonObject;
+  if (!isObject(document)) return document;
+  const { beside } = document;
+  return { ...migratedRun(document), ...(isObject(beside) && { beside: migratedRun(beside) }) };
+}
+
+function migratedRun(document: JsonObject): JsonObject {
+  let now = withRevision(document);
   for (;;) {
     const version = now['netsplit'];
     if (version === undefined || version === RECORDING_VERSION) return now;
@@ -114,6 +137,16 @@ export function scenarioIn(recording: Pick<Recording, 'scenario' | 'branches'>, 
   if (!made) return recording.scenario;
   const before = scenarioIn(recording, made.parent, registry);
   return made.edit.kind === 'draw' ? drawn(before, made.edit.do, registry) : before;
+}
+
+/** The branch that a recording looks at, as a scenario with its seed and its interventions. */
+export function recordedScenario(recording: Recording, registry: Registry): Scenario {
+  const scenario = scenarioIn(recording, recording.branch, registry);
+  const interventions = interventionsIn(recording, recording.branch);
+  // An intervention after the horizon gets time to take effect, as on the page.
+  const last = interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0);
+  const horizon = last > scenario.horizon ? last + Math.ceil(scenario.horizon / 2) : scenario.horizon;
+  return { ...scenario, seed: recording.seed, interventions, horizon };
 }
 
 /** The text of a recording's file. */

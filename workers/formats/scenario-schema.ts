@@ -139,6 +139,7 @@ export const scenarioSchema = object({
   $schema: v.exactOptional(v.string()),
   version: v.literal(1),
   id: v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/, 'value.scenario-id')),
+  revision: v.exactOptional(whole),
   family,
   text: object({ en: scenarioText, zh: scenarioText }),
   seed: whole,

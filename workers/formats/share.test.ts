@@ -1,4 +1,5 @@
 // Share links: a recording in the part of an address that stays in the browser. Whatever comes in is untrusted.
+import { isDeepStrictEqual } from 'node:util';
 import { deflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -14,7 +15,7 @@ const at = { time: 12_000_000_000, done: 0, order: 0 };
 function recordingOf(change: Partial<Recording> = {}): Recording {
   const scenario = applySettings(abilene, { seed: 9, bugs: ['flood-without-sequence'] }, registry);
   const branches = [{ parent: 0, edit: { kind: 'add', id: 'i1', at, do: { kind: 'crash', node: 'DNVR' } } }] as const;
-  return { netsplit: 3, scenario, seed: 9, interventions: abilene.interventions, branches, branch: 1, playhead: 300, behaviours: { 'link-state': 1, probe: 1 }, events: 400, digest: 'ab'.repeat(32), ...change };
+  return { netsplit: 4, scenario, seed: 9, interventions: abilene.interventions, branches, branch: 1, playhead: 300, behaviours: { 'link-state': 1, probe: 1 }, events: 400, digest: 'ab'.repeat(32), ...change };
 }
 
 const read = (link: string) => readLink(link, builtinScenarios, registry);
@@ -52,6 +53,27 @@ describe('a recording', () => {
     expect(link?.length).toBeLessThan((alone?.length ?? 0) + 100);
   });
 
+  test('keeps the revision that it was made with, when its built-in scenario changes and when it is shared again', async () => {
+    const old = await read(coded({ ...recordingOf(), netsplit: 2, scenario: { id: abilene.id } }));
+    expect(old.scenario.revision).toBe(1);
+    expect(old.scenario.parameters).not.toEqual(abilene.parameters);
+    const again = await writeLink(old, builtinScenarios);
+    expect(again?.length).toBeLessThan(600);
+    expect(await read(again ?? '')).toEqual(old);
+  });
+
+  test('that lacks a key of its built-in scenario comes back without it', async () => {
+    const { allows, ...scenario } = builtinScenarios.find((candidate) => candidate.allows)!;
+    const recording = recordingOf({ scenario, interventions: [], branches: [], branch: 0 });
+    expect(allows).toBeDefined();
+    expect(await read((await writeLink(recording, builtinScenarios)) ?? '')).toEqual(recording);
+  });
+
+  test('of a revision that is not known yet is refused', async () => {
+    const link = coded({ ...recordingOf(), base: 999, scenario: { id: abilene.id } });
+    expect(await complaint(link)).toMatch(/revision 999 of the scenario "routing-abilene".*a newer one is needed/);
+  });
+
   test('of a file carries the whole scenario', async () => {
     const own = recordingOf({ scenario: { ...recordingOf().scenario, id: 'my-own' } });
     const link = await writeLink(own, builtinScenarios);
@@ -78,7 +100,7 @@ describe('what cannot be read is told by its part', () => {
     [coded([]), 'The recording in the link does not say which scenario it is of.'],
     [coded({ netsplit: 2 }), 'The recording in the link does not say which scenario it is of.'],
     [coded({ ...recordingOf(), playhead: 'x' }), 'playhead is "x"; expected number.'],
-    [coded({ ...recordingOf(), scenario: { id: 'routing-abilene', seed: -1 } }), 'scenario.seed is -1; a whole number, zero or more, is expected.'],
+    [coded({ ...recordingOf(), base: 2, scenario: { id: 'routing-abilene', seed: -1 } }), 'scenario.seed is -1; a whole number, zero or more, is expected.'],
     [coded('{"__proto__": {"scenario": {"id": "routing-abilene"}}}'), 'The recording in the link does not say which scenario it is of.'],
   ])('%.60s', async (link, sentence) => {
     expect(await complaint(link)).toBe(sentence);
@@ -93,7 +115,7 @@ describe('what cannot be read is told by its part', () => {
         const damaged = cutOff ? link.slice(0, place) : `${link.slice(0, place)}${other}${link.slice(place + 1)}`;
         // The last character of a code may hold bits that say nothing.
         const result = await read(damaged).catch((error: unknown) => error);
-        expect(result instanceof InputError || JSON.stringify(result) === JSON.stringify(recordingOf())).toBe(true);
+        expect(result instanceof InputError || isDeepStrictEqual(result, recordingOf())).toBe(true);
       }),
       { numRuns: 100 },
     );

@@ -1,7 +1,8 @@
 /**
  * A recording as a link: `#/SCENARIO?r=CODE`, the part of an address that no server ever sees. CODE is the recording's
  * JSON, compressed (zlib, RFC 1950, which ends in a checksum) and written in base64url (RFC 4648, section 5). Of a
- * built-in scenario it holds only what differs, by its keys. What comes back from a link is as untrusted as a file.
+ * built-in scenario it holds only the keys that differ from one revision, which `base` names.
+ * What comes back from a link is as untrusted as a file.
  */
 import type { Recording } from '../contract.ts';
 import { isObject, type Json, type JsonObject } from '../model/json.ts';
@@ -11,7 +12,8 @@ import { joined } from '../wire/joined.ts';
 import { canonicalText } from './canonical.ts';
 import { InputError, shown } from './input-error.ts';
 import { parseJson } from './json-text.ts';
-import { readRecording } from './recording.ts';
+import { impliedRevision, readRecording } from './recording.ts';
+import { definitionAt } from './revisions.ts';
 
 /** Longer links do not survive chats and mails: what does not fit is offered as a file. Characters from `#` on. */
 export const LINK_LENGTH_MAX = 8_000;
@@ -20,46 +22,57 @@ export const LINK_LENGTH_MAX = 8_000;
 export const UNPACKED_MAX = 4_000_000;
 
 /** @returns null where it would be too long */
-export async function writeLink(recording: Recording, builtin: readonly Scenario[]): Promise<string | null> {
-  const { id } = recording.scenario;
-  const base = builtin.find((scenario) => scenario.id === id);
-  const { beside } = recording;
+export async function writeLink(recording: Recording, builtins: readonly Scenario[]): Promise<string | null> {
+  const { scenario, beside } = recording;
+  const builtin = builtins.find(({ id }) => id === scenario.id);
+  const revision = scenario.revision ?? builtin?.revision;
+  const base = builtin && revision !== undefined ? await definitionAt(builtin, revision) : null;
   const document = {
     ...recording,
-    scenario: base ? difference(recording.scenario, base) : recording.scenario,
-    ...(beside && { beside: { ...beside, scenario: difference(beside.scenario, recording.scenario) } }),
+    ...(base && { base: revision, scenario: difference(scenario, base) }),
+    ...(beside && { beside: { ...beside, scenario: difference(beside.scenario, scenario) } }),
   };
   const packed = await compressed(new TextEncoder().encode(JSON.stringify(document)));
-  const link = `#/${encodeURIComponent(id)}?r=${toText(packed)}`;
+  const link = `#/${encodeURIComponent(scenario.id)}?r=${toText(packed)}`;
   return link.length <= LINK_LENGTH_MAX ? link : null;
 }
 
-/** The keys of a scenario that are not those of its base, and its id. */
-function difference(scenario: Scenario, base: Scenario): JsonObject {
-  const before = new Map<string, string>(Object.entries(base).map(([key, value]) => [key, canonicalText(value)]));
-  return Object.fromEntries(Object.entries(scenario).filter(([key, value]) => key === 'id' || canonicalText(value) !== before.get(key)));
+/** The id of a scenario and the keys in which it differs from a base. Null stands for a key that only the base has. */
+function difference(scenario: JsonObject, base: JsonObject): JsonObject {
+  const differs = (key: string): boolean => canonicalText(scenario[key] ?? null) !== canonicalText(base[key] ?? null);
+  const keys = Object.keys({ ...scenario, ...base }).filter((key) => key === 'id' || differs(key));
+  return Object.fromEntries(keys.map((key) => [key, scenario[key] ?? null]));
+}
+
+/** The reverse of `difference`. */
+function merged(base: JsonObject, changes: JsonObject): JsonObject {
+  return Object.fromEntries(Object.entries({ ...base, ...changes }).filter(([, value]) => value !== null));
 }
 
 /**
  * Reads a link: a whole address, or what stands in it from `#` on.
  * @throws InputError that says which part of it cannot be read
  */
-export async function readLink(link: string, builtin: readonly Scenario[], registry: Registry): Promise<Recording> {
+export async function readLink(link: string, builtins: readonly Scenario[], registry: Registry): Promise<Recording> {
   const code = /#\/[^?#]*\?(?:.*&)?r=([^&#]*)$/.exec(link.trim())?.[1];
   if (code === undefined || code === '') throw new InputError('link.none');
   const document = parseJson(new TextDecoder().decode(await unpacked(fromText(code))));
-  return readRecording(completed(document, builtin), registry);
+  return readRecording(await completed(document, builtins), registry);
 }
 
-/** The document with the built-in scenario below what the link says of it, and its scenario below that of the run beside it. */
-function completed(document: Json, builtin: readonly Scenario[]): Json {
-  const said = isObject(document) ? document['scenario'] : undefined;
-  if (!isObject(document) || !isObject(said) || typeof said['id'] !== 'string') throw new InputError('link.document');
-  const base = builtin.find((candidate) => candidate.id === said['id']);
-  const scenario = base ? { ...(JSON.parse(JSON.stringify(base)) as JsonObject), ...said } : said;
-  const { beside } = document;
-  if (!isObject(beside) || !isObject(beside['scenario'])) return { ...document, scenario };
-  return { ...document, scenario, beside: { ...beside, scenario: { ...scenario, ...beside['scenario'] } } };
+/** The link's document as a recording: each scenario whole, where the link holds only differences. */
+async function completed(document: Json, builtins: readonly Scenario[]): Promise<Json> {
+  const changes = isObject(document) ? document['scenario'] : undefined;
+  if (!isObject(document) || !isObject(changes) || typeof changes['id'] !== 'string') throw new InputError('link.document');
+  const { base: named, ...recording } = document;
+  const revision = named ?? impliedRevision(document['netsplit']);
+  const builtin = builtins.find(({ id }) => id === changes['id']);
+  const base = builtin && typeof revision === 'number' ? await definitionAt(builtin, revision) : null;
+  if (named !== undefined && !base) throw new InputError('link.revision', { id: shown(changes['id']), revision: shown(named) });
+  const scenario = merged(base ?? {}, changes);
+  const { beside } = recording;
+  if (!isObject(beside) || !isObject(beside['scenario'])) return { ...recording, scenario };
+  return { ...recording, scenario, beside: { ...beside, scenario: merged(scenario, beside['scenario']) } };
 }
 
 // ── base64url ──

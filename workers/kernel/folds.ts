@@ -78,6 +78,11 @@ export function protocolsOf(scenario: Scenario, registry: Registry): readonly Pr
   return names.map((name) => findEntry(registry, name));
 }
 
+/** The `behaviour` of each protocol that a scenario runs, by its name. */
+export function behavioursOf(scenario: Scenario, registry: Registry): { readonly [protocol: string]: number } {
+  return Object.fromEntries(protocolsOf(scenario, registry).map(({ protocol }) => [protocol.name, protocol.behaviour]));
+}
+
 /** The folds of a scenario, indexed by the inputs and notes that they subscribe to. */
 export class Folds {
   readonly invariants: readonly Invariant[];

@@ -104,3 +104,13 @@ export type Violation = {
   readonly args: NoteArgs;
   readonly missing?: Missing;
 };
+
+/** Which invariant is violated, and where on the tape. */
+export type ViolationPlace = Pick<Violation, 'invariant' | 'event' | 'time'>;
+
+/** The first violation of each invariant: later ones mostly repeat the first. */
+export function firstViolations(violations: readonly ViolationPlace[]): ViolationPlace[] {
+  return violations
+    .filter(({ invariant }, at) => violations.findIndex((other) => other.invariant === invariant) === at)
+    .map(({ invariant, event, time }) => ({ invariant, event, time }));
+}

@@ -45,6 +45,8 @@ export type Allowance = { readonly losses: number; readonly duplicates: number |
 export type Scenario = {
   readonly version: typeof SCENARIO_VERSION;
   readonly id: string;
+  /** Of a built-in scenario, and of what derives from one: goes up with every change of the definition. */
+  readonly revision?: number;
   /** The id of its family. */
   readonly family: string;
   readonly text: InEachLanguage<ScenarioText>;

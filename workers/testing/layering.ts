@@ -67,7 +67,7 @@ export const rules: readonly Rule[] = [
   },
   {
     says: 'only tests, the command line and tools know Node',
-    applies: product((file) => within('src', 'workers')(file) && !within('workers/cli', 'workers/tools', 'workers/bench')(file)),
+    applies: product((file) => within('src', 'workers')(file) && !within('workers/cli', 'workers/tools', 'workers/bench', 'workers/pins')(file)),
     allows: ({ kind }) => kind !== 'builtin',
   },
   {

@@ -9,6 +9,7 @@ import { output, root, stampOf, writeWhole } from './sources.js';
  */
 const bundles = {
   netsplit: { entry: 'workers/cli/main.ts', standsAlone: true },
+  pin: { entry: 'workers/pins/update.ts', standsAlone: true },
   bench: { entry: 'workers/bench/main.ts', standsAlone: false },
 };
 

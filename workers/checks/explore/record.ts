@@ -16,5 +16,5 @@ export function recordWay(scenario: Scenario, registry: Registry, { steps, invar
   while ((kernel.world.event < told.events || kernel.world.violations.length === 0) && kernel.step());
   const { violations } = kernel.world;
   const violation = violations.find((each) => each.invariant === invariant) ?? violations[0];
-  return violation ? { recording: recorded({ scenario: told.scenario, registry, faults: [] }, scenario.seed, told.interventions, violation.event), time: violation.time } : null;
+  return violation ? { recording: recorded({ scenario: told.scenario, registry, faults: [] }, scenario.seed, told.interventions, violation), time: violation.time } : null;
 }

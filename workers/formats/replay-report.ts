@@ -1,0 +1,42 @@
+/** What has changed since a run was recorded, for the page and the command line alike. */
+import type { Problem, Recording } from '../contract.ts';
+import { firstViolations, type Violation, type ViolationPlace } from '../model/invariant.ts';
+import type { Registry } from '../model/protocol.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { SECOND } from '../model/time.ts';
+import type { ProblemKey } from './input-error.ts';
+import { hasBuiltinChanged } from './revisions.ts';
+
+export type Finding = Problem & { readonly key: ProblemKey };
+
+/** Protocols that behave otherwise than they did when a recording was made. */
+export function changedProtocols(behaviours: Recording['behaviours'], registry: Registry): string[] {
+  const now = new Map(registry.map(({ protocol }) => [protocol.name, protocol.behaviour]));
+  return Object.entries(behaviours).flatMap(([name, behaviour]) => (now.get(name) === behaviour ? [] : [name]));
+}
+
+/** A sentence where the built-in scenario of a recording has changed since. */
+export async function scenarioFindings(scenario: Scenario, builtins: readonly Scenario[]): Promise<Finding[]> {
+  return (await hasBuiltinChanged(scenario, builtins)) ? [{ key: 'replay.scenario-changed', args: { id: scenario.id } }] : [];
+}
+
+/**
+ * One sentence for each invariant that was violated when the run was recorded, or is now.
+ * @param recorded undefined for a recording before version 4, which names no violations
+ * @param now the violations of the whole run: in a changed run the same fault may come later
+ * @param isSameTape whether the recorded events have come out as they were
+ */
+export function violationFindings(recorded: Recording['violations'], now: readonly Violation[], isSameTape: boolean): Finding[] {
+  if (!recorded && now.length === 0 && !isSameTape) return [{ key: 'replay.unnamed', args: {} }];
+  const violatedBefore = new Set(recorded?.map(({ invariant }) => invariant));
+  const violatedNow = new Set(now.map(({ invariant }) => invariant));
+  const gone = (recorded ?? []).filter(({ invariant }) => !violatedNow.has(invariant));
+  return [
+    ...gone.map((violation) => finding('replay.gone', violation)),
+    ...firstViolations(now).map((violation) => finding(violatedBefore.has(violation.invariant) ? 'replay.again' : 'replay.violated', violation)),
+  ];
+}
+
+function finding(key: ProblemKey, { invariant, event, time }: ViolationPlace): Finding {
+  return { key, args: { invariant, event, seconds: (time / SECOND).toFixed(3) } };
+}
