@@ -1,5 +1,7 @@
 // Whoever loads the page again goes on where he was.
 import path from 'node:path';
+import type { Locator, Page } from 'playwright/test';
+import { udpCapture } from '../workers/captures/testing/files.ts';
 import { button, caption, cutByScissors, drag, link, node, now, openStoppedAt, placeOfNode, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
@@ -67,4 +69,111 @@ test('where the browser refuses to keep anything, that is said once, and a file 
   await trouble.getByRole('button', { name: 'Close' }).click();
   await cutByScissors(page, 'R2–R3', 0.5);
   await expect(trouble).toBeHidden();
+});
+
+type Chosen = { readonly name: string; readonly mimeType: string; readonly buffer: Buffer };
+
+function capture(name: string, packets: number): Chosen {
+  return { name, mimeType: 'application/octet-stream', buffer: Buffer.from(udpCapture(packets, 1_400)) };
+}
+
+/** Opens a file from the gallery. */
+async function openFile(page: Page, file: Chosen | string): Promise<void> {
+  await page.goto('#/');
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Open a file').click();
+  await (await chooser).setFiles(file);
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+}
+
+async function downloaded(page: Page, name: string): Promise<string> {
+  const download = page.waitForEvent('download');
+  await button(page, name).click();
+  return (await download).path();
+}
+
+const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
+const keptRuns = (page: Page): Locator => page.getByRole('region', { name: 'Go on' }).getByRole('link');
+
+test('each file has an address of its own; a capture of 16 MB survives a reload, and what is saved of it opens', async ({ page }) => {
+  await openFile(page, capture('small.pcap', 2));
+  await expect(title(page)).toHaveText('small.pcap');
+  const small = page.url();
+  await openFile(page, capture('big.pcap', 11_000));
+  await expect(title(page)).toHaveText('big.pcap');
+  await page.reload();
+  await expect(title(page)).toHaveText('big.pcap');
+  await button(page, 'Share').click();
+  const saved = await downloaded(page, 'Save as a file');
+  await page.keyboard.press('Escape');
+  await page.goto(small);
+  await expect(title(page)).toHaveText('small.pcap');
+  await openFile(page, saved);
+  await expect(title(page)).toHaveText('big.pcap');
+});
+
+/** From now on the storage is full, also after a reload. */
+async function fillStorage(page: Page): Promise<void> {
+  const refuse = (): void => {
+    const full = (): never => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+    IDBObjectStore.prototype.put = full;
+    const store = localStorage.setItem.bind(localStorage);
+    Storage.prototype.setItem = function (key, value) {
+      return this === localStorage ? store(key, value) : full();
+    };
+  };
+  await page.addInitScript(refuse);
+  await page.evaluate(refuse);
+}
+
+test('what could not be stored is said, and no older state passes for it', async ({ page }) => {
+  await openStoppedAt(page, 'routing-ring', '12 s');
+  await cutByScissors(page, 'R2–R3', 0.5);
+  await page.goto('#/');
+  await keptRuns(page).click();
+  await settle(page);
+  await fillStorage(page);
+  await cutByScissors(page, 'R4–R5', 0.5);
+  await expect(page.getByRole('alert')).toContainText('cannot store runs');
+  await page.reload();
+  await expect(page.getByRole('alert')).toContainText('This is an earlier state of the run');
+  await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
+
+  await openFile(page, capture('lost.pcap', 400));
+  await expect(page.getByRole('alert')).toContainText('cannot store runs');
+  await page.reload();
+  await expect(page.getByRole('alert')).toContainText('does not keep the file at this address');
+});
+
+test('runs are renamed, removed and brought back, and exported into another browser', async ({ page, browser, baseURL }) => {
+  await page.addInitScript(() => (navigator.storage.persist = async () => Boolean((document.documentElement.dataset['persisted'] = 'asked'))));
+  await openFile(page, capture('large.pcap', 400));
+  await expect(page.locator('html')).toHaveAttribute('data-persisted', 'asked');
+  await openStoppedAt(page, 'routing-ring', '12 s');
+  await button(page, 'Share').click();
+  await page.getByLabel('A sentence for whoever opens it').fill('Watch R2.');
+  await page.keyboard.press('Escape');
+  await page.goto('#/');
+  await button(page, 'Rename large.pcap').press('Enter');
+  await expect(page.getByLabel('Name', { exact: true })).toBeFocused();
+  await page.keyboard.insertText('Monday’s outage');
+  await page.keyboard.press('Enter');
+  await button(page, 'Remove Monday’s outage from the list').press('Enter');
+  await expect(keptRuns(page)).toHaveCount(1);
+  await expect(button(page, 'Undo')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(keptRuns(page)).toHaveCount(2);
+  const exported = await downloaded(page, 'Export all');
+
+  const other = await browser.newPage({ baseURL: baseURL!, serviceWorkers: 'block' });
+  await openFile(other, exported);
+  await expect(keptRuns(other)).toHaveCount(2);
+  await keptRuns(other).filter({ hasText: 'Monday’s outage' }).click();
+  await expect(title(other)).toHaveText('Monday’s outage');
+  await other.goto('#/routing-ring');
+  await expect(other.getByRole('note').filter({ hasText: 'Watch R2.' })).toBeVisible();
+  await other.close();
 });

@@ -98,8 +98,12 @@ export interface Simulator {
   share(run: RunId, branch: BranchId, playhead: number, besides?: Besides): Promise<string | null>;
   /** Opens what such a link holds. */
   openLink(link: string): Promise<Answer<RunInfo>>;
-  /** Opens a recording that the page has kept; it is checked like one from outside. */
+  /** A scenario or a recording as a file; or why that file could not be opened again. */
+  save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>>;
+  /** Opens a recording that the page has kept. It is checked like one from outside, but may be longer. */
   openRecording(recording: Json): Promise<Answer<RunInfo>>;
+  /** Checks such a recording and brings it up to the present version, without running it. */
+  readRecording(recording: Json): Promise<Answer<Recording>>;
   /** Runs seeds with random faults, at once and without a pause: whoever asks has a worker of its own. */
   hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>>;
   /** Records how a seed fails; `small`: made small first, which takes some hundred runs. Null when it does not fail. */

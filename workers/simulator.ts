@@ -41,7 +41,7 @@ import { trialsOf } from './causes/trials.ts';
 import { simulated } from './captures/simulate/simulate.ts';
 import { decodeText } from './formats/decode.ts';
 import { drawn } from './formats/drawn.ts';
-import { openFile } from './formats/file.ts';
+import { openFile, savedFile } from './formats/file.ts';
 import { readFilter } from './formats/filter.ts';
 import { scenarioOf } from './formats/graph-scenario.ts';
 import { summaryOf } from './formats/graph-summary.ts';
@@ -49,6 +49,7 @@ import { InputError } from './formats/input-error.ts';
 import { graphProtocolsOf, offersOf } from './formats/placement.ts';
 import { readRecording } from './formats/recording.ts';
 import { scenarioFindings } from './formats/replay-report.ts';
+import { definitionAt } from './formats/revisions.ts';
 import { checkIntervention, namesOf, readScenario } from './formats/scenario.ts';
 import { readLink, writeLink } from './formats/share.ts';
 import { applySettings } from './formats/settings.ts';
@@ -115,7 +116,11 @@ class Service implements Simulator {
   }
 
   async open(request: OpenRequest): Promise<Answer<RunInfo>> {
-    return answered(() => this.#runs.start(this.#scenario(request), request.keyframeBudget));
+    return answered(async () => {
+      const { scenario, revision } = request;
+      const earlier = typeof scenario === 'string' && revision !== undefined ? await definitionAt(this.#findBuiltin(scenario), revision) : null;
+      return this.#runs.start(this.#scenario({ ...request, scenario: earlier ?? scenario }), request.keyframeBudget);
+    });
   }
 
   /** The scenario that is asked for, with its settings. */
@@ -161,7 +166,15 @@ class Service implements Simulator {
   }
 
   async openRecording(recording: Json): Promise<Answer<RunInfo>> {
-    return answered(() => this.#runs.reopen(readRecording(recording, this.#registry)));
+    return answered(() => this.#runs.reopen(readRecording(recording, this.#registry, false)));
+  }
+
+  async readRecording(recording: Json): Promise<Answer<Recording>> {
+    return answered(() => readRecording(recording, this.#registry, false));
+  }
+
+  async save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>> {
+    return answered(() => savedFile(document, this.#registry));
   }
 
   async reel(request: ReelRequest, slot: ReelSlot, port?: ReelPort): Promise<Reel | null> {

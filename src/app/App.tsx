@@ -3,19 +3,20 @@ import { Gallery } from '../gallery/Gallery.tsx';
 import { useText } from '../i18n/text.ts';
 import { OpenFile } from '../open/OpenFile.tsx';
 import type { SimulatorClient } from '../simulation/client.ts';
-import { ScenarioScreen } from './ScenarioScreen.tsx';
+import { ScenarioScreen, Sorry } from './ScenarioScreen.tsx';
 import { useSource } from './useSource.ts';
 import { WaysContext } from './ways.ts';
 
 /** Which screen the address names. The worker is one a page, whatever is open in it. */
 export function App({ client }: { readonly client: SimulatorClient }): ReactNode {
   const text = useText();
-  const { source, number, ...ways } = useSource(client.simulator);
+  const { source, isMissing, number, ...ways } = useSource(client.simulator);
   return (
     <OpenFile simulator={client.simulator} open={ways.open}>
       <WaysContext value={ways}>
         {source === undefined ? <main className="sorry" data-idle="false" aria-busy="true" aria-label={text('app.opening')} /> : null}
-        {source === null ? <Gallery simulator={client.simulator} /> : null}
+        {isMissing ? <Sorry sentence={text('app.file-missing')} /> : null}
+        {source === null && !isMissing ? <Gallery simulator={client.simulator} /> : null}
         {source ? <ScenarioScreen key={number} client={client} source={source} /> : null}
       </WaysContext>
     </OpenFile>

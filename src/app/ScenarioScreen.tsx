@@ -48,7 +48,7 @@ function Opening({ client, source, again }: OpeningProps): ReactNode {
   }
 }
 
-function Sorry({ sentence, again }: { readonly sentence: string; readonly again?: () => void }): ReactNode {
+export function Sorry({ sentence, again }: { readonly sentence: string; readonly again?: () => void }): ReactNode {
   const text = useText();
   return (
     <main className="sorry">

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import type { Story } from '../../workers/model/story.ts';
 
-/** What the address names: the gallery, a built-in scenario, a run of a scenario that was shared, or the file that a person has just opened. */
+/** What the address names: the gallery, a built-in scenario, a run of a scenario that was shared, or a file that was opened in this browser. */
 export type Route =
   | { readonly kind: 'gallery' }
   | { readonly kind: 'scenario'; readonly id: string; /** The story that is told in it. */ readonly story?: string }
@@ -12,8 +12,13 @@ export type Route =
 /** What is seen by whoever comes without an address: a real network, running. */
 const FIRST_SCENARIO = 'routing-abilene';
 
-/** The address of the file that is open. It holds no file: who comes back to it later finds the gallery. */
+/** The address that earlier versions gave to every file. It leads to the newest file that is kept, or to the gallery. */
 export const FILE_HASH = '#/file';
+
+/** The address of an opened file. It holds no file: it names what this browser keeps. */
+export function fileHash(id: string): string {
+  return `${FILE_HASH}/${encodeURIComponent(id)}`;
+}
 
 /** `#/SCENARIO?story=ID`. */
 export function storyHash({ id, scenario }: Pick<Story, 'id' | 'scenario'>): string {
@@ -32,7 +37,7 @@ export function nameFirstRoute(): void {
 /** @param hash The address from `#` on, as it stands in the bar of the browser. */
 export function parseRoute(hash: string): Route {
   if (hash === '' || hash === '#') return { kind: 'scenario', id: FIRST_SCENARIO };
-  if (hash === FILE_HASH) return { kind: 'file' };
+  if (hash === FILE_HASH || hash.startsWith(`${FILE_HASH}/`)) return { kind: 'file' };
   const [written = '', query] = hash.replace(/^#\/?/, '').split('?', 2);
   if (written === '' && query === undefined) return { kind: 'gallery' };
   const id = decoded(written);

@@ -35,7 +35,7 @@ export function Trouble({ session }: { readonly session: Session }): ReactNode {
       <Icon name="warning" />
       <p>{sentences.map((sentence) => sentenceOf(sentence, text)).join(' ')}</p>
       {told?.save ? (
-        <button type="button" className="btn primary" onClick={() => void save(runs)}>
+        <button type="button" className="btn primary" onClick={() => void save(session, runs)}>
           {text('share.save')}
         </button>
       ) : null}
@@ -49,7 +49,8 @@ function sentenceOf({ key, args }: Problem, text: Translate): string {
   return text(key, typeof invariant === 'string' ? { ...args, invariant: `“${invariantText(invariant, text)}”` } : args);
 }
 
-async function save(runs: readonly RunOnPage[]): Promise<void> {
+async function save(session: Session, runs: readonly RunOnPage[]): Promise<void> {
   const { saveRecording } = await insist(() => import('../share/save.ts'));
-  await saveRecording(runs);
+  const because = await saveRecording(runs);
+  if (because) session.store.setState({ problem: { key: 'share.not-saved', args: {}, because } });
 }

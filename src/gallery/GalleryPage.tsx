@@ -1,4 +1,4 @@
-import { use, useCallback, useEffect, useMemo, useState, type ReactNode } from 'react';
+import { use, useEffect, useMemo, useState, type ReactNode } from 'react';
 import type { Simulator } from '../../workers/contract.ts';
 import type { Family } from '../../workers/model/family.ts';
 import type { Scenario } from '../../workers/model/scenario.ts';
@@ -14,34 +14,32 @@ import { BrandMark, Icon } from '../kit/icons.tsx';
 import { bringViews } from '../kit/views.ts';
 import { OpenFileContext } from '../open/OpenFile.tsx';
 import { Hero } from './Hero.tsx';
-import { forgetRun, recentRuns } from '../stores/kept-run.ts';
 import type { RecentRun } from '../stores/types.ts';
 import { loadStories } from '../stories/catalogue.ts';
 import { Families } from './Families.tsx';
 import { usePosters } from './posters.ts';
-import { followed, Recent } from './Recent.tsx';
+import { followed, KeptNotice, Recent } from './Recent.tsx';
 import { loadFamilies } from './scenarios.ts';
 import { StoryCards } from './StoryCards.tsx';
+import { useKeptRuns } from './useKeptRuns.ts';
 import './gallery.css';
+
+const noRuns: readonly RecentRun[] = [];
 
 export function GalleryPage({ simulator }: { readonly simulator: Simulator }): ReactNode {
   const text = useText();
   const [families, setFamilies] = useState<readonly Family[]>([]);
   const [chosen, setChosen] = useState<Family | null>(null);
   const [stories, setStories] = useState<readonly Story[]>([]);
-  const [recent, setRecent] = useState<readonly RecentRun[]>([]);
-  const forget = useCallback((id: string): void => {
-    setRecent((before) => before.filter((run) => run.id !== id));
-    void forgetRun(id);
-  }, []);
+  const kept = useKeptRuns(simulator);
+  const recent = kept.runs ?? noRuns;
   useEffect(() => {
     document.title = 'Netsplit';
     let current = true;
     const load = async (): Promise<void> => {
-      const [found, runs, told] = await Promise.all([loadFamilies(), recentRuns(simulator), loadStories(), bringViews()]);
+      const [found, told] = await Promise.all([loadFamilies(), loadStories(), bringViews()]);
       if (!current) return;
       setFamilies(found);
-      setRecent(runs);
       setStories(told);
     };
     void load();
@@ -71,7 +69,7 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
         </span>
         <NewerPage />
       </header>
-      <main data-idle={scenarios.length > 0}>
+      <main data-idle={scenarios.length > 0 && kept.runs !== null}>
         <section className="hero">
           <Hero />
           <div className="herotext">
@@ -80,8 +78,9 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
             <HeroButtons scenarios={scenarios} last={recent[0]} />
           </div>
         </section>
+        <KeptNotice kept={kept} />
         <div className="galleryrow">
-          <Recent runs={recent} posters={posters} forget={forget} />
+          <Recent kept={kept} posters={posters} />
           <StoryCards stories={stories} scenarios={scenarios} posters={posters} />
         </div>
         <Families families={families} chosen={chosen} choose={setChosen} posters={posters} recent={recent} />

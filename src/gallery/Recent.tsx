@@ -1,4 +1,4 @@
-import { use, type MouseEvent, type ReactNode } from 'react';
+import { use, useEffect, useRef, useState, type MouseEvent, type ReactNode } from 'react';
 import type { Opening, Recording } from '../../workers/contract.ts';
 import { WaysContext } from '../app/ways.ts';
 import { actionText } from '../interventions/sentences.ts';
@@ -6,41 +6,90 @@ import { formatCount } from '../i18n/format.ts';
 import type { Names } from '../i18n/names.ts';
 import { useLanguage, useText } from '../i18n/text.ts';
 import { IconButton } from '../kit/IconButton.tsx';
+import { Icon } from '../kit/icons.tsx';
+import { classes } from '../stage/classes.ts';
 import type { RecentRun } from '../stores/types.ts';
-import { posterName } from './posters.ts';
+import { PICTURED_MAX, posterName } from './posters.ts';
+import { RenameDialog } from './RenameDialog.tsx';
 import { Thumbnail } from './Thumbnail.tsx';
+import type { KeptRuns } from './useKeptRuns.ts';
 
-type Props = { readonly runs: readonly RecentRun[]; readonly posters: ReadonlyMap<string, Opening | null>; readonly forget: (id: string) => void };
+type Posters = ReadonlyMap<string, Opening | null>;
 
-/** The runs in which somebody did something lately: each link goes on with one of them. */
-export function Recent({ runs, posters, forget }: Props): ReactNode {
+/** So many runs fit into the row without scrolling. */
+const ROW_MAX = 3;
+
+/** The runs that this browser keeps: each link goes on with one of them. */
+export function Recent({ kept, posters }: { readonly kept: KeptRuns; readonly posters: Posters }): ReactNode {
+  const text = useText();
+  const [expanded, setExpanded] = useState(false);
+  const runs = kept.runs ?? [];
+  if (runs.length === 0) return null;
+  return (
+    <section className={classes('starts recent', { expanded })} aria-labelledby="recent">
+      <header>
+        <h2 id="recent">{text('gallery.go-on')}</h2>
+        {runs.length > ROW_MAX || expanded ? (
+          <button type="button" className="btn ghost" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
+            {text('gallery.show-all', { count: formatCount(runs.length) })}
+            <Icon name={expanded ? 'up' : 'down'} size={12} />
+          </button>
+        ) : null}
+        <button type="button" className="btn ghost" onClick={kept.exportAll}>{text('gallery.export')}</button>
+      </header>
+      <ul>
+        {runs.map((run, at) => <RunCard key={run.id} run={run} kept={kept} posters={at < PICTURED_MAX ? posters : null} />)}
+      </ul>
+    </section>
+  );
+}
+
+type CardProps = { readonly run: RecentRun; readonly kept: KeptRuns; /** Null: it has no picture. */ readonly posters: Posters | null };
+
+function RunCard({ run, kept, posters }: CardProps): ReactNode {
   const text = useText();
   const language = useLanguage();
   const { goOn } = use(WaysContext);
-  if (runs.length === 0) return null;
-  const when = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' });
+  const [renaming, setRenaming] = useState(false);
+  const { scenario } = run.recording;
+  const { title } = scenario.text[language];
+  const isPictured = posters !== null && !run.scenarioKeys;
+  const when = new Date(run.at);
   return (
-    <section className="starts recent" aria-labelledby="recent">
-      <h2 id="recent">{text('gallery.go-on')}</h2>
-      <ul>
-        {runs.map((run) => {
-          const { title } = run.recording.scenario.text[language];
-          return (
-            <li key={run.id}>
-              <a href={run.hash} onClick={followed(() => goOn(run))}>
-                <div className="thumb">
-                  <Thumbnail scenario={run.recording.scenario} poster={posters.get(posterName(run)) ?? undefined} />
-                </div>
-                <strong>{title}</strong>
-                <span>{doneIn(run.recording, text)}</span>
-                <time dateTime={new Date(run.at).toISOString()}>{when.format(run.at)}</time>
-              </a>
-              <IconButton icon="close" name={text('gallery.forget', { title })} onClick={() => forget(run.id)} />
-            </li>
-          );
-        })}
-      </ul>
-    </section>
+    <li>
+      <a href={run.hash} onClick={followed(() => goOn(run))}>
+        <div className={classes('thumb', { plain: !isPictured })}>
+          {isPictured ? <Thumbnail scenario={scenario} poster={posters.get(posterName(run)) ?? undefined} /> : <Icon name="network" size={32} />}
+        </div>
+        <strong>{title}</strong>
+        <span>{run.outdated ? text('gallery.outdated') : doneIn(run.recording, text)}</span>
+        <time dateTime={when.toISOString()}>{when.toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}</time>
+      </a>
+      <span className="runacts">
+        <IconButton icon="pen" name={text('gallery.rename', { title })} onClick={() => setRenaming(true)} />
+        <IconButton icon="bin" name={text('gallery.forget', { title })} onClick={() => kept.remove(run)} />
+      </span>
+      {renaming ? <RenameDialog title={title} rename={(name) => kept.rename(run, name)} close={() => setRenaming(false)} /> : null}
+    </li>
+  );
+}
+
+/** What has failed, and what was removed last. Undo takes the focus from the button that went with the run. */
+export function KeptNotice({ kept: { deleted: [last], failure, restore } }: { readonly kept: KeptRuns }): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const undo = useRef<HTMLButtonElement>(null);
+  useEffect(() => undo.current?.focus(), [last]);
+  return (
+    <>
+      {failure ? <p className="keptnotice" role="alert"><Icon name="warning" />{text(failure)}</p> : null}
+      {last ? (
+        <output className="keptnotice">
+          <span>{text('gallery.deleted', { title: last.recording.scenario.text[language].title })}</span>
+          <button ref={undo} type="button" className="btn" onClick={() => restore(last)}>{text('gallery.undo')}</button>
+        </output>
+      ) : null}
+    </>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The pictures of the gallery: a scenario's own run, a moment after the one at which it opens; of a recent run, where it was left. */
 import { useEffect, useState } from 'react';
 import type { Answer, BranchId, Opening, RunInfo, Simulator } from '../../workers/contract.ts';
+import { BRANCHES_MAX, HORIZONS_MAX } from '../../workers/model/recording-limits.ts';
 import type { Scenario } from '../../workers/model/scenario.ts';
 import { SECOND } from '../../workers/model/time.ts';
 import type { RecentRun } from '../stores/types.ts';
@@ -12,6 +13,8 @@ const STEPS = 40;
 const KEYFRAME_BUDGET = 8_000_000;
 /** So many recent runs are in view at first: their pictures go before those of the scenarios. */
 const IN_VIEW = 5;
+/** So many recent runs have a picture. */
+export const PICTURED_MAX = 30;
 /** To get to a later event takes too long for a picture. */
 const EVENTS_MAX = 100_000;
 
@@ -52,10 +55,12 @@ export function posterName({ id, at }: Pick<RecentRun, 'id' | 'at'>): string {
 
 function posterOfRun(run: RecentRun): Poster {
   const { recording } = run;
-  const { branch, playhead } = recording;
+  const { branch, branches, playhead, scenario } = recording;
+  const isLate = branches.some(({ edit }) => edit.kind === 'add' && edit.at.time > HORIZONS_MAX * scenario.horizon);
+  const isSlow = run.scenarioKeys !== undefined || playhead > EVENTS_MAX || branches.length > BRANCHES_MAX || isLate;
   return {
     name: posterName(run),
-    take: async (simulator) => (playhead > EVENTS_MAX ? null : pictureOf(simulator, await simulator.openRecording(recording), async () => ({ branch, event: playhead }))),
+    take: async (simulator) => (isSlow ? null : pictureOf(simulator, await simulator.openRecording(recording), async () => ({ branch, event: playhead }))),
   };
 }
 
@@ -70,7 +75,7 @@ export function usePosters(simulator: Simulator, scenarios: readonly Scenario[],
   const [posters, setPosters] = useState<ReadonlyMap<string, Opening | null>>(() => new Map(taken));
   useEffect(() => {
     let left = false;
-    const all = [...runs.slice(0, IN_VIEW).map(posterOfRun), ...scenarios.map(posterOfScenario), ...runs.slice(IN_VIEW).map(posterOfRun)];
+    const all = [...runs.slice(0, IN_VIEW).map(posterOfRun), ...scenarios.map(posterOfScenario), ...runs.slice(IN_VIEW, PICTURED_MAX).map(posterOfRun)];
     forgetOldest(new Set(all.map(({ name }) => name)));
     const takeAll = async (): Promise<void> => {
       for (const { name, take } of all) {

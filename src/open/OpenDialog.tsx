@@ -4,12 +4,14 @@ import { formatCount } from '../i18n/format.ts';
 import { bringProtocols, useText } from '../i18n/text.ts';
 import { Dialog } from '../kit/Dialog.tsx';
 import { ProblemLine } from '../kit/ProblemLine.tsx';
+import { countOfRuns } from '../stores/runs-file.ts';
 import { firstChoice, GraphChoices, type Choice } from './GraphChoices.tsx';
+import { ImportRuns } from './ImportRuns.tsx';
 import { limits } from './limits.ts';
 
 type Props = {
   readonly file: File;
-  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close'>;
+  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording'>;
   readonly open: (request: OpenFileRequest) => void;
   readonly choose: () => void;
   readonly close: () => void;
@@ -18,6 +20,7 @@ type Props = {
 type Stage =
   | { readonly kind: 'reading' }
   | { readonly kind: 'read'; readonly bytes: Uint8Array; readonly summary: FileSummary; readonly problem: Problem | null; readonly opening: boolean }
+  | { readonly kind: 'runs'; readonly count: number }
   | { readonly kind: 'refused'; readonly problem: Problem };
 
 /** What is in a file, and what should run on it. */
@@ -51,6 +54,7 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
     <Dialog title={file.name} close={close}>
       {stage.kind === 'reading' ? <output>{text('open.reading')}</output> : null}
       {stage.kind === 'refused' ? <Refusal problem={stage.problem} choose={choose} /> : null}
+      {stage.kind === 'runs' ? <ImportRuns file={file} count={stage.count} simulator={simulator} close={close} /> : null}
       {stage.kind === 'read' ? <Choices summary={stage.summary} problem={stage.problem} opening={stage.opening} run={run} /> : null}
       <p className="muted">{text('open.limits', limitTexts())}</p>
     </Dialog>
@@ -58,14 +62,18 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
 }
 
 function limitTexts(): { readonly [slot: string]: string } {
-  const { bytes, nodes, links, captureBytes, packets } = limits;
-  return { megabytes: formatCount(bytes / 1_000_000), most: formatCount(nodes), mostLinks: formatCount(links), captured: formatCount(captureBytes / 1_000_000), mostPackets: formatCount(packets) };
+  const { bytes, savedBytes, nodes, links, captureBytes, packets } = limits;
+  return { megabytes: formatCount(bytes / 1_000_000), saved: formatCount(savedBytes / 1_000_000), most: formatCount(nodes), mostLinks: formatCount(links), captured: formatCount(captureBytes / 1_000_000), mostPackets: formatCount(packets) };
 }
 
 async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promise<Stage> {
-  // Refused before it is read: a film that was dropped by mistake must not fill the memory.
-  if (file.size > limits.captureBytes) return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.captureBytes } } };
   try {
+    const start = await file.slice(0, 100).text();
+    const count = countOfRuns(start);
+    if (count !== null) return { kind: 'runs', count };
+    // Refused before it is read: a film that was dropped by mistake must not fill the memory.
+    const maximum = start.trimStart().startsWith('{') ? limits.savedBytes : limits.captureBytes;
+    if (file.size > maximum) return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum } } };
     const bytes = new Uint8Array(await file.arrayBuffer());
     const answer = await simulator.summarize(file.name, bytes);
     if (answer.ok && answer.value.kind === 'graph') await bringProtocols(answer.value.protocols.map(({ name }) => name));

@@ -17,7 +17,7 @@ export const OpenFileContext = createContext<() => void>(() => {});
 export const OpenRequestContext = createContext<(request: OpenFileRequest) => void>(() => {});
 
 type Props = {
-  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close'>;
+  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording'>;
   /** Goes to the run of a file that is known to open. */
   readonly open: (request: OpenFileRequest) => void;
   readonly children: ReactNode;
@@ -37,7 +37,7 @@ export function OpenFile({ simulator, open, children }: Props): ReactNode {
   return (
     <OpenFileContext value={choose}>
       <OpenRequestContext value={open}>{children}</OpenRequestContext>
-      <FileInput ref={input} label={text('open.file')} accept=".graphml,.gexf,.gml,.json,.cyjs,.gns3,.xml,.pcapng,.pcap,.cap,.gz,.har,.log,.txt" take={setFile} />
+      <FileInput ref={input} label={text('open.file')} accept=".graphml,.gexf,.gml,.json,.jsonl,.cyjs,.gns3,.xml,.pcapng,.pcap,.cap,.gz,.har,.log,.txt" take={setFile} />
       {hovering ? <div className="dropsheet"><p>{text('open.drop')}</p></div> : null}
       {file ? (
         <Suspense fallback={<div className="dropsheet"><p>{file.name}</p></div>}>

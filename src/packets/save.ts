@@ -15,7 +15,11 @@ const endings: { readonly [Form in CaptureForm]: string } = { pcapng: 'pcapng', 
 export async function saveCapture({ simulator, store }: Session, form: CaptureForm): Promise<void> {
   const { info, branch } = store.getState();
   const bytes = await simulator.capture(info.run, branch, form);
-  download(new Blob([new Uint8Array(bytes)], { type: types[form] }), `${info.scenario.id}.${endings[form]}`);
+  const name = `${info.scenario.id}.${endings[form]}`;
+  download(new Blob([new Uint8Array(bytes)], { type: types[form] }), name);
+  // Wireshark opens larger captures than this page does, so the file is saved all the same.
+  const read = await simulator.summarize(name, bytes);
+  if (!read.ok) store.setState({ problem: { key: 'packets.for-others', args: {}, because: read.problem } });
 }
 
 const quoted = (value: string | number): string => (typeof value === 'number' ? String(value) : `"${value.replaceAll('"', '""')}"`);

@@ -51,4 +51,5 @@ export const texts = {
   'packets.expected': 'should be {value}',
   'packets.conversation': 'Conversation',
   'packets.follow': 'Follow',
+  'packets.for-others': 'The file is saved for other programs, but Netsplit cannot open it.',
 } as const;

@@ -1,12 +1,14 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
+import type { Problem } from '../../workers/contract.ts';
+import { EVENTS_MAX } from '../../workers/model/recording-limits.ts';
 import { COMMENT_LENGTH_MAX } from '../../workers/model/recording.ts';
 import { formatCount } from '../i18n/format.ts';
 import { useText } from '../i18n/text.ts';
 import { Dialog } from '../kit/Dialog.tsx';
 import { Icon } from '../kit/icons.tsx';
 import { useRuns, type RunOnPage } from '../simulation/runs.ts';
-import { besidesOf } from '../simulation/sight.ts';
-import type { Session } from '../simulation/types.ts';
+import { besidesOf, isBeyondRecording, sharedEvent } from '../simulation/sight.ts';
+import type { Session, SessionState } from '../simulation/types.ts';
 import { LINK_LENGTH_MAX } from './limits.ts';
 import { saveRecording, saveScenario } from './save.ts';
 import './share.css';
@@ -22,8 +24,14 @@ type Made =
 export function ShareDialog({ session, close }: { readonly session: Session; readonly close: () => void }): ReactNode {
   const text = useText();
   const [made, setMade] = useState<Made>({ kind: 'making' });
-  const [comment, setComment] = useState('');
   const runs = useRuns(session);
+  const { store } = runs[0]?.session ?? session;
+  const [comment, setComment] = useState(() => ownComment(store.getState()));
+  const write = (sentence: string): void => {
+    setComment(sentence);
+    // There it is kept with the run.
+    store.setState({ comment: sentence });
+  };
   const letter = runs.find((run) => run.session === session)?.letter ?? null;
 
   useEffect(() => {
@@ -54,22 +62,51 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
       {made.kind === 'failed' ? <p className="openproblem" role="alert">{text('open.failed')}</p> : null}
       <label className="sharecomment">
         {text('share.comment')}
-        <input type="text" autoComplete="off" maxLength={COMMENT_LENGTH_MAX} placeholder={text('share.comment.example')} value={comment} onChange={(event) => setComment(event.target.value)} />
+        <input type="text" autoComplete="off" maxLength={COMMENT_LENGTH_MAX} placeholder={text('share.comment.example')} value={comment} onChange={(event) => write(event.target.value)} />
       </label>
       {letter ? <p>{text(made.kind === 'link' && !made.all ? 'share.one' : 'share.both', { run: letter })}</p> : null}
       <p className="muted">{text('share.what')} {text('share.files')}</p>
+      {runs.some((run) => isBeyondRecording(run.session)) ? <p>{text('share.late', { step: formatCount(EVENTS_MAX - 1) })}</p> : null}
+      <SaveButtons scenario={() => saveScenario(session)} recording={() => saveRecording(runs, comment)} primary={made.kind === 'too-long'} />
+    </Dialog>
+  );
+}
+
+type Save = () => Promise<Problem | null>;
+type SaveProps = { readonly scenario: Save; readonly recording: Save; /** A file is the only way. */ readonly primary: boolean };
+
+function SaveButtons({ scenario, recording, primary }: SaveProps): ReactNode {
+  const text = useText();
+  const [saving, setSaving] = useState(false);
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const run = async (save: Save): Promise<void> => {
+    if (saving) return;
+    setSaving(true);
+    // A worker that died has been told of elsewhere.
+    setProblem(await save().catch(() => null));
+    setSaving(false);
+  };
+  return (
+    <>
+      {saving ? <output>{text('share.saving')}</output> : null}
+      {problem && !saving ? <p className="openproblem" role="alert">{text('share.not-saved')} {text(problem.key, problem.args)}</p> : null}
       <div className="dialogacts">
-        <button type="button" className="btn ghost" onClick={() => saveScenario(session)}>
+        <button type="button" className="btn ghost" onClick={() => void run(scenario)}>
           <Icon name="save" />
           {text('share.save.scenario')}
         </button>
-        <button type="button" className={made.kind === 'too-long' ? 'btn primary' : 'btn ghost'} onClick={() => void saveRecording(runs, comment)}>
+        <button type="button" className={primary ? 'btn primary' : 'btn ghost'} onClick={() => void run(recording)}>
           <Icon name="save" />
           {text('share.save')}
         </button>
       </div>
-    </Dialog>
+    </>
   );
+}
+
+/** Somebody else's comment is not passed on. */
+function ownComment({ comment = '', info: { recorded } }: SessionState): string {
+  return recorded && !recorded.own && comment === recorded.comment ? '' : comment;
 }
 
 /** @returns null where they are too long for a link */
@@ -77,7 +114,7 @@ async function linkOf(runs: readonly RunOnPage[], comment: string): Promise<stri
   const [first, second] = runs.map((run) => run.session);
   if (!first) return null;
   const { info, branch } = first.store.getState();
-  return first.simulator.share(info.run, branch, first.player.playhead.event, await besidesOf(first, second, comment));
+  return first.simulator.share(info.run, branch, sharedEvent(first), await besidesOf(first, second, comment));
 }
 
 /** @returns whether it is on the clipboard; a browser may refuse */

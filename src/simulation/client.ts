@@ -1,7 +1,7 @@
 /** The page's end of the worker. Calls into a dead worker would hang for ever, so every call is raced against its death. */
 import type { Scenario } from '../../workers/model/scenario.ts';
 import { releaseProxy, transfer, wrap, type Remote } from 'comlink';
-import { CONTRACT_VERSION, type Alive, type Answer, type BranchInfo, type Counterexample, type Explored, type FileSummary, type HuntOutcome, type PacketList, type Reel, type ReelPart, type ReelRequest, type ReelSlot, type RunInfo, type Simulator } from '../../workers/contract.ts';
+import { CONTRACT_VERSION, type Alive, type Answer, type BranchInfo, type Counterexample, type Explored, type FileSummary, type HuntOutcome, type PacketList, type Recording, type Reel, type ReelPart, type ReelRequest, type ReelSlot, type RunInfo, type Simulator } from '../../workers/contract.ts';
 
 /** What a call is answered with when the worker has died. */
 export class WorkerDied extends Error {
@@ -176,6 +176,8 @@ export function connect(start: () => Worker): SimulatorClient {
       share: (run, branch, playhead, besides) => askOf(run, (remote) => remote.share(run, branch, playhead, besides)),
       openLink: (link) => askToOpen((remote) => remote.openLink(link)),
       openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
+      readRecording: (recording) => ask<Answer<Recording>>((remote) => remote.readRecording(recording)),
+      save: (document) => ask<Answer<Uint8Array<ArrayBuffer>>>((remote) => remote.save(document)),
       hunt: (request, seeds) => ask<Answer<readonly HuntOutcome[]>>((remote) => remote.hunt(request, seeds)),
       counterexample: (request, seed, small) => ask<Answer<Counterexample | null>>((remote) => remote.counterexample(request, seed, small)),
       explore: (request, states) => ask<Answer<Explored>>((remote) => remote.explore(request, states)),

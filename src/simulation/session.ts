@@ -52,7 +52,11 @@ function prefersStill(): boolean {
 export async function createSession(client: SimulatorClient, source: Source, options: SessionOptions = {}): Promise<Answer<OpenSession>> {
   const opened = await openRun(client.simulator, source);
   if (opened.ok) return { ok: true, value: new OpenSession(client, source, opened.value, options) };
-  if (source.kind === 'recording' && source.instead) return createSession(client, source.instead, options);
+  if (source.kind === 'recording' && source.instead) {
+    const original = await createSession(client, source.instead, options);
+    if (original.ok) original.value.store.setState({ problem: { key: 'app.kept-unreadable', args: {}, because: opened.problem } });
+    return original;
+  }
   if (source.kind !== 'link') return opened;
   const instead: Source = { kind: 'scenario', request: { scenario: source.scenario } };
   const scenario = await openRun(client.simulator, instead);

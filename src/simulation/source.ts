@@ -1,4 +1,5 @@
 import type { Answer, OpenFileRequest, OpenRequest, Recording, RunInfo, Simulator } from '../../workers/contract.ts';
+import type { KeptRun } from '../stores/types.ts';
 
 /** Where a run comes from: opened again from the same when a worker has died. */
 export type Source =
@@ -11,7 +12,7 @@ export type Source =
    */
   | { readonly kind: 'link'; readonly link: string; readonly scenario: string; readonly beside?: string }
   /** `own`: of what one did oneself. `kept`: the record that it goes on with. `instead`: what is opened where it cannot be read. */
-  | { readonly kind: 'recording'; readonly recording: Recording; readonly own?: boolean; readonly kept?: { readonly id: string; readonly writer: string }; readonly instead?: Source };
+  | { readonly kind: 'recording'; readonly recording: Recording; readonly own?: boolean; readonly kept?: KeptRun; readonly instead?: Source };
 
 export function openRun(simulator: Simulator, source: Source): Promise<Answer<RunInfo>> {
   switch (source.kind) {

@@ -2,36 +2,38 @@
  * Runs are kept as they are worked on: that of a tab in its own storage, for a reload or after a crash, and each as one of the
  * recent runs of this machine.
  */
-import type { Recording, Simulator } from '../../workers/contract.ts';
+import type { Recording } from '../../workers/contract.ts';
 import { firstViolations } from '../../workers/model/invariant.ts';
 import { RECORDING_VERSION } from '../../workers/model/recording.ts';
-import { bring } from '../kit/bring.ts';
+import { randomId } from '../kit/random-id.ts';
 import type { Pair } from '../simulation/pair.ts';
 import type { OpenSession } from '../simulation/session.ts';
 import { sightOf } from '../simulation/sight.ts';
 import type { Session, SessionState } from '../simulation/types.ts';
-import type * as RecentRuns from './recent-runs.ts';
-import type { KeptRun, RecentRun } from './types.ts';
+import { noteFailedWrite } from './failed-writes.ts';
+import { isLarge, outlined, setKey, sizeOf } from './outline.ts';
+import { askForPersistence, withRecent } from './run-list.ts';
+import type { KeptRun } from './types.ts';
 
 const KEY = 'netsplit.run';
 
 /** What is dragged is written when it has been at rest for so long (ms). */
 const DRAGGING = 300;
 
-/** To write down a larger network takes long: a selection alone is not worth it, and the tab's own storage has time until the page is left. */
-const OFTEN_MAX = 1_000;
+/** Characters that browsers let a tab store. */
+const TAB_MAX = 5_000_000;
 
-const writer = newName();
+const writer = randomId();
 
-/** Not `randomUUID`, which pages from a plain http address do not have. */
-function newName(): string {
-  return crypto.getRandomValues(new Uint32Array(4)).join('-');
+/** Whether the page was loaded again, or reached through the history; not where somebody has just opened it. */
+export function isReturn(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation');
+  return navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
 }
 
 /** What this tab had open before its page was loaded again; null for a page that somebody has just opened. */
 export function keptRun(): KeptRun | null {
-  const [navigation] = performance.getEntriesByType('navigation');
-  if (!navigation || !('type' in navigation) || navigation.type === 'navigate') return null;
+  if (!isReturn()) return null;
   try {
     const kept: unknown = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
     return isKept(kept) ? kept : null;
@@ -53,32 +55,12 @@ function isKept(value: unknown): value is KeptRun {
   );
 }
 
-let last: Promise<unknown> = Promise.resolve();
-
-/** Does something with the recent runs, after all that was asked for before: who reads them finds what was written. */
-function withRecent<Value>(work: (recent: typeof RecentRuns) => Promise<Value>): Promise<Value> {
-  const done = last.then(async () => work(await bring(() => import('./recent-runs.ts'))));
-  last = done.catch(() => {});
-  return done;
-}
-
-/** The newest first; none where the browser refuses to keep any. */
-export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
-  try {
-    return await withRecent((recent) => recent.recentRuns(simulator));
-  } catch {
-    return [];
-  }
-}
-
-export async function forgetRun(id: string): Promise<void> {
-  await withRecent((recent) => recent.forgetRun(id)).catch(() => {});
-}
-
 /** A session as a recording. It has no digest: nobody waits for one while he works. */
 function recordingOf(session: Session, second?: Session): Recording {
-  const { info, index, branches, branch } = session.store.getState();
-  const { event: playhead } = session.player.playhead;
+  const { info, index, branches, branch, comment: written } = session.store.getState();
+  const playhead = session.player.frame() ? session.player.playhead.event : (info.recorded?.playhead ?? -1);
+  // A comment that was put away still belongs to the run.
+  const comment = written || info.recorded?.comment;
   // What was drawn since stands among the branches.
   const { scenario } = branches[0]?.facts ?? info;
   return {
@@ -93,37 +75,67 @@ function recordingOf(session: Session, second?: Session): Recording {
     events: playhead + 1,
     violations: firstViolations(index?.violations ?? []),
     ...sightOf(session),
+    ...(comment && { comment }),
     ...(second && { beside: recordingOf(second) }),
   };
 }
 
-/** Under which name a session is kept, and whose record it goes on with. */
+/** Under which id a session is kept, and whose record it goes on with. */
 const names = new WeakMap<OpenSession, { id: string; from: string | null }>();
 
+function keptOf({ source }: OpenSession): KeptRun | undefined {
+  return source.kind === 'recording' ? source.kept : undefined;
+}
+
 function nameOf(session: OpenSession): { id: string; from: string | null } {
-  const { source } = session;
-  const kept = source.kind === 'recording' ? source.kept : undefined;
-  const name = names.get(session) ?? { id: kept?.id ?? newName(), from: kept?.writer ?? null };
+  const kept = keptOf(session);
+  const name = names.get(session) ?? { id: kept?.id ?? randomId(), from: kept?.writer ?? null };
   names.set(session, name);
   return name;
 }
 
-/** That nothing can be kept is said once. */
-let refused = false;
+/** A failed write is said once a session; for runs that were only viewed, once a page. */
+const warned = new WeakSet<OpenSession>();
+let hasWarned = false;
 
-async function keepRecent(session: OpenSession, run: Omit<KeptRun, 'id'>): Promise<void> {
+function warn(session: OpenSession, { viewed }: KeptRun): void {
+  if (warned.has(session) || (viewed && hasWarned)) return;
+  warned.add(session);
+  hasWarned = true;
+  for (const { store } of session.pair?.runs ?? [session]) store.setState({ problem: { key: 'app.not-kept', args: {}, save: true } });
+}
+
+async function keepRecent(session: OpenSession, run: KeptRun): Promise<void> {
   const name = nameOf(session);
   const at = Date.now();
+  if (!run.viewed) askForPersistence();
   try {
     await withRecent(async (recent) => {
       if (await recent.keep({ ...run, id: name.id, at }, name.from)) return;
       // Another tab has gone on with it: from here on they are two runs.
-      name.id = newName();
+      name.id = randomId();
       await recent.keep({ ...run, id: name.id, at }, null);
     });
+    noteFailedWrite(run.hash, null);
+    warned.delete(session);
   } catch {
-    if (!refused) session.store.setState({ problem: { key: 'app.not-kept', args: {}, save: true } });
-    refused = true;
+    if (!run.viewed) noteFailedWrite(run.hash, at);
+    warn(session, run);
+  }
+}
+
+/** @param leaving a large scenario is worth its time then: IndexedDB may have refused it */
+function keepInTab(run: KeptRun, leaving: boolean): void {
+  const forms = leaving && sizeOf(run.recording) < TAB_MAX ? [run, outlined(run)] : [outlined(run)];
+  for (const form of forms) {
+    try {
+      // An older state must not outlive a write that fails.
+      sessionStorage.removeItem(KEY);
+      sessionStorage.setItem(KEY, JSON.stringify(form));
+      return;
+    } catch {
+      // Storage is refused or full: a reload looks among the recent runs.
+    }
   }
 }
 
@@ -133,36 +145,63 @@ function isChosen({ source, store }: OpenSession): boolean {
   return source.kind === 'file' || (source.kind === 'scenario' && (typeof source.request.scenario !== 'string' || source.request.set !== undefined));
 }
 
+/** Whether a run holds something that a person drew, wrote or opened. */
+function isWork(session: OpenSession, recording: Recording): boolean {
+  const { source } = session;
+  const isBrought = isChosen(session) || source.kind === 'link' || (source.kind === 'recording' && !source.kept?.viewed);
+  const isCompared = recording.beside !== undefined && recording.scenario.opening.beside === undefined;
+  const isChanged = [recording, recording.beside].some((run) => run && (run.branches.length > 0 || run.positions || run.comment));
+  return isBrought || isCompared || isChanged;
+}
+
+function runOf(first: OpenSession, second: OpenSession | undefined, hash: string, touched: boolean): KeptRun {
+  const { recorded } = first.store.getState().info;
+  const recording = recordingOf(first, second);
+  const own = recorded === undefined || recorded.own === true;
+  return { id: nameOf(first).id, writer, hash, recording, own, viewed: !touched || !isWork(first, recording) };
+}
+
+/** Stores a large file before it is shown: the tab's own storage has no room for it, and a reload would cut the write short. */
+export async function keepOpened(session: OpenSession, pair: Pair | null): Promise<void> {
+  if (!isChosen(session)) return;
+  const run = runOf(session, pair?.runs[1], location.hash, true);
+  if (isLarge(run.recording)) await keepRecent(session, run);
+}
+
+/** Takes up the record from which a session was opened. @returns whether it has to be written again */
+function resume(session: OpenSession): boolean {
+  const kept = keptOf(session);
+  if (!kept) return false;
+  const [key] = kept.scenarioKeys ?? [];
+  // A scenario that was migrated is no longer the one that is stored.
+  if (key !== undefined && kept.recording.netsplit === RECORDING_VERSION) setKey(recordingOf(session).scenario, key);
+  if (kept.outdated) session.store.setState({ problem: { key: 'app.outdated', args: {} } });
+  // Only the tab's own record has no time. The last write before the reload may not have reached IndexedDB.
+  return !('at' in kept) && kept.viewed === false;
+}
+
 /** Keeps what is done in a session, and in the one beside it, as soon as it is done. @returns stops keeping. */
 export function keepRun(session: OpenSession, pair: Pair | null): () => void {
   const { hash } = location;
   const runs: readonly OpenSession[] = pair?.runs ?? [session];
   const [first = session, second] = runs;
-  const { recorded } = first.store.getState().info;
-  const own = recorded === undefined || recorded.own === true;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let touched = isChosen(first);
-  const isLarge = first.store.getState().info.scenario.topology.nodes.length > OFTEN_MAX;
+  let touched = resume(first) || isChosen(first);
   const keep = (leaving: boolean): void => {
     clearTimeout(timer);
     timer = undefined;
     // Until the first picture is there, nothing is known of where one stands.
     if (!runs.every(({ player }) => player.frame())) return;
-    const run = { writer, hash, recording: recordingOf(first, second), own };
+    const run = runOf(first, second, hash, touched);
     if (touched) void keepRecent(first, run);
-    if (location.hash !== hash) return;
-    try {
-      if (isLarge && !leaving) sessionStorage.removeItem(KEY);
-      else sessionStorage.setItem(KEY, JSON.stringify({ ...run, id: nameOf(first).id } satisfies KeptRun));
-    } catch {
-      // Storage is refused or full: a reload begins again, as without it.
-    }
+    if (location.hash === hash) keepInTab(run, leaving);
   };
   const changed = (now: SessionState, before: SessionState): void => {
-    const done = now.branches !== before.branches || now.branch !== before.branch || (!isLarge && now.selection !== before.selection) || (before.playing && !now.playing);
-    touched ||= done || now.positions !== before.positions;
+    const done = now.branches !== before.branches || now.branch !== before.branch || now.selection !== before.selection || (before.playing && !now.playing);
+    const doing = now.positions !== before.positions || now.comment !== before.comment;
+    touched ||= done || doing;
     if (done) keep(false);
-    else if (now.positions !== before.positions || (now.idle && !before.idle && timer === undefined)) {
+    else if (doing || (now.idle && !before.idle && timer === undefined)) {
       clearTimeout(timer);
       timer = setTimeout(() => keep(false), DRAGGING);
     }
@@ -173,7 +212,7 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
     for (const stop of waiting) stop();
     keep(false);
   };
-  const waiting = touched && !isLarge ? runs.map(({ player }) => player.onFrame(pictured)) : [];
+  const waiting = touched ? runs.map(({ player }) => player.onFrame(pictured)) : [];
   if (waiting.length > 0) pictured();
   const stops = [...waiting, ...runs.map(({ store }) => store.subscribe(changed))];
   const leave = (): void => keep(true);

@@ -15,17 +15,17 @@ type LastRun = {
 
 const KEY = 'netsplit.last-run';
 
+/** Of all built-in scenarios, in the version that wrote under this key. */
+const REVISION = 1;
+
 /** Gives it to be kept as a recording, once. */
 export async function takenOver(simulator: Simulator, keep: (run: RecentRun) => Promise<boolean>): Promise<void> {
   const last = lastRun();
   if (!last) return;
-  try {
-    const recording = await recordingOf(simulator, last);
-    if (recording) await keep({ id: 'last-run', writer: 'last-run', at: Date.now(), hash: `#/${encodeURIComponent(last.scenario)}`, own: true, recording });
-  } finally {
-    // What cannot be done again is not tried again either.
-    localStorage.removeItem(KEY);
-  }
+  // What cannot be done again is not tried again either; what cannot be stored is.
+  const recording = await recordingOf(simulator, last).catch(() => null);
+  if (recording) await keep({ id: 'last-run', writer: 'last-run', at: Date.now(), hash: `#/${encodeURIComponent(last.scenario)}`, own: true, recording });
+  localStorage.removeItem(KEY);
 }
 
 function lastRun(): LastRun | null {
@@ -50,7 +50,7 @@ function isLastRun(value: unknown): value is LastRun {
 
 /** Does again what was done. @returns null where there is no such scenario any more */
 async function recordingOf(simulator: Simulator, { scenario: id, event, interventions, beside: alone = [] }: LastRun): Promise<Recording | null> {
-  const first = await doneAgain(simulator, { scenario: id }, interventions);
+  const first = await doneAgain(simulator, { scenario: id, revision: REVISION }, interventions);
   if (!first) return null;
   const { beside: set, ...opening } = first.scenario.opening;
   const common = interventions.filter(({ do: action }) => !isAlone(action, first.scenario));

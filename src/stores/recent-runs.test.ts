@@ -1,9 +1,12 @@
 // What is kept on a machine: the newest runs, each for itself, and what the page kept before it kept recordings.
 import 'fake-indexeddb/auto';
+import { createStore, keys } from 'idb-keyval';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { udpCapture } from '../../workers/captures/testing/files.ts';
 import { builtinScenarios, registry } from '../../workers/protocols/registry.ts';
 import { createSimulator } from '../../workers/simulator.ts';
-import { forgetRun, keep, recentRuns } from './recent-runs.ts';
+import { completed, deleteRun, keep, recentRuns, renameRun } from './recent-runs.ts';
+import { exportRuns, importRuns } from './runs-file.ts';
 import type { RecentRun } from './types.ts';
 
 const simulator = createSimulator(registry, builtinScenarios);
@@ -22,20 +25,59 @@ function run(id: string, at: number, writer = 'tab'): RecentRun {
 const names = async (): Promise<readonly string[]> => (await recentRuns(simulator)).map(({ id }) => id);
 
 beforeEach(async () => {
-  for (const id of await names()) await forgetRun(id);
+  for (const id of await names()) await deleteRun(id);
 });
 
-test('the newest 30 runs are kept, the newest first', async () => {
-  for (let at = 1; at <= 32; at++) await keep(run(`run ${at}`, at), null);
-  expect(await names()).toEqual(Array.from({ length: 30 }, (_, at) => `run ${32 - at}`));
+test('of the runs that were only viewed the newest 30 are kept, and all others stay', async () => {
+  for (let at = 1; at <= 40; at++) await keep(run(`work ${at}`, at), null);
+  await keep({ ...run('named', 41), viewed: true }, null);
+  await renameRun('named', 'Mine');
+  for (let at = 101; at <= 132; at++) await keep({ ...run(`viewed ${at}`, at), viewed: true }, null);
+  const viewed = Array.from({ length: 30 }, (_, at) => `viewed ${132 - at}`);
+  expect(await names()).toEqual([...viewed, 'named', ...Array.from({ length: 40 }, (_, at) => `work ${40 - at}`)]);
 });
 
-test('a run that was only looked at gives way to an older one in which something was done', async () => {
-  const work = run('work', 1);
-  await keep({ ...work, recording: { ...recording, positions: { R1: [0, 0] } } }, null);
-  for (let at = 2; at <= 32; at++) await keep(run(`look ${at}`, at), null);
-  expect(await names()).toHaveLength(30);
-  expect((await names()).at(-1)).toBe('work');
+test('a name outlasts later writes', async () => {
+  await keep(run('a', 1), null);
+  await renameRun('a', 'Mine');
+  await keep(run('a', 2), null);
+  expect(await recentRuns(simulator)).toMatchObject([{ at: 2, recording: { scenario: { text: { en: { title: 'Mine' } } } } }]);
+});
+
+const large = await simulator.openFile({ name: 'large.pcap', bytes: udpCapture(400, 1_400) });
+if (!large.ok) throw new Error(large.problem.key);
+const capture = await simulator.export(large.value.run, 0, 5);
+const storedScenarios = () => keys(createStore('netsplit-scenarios', 'scenarios'));
+
+test('a large scenario is stored once, is not read for the list, and goes with its last run', async () => {
+  for (const [id, at] of [['a', 1], ['a', 2], ['b', 3]] as const) await keep({ ...run(id, at), recording: capture }, null);
+  expect(await storedScenarios()).toHaveLength(1);
+  await deleteRun('b');
+  const [record] = await recentRuns(simulator);
+  expect(JSON.stringify(record).length).toBeLessThan(5_000);
+  expect((await completed(record!))?.recording).toEqual(capture);
+  await deleteRun('a');
+  expect(await storedScenarios()).toEqual([]);
+});
+
+test('an export comes back whole, replaces nothing and doubles nothing', async () => {
+  await keep({ ...run('large', 1), recording: { ...capture, beside: recording } }, null);
+  await keep(run('changed', 2), null);
+  await keep(run('same', 3), null);
+  const file = await exportRuns(await recentRuns(simulator));
+  await deleteRun('large');
+  await keep(run('changed', 4), null);
+  for (let times = 0; times < 2; times++) expect(await importRuns(file, simulator)).toEqual({ count: 3, failures: [] });
+  expect(await names()).toEqual(['changed', 'same', 'changed-2', 'large']);
+  expect((await completed((await recentRuns(simulator)).at(-1)!))?.recording).toEqual({ ...capture, beside: recording });
+});
+
+test('of a damaged export the sound runs are added, and the others are named by their lines', async () => {
+  const lines = [{}, { ...run('a', 1), hash: 'https://example.com/' }, { ...run('b', 2), recording: { netsplit: 99 } }, run('c', 3)];
+  const file = new Blob([...lines.map((line) => `${JSON.stringify(line)}\n`), '{"id":"cut off']);
+  const { failures } = await importRuns(file, simulator);
+  expect(failures.map(({ line, problem }) => [line, problem.key])).toEqual([[2, 'open.runs.damaged'], [3, 'recording.version'], [5, 'open.runs.damaged']]);
+  expect(await names()).toEqual(['c']);
 });
 
 test('of two tabs that go on with one run, the second does not overwrite the first', async () => {
@@ -59,6 +101,12 @@ test('what an earlier version of the page has left is taken over once, with the 
   const actions = taken?.recording.branches.map(({ edit }) => (edit.kind === 'add' ? edit.do : null));
   expect(actions).toEqual([crash, weights([2, 1, 1, 1])]);
   expect(await simulator.openRecording(JSON.parse(JSON.stringify(taken?.recording)))).toMatchObject({ ok: true });
-  await forgetRun('last-run');
+  await deleteRun('last-run');
   expect(await names()).toEqual([]);
+});
+
+test('what an earlier version has left runs with the settings that its scenario had then', async () => {
+  kept.set('netsplit.last-run', JSON.stringify({ scenario: 'balance-retry-storm', event: 5, interventions: [] }));
+  const [taken] = await recentRuns(simulator);
+  expect(taken?.recording.scenario).toMatchObject({ revision: 1, processes: [{ config: { attemptTimeout: 300_000_000 } }] });
 });

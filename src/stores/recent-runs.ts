@@ -1,49 +1,116 @@
-/** The runs in which somebody did something lately, on this machine: each is a record of its own. */
-import { createStore, del, delMany, update, values } from 'idb-keyval';
+/** The runs that this browser keeps in IndexedDB: each is a record of its own. */
+import { createStore, del, delMany, get, getMany, keys, set, update, values } from 'idb-keyval';
 import type { Simulator } from '../../workers/contract.ts';
+import type { Scenario } from '../../workers/model/scenario.ts';
+import { FILE_HASH, fileHash } from '../app/route.ts';
+import { hasFailedSince } from './failed-writes.ts';
 import { takenOver } from './last-run.ts';
-import type { RecentRun } from './types.ts';
+import { outlined, scenariosOf, withScenarios } from './outline.ts';
+import type { KeptRun, RecentRun } from './types.ts';
 
-/** So many are kept, the newest ones. */
-const MOST = 30;
+/** Of the runs that were only viewed, so many are kept: the newest. */
+const VIEWED_MAX = 30;
 
-const store = createStore('netsplit', 'runs');
+const runStore = createStore('netsplit', 'runs');
+const scenarioStore = createStore('netsplit-scenarios', 'scenarios');
 
 /**
- * Keeps a run under its name, unless another tab has gone on with it since: then nothing is written.
+ * Keeps a run under its id, unless another tab has gone on with it since: then nothing is written.
  * @param from who wrote what this run goes on with
  * @returns whether it is kept
  */
 export async function keep(run: RecentRun, from: string | null): Promise<boolean> {
-  let [kept, added] = [true, false];
-  await update<RecentRun>(
-    run.id,
-    (there) => {
-      added = there === undefined;
-      kept = there === undefined || there.writer === run.writer || there.writer === from;
-      return kept || !there ? run : there;
-    },
-    store,
-  );
-  if (added) await delMany((await all()).toSorted((a, b) => Number(isWork(b)) - Number(isWork(a))).slice(MOST).map(({ id }) => id), store);
+  const record = outlined(run);
+  const { scenarioKeys = [] } = record;
+  let before: RecentRun | undefined;
+  let kept = false;
+  const replace = (there: RecentRun | undefined): RecentRun => {
+    before = there;
+    kept = there === undefined || there.writer === run.writer || there.writer === from;
+    if (there && !kept) return there;
+    return there?.name === undefined ? record : { ...record, name: there.name };
+  };
+  try {
+    // The scenarios go first, so that no record names one that is missing.
+    await storeScenarios(scenarioKeys, scenariosOf(run.recording));
+    await update(run.id, replace, runStore);
+  } catch (error) {
+    await deleteUnused(scenarioKeys);
+    throw error;
+  }
+  if (before) await deleteUnused(before.scenarioKeys?.filter((key) => !scenarioKeys.includes(key)));
+  else await evictViewed();
   return kept;
 }
 
-/** A run that was only looked at gives way to one in which something was changed. */
-function isWork({ recording }: RecentRun): boolean {
-  return recording.branches.length > 0 || recording.positions !== undefined;
+async function storeScenarios(scenarioKeys: readonly string[], scenarios: readonly Scenario[]): Promise<void> {
+  for (const [at, key] of scenarioKeys.entries()) {
+    if (!(await keys(scenarioStore)).includes(key)) await set(key, scenarios[at], scenarioStore);
+  }
 }
 
-/** The newest first. What an earlier version of the page has left is taken over. */
+/** Deletes those of these scenarios that no record names. */
+async function deleteUnused(scenarioKeys: readonly string[] = []): Promise<void> {
+  if (scenarioKeys.length === 0) return;
+  const used = new Set((await values<RecentRun>(runStore)).flatMap((run) => run.scenarioKeys ?? []));
+  await delMany(scenarioKeys.filter((key) => !used.has(key)), scenarioStore);
+}
+
+async function evictViewed(): Promise<void> {
+  const viewed = (await all()).filter((run) => run.viewed && run.name === undefined);
+  for (const { id } of viewed.slice(VIEWED_MAX)) await deleteRun(id);
+}
+
+/** The records, the newest first. What an earlier version of the page has left is taken over. */
 export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
-  await takenOver(simulator, (run) => keep(run, null));
+  // After a failure it is still there for the next visit, and the other runs can be listed.
+  await takenOver(simulator, (run) => keep(run, null)).catch(() => {});
   return all();
 }
 
 async function all(): Promise<readonly RecentRun[]> {
-  return (await values<RecentRun>(store)).sort((a, b) => b.at - a.at);
+  const runs = (await values<RecentRun>(runStore)).map(withOwnAddress).map(titled).sort((a, b) => b.at - a.at);
+  const isNewestThere = (run: RecentRun): boolean => runs.find(({ hash }) => hash === run.hash) === run;
+  return runs.map((run) => (hasFailedSince(run.hash, run.at) && isNewestThere(run) ? { ...run, outdated: true } : run));
 }
 
-export function forgetRun(id: string): Promise<void> {
-  return del(id, store);
+/** Earlier versions kept every file at one address. */
+function withOwnAddress(run: RecentRun): RecentRun {
+  return run.hash === FILE_HASH ? { ...run, hash: fileHash(run.id) } : run;
+}
+
+/** The name that a run was given is the title of its scenario. */
+function titled<Run extends KeptRun & Pick<RecentRun, 'name'>>(run: Run): Run {
+  const { name: title, recording } = run;
+  if (title === undefined) return run;
+  const retitled = scenariosOf(recording).map(({ text: { en, zh }, ...scenario }) => ({ ...scenario, text: { en: { ...en, title }, zh: { ...zh, title } } }));
+  return { ...run, recording: withScenarios(recording, retitled) };
+}
+
+/** A record with its scenarios in place of their outlines. @returns null where they are not stored */
+export async function completed<Run extends KeptRun>(run: Run): Promise<Run | null> {
+  if (!run.scenarioKeys) return run;
+  const stored = await getMany<Scenario | undefined>([...run.scenarioKeys], scenarioStore);
+  if (!stored.every((scenario) => scenario !== undefined)) return null;
+  // An outline has the present title.
+  const scenarios = scenariosOf(run.recording).map(({ text }, at) => ({ ...stored[at]!, text }));
+  return { ...run, recording: withScenarios(run.recording, scenarios) };
+}
+
+export async function renameRun(id: string, name: string): Promise<void> {
+  const run = await get<RecentRun>(id, runStore);
+  if (run) await update<RecentRun>(id, (there = run) => ({ ...there, name }), runStore);
+}
+
+export async function deleteRun(id: string): Promise<void> {
+  const run = await get<RecentRun>(id, runStore);
+  await del(id, runStore);
+  await deleteUnused(run?.scenarioKeys);
+}
+
+/** Adds a completed run that was deleted or exported. Where its id has another state by now, both are kept. */
+export async function restoreRun({ scenarioKeys: _keys, outdated: _outdated, ...run }: RecentRun): Promise<void> {
+  const there = await get<RecentRun>(run.id, runStore);
+  if (there?.at === run.at) return;
+  await keep(there ? { ...run, id: `${run.id}-${run.at}` } : run, null);
 }

@@ -9,6 +9,17 @@ export type KeptRun = {
   readonly recording: Recording;
   /** Nobody else's recording was there before. */
   readonly own: boolean;
+  /** A built-in scenario that was only looked at. No other run is ever evicted. */
+  readonly viewed?: boolean;
+  /** The recording has only outlines of its scenarios, which are large: they are stored apart under these keys. */
+  readonly scenarioKeys?: readonly string[];
+  /** Later changes could not be stored. */
+  readonly outdated?: boolean;
 };
 
-export type RecentRun = KeptRun & { /** When something was last done in it (ms since 1970). */ readonly at: number };
+export type RecentRun = KeptRun & {
+  /** When something was last done in it (ms since 1970). */
+  readonly at: number;
+  /** The title that it was given in the gallery. */
+  readonly name?: string;
+};

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { CAPTURE_BYTES_MAX } from '../captures/file.ts';
 import type { Recording } from '../contract.ts';
+import { SAVED_BYTES_MAX } from '../formats/decode.ts';
 import { openFile, openRecording, openScenario } from '../formats/file.ts';
 import { InputError, shown } from '../formats/input-error.ts';
 import { nearest } from '../formats/nearest.ts';
@@ -48,7 +48,7 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
   return inFile(file, () => {
     const { size } = statSync(file);
     // Whoever reads it may take less.
-    if (size > CAPTURE_BYTES_MAX) throw new InputError('file.too-large', { bytes: size, maximum: CAPTURE_BYTES_MAX });
+    if (size > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes: size, maximum: SAVED_BYTES_MAX });
     return read(file, readFileSync(file));
   });
 }

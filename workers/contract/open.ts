@@ -7,6 +7,8 @@ import type { NodeId } from '../model/topology.ts';
 /** What to run: a built-in scenario by id, or a scenario as such (validated by the worker), with settings laid over it. */
 export type OpenRequest = {
   readonly scenario: string | Json;
+  /** Of a built-in scenario that `open` is asked for: an earlier definition. */
+  readonly revision?: number;
   readonly seed?: number;
   readonly set?: { readonly [parameter: string]: Json };
   readonly bugs?: readonly string[];

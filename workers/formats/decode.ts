@@ -3,6 +3,9 @@ import { InputError, shown } from './input-error.ts';
 /** More than any network that can be looked at needs, and little enough for a phone. */
 export const BYTES_MAX = 20_000_000;
 
+/** A saved scenario or recording holds a capture as hexadecimal digits: this is room for two of the largest. */
+export const SAVED_BYTES_MAX = 400_000_000;
+
 /** Where in a text something stands, counted from 1. */
 export type TextPlace = { readonly line: number; readonly column: number };
 
@@ -81,10 +84,11 @@ export function decoderOf(encoding: string, options: TextDecoderOptions = {}): T
 
 /**
  * The text of a file.
+ * @param maximum bytes that are read at most
  * @throws InputError when it is too large, empty, packed, or not in its encoding
  */
-export function decodeText(bytes: Uint8Array): string {
-  if (bytes.length > BYTES_MAX) throw new InputError('file.too-large', { bytes: bytes.length, maximum: BYTES_MAX });
+export function decodeText(bytes: Uint8Array, maximum = BYTES_MAX): string {
+  if (bytes.length > maximum) throw new InputError('file.too-large', { bytes: bytes.length, maximum });
   const encoding = encodingOf(bytes);
   const text = decoderOf(encoding).decode(bytes);
   if (text.trim() === '') throw new InputError('file.empty');

@@ -2,9 +2,10 @@ import type { Recording } from '../contract.ts';
 import { isHar, readHar } from '../captures/har.ts';
 import { readCapture } from '../captures/read.ts';
 import { isShiViz, readShiViz } from '../captures/shiviz.ts';
+import type { Json } from '../model/json.ts';
 import type { Registry } from '../model/protocol.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { decodeText, placesIn } from './decode.ts';
+import { BYTES_MAX, decodeText, placesIn, SAVED_BYTES_MAX } from './decode.ts';
 import { readGexf } from './gexf.ts';
 import { readGml } from './gml.ts';
 import type { Graph } from './graph.ts';
@@ -58,15 +59,21 @@ function readXml(text: string, name: string): Graph {
   return read(root, (element) => placeOf(element.offset), name);
 }
 
+/** How saved scenarios and recordings begin. */
+const SAVED_START = /^\s*\{\s*"(netsplit|\$schema|version)"/;
+
 /**
  * Reads a file by what it holds, whatever it is called.
  * @param registry the protocols that a scenario or a recording may name
  * @throws InputError that says where it is wrong and what was expected
  */
 export function openFile(fileName: string, bytes: Uint8Array, registry: Registry): Opened {
-  const captured = readCapture(fileName, bytes);
+  const head = new TextDecoder().decode(bytes.subarray(0, 100));
+  if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
+  const saved = SAVED_START.test(head);
+  const captured = saved ? null : readCapture(fileName, bytes);
   if (captured) return { kind: 'capture', scenario: captured };
-  const text = decodeText(bytes);
+  const text = decodeText(bytes, saved ? SAVED_BYTES_MAX : BYTES_MAX);
   const start = text.slice(0, 10_000).trimStart();
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
   if (start.startsWith('{') || start.startsWith('[')) return openJson(text, baseName(fileName), registry);
@@ -76,6 +83,21 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
   // What stands before the JSON is named with its place.
   if (/\.json$/i.test(fileName)) parseJson(text);
   throw new InputError('file.unknown-format');
+}
+
+/** Characters of JSON beyond which nobody edits a file by hand: indentation would only multiply its size. */
+const INDENTED_MAX = 2_000_000;
+
+/**
+ * A scenario or a recording as a file. The file is read back, so that whatever is saved can be opened.
+ * @throws InputError that says why it could not be opened
+ */
+export function savedFile(document: Json, registry: Registry): Uint8Array<ArrayBuffer> {
+  const compact = JSON.stringify(document);
+  const text = compact.length > INDENTED_MAX ? compact : JSON.stringify(document, null, 2);
+  const bytes = new TextEncoder().encode(`${text}\n`);
+  openFile('saved.json', bytes, registry);
+  return bytes;
 }
 
 /** @throws InputError when the file holds something else */

@@ -9,6 +9,7 @@ import { assertAttribute, costOf } from './costs.ts';
 import type { CostChoice } from './costs.ts';
 import type { Graph } from './graph.ts';
 import { InputError, shown } from './input-error.ts';
+import { shortened } from './names.ts';
 import { nearest } from './nearest.ts';
 import { graphProtocolsOf, put } from './placement.ts';
 
@@ -62,7 +63,8 @@ export function scenarioOf(graph: Graph, { protocol, source, ...costs }: GraphCh
   const protocols = graphProtocolsOf(registry);
   const { name: what, wholeCosts } = protocols.find(({ name, most = Infinity }) => (protocol === undefined ? graph.nodes.length <= most : name === protocol)) ?? protocols[0]!;
   const network = networkOf(graph, { ...costs, wholeCosts });
-  const sheet = sheetOf(`routing-${slug(graph.name)}`, { en: graph.name, zh: graph.name }, network, { what, ...(source !== undefined && { first: source }) });
+  const title = shortened(graph.name);
+  const sheet = sheetOf(`routing-${slug(graph.name)}`, { en: title, zh: title }, network, { what, ...(source !== undefined && { first: source }) });
   const { opening, ...scenario } = put(sheet, sheet, registry);
   const select = source ?? graph.nodes[0]?.id;
   return { ...scenario, opening: { time: opening.time, speed: opening.speed, ...(select !== undefined && { select }) } };

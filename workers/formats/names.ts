@@ -14,7 +14,11 @@ function textOf(attributes: Attributes, name: string): string | null {
   // Tables write a label that is missing as `NaN`.
   const text = (Number.isNaN(value) ? '' : String(value)).slice(0, 10_000).replace(/[\s\p{Cc}]+/gu, ' ').trim();
   if (text === '' || text === '\\N') return null;
-  return text.length <= LABEL_LENGTH_MAX ? text : `${text.slice(0, LABEL_LENGTH_MAX - 1)}…`;
+  return shortened(text);
+}
+
+export function shortened(label: string): string {
+  return label.length <= LABEL_LENGTH_MAX ? label : `${label.slice(0, LABEL_LENGTH_MAX - 1)}…`;
 }
 
 /** A text that is the same on every node (`Router`) tells what they are, not who. */

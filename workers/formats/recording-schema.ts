@@ -3,9 +3,6 @@ import { COMMENT_LENGTH_MAX, RECORDING_VERSION } from '../model/recording.ts';
 import { addressSchema, drawingSchema, interventionSchema, interventionsSchema, scenarioSchema, speedSchema } from './scenario-schema.ts';
 import { list, name, object, time, whole } from './validate.ts';
 
-/** Far more than a person makes. */
-const BRANCHES_MAX = 1_000;
-
 /** Far more than all protocols have together. */
 const INVARIANTS_MAX = 1_000;
 
@@ -16,13 +13,18 @@ const edit = v.variant('kind', [
   object({ kind: v.literal('draw'), do: drawingSchema }),
 ]);
 
-/** A table by names that are not ours. */
+/** A table by any names. `v.record` would leave out `constructor` and `__proto__`; a Map holds them like others. */
 function tableOf<const Entry extends v.GenericSchema>(entry: Entry) {
-  return v.record(v.pipe(v.string(), v.notValues(['__proto__', 'constructor', 'prototype'], 'value.json')), entry);
+  return v.pipe(
+    v.custom<object>((value) => typeof value === 'object' && value !== null && !Array.isArray(value), 'value.json'),
+    v.transform((table) => new Map(Object.entries(table))),
+    v.map(v.string(), entry),
+    v.transform((table) => Object.fromEntries(table)),
+  );
 }
 
-/** Far beyond any sheet that can be looked at. */
-const COORDINATE_MAX = 100_000;
+/** Further than anybody drags a node, at any zoom. */
+const COORDINATE_MAX = 100_000_000;
 const coordinate = v.pipe(v.number(), v.minValue(-COORDINATE_MAX), v.maxValue(COORDINATE_MAX));
 
 /** −1: before the first. */
@@ -34,7 +36,7 @@ const sight = {
   selection: v.exactOptional(v.nullable(object({ kind: v.picklist(['node', 'link', 'packet']), id: name }))),
   speed: v.exactOptional(speedSchema),
   positions: v.exactOptional(tableOf(v.strictTuple([coordinate, coordinate]))),
-  undone: v.exactOptional(list(whole, BRANCHES_MAX)),
+  undone: v.exactOptional(v.array(whole)),
   story: v.exactOptional(object({ id: name, step: numberOfEvent, told: list(object({ branch: whole, event: numberOfEvent, time }), 100) })),
 };
 
@@ -44,7 +46,7 @@ const oneRun = {
   scenario: scenarioSchema,
   seed: whole,
   interventions: interventionsSchema,
-  branches: list(object({ parent: whole, edit }), BRANCHES_MAX),
+  branches: v.array(object({ parent: whole, edit })),
   branch: whole,
   playhead: numberOfEvent,
   behaviours: tableOf(whole),

@@ -49,7 +49,7 @@ describe('what is wrong is said in one sentence', () => {
     [{ netsplit: 9 }, 'netsplit is 9; this program reads recordings of version 4.'],
     [{ netsplit: 'constructor' }, 'netsplit is "constructor"; this program reads recordings of version 4.'],
     [{ comment: 'x'.repeat(281) }, `comment is ${shown('x'.repeat(281))}; a text of 1 to 280 characters is expected.`],
-    [{ positions: { n0: [1e9, 0] } }, 'positions.n0[0] is 1000000000; expected <=100000.'],
+    [{ positions: { n0: [1e9, 0] } }, 'positions.n0[0] is 1000000000; expected <=100000000.'],
     [{ beside: { ...recording, branch: 4 } }, 'beside.branch is 4; the recording has branches 0 to 3.'],
     [{ digest: 'xyz' }, 'digest is "xyz"; 64 hexadecimal digits are expected.'],
     [{ events: -1 }, 'events is -1; a whole number, zero or more, is expected.'],

@@ -3,6 +3,7 @@ import { edited } from '../kernel/tape.ts';
 import type { Address, AddressedIntervention } from '../model/intervention.ts';
 import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import type { Registry } from '../model/protocol.ts';
+import { BRANCHES_MAX, EVENTS_MAX, HORIZONS_MAX } from '../model/recording-limits.ts';
 import { RECORDING_VERSION } from '../model/recording.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { parseDuration } from '../model/time.ts';
@@ -13,10 +14,6 @@ import { recordingSchema } from './recording-schema.ts';
 import { handWrittenInterventionsSchema } from './scenario-schema.ts';
 import { checkIntervention, checkInterventions, namesOf, scenarioFrom } from './scenario.ts';
 import { validated } from './validate.ts';
-
-/** What is run again of a recording from outside, so that none keeps its reader waiting for ever: events, and how far beyond the horizon a branch may leave. */
-const EVENTS_MAX = 20_000_000;
-const HORIZONS_MAX = 100;
 
 /** What makes a recording of one version one of the next, by the older version's number. */
 const migrations: { readonly [version: number]: (document: JsonObject) => JsonObject } = {
@@ -63,10 +60,13 @@ function migratedRun(document: JsonObject): JsonObject {
 
 /**
  * Reads a recording that comes from outside.
+ * @param limited false for what the page has kept: a run that was computed here once opens again, however long it is
  * @throws InputError that says which value is wrong, and what was expected
  */
-export function readRecording(document: Json, registry: Registry): Recording {
+export function readRecording(document: Json, registry: Registry, limited = true): Recording {
   const { beside, ...recording } = validated(recordingSchema, migrated(document), 'recording');
+  if (limited) checkLimits(recording, '');
+  if (limited && beside) checkLimits(beside, 'beside.');
   const first = checked(recording, registry, '');
   return beside ? { ...first, beside: checked(beside, registry, 'beside.') } : first;
 }
@@ -91,8 +91,18 @@ function assertUniqueIds(interventions: readonly AddressedIntervention[], root: 
   });
 }
 
-function checkLength({ events, playhead }: Pick<OneRun, 'events' | 'playhead'>, root: string): void {
+/** No recording from outside keeps its reader waiting for ever. */
+function checkLimits({ events, branches, scenario }: Written, root: string): void {
   if (events > EVENTS_MAX) throw new InputError('recording.events', { path: `${root}events`, found: events, maximum: EVENTS_MAX });
+  if (branches.length > BRANCHES_MAX) throw new InputError('value.too-many', { path: `${root}branches`, count: branches.length, maximum: BRANCHES_MAX });
+  const latest = HORIZONS_MAX * scenario.horizon;
+  branches.forEach(({ edit }, at) => {
+    if (edit.kind !== 'add' || edit.at.time <= latest) return;
+    throw new InputError('recording.late', { path: `${root}branches[${at}].edit.at.time`, found: edit.at.time, maximum: latest });
+  });
+}
+
+function checkLength({ events, playhead }: Pick<OneRun, 'events' | 'playhead'>, root: string): void {
   if (playhead >= Math.max(events, 1)) throw new InputError('recording.events', { path: `${root}playhead`, found: playhead, maximum: events - 1 });
 }
 
@@ -113,8 +123,6 @@ function checkBranches(recording: Pick<OneRun, 'interventions' | 'branches' | 'b
     const { id = '' } = edit;
     const known = before.some((intervention) => intervention.id === id);
     const path = `${root}branches[${at}].edit.id`;
-    const latest = HORIZONS_MAX * scenario.horizon;
-    if (edit.kind === 'add' && edit.at.time > latest) throw new InputError('recording.late', { path: `${root}branches[${at}].edit.at.time`, found: edit.at.time, maximum: latest });
     if (edit.kind === 'add' && known) throw new InputError('scenario.duplicate', { path, found: shown(id) });
     if (edit.kind !== 'add' && !known) throw new InputError('scenario.reference', { path, found: shown(id) });
     const after = edited(before, edit, id);

@@ -29,6 +29,7 @@ const plain = {
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
   'file.graphviz': 'This is a Graphviz file, which is not read; Graphviz writes it as GML with: gv2gml FILE.',
   'file.unknown-format': 'This file format is not supported. Graphs can be GraphML (.graphml), GEXF (.gexf), GML (.gml) or node-link JSON (.json); scenarios and recordings are JSON.',
+  'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected: GraphML, GML or node-link JSON.',
   'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
   'file.no-recording': 'This is a {kind}, but a recording is expected.',

@@ -29,6 +29,7 @@ const plain: Plain = {
   'file.packed': '这个文件是压缩文件（{format}）；请先解压，或者另存为文本，表格请存为 CSV。',
   'file.graphviz': '这是 Graphviz 文件，无法直接读取；请用 Graphviz 把它转换成 GML：gv2gml FILE。',
   'file.unknown-format': '不支持这种文件格式：图可以用 GraphML（.graphml）、GEXF（.gexf）、GML（.gml）或 node-link JSON（.json），场景和录像用 JSON。',
+  'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
   'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件：GraphML、GML 或 node-link JSON。',
   'file.no-scenario': '这个文件的类型是 {kind}，这里需要的是场景。',
   'file.no-recording': '这个文件的类型是 {kind}，这里需要的是录像。',

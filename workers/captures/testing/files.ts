@@ -4,6 +4,7 @@ import { captureOf } from '../../traffic/capture.ts';
 import { registry } from '../../protocols/registry.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { finish } from '../../testing/small.ts';
+import { joined } from '../../wire/joined.ts';
 import type { CapturedPacket } from '../file.ts';
 import { readPcapng } from '../pcapng.ts';
 
@@ -28,5 +29,20 @@ export function asPcap(packets: readonly CapturedPacket[], little: boolean, unit
   const view = new DataView(head.buffer);
   view.setUint32(0, unit === 1 ? 0xa1b23c4d : 0xa1b2c3d4, little);
   view.setUint32(20, link, little);
-  return Uint8Array.from([head, ...parts].flatMap((part) => [...part]));
+  return joined([head, ...parts]);
+}
+
+/** A pcap file of so many UDP packets from one host to another, each with a payload of so many bytes. */
+export function udpCapture(count: number, payload: number): Uint8Array {
+  const bytes = new Uint8Array(28 + payload).fill(65, 28);
+  const view = new DataView(bytes.buffer);
+  // IPv4 from 10.0.0.1 to 10.0.0.2, then UDP from port 40000 to 9999.
+  bytes.set([0x45, 0, 0, 0, 0, 0, 0, 0, 64, 17, 0, 0, 10, 0, 0, 1, 10, 0, 0, 2, 0x9c, 0x40, 0x27, 0x0f]);
+  view.setUint16(2, bytes.length);
+  view.setUint16(24, 8 + payload);
+  const packets = Array.from({ length: count }, (_, at): CapturedPacket => {
+    view.setUint16(4, at);
+    return { at: BigInt(at) * 100_000n, link: 101, place: 0, bytes: bytes.slice(), length: bytes.length, offset: 0 };
+  });
+  return asPcap(packets, true, 1000, 101);
 }

@@ -1,0 +1,21 @@
+/** When a run could not be stored, by its address: what is stored there from before must not pass for the latest state. */
+
+const keyOf = (hash: string): string => `netsplit.failed-write ${hash}`;
+
+/** @param at null once a write has succeeded */
+export function noteFailedWrite(hash: string, at: number | null): void {
+  try {
+    if (at === null) localStorage.removeItem(keyOf(hash));
+    else localStorage.setItem(keyOf(hash), String(at));
+  } catch {
+    // This storage is refused too. The person has been told that the write failed.
+  }
+}
+
+export function hasFailedSince(hash: string, at: number): boolean {
+  try {
+    return Number(localStorage.getItem(keyOf(hash))) > at;
+  } catch {
+    return false;
+  }
+}
