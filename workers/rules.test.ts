@@ -135,6 +135,7 @@ const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\
 
 const leftovers: readonly (readonly [string, RegExp])[] = [
   ['a path of this machine', new RegExp([`${root}/`, `${path.dirname(root)}/shared`, `${os.homedir()}/`].filter((folder) => folder.length > 2).map((folder) => `(?<![\\w.])${escaped(folder)}`).join('|'))],
+  ['a path to data beside the repository', new RegExp(words('\\.\\./', 'shared/'))],
   ['a home folder of some machine', /(?<![\w.])\/(home|Users)\/[a-z][\w-]*\//],
   ['the host of a package registry', new RegExp(`registry\\.(${words('npm', 'js')}|yarnpkg)\\.|"resolved": *"https?:|^registry *=`, 'm')],
   ['a number of an issue, which says nothing to a reader', new RegExp(`\\b${words('iss', 'ue')} \\d+`, 'i')],
@@ -187,6 +188,7 @@ describe('the repository', () => {
 
   test.each([
     [`see ${root}/notes.txt`, 'a path of this machine'],
+    [words('../../', 'shared/data'), 'a path to data beside the repository'],
     [`see ${words('/home', '/somebody/')}notes`, 'a home folder of some machine'],
     [`"${words('resol', 'ved')}": "https://example.org/a.tgz"`, 'the host of a package registry'],
     [`// ${words('Iss', 'ue')} 4: names`, 'a number of an issue, which says nothing to a reader'],

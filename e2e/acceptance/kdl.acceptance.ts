@@ -6,14 +6,13 @@ import { clickAt, now, placeOnLink } from '../support/person.ts';
 import { expect, test } from '../support/test.ts';
 import { MemoryWatch } from './memory.ts';
 
-/** Where the file is: the topology zoo lies beside the repository, if anywhere. */
-const file = process.env['NETSPLIT_KDL'] ?? path.join(import.meta.dirname, '../../../shared/data/topologies/Kdl.graphml');
+const file = process.env['NETSPLIT_KDL'] ?? path.join(process.env['NETSPLIT_ZOO'] ?? '', 'Kdl.graphml');
 
 /** No task of the main thread takes longer (ms of its processor), and the page never needs more memory (bytes). */
 const LONGEST_TASK = 50;
 const MOST_MEMORY = 1_000_000_000;
 
-if (!existsSync(file)) throw new Error('NETSPLIT_KDL names no file, and there is none beside the repository');
+if (!existsSync(file)) throw new Error('Name the folder of Kdl.graphml in NETSPLIT_ZOO, or the file in NETSPLIT_KDL');
 
 /** Drops the file on the window, as it comes from the desktop. */
 async function dropFile(session: CDPSession): Promise<void> {

@@ -1,5 +1,6 @@
 /** Link-State in large networks: from cold until all routers agree, and after a cut. */
 import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import { openGraph } from '../formats/file.ts';
 import { scenarioOf } from '../formats/graph-scenario.ts';
 import { Kernel } from '../kernel/kernel.ts';
@@ -13,8 +14,8 @@ import { digits, table, type Cell } from './table.ts';
 
 /** Ports of a switch: 5/4 of their square are the switches of a fat tree (Al-Fares, Loukissas and Vahdat 2008). */
 const PORTS = 28;
-/** The largest network of the Internet Topology Zoo, from the top folder, where `npm run bench` runs. */
-const KDL = '../shared/data/topologies/Kdl.graphml';
+/** The largest network of the Internet Topology Zoo, whose files are not in the repository. */
+const KDL = process.env['NETSPLIT_KDL'] ?? path.join(process.env['NETSPLIT_ZOO'] ?? '', 'Kdl.graphml');
 const CUT_AT = 60 * SECOND;
 const MEGABYTE = 1_000_000;
 

@@ -54,7 +54,7 @@ test.each([
   expect([await once(child, 'close'), error]).toEqual([[status, null], '']);
 });
 
-describe.skipIf(process.platform === 'win32')('in a POSIX shell', { timeout: 60_000 }, () => {
+describe.skipIf(process.platform === 'win32')('pipes and signals (needs a POSIX shell)', { timeout: 60_000 }, () => {
   /** Runs a line in an empty folder. */
   function shell(line: string) {
     const script = `netsplit() { "$0" "${program}" "$@"; }; ${line}`;

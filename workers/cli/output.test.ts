@@ -94,11 +94,11 @@ describe('an output', () => {
     expect([fs.readlinkSync(link), textOf(beside(link, target)).trim().split('\n').length]).toEqual([target, 11]);
   });
 
-  test.runIf(fs.existsSync('/dev/null'))('may be /dev/null, also twice', async () => {
+  test.runIf(fs.existsSync('/dev/null'))('may be /dev/null, also twice (needs /dev/null)', async () => {
     expect(await runRing('--tape', '/dev/null', '--har', '/dev/null')).toMatchObject({ status: 0, error: '' });
   });
 
-  test.runIf(fs.existsSync('/dev/full'))('on a full disk leaves the earlier files of the others', async () => {
+  test.runIf(fs.existsSync('/dev/full'))('on a full disk leaves the earlier files of the others (needs /dev/full)', async () => {
     const tape = temporaryFile('tape', 'earlier');
     const said = await runRing('--tape', tape, '--pcapng', '/dev/full');
     expect(said).toMatchObject({ status: 2, error: 'netsplit: /dev/full: the disk is full\n' });

@@ -1,13 +1,14 @@
 // The golden tables of the Internet Topology Zoo; Kdl has 754 routers and 567,762 routes.
 import { describe, expect, test } from 'vitest';
+import { golden, hasZoo, NEEDS_ZOO } from '../testing/zoo.ts';
 import { judgedRoutes } from './testing/check-routes.ts';
-import { goldenOf, networks } from './testing/zoo.ts';
+import { goldenOf } from './testing/zoo.ts';
 
 const protocols = ['dijkstra', 'link-state', 'distance-vector', 'path-vector'];
 // Each route of a vector protocol is told from router to router: on the large networks that takes minutes.
-const pairs = networks.flatMap((name) => (goldenOf(name).n > 60 ? protocols.slice(0, 2) : protocols).map((protocol) => [name, protocol] as const));
+const pairs = Object.keys(golden).flatMap((name) => (goldenOf(name).n > 60 ? protocols.slice(0, 2) : protocols).map((protocol) => [name, protocol] as const));
 
-describe.skipIf(networks.length === 0)('the Internet Topology Zoo', () => {
+describe.skipIf(!hasZoo)(`the golden tables ${NEEDS_ZOO}`, () => {
   test.each(pairs)('%s: %s', { timeout: 600_000 }, async (name, protocol) => {
     const { found, expected } = await judgedRoutes(name, protocol);
     expect(found).toEqual(expected);

@@ -1,19 +1,14 @@
 // GraphML as found in the wild, and as the GraphML Primer has it.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { golden, hasZoo, NEEDS_ZOO, zooFile } from '../testing/zoo.ts';
 import { openGraph } from './file.ts';
 import { bytesOf, complaint, fixture } from './testing/read.ts';
 
-const zoo = new URL('../../../shared/data/topologies/', import.meta.url);
-const files = existsSync(zoo) ? readdirSync(zoo).filter((name) => name.endsWith('.graphml')) : [];
+const files = Object.keys(golden);
 
-describe.skipIf(files.length === 0)('the Internet Topology Zoo', () => {
-  test('twenty files are there', () => {
-    expect(files).toHaveLength(20);
-  });
-
+describe.skipIf(!hasZoo)(`real networks ${NEEDS_ZOO}`, () => {
   test.each(files)('%s loads, parallel links and repeated labels kept', (name) => {
-    const bytes = readFileSync(new URL(name, zoo));
+    const bytes = zooFile(name);
     const text = bytes.toString('utf8');
     const graph = openGraph(name, bytes, []);
     expect(graph.nodes.map((node) => node.id)).toEqual([...text.matchAll(/<node id="([^"]*)"/g)].map((match) => match[1]));
@@ -23,16 +18,16 @@ describe.skipIf(files.length === 0)('the Internet Topology Zoo', () => {
   });
 
   test('a node has the place that its file gives, and none where it gives none', () => {
-    const missing = files.filter((name) => openGraph(name, readFileSync(new URL(name, zoo)), []).nodes.some((node) => !node.position));
+    const missing = files.filter((name) => openGraph(name, zooFile(name), []).nodes.some((node) => !node.position));
     const expected = files.filter((name) => {
-      const text = readFileSync(new URL(name, zoo), 'utf8');
+      const text = zooFile(name).toString();
       const key = /<key attr.name="Longitude"[^>]*id="(\w+)"/.exec(text)?.[1];
       const places = key === undefined ? 0 : [...text.matchAll(new RegExp(`<data key="${key}">`, 'g'))].length;
       return places < [...text.matchAll(/<node /g)].length;
     });
     expect(missing).toEqual(expected);
     expect(missing.length).toBeGreaterThan(0);
-    const abilene = openGraph('Abilene.graphml', readFileSync(new URL('Abilene.graphml', zoo)), []);
+    const abilene = openGraph('Abilene.graphml', zooFile('Abilene'), []);
     expect(abilene.name).toBe('Abilene');
     expect(abilene.nodes[0]).toMatchObject({ id: '0', label: 'New York', position: { longitude: -74.00597, latitude: 40.71427 } });
   });

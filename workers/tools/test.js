@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { skippedLines } from './skipped.js';
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Counts */
 
@@ -61,6 +62,8 @@ const page = countsOf(pageReport, ({ stats }) => ({
   skipped: stats.skipped,
 }));
 
+const skipped = existsSync(unitReport) ? skippedLines(JSON.parse(readFileSync(unitReport, 'utf8'))) : [];
+if (skipped.length > 0) console.log(`\n${skipped.join('\n')}`);
 if (broken.length > 0) {
   console.log(`\nFailed: ${broken.join(', ')}`);
   process.exitCode = 1;

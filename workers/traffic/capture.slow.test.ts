@@ -105,7 +105,7 @@ function isInstalled(): boolean {
   }
 }
 
-describe.runIf(isInstalled())('tshark', () => {
+describe.runIf(isInstalled())('Wireshark (needs the program tshark)', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'capture-'));
   afterAll(() => rmSync(folder, { recursive: true }));
 

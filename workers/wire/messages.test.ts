@@ -82,7 +82,9 @@ describe.each(Array.from(protocols.keys()))('%s', (id) => {
     expect(() => fieldsOf(protocolOf(id), bytes, 'client')).not.toThrow();
   });
 
-  test.runIf(known.length > 0)('so are messages that were cut off or changed in one byte', () => {
+  // Of some protocols no message is stated.
+  if (known.length === 0) return;
+  test('so are messages that were cut off or changed in one byte', () => {
     for (const message of known) {
       const bytes = bytesOf(message);
       const changed = Array.from(bytes, (_, at) => [bytes.subarray(0, at), ...[0, 1, 0x7f, 0x80, 0xff].map((value) => bytes.with(at, value))]).flat();

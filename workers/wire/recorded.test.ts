@@ -1,5 +1,5 @@
-// Messages of real software, as bytes with their fields: data/wire beside the repository. Without it there is nothing to compare.
-import { existsSync, readFileSync } from 'node:fs';
+// Messages of real software, as bytes with their fields: testing/recorded/README.md says how they were recorded.
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Json, JsonObject } from '../model/json.ts';
@@ -11,8 +11,8 @@ import type { Sender } from './wire.ts';
 
 type Recorded = { readonly protocol: string; readonly name: string; readonly direction: string; readonly hex: string; readonly fields: JsonObject; readonly conversation: string };
 
-const file = path.join(import.meta.dirname, '../../../shared/data/wire/messages.json');
-const recorded: readonly Recorded[] = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : [];
+const file = path.join(import.meta.dirname, 'testing/recorded/messages.json');
+const recorded: readonly Recorded[] = JSON.parse(readFileSync(file, 'utf8'));
 const senderOf = ({ direction }: Recorded): Sender => (/^(client|router1|node1)→/.test(direction) ? 'client' : 'server');
 
 /** Recorded fields that no byte of the message holds: they come from the packet around it, or from the clock. */
@@ -46,7 +46,7 @@ function comparable(said: JsonObject, recordedFields: JsonObject, isOpen: boolea
 const conversationsOf = (id: string): string[] => [...new Set(recorded.filter(({ protocol }) => protocol === id).map(({ conversation }) => conversation))];
 const conversations = Array.from(protocols).flatMap(([id, protocol]) => conversationsOf(id).map((conversation) => ({ id, protocol, conversation })));
 
-describe.runIf(recorded.length > 0)('recorded messages', () => {
+describe('recorded messages', () => {
   test.each(conversations)('$id, $conversation: the recorded fields from the bytes, and the bytes from the fields', ({ id, protocol, conversation }) => {
     let read: Json = protocol.begin;
     let written: Json = protocol.begin;

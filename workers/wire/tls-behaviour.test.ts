@@ -1,5 +1,5 @@
-// What anybody on the way sees of TLS: the records of recorded connections (data/wire beside the repository), as they are read without keys.
-import { existsSync, readFileSync } from 'node:fs';
+// What anybody on the way sees of TLS: the records of recorded connections (testing/recorded/), as they are read without keys.
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../model/json.ts';
@@ -11,8 +11,8 @@ import { protocols } from './protocols.ts';
 type Recorded = { readonly protocol: string; readonly name: string; readonly direction: string; readonly hex: string; readonly conversation: string };
 type Observed = { readonly system: string; readonly observed: { readonly [version: string]: readonly string[] } };
 
-const folder = path.join(import.meta.dirname, '../../../shared/data/wire');
-const textOf = (name: string): string => (existsSync(folder) ? readFileSync(path.join(folder, name), 'utf8') : '[]');
+const folder = path.join(import.meta.dirname, 'testing/recorded');
+const textOf = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
 const recorded: readonly Recorded[] = JSON.parse(textOf('messages.json'));
 const behaviours: readonly Observed[] = JSON.parse(textOf('behaviour.json'));
 const sizes = behaviours.find(({ system, observed }) => system === 'TLS' && 'TLS 1.2' in observed)?.observed ?? {};
@@ -30,7 +30,7 @@ function recordsOf(conversation: string): readonly { readonly from: string; read
   });
 }
 
-describe.runIf(recorded.length > 0)('records', () => {
+describe('records', () => {
   test.each([['tls13', 'TLS 1.3'], ['tls13 resumed', 'TLS 1.3 resumed'], ['tls12', 'TLS 1.2']])('%s: whoever sends them, and as long as was observed', (conversation, version) => {
     expect(recordsOf(conversation).map(({ from, bytes }) => `${from} ${bytes}`)).toEqual(sizes[version]!.map((line) => line.replace(/:.* /, ' ')));
   });

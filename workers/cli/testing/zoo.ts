@@ -1,18 +1,9 @@
 // Networks of the Internet Topology Zoo, with the costs and golden tables of other programs.
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { golden, zooFile } from '../../testing/zoo.ts';
 import type { Edge, Oracle } from './oracle.ts';
 
-const data = new URL('../../../../shared/data/', import.meta.url);
-
-type Golden = { readonly n: number; readonly reachable_pairs: number; readonly sum_w: number; readonly sha256: string };
-const goldenFile = new URL('dijkstra-golden.json', data);
-const golden = (existsSync(goldenFile) ? JSON.parse(readFileSync(goldenFile, 'utf8')) : {}) as { readonly [name: string]: Golden };
-
-/** The networks that have a golden table and whose files are here. */
-export const networks: readonly string[] = Object.keys(golden).filter((name) => existsSync(new URL(`topologies/${name}.graphml`, data)));
-
-export function goldenOf(name: string): Golden {
+export function goldenOf(name: string): (typeof golden)[string] {
   const found = golden[name];
   if (!found) throw new Error(`no golden table for ${name}`);
   return found;
@@ -26,7 +17,7 @@ function weightOf(source: string, target: string): number {
 
 /** The network's file with that weight as the edge attribute `oracle`. */
 export function weightedGraphml(name: string): string {
-  return readFileSync(new URL(`topologies/${name}.graphml`, data), 'utf8')
+  return zooFile(name).toString()
     .replace('<graph ', '<key attr.name="oracle" attr.type="int" for="edge" id="oracle" /><graph ')
     .replace(/<edge source="([^"]*)" target="([^"]*)">/g, (edge, source: string, target: string) => `${edge}<data key="oracle">${weightOf(source, target)}</data>`);
 }

@@ -7,7 +7,7 @@
  * - when a program gets to write: the recorded one was late now and then, so less was on its way than the window allowed.
  * The one with BBR is not compared: here is only Reno.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../../model/json.ts';
@@ -20,8 +20,8 @@ import type { Request, Segment } from './state.ts';
 type Recorded = { readonly ms: number; readonly from: 'client' | 'server'; readonly flags: string; readonly seq: number; readonly ack?: number; readonly len: number; readonly retransmission?: true };
 type Recording = { readonly name: string; readonly shows?: { readonly dataSegmentsPerRoundTrip?: readonly number[] }; readonly segments: readonly Recorded[] };
 
-const file = path.join(import.meta.dirname, '../../../../../shared/data/wire/tcp.json');
-const recordings = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as { readonly connections: readonly Recording[] }).connections : [];
+const file = path.join(import.meta.dirname, '../../../wire/testing/recorded/tcp.json');
+const recordings = (JSON.parse(readFileSync(file, 'utf8')) as { readonly connections: readonly Recording[] }).connections;
 
 /** What programs do, at which millisecond. */
 type Action = readonly [ms: number, node: 'C' | 'S', request: Request];
@@ -61,7 +61,7 @@ function onTheWayAfter(all: readonly Recorded[]): number {
 const write = (to: string, bytes: number): Request => ({ kind: 'write', to, bytes });
 const close = (to: string): Request => ({ kind: 'close', to });
 
-describe.runIf(recordings.length > 0)('like a recorded connection', () => {
+describe('like a recorded connection', () => {
   test.each<Told>([
     { name: 'handshake-and-close', actions: [[0, 'C', write('S', 5)], [76, 'S', write('C', 5)], [109, 'C', close('S')], [145, 'S', close('C')]] },
     { name: 'server-closes-first', actions: [[0, 'C', write('S', 5)], [76, 'S', write('C', 3)], [76.1, 'S', close('C')], [257, 'C', close('S')]] },

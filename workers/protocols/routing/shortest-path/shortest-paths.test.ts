@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { golden, hasZoo, NEEDS_ZOO, zooFile } from '../../../testing/zoo.ts';
 import { eachTightEdge, equalCostPredecessors, firstHopEdges, firstHops } from './equal-cost.ts';
 import { buildGraph } from './graph.ts';
 import { createScratch, shortestPaths } from './shortest-paths.ts';
@@ -137,9 +137,6 @@ describe('shortest paths', () => {
   });
 });
 
-const golden = new URL('../../../../../shared/data/dijkstra-golden.json', import.meta.url);
-type Golden = { readonly [name: string]: { readonly reachable_pairs: number; readonly sum_w: number; readonly ecmp_extra_preds: number; readonly sha256: string } };
-
 /** Ids and simple undirected edges of a Topology Zoo file, read as text: this test needs no more of GraphML. */
 function readZoo(text: string): { readonly ids: string[]; readonly pairs: readonly (readonly [string, string])[] } {
   const ids = [...text.matchAll(/<node id="([^"]*)"/g)].map((match) => match[1]!);
@@ -151,12 +148,9 @@ function readZoo(text: string): { readonly ids: string[]; readonly pairs: readon
   return { ids, pairs: [...pairs.values()] };
 }
 
-describe.skipIf(!existsSync(golden))('the golden tables of the Topology Zoo', () => {
-  const tables = existsSync(golden) ? (JSON.parse(readFileSync(golden, 'utf8')) as Golden) : {};
-  const present = Object.entries(tables).filter(([name]) => existsSync(new URL(`topologies/${name}.graphml`, golden)));
-
-  test.each(present)('%s', (name, expected) => {
-    const { ids, pairs } = readZoo(readFileSync(new URL(`topologies/${name}.graphml`, golden), 'utf8'));
+describe.skipIf(!hasZoo)(`the golden tables ${NEEDS_ZOO}`, () => {
+  test.each(Object.entries(golden))('%s', (name, expected) => {
+    const { ids, pairs } = readZoo(zooFile(name).toString());
     ids.sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
     const index = new Map(ids.map((id, at) => [id, at]));
     const edges = pairs.flatMap(([a, b]) => {
