@@ -3,6 +3,7 @@ import type { Scenario } from './model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from './contract/open.ts';
 import type { OperationHistory } from './contract/operations.ts';
 import type { CaptureForm, PacketDetail, PacketList } from './contract/packets.ts';
+import type { Progress, Task } from './contract/progress.ts';
 import type { Besides, Recording } from './contract/recording.ts';
 import type { BranchEdit, BranchId } from './contract/branch.ts';
 import type { Answer, BranchInfo, Problem, RunId, RunInfo } from './contract/run.ts';
@@ -19,6 +20,7 @@ export type * from './contract/branch.ts';
 export type * from './contract/open.ts';
 export type * from './contract/operations.ts';
 export type * from './contract/packets.ts';
+export type * from './contract/progress.ts';
 export type * from './contract/recording.ts';
 export type * from './contract/run.ts';
 export type * from './contract/search.ts';
@@ -58,7 +60,15 @@ export interface Simulator {
    * the same run, or by `interrupt`, it answers with the last event computed so far.
    */
   locate(run: RunId, branch: BranchId, time: Nanoseconds): Promise<number>;
+  /** Calls off `locate` and the `current` reel of a run. */
   interrupt(run: RunId): Promise<void>;
+  /** Null while no such work is being done, or where it cannot say how far it has come. */
+  progress(task: Task): Promise<Progress | null>;
+  /**
+   * Ends such work early. A recording that is being opened, and a branch that is being made, are whole all the same
+   * (`BranchInfo.early`); `export` and `share` leave out the digest; `digest` and `capture` answer with null.
+   */
+  stop(task: Task): Promise<void>;
   branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>>;
   index(run: RunId, branch: BranchId): Promise<TapeIndex>;
   /** Asks the worker to compute ahead to this time. */
@@ -84,9 +94,9 @@ export interface Simulator {
   /** Of a run that tells a capture: a scenario with the same hosts, delays, sizes and rates, which can be changed. */
   simulate(run: RunId): Promise<Answer<Scenario>>;
   /** All packets of that part as a file. */
-  capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array>;
-  /** SHA-256 over the events before `events` (all known ones to the horizon where nothing is said). */
-  digest(run: RunId, branch: BranchId, events?: number): Promise<string>;
+  capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array | null>;
+  /** SHA-256 over the events before `events` (all to the horizon where nothing is said). Null where it was called off. */
+  digest(run: RunId, branch: BranchId, events?: number): Promise<string | null>;
   /**
    * Of a run that was opened from a recording: sentences on whether its violations still happen, and whether its built-in
    * scenario has changed. The answer comes when the recorded branch has been computed to its end.

@@ -38,7 +38,12 @@ export class Jobs {
         return true;
       }
     };
-    const job: Job = { urgency, number: this.#count++, step, cancel: () => resolve(null) };
+    const cancel = (): void => {
+      // Runs the generator's `finally`.
+      work.return?.();
+      resolve(null);
+    };
+    const job: Job = { urgency, number: this.#count++, step, cancel };
     this.#jobs.push(job);
     if (!this.#running) void this.#loop();
     return { done: promise, cancel: () => this.#remove(job) };
@@ -57,6 +62,12 @@ export class Jobs {
     const job = this.run(urgency, work);
     this.#named.set(name, job);
     return job.done;
+  }
+
+  /** Does work that `callOff` cancels by this prefix, and no newer work does. @returns null if it is cancelled */
+  async named<Result>(prefix: string, urgency: number, work: Iterator<void, Result, void>): Promise<Result | null> {
+    const name = `${prefix}${this.#count}`;
+    return this.newest(name, urgency, work).finally(() => this.#named.delete(name));
   }
 
   /** Cancels all work whose name has this prefix. */

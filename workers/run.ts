@@ -12,6 +12,7 @@ import type { ProtocolEntry, Registry } from './model/protocol.ts';
 import { RECORDING_VERSION } from './model/recording.ts';
 import type { Scenario } from './model/scenario.ts';
 import type { Nanoseconds } from './model/time.ts';
+import { progressOf, progressUntil, type Track, untracked } from './tasks.ts';
 
 export type Branch = { info: BranchInfo; readonly tape: Tape; /** How far to compute ahead. */ wanted: Nanoseconds };
 
@@ -79,17 +80,19 @@ export class Run {
   }
 
   /** Makes a branch, and computes it as far as the first event that may differ. @throws InputError where a message is changed into none of its protocol */
-  *fork(parent: Branch, edit: BranchEdit): Steps<BranchInfo> {
+  *fork(parent: Branch, edit: BranchEdit, track = untracked): Steps<BranchInfo> {
     if (edit.kind === 'draw') return this.#draw(parent, edit);
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
     const interventions = edited(parent.info.interventions, edit, id);
     const tape = parent.tape.fork(interventions);
     const at = edit.kind === 'add' ? edit.at : addressOf(parent.info.interventions, id);
-    const event = yield* (edit.kind === 'remove' ? parent.tape : tape).eventOf(id, Infinity);
+    const searched = edit.kind === 'remove' ? parent.tape : tape;
+    const event = yield* track(searched.eventOf(id, Infinity), () => progressUntil(searched, at.time));
+    const early = event === null && searched.nextTime !== null;
     const { halt } = tape.head;
     if (halt?.key === 'kernel.misfit' && !parent.tape.head.halt) throw new InputError(halt.key, halt.args);
     const branch = this.#branches.length;
-    const info: BranchInfo = { branch, parent: parent.info.branch, forkEvent: event ?? tape.events, forkTime: at.time, edit: { ...edit, id }, interventions };
+    const info: BranchInfo = { branch, parent: parent.info.branch, forkEvent: event ?? tape.events, forkTime: at.time, edit: { ...edit, id }, interventions, ...(early && { early }) };
     this.#branches.push({ info, tape, wanted: Math.max(parent.wanted, at.time + tape.setup.scenario.horizon / 2) });
     return info;
   }
@@ -116,15 +119,15 @@ export class Run {
   }
 
   /** The run as a file: it runs the same by itself. */
-  *record(branch: Branch, playhead: number): Steps<Recording> {
+  *record(branch: Branch, playhead: number, track: Track = untracked): Steps<Recording> {
     const { scenario } = this;
     const interventions = this.#branches[0]!.info.interventions;
     const branches = this.#branches.flatMap(({ info: { parent, edit } }): RecordedBranch[] => (parent === null || edit === null ? [] : [{ parent, edit }]));
     const events = Math.max(playhead + 1, Math.min(branch.tape.events, EVENTS_DIGESTED));
-    const digest = yield* branch.tape.digest(events);
+    const digest = yield* track(branch.tape.digest(events), () => progressOf(branch.tape.digested, events));
     const { behaviours } = this.#factsOf(branch.tape.setup.scenario);
     const violations = firstViolations(branch.tape.head.world.violations);
-    return { netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions, branches, branch: branch.info.branch, playhead, behaviours, events, digest, violations };
+    return { netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions, branches, branch: branch.info.branch, playhead, behaviours, events, ...(digest !== null && { digest }), violations };
   }
 
   /** What has become of the violations of the recording from which the run was opened. Computes its branch to the end. */

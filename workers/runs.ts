@@ -5,6 +5,7 @@ import type { Tape } from './kernel/tape.ts';
 import type { Registry } from './model/protocol.ts';
 import type { Scenario } from './model/scenario.ts';
 import { type Branch, Run } from './run.ts';
+import type { Track } from './tasks.ts';
 
 export class Runs {
   readonly #registry: Registry;
@@ -29,10 +30,10 @@ export class Runs {
   }
 
   /** The same run with its branches, which get the numbers that they had. */
-  async reopen(recording: Recording): Promise<RunInfo> {
+  async reopen(recording: Recording, track: Track): Promise<RunInfo> {
     const { scenario, seed, branches } = recording;
     const run = this.#open({ ...scenario, seed }, this.#keyframeBudget, recording);
-    for (const { parent, edit } of branches) await this.#jobs.finish(Urgency.picture, run.fork(run.branch(parent)!, edit));
+    for (const { parent, edit } of branches) await this.#jobs.finish(Urgency.picture, run.fork(run.branch(parent)!, edit, track));
     for (const branch of new Set([0, recording.branch])) this.computeAhead(run, branch);
     return run.info;
   }

@@ -30,10 +30,12 @@ import {
   type ReelSlot,
   type PacketDetail,
   type PacketList,
+  type Progress,
   type RunId,
   type RunInfo,
   type Simulator,
   type TapeIndex,
+  type Task,
   type Trial,
 } from './contract.ts';
 import { CausesReader } from './causes/reader.ts';
@@ -72,6 +74,7 @@ import { OperationsReader } from './operations.ts';
 import { partsOf, withoutLists } from './parts.ts';
 import { Runs } from './runs.ts';
 import { Searches } from './searches.ts';
+import { progressOf, progressUntil, Tasks } from './tasks.ts';
 import { captureOf } from './traffic/capture.ts';
 import { TrafficReader } from './traffic/reader.ts';
 
@@ -98,6 +101,7 @@ class Service implements Simulator {
   readonly #registry: Registry;
   readonly #builtin: readonly Scenario[];
   readonly #jobs = new Jobs();
+  readonly #tasks = new Tasks();
   readonly #runs: Runs;
   /** Follow the branch whose clients' operations, or whose packets, somebody looks at. */
   readonly #operations = new Follower((setup) => new OperationsReader(setup));
@@ -156,17 +160,19 @@ class Service implements Simulator {
   async openFile(request: OpenFileRequest): Promise<Answer<RunInfo>> {
     return answered(() => {
       const opened = openFile(request.name, request.bytes, this.#registry);
-      if (opened.kind === 'recording') return this.#runs.reopen(opened.recording);
+      if (opened.kind === 'recording') return this.#reopen(opened.recording);
       return this.#runs.start(opened.kind === 'graph' ? scenarioOf(opened.graph, request, this.#registry) : opened.scenario);
     });
   }
 
   async openLink(link: string): Promise<Answer<RunInfo>> {
-    return answered(async () => this.#runs.reopen(await readLink(link, this.#builtin, this.#registry)));
+    // Taken before the link is unpacked, so that a stop during that time counts.
+    const track = this.#tasks.stoppable('run');
+    return answered(async () => this.#runs.reopen(await readLink(link, this.#builtin, this.#registry), track));
   }
 
   async openRecording(recording: Json): Promise<Answer<RunInfo>> {
-    return answered(() => this.#runs.reopen(readRecording(recording, this.#registry, false)));
+    return answered(() => this.#reopen(readRecording(recording, this.#registry, false)));
   }
 
   async readRecording(recording: Json): Promise<Answer<Recording>> {
@@ -177,11 +183,19 @@ class Service implements Simulator {
     return answered(() => savedFile(document, this.#registry));
   }
 
+  #reopen(recording: Recording): Promise<RunInfo> {
+    return this.#runs.reopen(recording, this.#tasks.stoppable('run'));
+  }
+
   async reel(request: ReelRequest, slot: ReelSlot, port?: ReelPort): Promise<Reel | null> {
     const { run, branch } = this.#runs.find(request.run, request.branch);
     for (const other of run.branches) if (other !== branch) other.tape.rest();
-    const recorded = this.#jobs.newest(`${request.run}/reel/${slot}`, slot === 'current' ? Urgency.picture : Urgency.ahead, recordReel(branch.tape, request));
-    if (slot === 'current' && request.first > branch.tape.events) this.#runs.computeAhead(run, request.branch);
+    const { tape } = branch;
+    const isFar = slot === 'current' && request.first > tape.events;
+    const steps = recordReel(tape, request);
+    const work = isFar ? this.#tasks.reported('run', steps, () => progressOf(tape.events, request.first)) : steps;
+    const recorded = this.#jobs.newest(`${request.run}/reel/${slot}`, slot === 'current' ? Urgency.picture : Urgency.ahead, work);
+    if (isFar) this.#runs.computeAhead(run, request.branch);
     const reel = await recorded;
     if (!reel || !port) return reel;
     for (const part of partsOf(reel)) port.postMessage(part);
@@ -192,13 +206,24 @@ class Service implements Simulator {
   async locate(run: RunId, branch: BranchId, time: Nanoseconds): Promise<number> {
     const found = this.#runs.find(run, branch);
     const { tape } = found.branch;
-    const located = this.#jobs.newest(`${run}/locate`, Urgency.picture, tape.locate(time));
-    if (tape.nextTime !== null && tape.nextTime <= time) this.#runs.computeAhead(found.run, branch);
+    const isFar = tape.nextTime !== null && tape.nextTime <= time;
+    const work = isFar ? this.#tasks.reported('run', tape.locate(time), () => progressUntil(tape, time)) : tape.locate(time);
+    const located = this.#jobs.newest(`${run}/locate`, Urgency.picture, work);
+    if (isFar) this.#runs.computeAhead(found.run, branch);
     return (await located) ?? tape.events - 1;
   }
 
   async interrupt(run: RunId): Promise<void> {
     this.#jobs.callOff(`${run}/locate`);
+    this.#jobs.callOff(`${run}/reel/current`);
+  }
+
+  async progress(task: Task): Promise<Progress | null> {
+    return this.#tasks.progress(task);
+  }
+
+  async stop(task: Task): Promise<void> {
+    this.#tasks.stop(task);
   }
 
   async branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>> {
@@ -208,7 +233,8 @@ class Service implements Simulator {
     }
     const fits = await answered(() => this.#checkEdit(found.branch.tape.setup.scenario, found.branch.info.interventions, edit));
     if (!fits.ok) return fits;
-    const made = await answered(() => this.#jobs.finish(Urgency.picture, found.run.fork(found.branch, edit)));
+    const track = this.#tasks.stoppable('run');
+    const made = await answered(() => this.#jobs.finish(Urgency.picture, found.run.fork(found.branch, edit, track)));
     if (made.ok) this.#runs.computeAhead(found.run, made.value.branch);
     return made;
   }
@@ -288,15 +314,22 @@ class Service implements Simulator {
     return answered(() => simulated(this.#runs.find(run, 0).run.scenario, this.#registry));
   }
 
-  async capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array> {
-    const { tape } = this.#runs.find(run, branch).branch;
-    return this.#jobs.finish(Urgency.answer, captureOf(tape.setup, tape.events, form));
+  async capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array | null> {
+    const { setup, events } = this.#runs.find(run, branch).branch.tape;
+    let written = 0;
+    const steps = captureOf(setup, events, form, (count) => (written = count));
+    const work = this.#tasks.stoppable('export')(steps, () => progressOf(written, events));
+    return this.#jobs.named(`${run}/`, Urgency.answer, work);
   }
 
-  async digest(run: RunId, branch: BranchId, events?: number): Promise<string> {
+  async digest(run: RunId, branch: BranchId, events?: number): Promise<string | null> {
     const { tape, wanted } = this.#runs.find(run, branch).branch;
-    const known = events ?? (await this.#jobs.finish(Urgency.answer, tape.locate(wanted))) + 1;
-    return this.#jobs.finish(Urgency.answer, tape.digest(known));
+    // Checks a recording while it is looked at: nobody waits for that, and the run must be able to play meanwhile.
+    if (events !== undefined) return this.#jobs.named(`${run}/`, Urgency.ahead, tape.digest(events));
+    const track = this.#tasks.stoppable('digest');
+    const last = await this.#jobs.named(`${run}/`, Urgency.answer, track(tape.locate(wanted), () => progressUntil(tape, wanted)));
+    if (last === null) return null;
+    return this.#jobs.named(`${run}/`, Urgency.answer, track(tape.digest(last + 1), () => progressOf(tape.digested, last + 1)));
   }
 
   async findings(id: RunId, isSameTape: boolean): Promise<readonly Problem[]> {
@@ -307,7 +340,8 @@ class Service implements Simulator {
 
   async export(run: RunId, branch: BranchId, playhead: number, besides: Besides = {}): Promise<Recording> {
     const found = this.#runs.find(run, branch);
-    return { ...(await this.#jobs.finish(Urgency.answer, found.run.record(found.branch, playhead))), ...besides };
+    const work = found.run.record(found.branch, playhead, this.#tasks.stoppable('digest'));
+    return { ...(await this.#jobs.finish(Urgency.answer, work)), ...besides };
   }
 
   async share(run: RunId, branch: BranchId, playhead: number, besides?: Besides): Promise<string | null> {

@@ -23,6 +23,7 @@ export async function digestsFrom(simulator: Pick<Simulator, 'open' | 'branch' |
   const digests: Digests[number][] = [];
   for (const branch of branches) {
     const digest = await simulator.digest(run, branch);
+    if (digest === null) throw new Error('The digest was called off');
     digests.push({ events: (await simulator.index(run, branch)).events, digest });
   }
   await simulator.close(run);

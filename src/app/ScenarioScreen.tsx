@@ -12,8 +12,10 @@ import { keepRun } from '../stores/kept-run.ts';
 import type { Asking } from '../timeline/Transport.tsx';
 import type { CommandActions } from './commands.ts';
 import { CompareContext } from './compare.ts';
+import { Computing } from './Computing.tsx';
 import type { OpenedMenu } from './MoreMenu.tsx';
 import { OpenMenuContext } from './open-menu.ts';
+import { Progress } from './Progress.tsx';
 import { useAround } from './useAround.ts';
 import { useSession } from './useSession.ts';
 
@@ -34,7 +36,11 @@ function Opening({ client, source, again }: OpeningProps): ReactNode {
   const opened = useSession(client, source);
   switch (opened.kind) {
     case 'opening':
-      return <main className="sorry" data-idle="false" aria-busy="true" aria-label={text('app.opening')} />;
+      return (
+        <main className="sorry" data-idle="false" aria-label={text('app.opening')}>
+          <Progress simulator={client.simulator} task="run" stop={opened.stop} />
+        </main>
+      );
     case 'refused':
       return <Sorry sentence={text(opened.problem.key, opened.problem.args)} />;
     case 'failed':
@@ -122,6 +128,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
             ))}
             {table ? <StageTable session={session} /> : null}
             <DrawerOpener session={session} />
+            <Computing session={session} />
           </section>
           {first.store.getState().info.recorded?.comment === undefined ? null : <Suspense><Said session={first} /></Suspense>}
           <Guard><Caption session={session} /></Guard>

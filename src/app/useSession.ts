@@ -31,15 +31,23 @@ export type Comparing = {
 };
 
 /** Opens a run for as long as the component is there, with a second one beside it where its scenario has one. */
-export function useSession(client: SimulatorClient, source: Source): Opened & Comparing {
+export function useSession(client: SimulatorClient, source: Source): Opened & Comparing & { readonly stop: () => void } {
   const [opened, setOpened] = useState<Opened>({ kind: 'opening' });
   /** What is to be closed: with it goes the run beside it. */
   const current = useRef<Session | null>(null);
   const comparing = useRef(false);
+  const stopped = useRef(false);
+  /** Ends the opening early: the run is shown as far as it has been computed. */
+  const stop = useCallback((): void => {
+    stopped.current = true;
+    client.simulator.stop('run').catch(() => {});
+  }, [client]);
   useEffect(() => {
     let left = false;
+    stopped.current = false;
     const begin = async (): Promise<void> => {
       await client.restart();
+      if (left) return;
       const answer = await createSession(client, source, { bring: bringWordsOf });
       if (answer.ok) await bringWordsOf(answer.value.store.getState().info.scenario);
       if (!answer.ok) return setOpened({ kind: 'refused', problem: answer.problem });
@@ -49,6 +57,7 @@ export function useSession(client: SimulatorClient, source: Source): Opened & Co
       rememberDrawer(session);
       const pair = await besideFrom(session, source);
       if (!left) await keepOpened(session, pair);
+      if (stopped.current && !left) await session.stay();
       if (left) pair?.end(session);
       else setOpened({ kind: 'open', session, pair });
     };
@@ -57,15 +66,17 @@ export function useSession(client: SimulatorClient, source: Source): Opened & Co
     });
     return () => {
       left = true;
+      stop();
       current.current?.close();
       current.current = null;
     };
-  }, [client, source]);
+  }, [client, source, stop]);
   const stand = useCallback(
     async (open: (session: OpenSession, module: typeof Beside) => Promise<Answer<Pair>>): Promise<void> => {
       if (opened.kind !== 'open' || opened.pair || comparing.current) return;
       comparing.current = true;
-      const pair = await beside(opened.session, (module) => open(opened.session, module)).finally(() => {
+      const opening = beside(opened.session, (module) => open(opened.session, module));
+      const pair = await opened.session.player.playback.during(opening).finally(() => {
         comparing.current = false;
       });
       // Whoever has gone elsewhere meanwhile leaves nothing behind.
@@ -75,19 +86,7 @@ export function useSession(client: SimulatorClient, source: Source): Opened & Co
     [opened],
   );
   const compare = useCallback((set: JsonObject, runs?: Runs) => stand((session, { openBeside }) => openBeside(session, set, runs)), [stand]);
-  const compareBranch = useCallback(
-    (branch: BranchId) =>
-      stand(async (session, { openRecordedBeside }) => {
-        const { simulator, player, store } = session;
-        const { run } = store.getState().info;
-        const { time } = player.playhead;
-        const recording = await simulator.export(run, branch, await simulator.locate(run, branch, time), { time });
-        // There both stand on one time axis.
-        store.setState({ drawer: 'charts' });
-        return openRecordedBeside(session, { kind: 'recording', recording, own: true });
-      }),
-    [stand],
-  );
+  const compareBranch = useCallback((branch: BranchId) => stand((session, { openBranchBeside }) => openBranchBeside(session, branch)), [stand]);
   const separate = useCallback((): void => {
     if (opened.kind !== 'open' || !opened.pair) return;
     const { focused } = opened.pair.store.getState();
@@ -96,7 +95,7 @@ export function useSession(client: SimulatorClient, source: Source): Opened & Co
     current.current = focused;
     setOpened({ kind: 'open', session: focused, pair: null });
   }, [opened]);
-  return { ...opened, compare, compareBranch, separate };
+  return { ...opened, compare, compareBranch, separate, stop };
 }
 
 /** The run that belongs beside one that has just been opened: what was recorded with it, or what its scenario compares it with. */

@@ -1,5 +1,5 @@
 /** Which two runs are opened side by side, with which values. */
-import type { Answer, OpenRequest } from '../../workers/contract.ts';
+import type { Answer, BranchId, OpenRequest } from '../../workers/contract.ts';
 import type { JsonObject } from '../../workers/model/json.ts';
 import type { Runs, Scenario } from '../../workers/model/scenario.ts';
 import { createPair, createPairFrom, type Pair } from '../simulation/pair.ts';
@@ -17,6 +17,18 @@ export function openBeside(session: OpenSession, set: JsonObject, runs?: Runs): 
 /** Opens the run that was recorded with the one of a session. */
 export function openRecordedBeside(session: OpenSession, source: Source): Promise<Answer<Pair>> {
   return createPairFrom(session, source, { isAlone });
+}
+
+/** Opens the same run as it went in another branch, at the same time. */
+export async function openBranchBeside(session: OpenSession, branch: BranchId): Promise<Answer<Pair>> {
+  const { simulator, player, store } = session;
+  const { run } = store.getState().info;
+  const { time } = player.playhead;
+  const event = await simulator.locate(run, branch, time);
+  const recording = await session.waitFor('digest', () => simulator.export(run, branch, event, { time }));
+  // There both stand on one time axis.
+  store.setState({ drawer: 'charts' });
+  return openRecordedBeside(session, { kind: 'recording', recording, own: true });
 }
 
 /** What is opened when a run is to run anew with other settings. Of two runs side by side both do; a run that is alone stays alone. */

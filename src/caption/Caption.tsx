@@ -13,7 +13,6 @@ import type { Session, SessionState } from '../simulation/types.ts';
 import { classes } from '../stage/classes.ts';
 import { ask } from '../why/ask.ts';
 import { useChallenges } from './Challenges.tsx';
-import { Computing } from './Computing.tsx';
 import type { Line } from '../interventions/sentences.ts';
 import { describe, describeNext, type Scene, type Spoken } from './describe.ts';
 import { keepHeight } from './keep-height.ts';
@@ -84,7 +83,6 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
         ) : (
           <Said said={said} broken={violation} />
         )}
-        <Computing session={session} />
         <WrongStep session={session} violations={violations} event={event} />
         {violation ? <PlayOn session={session} violation={violation} /> : two || opening ? null : <Next session={session} topic={topic} scene={scene} lost={lost} />}
         {/* What is always there stands at the edge, and what changes its width farthest from it: nothing moves under the pointer. */}

@@ -12,6 +12,31 @@ import { invariantText } from './violations.ts';
 
 /** What has gone wrong with the page itself, said in one sentence, with the way on. */
 export function Trouble({ session }: { readonly session: Session }): ReactNode {
+  return (
+    <>
+      <Failure session={session} />
+      <Interruption session={session} />
+    </>
+  );
+}
+
+/** Says where Stop has left the run, and leads on to where it was going. */
+function Interruption({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const interrupted = useStore(session.store, (state) => state.interrupted);
+  if (!interrupted) return null;
+  return (
+    <div className="trouble" role="alert">
+      <p>{text('caption.interrupted', { step: formatCount(interrupted.event) })}</p>
+      <button type="button" className="btn primary" onClick={interrupted.resume}>
+        {text('caption.resume')}
+      </button>
+      <IconButton icon="close" name={text('kit.close')} onClick={() => session.store.setState({ interrupted: null })} />
+    </div>
+  );
+}
+
+function Failure({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const told = useStore(session.store, (state) => state.problem);
   const halted = useStore(session.store, (state) => state.index?.problem ?? null);
@@ -35,7 +60,7 @@ export function Trouble({ session }: { readonly session: Session }): ReactNode {
       <Icon name="warning" />
       <p>{sentences.map((sentence) => sentenceOf(sentence, text)).join(' ')}</p>
       {told?.save ? (
-        <button type="button" className="btn primary" onClick={() => void save(session, runs)}>
+        <button type="button" className="btn primary" onClick={() => void session.waitFor('digest', () => save(session, runs))}>
           {text('share.save')}
         </button>
       ) : null}

@@ -36,9 +36,14 @@ export function Branches({ session }: { readonly session: Session }): ReactNode 
   const compareEnds = async (): Promise<void> => {
     setDigests('asked');
     const { run } = session.store.getState().info;
+    const digestOf = async ({ branch }: BranchInfo) => {
+      const digest = await session.simulator.digest(run, branch);
+      return digest === null ? [] : [[branch, digest] as const];
+    };
     // A worker that died has been told of elsewhere; of a run that was closed meanwhile nobody wants to know.
-    const found = await Promise.all(branches.map(async ({ branch }) => [branch, await session.simulator.digest(run, branch)] as const)).catch(() => []);
-    setDigests(Object.fromEntries(found));
+    const found = await session.waitFor('digest', () => Promise.all(branches.map(digestOf))).catch(() => []);
+    // After Stop some digests are missing, and those branches would seem to end unlike all others.
+    setDigests(found.some((each) => each.length === 0) ? {} : Object.fromEntries(found.flat()));
   };
   const nameOf = (id: BranchId): string => branchName(branches.find(({ branch }) => branch === id) ?? branches[0]!, branches, session);
   const root = branches.filter(({ parent }) => parent === null);

@@ -1,5 +1,6 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { FileSummary, OpenFileRequest, Problem, Simulator } from '../../workers/contract.ts';
+import { Progress } from '../app/Progress.tsx';
 import { formatCount } from '../i18n/format.ts';
 import { bringProtocols, useText } from '../i18n/text.ts';
 import { Dialog } from '../kit/Dialog.tsx';
@@ -11,7 +12,7 @@ import { limits } from './limits.ts';
 
 type Props = {
   readonly file: File;
-  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording'>;
+  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress'>;
   readonly open: (request: OpenFileRequest) => void;
   readonly choose: () => void;
   readonly close: () => void;
@@ -27,6 +28,11 @@ type Stage =
 export function OpenDialog({ file, simulator, open, choose, close }: Props): ReactNode {
   const text = useText();
   const [stage, setStage] = useState<Stage>({ kind: 'reading' });
+  const stopped = useRef(false);
+  const stop = (): void => {
+    stopped.current = true;
+    close();
+  };
 
   useEffect(() => {
     let current = true;
@@ -44,18 +50,21 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
     if (stage.kind !== 'read') return;
     setStage({ ...stage, problem: null, opening: true });
     const whole = { name: file.name, bytes: stage.bytes, ...choice };
-    const problem = await tryToOpen(whole, simulator);
+    // A recording has been checked whole, and trying it would compute its branches twice.
+    const problem = stage.summary.kind === 'recording' ? null : await tryToOpen(whole, simulator);
+    if (stopped.current) return;
     if (problem) return setStage({ ...stage, problem, opening: false });
     close();
     open(whole);
   };
 
   return (
-    <Dialog title={file.name} close={close}>
+    <Dialog title={file.name} close={stop}>
       {stage.kind === 'reading' ? <output>{text('open.reading')}</output> : null}
       {stage.kind === 'refused' ? <Refusal problem={stage.problem} choose={choose} /> : null}
       {stage.kind === 'runs' ? <ImportRuns file={file} count={stage.count} simulator={simulator} close={close} /> : null}
       {stage.kind === 'read' ? <Choices summary={stage.summary} problem={stage.problem} opening={stage.opening} run={run} /> : null}
+      {stage.kind === 'reading' || (stage.kind === 'read' && stage.opening) ? <Progress simulator={simulator} task="read" stop={stop} /> : null}
       <p className="muted">{text('open.limits', limitTexts())}</p>
     </Dialog>
   );

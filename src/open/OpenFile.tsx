@@ -17,7 +17,7 @@ export const OpenFileContext = createContext<() => void>(() => {});
 export const OpenRequestContext = createContext<(request: OpenFileRequest) => void>(() => {});
 
 type Props = {
-  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording'>;
+  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress'>;
   /** Goes to the run of a file that is known to open. */
   readonly open: (request: OpenFileRequest) => void;
   readonly children: ReactNode;

@@ -37,9 +37,9 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
   const columns = useMedia(PHONE) ? fewColumns : chosen;
   const { list, problem } = useTraffic(session, typed, first, columns);
   const [busy, setBusy] = useState(false);
-  const save = (saving: Promise<void>): void => {
+  const save = (saving: (signal: AbortSignal) => Promise<void>): void => {
     setBusy(true);
-    void saving.finally(() => setBusy(false));
+    void session.waitFor('export', saving).finally(() => setBusy(false));
   };
   return (
     <section className="drawerpage traffic" aria-label={text('drawer.packets')}>
@@ -49,19 +49,19 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
           <Icon name="pause" size={14} />
           {text('packets.hold')}
         </button>
-        <button type="button" className="btn small only-desk" disabled={busy} onClick={() => save(saveCapture(session, 'pcapng'))}>
+        <button type="button" className="btn small only-desk" disabled={busy} onClick={() => save(() => saveCapture(session, 'pcapng'))}>
           <Icon name="save" size={14} />
           {text('packets.export')}
         </button>
-        <button type="button" className="btn small only-desk" disabled={busy || !list} onClick={() => save(saveTable(session, typed, columns))}>
+        <button type="button" className="btn small only-desk" disabled={busy || !list} onClick={() => save((signal) => saveTable(session, typed, columns, signal))}>
           CSV
         </button>
         {list?.forms.includes('har') ? (
-          <button type="button" className="btn small only-desk" disabled={busy} title={text('packets.requests')} aria-label={text('packets.requests')} onClick={() => save(saveCapture(session, 'har'))}>
+          <button type="button" className="btn small only-desk" disabled={busy} title={text('packets.requests')} aria-label={text('packets.requests')} onClick={() => save(() => saveCapture(session, 'har'))}>
             HAR
           </button>
         ) : null}
-        <button type="button" className="btn small only-desk" disabled={busy || !list} title={text('packets.clocks')} aria-label={text('packets.clocks')} onClick={() => save(saveCapture(session, 'shiviz'))}>
+        <button type="button" className="btn small only-desk" disabled={busy || !list} title={text('packets.clocks')} aria-label={text('packets.clocks')} onClick={() => save(() => saveCapture(session, 'shiviz'))}>
           ShiViz
         </button>
         <ColumnsMenu names={list?.names ?? []} />

@@ -15,6 +15,7 @@ const endings: { readonly [Form in CaptureForm]: string } = { pcapng: 'pcapng', 
 export async function saveCapture({ simulator, store }: Session, form: CaptureForm): Promise<void> {
   const { info, branch } = store.getState();
   const bytes = await simulator.capture(info.run, branch, form);
+  if (!bytes) return;
   const name = `${info.scenario.id}.${endings[form]}`;
   download(new Blob([new Uint8Array(bytes)], { type: types[form] }), name);
   // Wireshark opens larger captures than this page does, so the file is saved all the same.
@@ -25,7 +26,7 @@ export async function saveCapture({ simulator, store }: Session, form: CaptureFo
 const quoted = (value: string | number): string => (typeof value === 'number' ? String(value) : `"${value.replaceAll('"', '""')}"`);
 
 /** All packets that the filter shows, as a table with these columns (RFC 4180). */
-export async function saveTable(session: Session, filter: string, columns: readonly string[]): Promise<void> {
+export async function saveTable(session: Session, filter: string, columns: readonly string[], signal: AbortSignal): Promise<void> {
   const { simulator, store } = session;
   const names = sessionNames(session);
   const { info, branch } = store.getState();
@@ -33,6 +34,7 @@ export async function saveTable(session: Session, filter: string, columns: reado
   const lines: (readonly (string | number)[])[] = [columns.flatMap((column) => (isOwn(column) ? heads[column] : [column]))];
   for (let first = 0, all = 1; first < all; ) {
     const answer = await simulator.packets(info.run, branch, filter, first, fields);
+    if (signal.aborted) return;
     if (!answer.ok || answer.value.rows.length === 0) break;
     const { rows, events, addresses } = answer.value;
     const ips = new Map(addresses.map(({ node, ip }) => [node, ip]));

@@ -2,6 +2,7 @@ import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import type { Problem } from '../../workers/contract.ts';
 import { EVENTS_MAX } from '../../workers/model/recording-limits.ts';
 import { COMMENT_LENGTH_MAX } from '../../workers/model/recording.ts';
+import { Progress } from '../app/Progress.tsx';
 import { formatCount } from '../i18n/format.ts';
 import { useText } from '../i18n/text.ts';
 import { Dialog } from '../kit/Dialog.tsx';
@@ -27,12 +28,24 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
   const runs = useRuns(session);
   const { store } = runs[0]?.session ?? session;
   const [comment, setComment] = useState(() => ownComment(store.getState()));
+  const [stopped, setStopped] = useState(false);
   const write = (sentence: string): void => {
+    setStopped(false);
     setComment(sentence);
     // There it is kept with the run.
     store.setState({ comment: sentence });
   };
   const letter = runs.find((run) => run.session === session)?.letter ?? null;
+  const [madeWith, setMadeWith] = useState<string | null>(null);
+  const [saving, setSaving] = useState(false);
+  const stop = (): void => {
+    setStopped(true);
+    stopDigest(session);
+  };
+  const save = (): Promise<Problem | null> => {
+    setSaving(true);
+    return saveRecording(runs, comment).finally(() => setSaving(false));
+  };
 
   useEffect(() => {
     // What is shared is what is seen.
@@ -45,12 +58,15 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
       const address = new URL(link, location.href).href;
       return { kind: 'link', address, copied: !left && (await copy(address)), all: all !== null };
     };
-    make().then(
-      (result) => left || setMade(result),
-      () => left || setMade({ kind: 'failed' }),
-    );
+    const show = (result: Made): void => {
+      if (left) return;
+      setMade(result);
+      setMadeWith(comment);
+    };
+    make().then(show, () => show({ kind: 'failed' }));
     return () => {
       left = true;
+      stopDigest(session);
     };
   }, [session, runs, comment]);
 
@@ -60,6 +76,8 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
       {made.kind === 'link' ? <Link address={made.address} copied={made.copied} copyAgain={async () => setMade({ ...made, copied: await copy(made.address) })} /> : null}
       {made.kind === 'too-long' ? <output>{text('share.too-long', { maximum: formatCount(LINK_LENGTH_MAX) })}</output> : null}
       {made.kind === 'failed' ? <p className="openproblem" role="alert">{text('open.failed')}</p> : null}
+      {madeWith !== comment || saving ? <Progress simulator={session.simulator} task="digest" stop={stop} /> : null}
+      {stopped ? <p role="alert">{text('share.stopped')}</p> : null}
       <label className="sharecomment">
         {text('share.comment')}
         <input type="text" autoComplete="off" maxLength={COMMENT_LENGTH_MAX} placeholder={text('share.comment.example')} value={comment} onChange={(event) => write(event.target.value)} />
@@ -67,7 +85,7 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
       {letter ? <p>{text(made.kind === 'link' && !made.all ? 'share.one' : 'share.both', { run: letter })}</p> : null}
       <p className="muted">{text('share.what')} {text('share.files')}</p>
       {runs.some((run) => isBeyondRecording(run.session)) ? <p>{text('share.late', { step: formatCount(EVENTS_MAX - 1) })}</p> : null}
-      <SaveButtons scenario={() => saveScenario(session)} recording={() => saveRecording(runs, comment)} primary={made.kind === 'too-long'} />
+      <SaveButtons scenario={() => saveScenario(session)} recording={save} primary={made.kind === 'too-long'} />
     </Dialog>
   );
 }
@@ -107,6 +125,11 @@ function SaveButtons({ scenario, recording, primary }: SaveProps): ReactNode {
 /** Somebody else's comment is not passed on. */
 function ownComment({ comment = '', info: { recorded } }: SessionState): string {
   return recorded && !recorded.own && comment === recorded.comment ? '' : comment;
+}
+
+/** What waits for the digest is made without one. A worker that died has been told of elsewhere. */
+function stopDigest({ simulator }: Session): void {
+  simulator.stop('digest').catch(() => {});
 }
 
 /** @returns null where they are too long for a link */

@@ -157,6 +157,8 @@ export function connect(start: () => Worker): SimulatorClient {
       reel: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
       locate: (run, branch, time) => askOf(run, (remote) => remote.locate(run, branch, time)),
       interrupt: (run) => askOf(run, (remote) => remote.interrupt(run)),
+      progress: (task) => ask((remote) => remote.progress(task)),
+      stop: (task) => ask((remote) => remote.stop(task)),
       branch: (run, parent, edit) => askOf<Answer<BranchInfo>>(run, (remote) => remote.branch(run, parent, edit)),
       index: (run, branch) => askOf(run, (remote) => remote.index(run, branch)),
       computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),

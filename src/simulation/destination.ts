@@ -25,6 +25,11 @@ export class Destination {
     return this.stops.get(run)?.event ?? undefined;
   }
 
+  /** Undefined where the run goes along. */
+  stopOf(run: Screen): Stop | undefined {
+    return this.stops.get(run);
+  }
+
   /** @returns whether anybody is still to go somewhere */
   leave(run: Screen): boolean {
     this.stops.delete(run);

@@ -73,7 +73,7 @@ export class RunHistory {
     const info = findBranch(branches, branch);
     if (!info || info.parent === null) return null;
     this.turnTo(info.parent, { undone: [...undone, branch] });
-    return isRenaming(info) ? this.here() : { branch: info.parent, event: info.forkEvent - 1, time: info.forkTime };
+    return isRenaming(info) ? this.here() : { branch: info.parent, event: info.early ? null : info.forkEvent - 1, time: info.forkTime };
   }
 
   redo(): Stop | null {
@@ -124,6 +124,7 @@ export class RunHistory {
   /** Where to look at what was done in a branch. What was drawn is there before the first event. */
   private stopAt(info: BranchInfo): Stop {
     if (isRenaming(info)) return this.here();
+    if (info.early) return { branch: info.branch, event: null, time: info.forkTime };
     return { branch: info.branch, event: info.edit?.kind === 'draw' ? -1 : info.forkEvent, time: info.forkTime };
   }
 

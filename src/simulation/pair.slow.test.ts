@@ -76,7 +76,7 @@ afterEach(() => {
 });
 
 /** The digest of the branch in view, and that of the same run opened alone and given the same actions. */
-async function digests(run: OpenSession): Promise<readonly [beside: string, alone: string]> {
+async function digests(run: OpenSession): Promise<readonly (string | null)[]> {
   const { info, branches, branch } = run.store.getState();
   const alone = createSimulator(registry, builtinScenarios);
   const opened = await alone.open({ scenario: JSON.parse(JSON.stringify(info.scenario)) });

@@ -150,6 +150,11 @@ export class Playback {
     this.arrive();
   }
 
+  /** Where a run is on its way to, if anywhere. */
+  sought(run: Screen): Stop | undefined {
+    return this.target?.stopOf(run);
+  }
+
   /** The picture counts as loading while this has not been answered. */
   async during<Value>(work: Promise<Value>): Promise<Value> {
     this.awaited++;

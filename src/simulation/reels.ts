@@ -50,6 +50,12 @@ export class Reels {
     this.asked.ahead = null;
   }
 
+  /** Waits no longer for the reel under the playhead: the worker's answer, null, does not mean that the tape ends there. */
+  giveUp(): void {
+    this.asked.current = null;
+    for (const { resolve } of this.waiting.splice(0)) resolve();
+  }
+
   /** The reel that holds this event, from the worker if need be. */
   async load(branch: BranchId, event: number): Promise<Reel> {
     for (;;) {

@@ -116,9 +116,11 @@ describe('a session', () => {
     const known = session.store.getState().index!.events - 1;
     session.player.seekTime(30 * 24 * 3600 * SECOND);
     expect(session.store.getState().idle).toBe(false);
-    session.stay();
+    await session.stay();
     await idle(session);
-    expect(session.player.playhead.event).toBe(known);
+    const { interrupted } = session.store.getState();
+    expect(interrupted?.event).toBeGreaterThanOrEqual(known);
+    expect(session.player.playhead.event).toBe(interrupted?.event);
   });
 
   test('undoes what was asked for last, though it is not yet done', async () => {

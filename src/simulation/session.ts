@@ -1,6 +1,6 @@
 /** Everything of one run on the page: what is open, where the playhead is, what was done to it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Answer, BranchEdit, BranchId, BranchInfo, Recorded, Reel, ReelRequest, ReelSlot, RunInfo, Simulator } from '../../workers/contract.ts';
+import type { Answer, BranchEdit, BranchId, BranchInfo, Recorded, Reel, ReelRequest, ReelSlot, RunInfo, Simulator, Task } from '../../workers/contract.ts';
 import type { Intervention } from '../../workers/model/intervention.ts';
 import type { Scenario } from '../../workers/model/scenario.ts';
 import { senderOf } from '../../workers/model/packet.ts';
@@ -14,7 +14,6 @@ import { IndexWatch } from './index-watch.ts';
 import type { AnimationClock } from './playback.ts';
 import { TapePlayer } from './player.ts';
 import { Reels } from './reels.ts';
-import { reportChanges } from './replay-report.ts';
 import type { ScreenOptions } from './screen.ts';
 import { openRun, type Source } from './source.ts';
 import type { Stop } from './standing.ts';
@@ -104,10 +103,10 @@ export class OpenSession implements Session {
   readonly number = ++sessions;
   /** The two runs of which it is one, where another stands beside it. */
   pair: Together | null = null;
+  closed = false;
   private readonly reels: Reels;
   private readonly unsubscribe: readonly (() => void)[];
   private readonly index: IndexWatch;
-  private closed = false;
 
   constructor(client: SimulatorClient, source: Source, info: RunInfo, options: SessionOptions) {
     const { clock = windowClock, reducedMotion = prefersStill, drawer = 'closed', waits = false } = options;
@@ -167,8 +166,21 @@ export class OpenSession implements Session {
   /** A recording shows what its maker looked at. */
   private standWhereRecorded(recorded: Recorded): void {
     this.player.goTo(recorded.branch, recorded.playhead, recorded.time ?? null);
+    const report = async (): Promise<void> => {
+      const { reportChanges } = await insist(() => import('./replay-report.ts'));
+      await reportChanges(this, recorded, () => this.closed);
+    };
     // The death of the worker is reported by `onDeath`.
-    reportChanges(this, recorded, () => this.closed).catch(() => {});
+    this.whenComputed(recorded.branch, recorded.playhead, () => void report().catch(() => {}));
+  }
+
+  /** Waits until a branch has been computed as far as the reel of an event, or to its end: after Stop, nothing shall compute it unasked. */
+  private whenComputed(branch: BranchId, event: number, work: () => void): void {
+    const unsubscribe = this.store.subscribe(({ index }) => {
+      if (index?.branch !== branch || (index.events + this.reelLength <= event && !index.ended)) return;
+      unsubscribe();
+      work();
+    });
   }
 
   act(intervention: Intervention): Promise<void> {
@@ -207,13 +219,25 @@ export class OpenSession implements Session {
     this.player.playback.turns.now(() => (this.pair ? this.pair.switchBranch(this, branch) : this.go(this.history.switchTo(branch))));
   }
 
-  stay(): void {
+  async stay(): Promise<void> {
+    const { stay } = await insist(() => import('./stay.ts'));
+    if (!this.closed) await this.survive(stay(this.runs));
+  }
+
+  async waitFor<Value>(task: Task, work: (signal: AbortSignal) => Promise<Value>): Promise<Value> {
     const { runs } = this;
-    for (const run of runs) run.simulator.interrupt(run.run).catch(() => {});
-    this.player.pause();
-    // Where the other run is further, this one would have to be computed up to there.
-    const [behind] = runs.map(({ player, state: { index } }) => ({ player, event: (index?.events ?? 0) - 1, time: index?.time ?? 0 })).toSorted((a, b) => a.time - b.time);
-    behind?.player.seekEvent(behind.event);
+    const controller = new AbortController();
+    const stop = (): void => {
+      controller.abort();
+      this.simulator.stop(task).catch(() => {});
+    };
+    const awaited = { task, stop };
+    for (const { store } of runs) store.setState({ awaited });
+    try {
+      return await work(controller.signal);
+    } finally {
+      for (const { store } of runs) if (store.getState().awaited === awaited) store.setState({ awaited: null });
+    }
   }
 
   select(selection: Selection | null): void {
@@ -317,7 +341,7 @@ export class OpenSession implements Session {
       this.reels.setWatch(this.watched(now));
       this.player.playback.reelsChanged();
     }
-    if (now.branch !== before.branch) this.store.setState({ index: null });
+    if (now.branch !== before.branch) this.store.setState({ index: null, interrupted: null });
     if (now.branch !== before.branch || (now.playing && !before.playing)) this.index.poll();
     else if (before.idle && !now.idle) this.index.pollLater();
   }

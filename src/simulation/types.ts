@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { BranchEdit, BranchId, BranchInfo, LinkFrame, NodeFrame, PacketInFlight, Problem, Reel, ReelSlot, RunInfo, Selection, Sight, Simulator, TapeIndex } from '../../workers/contract.ts';
+import type { BranchEdit, BranchId, BranchInfo, LinkFrame, NodeFrame, PacketInFlight, Problem, Reel, ReelSlot, RunInfo, Selection, Sight, Simulator, TapeIndex, Task } from '../../workers/contract.ts';
 import type { TapeEvent } from '../../workers/model/event.ts';
 import type { Intervention } from '../../workers/model/intervention.ts';
 import type { Violation } from '../../workers/model/invariant.ts';
@@ -91,6 +91,10 @@ export type SessionState = {
   readonly reading?: boolean;
   /** Nothing is being loaded for the picture under the playhead. */
   readonly idle: boolean;
+  /** Long work besides the picture that somebody waits for, such as a file. */
+  readonly awaited?: { readonly task: Task; readonly stop: () => void } | null;
+  /** Computing was stopped at this event, before the place that was sought; `resume` goes on to there. */
+  readonly interrupted?: { readonly event: number; readonly resume: () => void } | null;
   /** One sentence that the user should read; null when there is none. */
   readonly problem: (Problem & {
     /** Said after it: what it comes from. */
@@ -147,7 +151,9 @@ export interface Session {
   redo(): void;
   switchBranch(branch: BranchId): void;
   /** Ends a long computation of what was sought, and stays at the last event that it has come to. */
-  stay(): void;
+  stay(): Promise<void>;
+  /** Does long work while the page shows its progress. Stop ends the worker's task, and aborts the signal. */
+  waitFor<Value>(task: Task, work: (signal: AbortSignal) => Promise<Value>): Promise<Value>;
   select(selection: Selection | null): void;
   restartWorker(): Promise<void>;
   close(): void;

@@ -6,7 +6,8 @@ const root = new URL('../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8');
 
 const ROW = /^\| (?<limit>.+?) \| (?<value>[\d,]+)(?: (?<unit>MB|million))?[^|]*\| .+ \| `(?<name>\w+)` in `(?<file>[\w./-]+)` \|$/;
-const rows = read('docs/limits.md').split('\n').filter((line) => line.startsWith('| ') && !/^\| (limit|---) /.test(line));
+const tables = read('docs/limits.md').split('\n\n').filter((block) => block.startsWith('| limit |'));
+const rows = tables.flatMap((table) => table.trim().split('\n').slice(2));
 
 /** The product that stands behind a constant's name. */
 function constantIn(file: string, name: string): number {

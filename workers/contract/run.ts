@@ -51,6 +51,8 @@ export type BranchInfo = {
   readonly parent: BranchId | null;
   /** Where it leaves its parent: the first event that may differ. */
   readonly forkEvent: number;
+  /** Computing was stopped before the fork: `forkEvent` is only a lower bound, and `forkTime` leads there. */
+  readonly early?: true;
   readonly forkTime: Nanoseconds;
   /** What was done to get here from the parent. */
   readonly edit: BranchEdit | null;

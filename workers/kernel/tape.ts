@@ -172,10 +172,16 @@ export class Tape {
       const event = kernel?.step();
       if (!event) break;
       digest.add(event);
+      // Kept at once: a digest that is stopped goes on from here the next time.
+      if (digest.blocks.length > this.#blocks.length) this.#blocks = digest.blocks;
       if (event.event % PAUSE_EVENTS === 0) yield;
     }
-    if (digest.blocks.length > this.#blocks.length) this.#blocks = digest.blocks;
     return digest.value();
+  }
+
+  /** Events whose digest is known. */
+  get digested(): number {
+    return this.#blocks.length * BLOCK_EVENTS;
   }
 
   /** @param computing Whether someone is computing it further. */

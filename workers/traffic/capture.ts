@@ -93,8 +93,8 @@ export function fileWriter(form: CaptureForm, run: Saved): FileWriter {
   }
 }
 
-/** The first so many events as one file. */
-export function* captureOf(setup: Setup, events: number, form: CaptureForm): Steps<Uint8Array> {
+/** The first so many events as one file. @param written is told how many events are in it so far */
+export function* captureOf(setup: Setup, events: number, form: CaptureForm, written?: (events: number) => void): Steps<Uint8Array> {
   // Nothing is judged on the way: the tape itself does that.
   const kernel = new Kernel({ ...setup, folds: 'none' });
   kernel.detail = { views: false, states: true };
@@ -104,6 +104,7 @@ export function* captureOf(setup: Setup, events: number, form: CaptureForm): Ste
     const event = kernel.step();
     if (!event) break;
     for (const block of capture.take(event)) blocks.push(block);
+    written?.(kernel.world.event);
     if (event.event % PAUSE_EVENTS === 0) yield;
   }
   return joined([...blocks, ...capture.end()]);

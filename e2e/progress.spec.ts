@@ -1,0 +1,128 @@
+// Long work shows its progress and can be stopped. The work here would take hours on any machine, or is held by the test.
+import type { Locator, Page } from 'playwright/test';
+import type { Recording } from '../workers/contract.ts';
+import { writeLink } from '../workers/formats/share.ts';
+import { RECORDING_VERSION } from '../workers/model/recording.ts';
+import { SECOND } from '../workers/model/time.ts';
+import { builtinScenarios } from '../workers/protocols/registry.ts';
+import { button, drawer, network, now, openStoppedAt, settle } from './support/person.ts';
+import { expect, test } from './support/test.ts';
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+
+const DAY = 24 * 3600 * SECOND;
+const election = builtinScenarios.find(({ id }) => id === 'raft-election')!;
+const scenario = { ...election, horizon: DAY };
+const late: Recording = {
+  netsplit: RECORDING_VERSION,
+  scenario,
+  seed: scenario.seed,
+  interventions: [],
+  branches: [],
+  branch: 0,
+  playhead: 19_999_999,
+  events: 20_000_000,
+  behaviours: {},
+};
+const crash = { kind: 'add', id: 'i1', at: { time: 90 * DAY, done: 0, order: 0 }, do: { kind: 'crash', node: 'S1' } } as const;
+const lateBranch: Recording = { ...late, branches: [{ parent: 0, edit: crash }], branch: 1 };
+
+async function open(page: Page, recording: Recording): Promise<string> {
+  const link = (await writeLink(recording, builtinScenarios))!;
+  await page.goto(link);
+  return link;
+}
+
+function notice(page: Page): Locator {
+  return page.getByRole('alert').filter({ hasText: 'You stopped computing at step' });
+}
+
+/** Presses Stop when some progress has been shown. @returns the step at which the run stands then */
+async function stop(page: Page): Promise<number> {
+  await expect(page.getByText(/^Computing the run, now at step [1-9]/)).toBeVisible();
+  await button(page, 'Stop').press('Enter');
+  await settle(page);
+  const { event } = await now(page);
+  await expect(notice(page)).toContainText(`step ${event.toLocaleString('en')}.`);
+  await expect(page.getByRole('progressbar')).toBeHidden();
+  return event;
+}
+
+test('a link to a late step shows progress before its first picture, stops where it has got, and continues', async ({ page }) => {
+  const link = await open(page, late);
+  const first = await stop(page);
+  expect(first).toBeGreaterThan(0);
+  await expect(network(page).getByRole('button', { name: /^S1, / })).toBeVisible();
+  expect(page.url()).toContain(link);
+  await notice(page).getByRole('button', { name: 'Continue' }).click();
+  await expect(notice(page)).toBeHidden();
+  expect(await stop(page)).toBeGreaterThan(first);
+});
+
+test('a branch that begins late is there after Stop', async ({ page }) => {
+  await open(page, lateBranch);
+  await stop(page);
+  await expect(await drawer(page, 'Branches')).toContainText(/crash/i);
+});
+
+test('one Stop ends the opening of two runs', async ({ page }) => {
+  await open(page, { ...lateBranch, beside: lateBranch });
+  await expect(page.getByText(/^Computing the run, now at step [1-9]/)).toBeVisible();
+  await button(page, 'Stop').click();
+  await settle(page);
+  await expect(notice(page)).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Run B' })).toBeVisible();
+});
+
+test('leaving a link that is being opened frees the worker for the next run', async ({ page }) => {
+  await open(page, lateBranch);
+  await expect(page.getByRole('progressbar')).toBeVisible();
+  await openStoppedAt(page, 'routing-ring', '12 s');
+  // The digest is less urgent than the opening: it would never get its turn.
+  await button(page, 'Share').click();
+  await expect(page.getByText('The link is on the clipboard.')).toBeVisible();
+});
+
+/** From now on the worker's long work does not advance, until `stop` reaches the worker. Questions are answered. */
+async function holdWork(page: Page): Promise<void> {
+  await page.workers()[0]!.evaluate(() => {
+    const clock = performance.now.bind(performance);
+    let reading = clock();
+    // Each slice of work seems to be over before it has begun.
+    performance.now = () => (reading += 1_000);
+    addEventListener('message', ({ data }: MessageEvent<{ path?: string[] }>) => {
+      if (data.path?.[0] === 'stop') performance.now = clock;
+    });
+  });
+}
+
+test('Stop in Share gives a link without a digest, which opens at the same step', async ({ page, context }) => {
+  await openStoppedAt(page, 'routing-ring', '12 s');
+  const before = await now(page);
+  await holdWork(page);
+  await button(page, 'Share').click();
+  const dialog = page.getByRole('dialog', { name: 'Share this run' });
+  await expect(dialog.getByRole('progressbar', { name: 'Computing the digest' })).toBeVisible();
+  await dialog.getByRole('button', { name: 'Stop' }).click();
+  await expect(dialog.getByRole('alert')).toContainText('You stopped the digest');
+  await expect(dialog.getByText('The link is on the clipboard.')).toBeVisible();
+  const other = await context.newPage();
+  await other.goto(await dialog.getByRole('textbox').first().inputValue());
+  await settle(other);
+  expect(await now(other)).toEqual(before);
+});
+
+test('an export that is stopped gives no file', async ({ page }) => {
+  await openStoppedAt(page, 'routing-ring', '12 s');
+  const packets = await drawer(page, 'Packets');
+  const files: string[] = [];
+  page.on('download', (file) => files.push(file.suggestedFilename()));
+  const [shiviz, csv] = [packets.getByRole('button', { name: /ShiViz/ }), packets.getByRole('button', { name: 'CSV' })];
+  await expect(shiviz).toBeEnabled();
+  await holdWork(page);
+  await shiviz.click();
+  await expect(page.getByRole('progressbar', { name: 'Writing the file' })).toBeVisible();
+  await button(page, 'Stop').click();
+  await Promise.all([page.waitForEvent('download'), csv.click()]);
+  expect(files).toEqual(['routing-ring.csv']);
+});
