@@ -126,3 +126,13 @@ test('an export that is stopped gives no file', async ({ page }) => {
   await Promise.all([page.waitForEvent('download'), csv.click()]);
   expect(files).toEqual(['routing-ring.csv']);
 });
+
+test('a network too large for its protocol says so, and runs', async ({ page }) => {
+  const nodes = Array.from({ length: 101 }, (_item, at) => ({ id: `n${at}`, label: `n${at}` }));
+  const processes = [{ protocol: 'raft', nodes: 'all', config: {} }] as const;
+  const opening = { time: 0, speed: 1 };
+  const large = { ...election, topology: { nodes, links: [] }, processes, parameters: [], workload: [], interventions: [], opening };
+  await open(page, { ...late, scenario: large, playhead: 5, events: 6 });
+  await expect(page.getByRole('alert')).toContainText('Raft runs well on up to 100 nodes, and here it runs on 101');
+  await settle(page);
+});

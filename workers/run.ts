@@ -3,6 +3,7 @@ import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RecordedBra
 import { drawn } from './formats/drawn.ts';
 import { InputError } from './formats/input-error.ts';
 import { changedProtocols, violationFindings, type Finding } from './formats/replay-report.ts';
+import { warningsOf } from './formats/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from './kernel/keyframes.ts';
 import { edited, Tape, type Steps } from './kernel/tape.ts';
 import { behavioursOf } from './kernel/folds.ts';
@@ -63,7 +64,8 @@ export class Run {
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
     const fixed = entries.some(({ view }) => view.recorded);
     const behaviours = behavioursOf(scenario, this.#registry);
-    return { scenario, ...(fixed && { fixed }), bugs, charts, chartTabs, figures, logs, activity, loads, behaviours };
+    const warnings = warningsOf(scenario, this.#registry);
+    return { scenario, warnings, ...(fixed && { fixed }), bugs, charts, chartTabs, figures, logs, activity, loads, behaviours };
   }
 
   /** Keeps no more keyframes than its part of a budget that so many runs share. */

@@ -1,5 +1,6 @@
 /** The open runs: begun, computed ahead of whoever looks at them, and closed. */
 import type { BranchId, Recording, RunId, RunInfo } from './contract.ts';
+import { checkMemory } from './formats/size.ts';
 import { type Jobs, Urgency } from './jobs.ts';
 import type { Tape } from './kernel/tape.ts';
 import type { Registry } from './model/protocol.ts';
@@ -23,7 +24,9 @@ export class Runs {
     this.#keyframeBudget = keyframeBudget;
   }
 
+  /** @throws InputError where the run cannot fit into memory */
   start(scenario: Scenario, keyframeBudget = this.#keyframeBudget): RunInfo {
+    checkMemory(scenario, this.#registry, scenario.horizon);
     const run = this.#open(scenario, keyframeBudget);
     this.computeAhead(run, 0);
     return run.info;

@@ -55,6 +55,7 @@ import { definitionAt } from './formats/revisions.ts';
 import { checkIntervention, namesOf, readScenario } from './formats/scenario.ts';
 import { readLink, writeLink } from './formats/share.ts';
 import { applySettings } from './formats/settings.ts';
+import { checkMemory } from './formats/size.ts';
 import { detoursOf } from './detours.ts';
 import { Follower } from './follower.ts';
 import { Jobs, Urgency } from './jobs.ts';
@@ -242,8 +243,10 @@ class Service implements Simulator {
   /** An intervention from the page is validated like one in a file. */
   #checkEdit(scenario: Scenario, interventions: readonly AddressedIntervention[], edit: BranchEdit): void {
     if (protocolsOf(scenario, this.#registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
-    if (edit.kind === 'draw') drawn(scenario, edit.do, this.#registry);
-    else if (edit.kind !== 'remove') checkIntervention(edit.do, namesOf(scenario, interventions, this.#registry), 'do');
+    if (edit.kind === 'draw') {
+      const after = drawn(scenario, edit.do, this.#registry);
+      checkMemory(after, this.#registry, after.horizon);
+    } else if (edit.kind !== 'remove') checkIntervention(edit.do, namesOf(scenario, interventions, this.#registry), 'do');
   }
 
   async index(run: RunId, branch: BranchId): Promise<TapeIndex> {

@@ -1,4 +1,5 @@
 import { Suspense, useEffect, useMemo, useRef, useState, useSyncExternalStore, type ComponentProps, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { useLanguage, useText } from '../i18n/text.ts';
 import { Guard, part } from '../kit/part.tsx';
 import type { SimulatorClient } from '../simulation/client.ts';
@@ -21,6 +22,7 @@ import { useSession } from './useSession.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
 const Said = part(() => import('../share/Said.tsx'), (module) => module.Said);
+const Warnings = part(() => import('./Warnings.tsx'), (module) => module.Warnings);
 const RunHead = part(() => import('../beside/RunHead.tsx'), (module) => module.RunHead);
 
 /** One run, or two side by side: bar, stage, caption, drawer, inspector, transport. */
@@ -111,6 +113,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   useEffect(() => {
     document.title = `${title} · Netsplit`;
   }, [title]);
+  const warnings = useStore(session.store, (state) => state.info.warnings);
   const around = useAround(session);
   const { Bar, Caption, Drawer, DrawerOpener, Hello, Inspector, showNow, StageTable, Transport } = around;
   useEffect(() => (main.current ? showNow(main.current, session) : undefined), [showNow, session]);
@@ -131,6 +134,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
             <Computing session={session} />
           </section>
           {first.store.getState().info.recorded?.comment === undefined ? null : <Suspense><Said session={first} /></Suspense>}
+          {warnings?.length ? <Suspense><Warnings warnings={warnings} /></Suspense> : null}
           <Guard><Caption session={session} /></Guard>
           <Guard><Drawer session={session} /></Guard>
         </main>

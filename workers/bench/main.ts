@@ -10,6 +10,7 @@ import { benchRaft } from './raft.ts';
 import { benchRouting } from './routing.ts';
 import { benchSeek } from './seek.ts';
 import { benchShortestPaths } from './shortest-paths.ts';
+import { benchSizes } from './sizes.ts';
 import { benchWire } from './wire.ts';
 
 const parts: readonly { readonly name: string; readonly title: string; readonly run: () => string }[] = [
@@ -24,6 +25,7 @@ const parts: readonly { readonly name: string; readonly title: string; readonly 
   { name: 'linearizability', title: 'Linearizability of 10,000 operations', run: benchLinearizability },
   { name: 'seek', title: 'Seek', run: benchSeek },
   { name: 'wire', title: 'Messages as bytes', run: benchWire },
+  { name: 'sizes', title: 'Each protocol at its limit', run: benchSizes },
   // Last: the large graphs that it leaves behind slow down the collection of garbage for whoever comes after.
   { name: 'paths', title: 'Shortest paths (the bare loop is 1)', run: benchShortestPaths },
 ];

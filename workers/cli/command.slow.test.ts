@@ -67,7 +67,7 @@ describe('show', () => {
 describe('run', () => {
   test('says what came of it', async () => {
     const said = await summary(squareFile());
-    expect(Object.keys(said)).toEqual(['scenario', 'seed', 'events', 'time', 'digest', 'violations', 'losses', 'metrics', 'drops']);
+    expect(Object.keys(said)).toEqual(['scenario', 'seed', 'events', 'time', 'digest', 'violations', 'losses', 'metrics', 'drops', 'warnings']);
     expect(said).toMatchObject({ scenario: 'square', seed: 5, digest: expect.stringMatching(/^[0-9a-f]{64}$/), violations: [], drops: {} });
   });
 

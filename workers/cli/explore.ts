@@ -1,6 +1,7 @@
 import { Explorer, type Exploration, type Step } from '../checks/explore/explore.ts';
 import { recordWay } from '../checks/explore/record.ts';
 import { writeRecording } from '../formats/recording.ts';
+import { warningsOf } from '../formats/warnings.ts';
 import type { Allowance, Scenario } from '../model/scenario.ts';
 import { registry } from '../protocols/registry.ts';
 import { findScenario, inputsOf, wholeNumber } from './input.ts';
@@ -9,6 +10,7 @@ import { checkOutputs, writeFile } from './output.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
+import { warn } from './warnings.ts';
 
 export type ExploreOptions = {
   readonly set?: readonly string[];
@@ -101,6 +103,7 @@ async function explored(
 export async function explore(name: string, options: ExploreOptions, terminal: Terminal): Promise<number> {
   checkOutputs({ '--out': options.out }, inputsOf(name, options));
   const scenario = prepared(findScenario(name), options);
+  warn(warningsOf(scenario, registry), terminal);
   checkOneProtocol(scenario);
   const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);
   const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);

@@ -3,6 +3,8 @@ import type { HuntOutcome, Recording } from '../contract.ts';
 import { shown } from '../formats/input-error.ts';
 import { nearest } from '../formats/nearest.ts';
 import { writeRecording } from '../formats/recording.ts';
+import { warningsOf } from '../formats/warnings.ts';
+import { registry } from '../protocols/registry.ts';
 import { faultKinds, survivableFaults, type FaultKind } from '../model/fault.ts';
 import { SECOND } from '../model/time.ts';
 import type { Crew, Hunting } from './crew.ts';
@@ -13,6 +15,7 @@ import { checkOutputs, writeFile } from './output.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
+import { warn } from './warnings.ts';
 
 export type HuntOptions = {
   readonly seeds: string;
@@ -115,6 +118,7 @@ async function recordSeed(hunting: Hunting, seed: number, shrink: boolean, conte
 
 async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
   const scenario = prepared(findScenario(name), options);
+  warn(warningsOf(scenario, registry), context.terminal);
   const faults = faultsOf(options.faults);
   const seeds = seedsOf(options.seeds);
   const shard = shardOf(options.shard);

@@ -1,9 +1,11 @@
 import { simulated } from '../captures/simulate/simulate.ts';
 import { bugsOf, readScenario } from '../formats/scenario.ts';
+import { warningsOf } from '../formats/warnings.ts';
 import { builtinScenarios, registry } from '../protocols/registry.ts';
 import { findScenario } from './input.ts';
 import { jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
+import { warn } from './warnings.ts';
 
 export async function list(options: { readonly json?: true }, terminal: Terminal): Promise<number> {
   const rows = builtinScenarios.map((scenario) => ({
@@ -22,6 +24,8 @@ export async function list(options: { readonly json?: true }, terminal: Terminal
 export async function show(name: string, { simulate }: { readonly simulate?: true }, terminal: Terminal): Promise<number> {
   const found = findScenario(name);
   // As it would be read from a file: the keys in the order of the schema.
-  await terminal.write(jsonText(readScenario(simulate ? simulated(found, registry) : found, registry)));
+  const scenario = readScenario(simulate ? simulated(found, registry) : found, registry);
+  warn(warningsOf(scenario, registry), terminal);
+  await terminal.write(jsonText(scenario));
   return 0;
 }

@@ -4,6 +4,7 @@ import { findNode, scenarioOf } from '../formats/graph-scenario.ts';
 import type { Graph } from '../formats/graph.ts';
 import { InputError, shown } from '../formats/input-error.ts';
 import { graphProtocolsOf } from '../formats/placement.ts';
+import { warningsOf, type Warning, type WrittenWarning } from '../formats/warnings.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { Violation } from '../model/invariant.ts';
@@ -17,6 +18,7 @@ import type { RouteLine } from './paths.ts';
 import { withSettings } from './prepare.ts';
 import { CommandError, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
+import { checkHeap, warn } from './warnings.ts';
 
 export type RoutesOptions = {
   readonly protocol: string;
@@ -119,7 +121,7 @@ function* routeLines(graph: Graph, scenario: Scenario, sources: readonly string[
   }
 }
 
-async function writeJson(graph: Graph, groups: Iterable<RouteLine[]>, totals: Totals, terminal: Terminal): Promise<void> {
+async function writeJson(graph: Graph, groups: Iterable<RouteLine[]>, totals: Totals, warnings: readonly WrittenWarning[], terminal: Terminal): Promise<void> {
   await terminal.write(`{"nodes":${JSON.stringify(graph.nodes.map((node) => node.id))},\n"routes":[`);
   let separator = '\n';
   for (const lines of groups) {
@@ -127,7 +129,7 @@ async function writeJson(graph: Graph, groups: Iterable<RouteLine[]>, totals: To
     await terminal.write(separator + lines.map((line) => JSON.stringify(line)).join(',\n'));
     separator = ',\n';
   }
-  await terminal.write(`\n],\n"events":${totals.events},"time":${totals.time},"messages":${totals.messages}}\n`);
+  await terminal.write(`\n],\n"events":${totals.events},"time":${totals.time},"messages":${totals.messages},\n"warnings":${JSON.stringify(warnings)}}\n`);
 }
 
 /** What a person reads for an id: the label, with the id behind it where several nodes have the same. */
@@ -149,8 +151,8 @@ async function writeTables(graph: Graph, groups: Iterable<RouteLine[]>, totals: 
   await terminal.write(`${totals.events} events, ${totals.messages} messages, ${totals.time / SECOND} s\n`);
 }
 
-function oneWayText(count: number): string {
-  return count === 1 ? '1 edge is one-way in the file; it is used in both directions' : `${count} edges are one-way in the file; they are used in both directions`;
+function oneWayWarnings({ oneWay: count }: Graph): Warning[] {
+  return count === 0 ? [] : [{ key: count === 1 ? 'warning.one-way-edge' : 'warning.one-way-edges', args: { count } }];
 }
 
 /** How far the heap may grow beyond what is kept before it is collected (percent). V8 itself lets a busy one grow to four times as much. */
@@ -167,11 +169,14 @@ export async function routes(file: string, options: RoutesOptions, terminal: Ter
   });
   const scenario = withSettings(whole, options.set ?? []);
   const sources = options.from === undefined ? graph.nodes.map((node) => node.id) : [nodeOption(graph, '--from', options.from)];
-  if (graph.oneWay > 0) terminal.fail(`netsplit: ${oneWayText(graph.oneWay)}`);
+  const cuts = cutLinks(graph, options.cut ?? []);
+  checkHeap(scenario, toQuiescence.until);
+  const processes = runsOf(scenario, sources).flatMap((part) => part.scenario.processes);
+  const warnings = warn([...oneWayWarnings(graph), ...warningsOf({ ...scenario, processes }, registry)], terminal);
   const totals: Totals = { events: 0, time: 0, messages: 0 };
   const broken: Violation[] = [];
-  const groups = routeLines(graph, scenario, sources, cutLinks(graph, options.cut ?? []), totals, broken, terminal);
-  await (options.json ? writeJson(graph, groups, totals, terminal) : writeTables(graph, groups, totals, terminal));
+  const groups = routeLines(graph, scenario, sources, cuts, totals, broken, terminal);
+  await (options.json ? writeJson(graph, groups, totals, warnings, terminal) : writeTables(graph, groups, totals, terminal));
   const [first] = broken;
   if (first) terminal.fail(`netsplit: the invariant ${first.invariant} was violated at event ${first.event}`);
   return first ? 1 : 0;

@@ -4,6 +4,7 @@ import { decodeText } from '../formats/decode.ts';
 import { InputError } from '../formats/input-error.ts';
 import { parseJson } from '../formats/json-text.ts';
 import { readInterventions } from '../formats/recording.ts';
+import { warningsOf } from '../formats/warnings.ts';
 import { firstViolations, type Violation } from '../model/invariant.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { SECOND } from '../model/time.ts';
@@ -15,6 +16,7 @@ import { checkOutputs } from './output.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
+import { checkHeap, warn } from './warnings.ts';
 import { outputsOf, RunFiles } from './written.ts';
 
 export type RunOptions = {
@@ -125,6 +127,9 @@ export async function run(name: string, options: RunOptions, terminal: Terminal)
   const events = options.events === undefined ? undefined : wholeNumber('--events', options.events);
   const added = options.with === undefined ? [] : readFile(options.with, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
   const interventions = interventionsOf(scenario, added);
+  // So many events may fit where the whole run does not.
+  if (events === undefined) checkHeap({ ...scenario, interventions }, until ?? scenario.horizon);
+  const warnings = warn(warningsOf(scenario, registry), terminal);
   const kernel = kernelOf(scenario, interventions);
   const atQuiescence = until === undefined && events === undefined;
   // A recording may look at an event beyond the horizon.
@@ -132,7 +137,7 @@ export async function run(name: string, options: RunOptions, terminal: Terminal)
   const end = { until: until ?? (atQuiescence ? scenario.horizon : Infinity), events: events ?? Infinity, atQuiescence, eventsMin };
   const signal = terminal.catchInterrupt?.();
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal);
-  const summary = { ...summaryOf(scenario, kernel, digest), ...(interrupted && { interrupted }) };
+  const summary = { ...summaryOf(scenario, kernel, digest), warnings, ...(interrupted && { interrupted }) };
   await terminal.write(options.json ? jsonText(summary) : summaryTable(summary));
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, options));

@@ -25,6 +25,8 @@ export type RunInfo = RunFacts & {
 /** What a run is made of, and what there is to see of its protocols. */
 export type RunFacts = {
   readonly scenario: Scenario;
+  /** What a person should know of the scenario, such as that it is too large to run well. */
+  readonly warnings?: readonly Problem[];
   /** Rules of the scenario's protocols that can be turned off. */
   readonly bugs?: readonly BugSwitch[];
   /** It tells what happened elsewhere: nothing can be done to it. */

@@ -71,6 +71,13 @@ const plain = {
   'json.ends-early': 'Line {line}, column {column}: the JSON ends too early.',
   'json.too-deep': 'Line {line}, column {column}: brackets are nested more than {maximum} deep.',
 
+  'warning.many-nodes': '{what} runs well on up to {maximum} nodes, and here it runs on {count}: the run may take minutes and much memory.',
+  'warning.many-links': '{what} on {nodes} nodes runs well with up to {maximum} links, and here it has {count}: the run may take minutes and much memory.',
+  'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions',
+  'warning.one-way-edges': '{count} edges are one-way in the file; they are used in both directions',
+  'size.memory': '{what} on these {count} nodes needs more than the {gigabytes} GB of memory that a run can have; Dijkstra finds the shortest paths of such a network.',
+  'size.grown': 'This setting makes a network of {nodes} nodes and {links} new links, which does not fit into memory.',
+
   'graph.empty': 'The graph has no node; at least one is expected.',
   'graph.too-many-for': '{what} runs on at most {maximum} nodes, and the network has {count}; Dijkstra computes the same routes.',
   'graph.too-many-nodes': 'The graph has {count} nodes; at most {maximum} are read.',

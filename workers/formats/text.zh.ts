@@ -71,6 +71,13 @@ const plain: Plain = {
   'json.ends-early': '第 {line} 行第 {column} 列：JSON 不完整，提前结束了。',
   'json.too-deep': '第 {line} 行第 {column} 列：括号嵌套超过了 {maximum} 层。',
 
+  'warning.many-nodes': '{what} 在 {maximum} 个节点以内运行流畅，这里有 {count} 个，可能要算好几分钟，并占用大量内存。',
+  'warning.many-links': '{what} 在 {nodes} 个节点上，链路不超过 {maximum} 条时运行流畅，这里有 {count} 条，可能要算好几分钟，并占用大量内存。',
+  'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用',
+  'warning.one-way-edges': '文件里有 {count} 条单向边，这里都按双向使用',
+  'size.memory': '{what} 在这 {count} 个节点上所需的内存超过了一次运行可用的 {gigabytes} GB；这样的网络可以用 Dijkstra 求最短路径。',
+  'size.grown': '这个设置会生成 {nodes} 个节点、{links} 条新链路，内存放不下。',
+
   'graph.empty': '图里没有节点，至少要有一个。',
   'graph.too-many-for': '{what} 最多在 {maximum} 个节点上运行，这个网络有 {count} 个；Dijkstra 可以算出同样的路由。',
   'graph.too-many-nodes': '图有 {count} 个节点，最多可以读取 {maximum} 个。',

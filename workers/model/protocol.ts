@@ -7,6 +7,7 @@ import type { Json } from './json.ts';
 import type { Parcel } from './packet.ts';
 import type { Placement } from './placement.ts';
 import type { Requests, Settings } from './setting.ts';
+import type { SizeLimit } from './size-limit.ts';
 import type { Table } from './table.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId, Topology } from './topology.ts';
@@ -148,6 +149,8 @@ export interface ProtocolEntry {
   readonly bugs: readonly BugSwitch[];
   /** How its messages stand in packets; without it, none does. */
   readonly bytes?: AnyMessageBytes;
+  /** How large a network it runs well. Only the small protocols of tests have none. */
+  readonly limit?: SizeLimit;
   /** What can be set, and what `config` holds where a scenario says nothing. */
   readonly settings: Settings;
   /** Names of settings that the real system has as well, and that would change nothing here; one that ends in `*` stands for all that begin so. */

@@ -16,4 +16,5 @@ export const bittorrentDefinition: ProtocolEntry = {
   charts: bittorrentCharts,
   bugs: bittorrentBugs,
   bytes: bittorrentBytes,
+  limit: { nodes: 50 },
 };

@@ -15,4 +15,5 @@ export const fleetDefinition: ProtocolEntry = {
   charts: fleetCharts,
   bugs: fleetBugs,
   bytes: fleetBytes,
+  limit: { nodes: 1_000 },
 };

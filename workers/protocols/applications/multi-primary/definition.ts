@@ -15,4 +15,5 @@ export const multiPrimaryDefinition: ProtocolEntry = {
   charts: multiPrimaryCharts,
   bugs: multiPrimaryBugs,
   bytes: multiPrimaryBytes,
+  limit: { nodes: 50 },
 };

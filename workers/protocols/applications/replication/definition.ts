@@ -16,4 +16,5 @@ export const replicationDefinition: ProtocolEntry = {
   metrics: replicationMetrics,
   charts: replicationCharts,
   bugs: replicationBugs,
+  limit: { nodes: 500 },
 };

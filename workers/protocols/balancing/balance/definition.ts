@@ -18,4 +18,5 @@ export const balanceDefinition: ProtocolEntry = {
   bytes: balanceBytes,
   bugs: balanceBugs,
   placements: [balancePlacement],
+  limit: { nodes: 1_000 },
 };

@@ -21,4 +21,5 @@ export const kafkaDefinition: ProtocolEntry = {
   metrics: kafkaMetrics,
   charts: [leaderless, kafkaLag, handledRate, deliveries, underReplicated],
   bugs: kafkaBugs,
+  limit: { nodes: 200 },
 };

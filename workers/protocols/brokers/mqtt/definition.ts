@@ -8,4 +8,16 @@ import { mqttView } from './panels.ts';
 import { mqtt } from './protocol.ts';
 import { mqttRequests, mqttSettings } from './settings.ts';
 
-export const mqttDefinition: ProtocolEntry = { protocol: mqtt, bytes: mqttBytes, view: mqttView, settings: mqttSettings, unsimulated: mqttUnsimulated, requests: mqttRequests, invariants: mqttInvariants, metrics: mqttMetrics, charts: [mqttDeliveries, publishedRate, handledRate], bugs: mqttBugs };
+export const mqttDefinition: ProtocolEntry = {
+  protocol: mqtt,
+  bytes: mqttBytes,
+  view: mqttView,
+  settings: mqttSettings,
+  unsimulated: mqttUnsimulated,
+  requests: mqttRequests,
+  invariants: mqttInvariants,
+  metrics: mqttMetrics,
+  charts: [mqttDeliveries, publishedRate, handledRate],
+  bugs: mqttBugs,
+  limit: { nodes: 500 },
+};

@@ -8,4 +8,16 @@ import { rabbitmqView } from './panels.ts';
 import { rabbitmq } from './protocol.ts';
 import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
 
-export const rabbitmqDefinition: ProtocolEntry = { protocol: rabbitmq, bytes: rabbitmqBytes, view: rabbitmqView, settings: rabbitmqSettings, unsimulated: rabbitmqUnsimulated, requests: rabbitmqRequests, invariants: rabbitmqInvariants, metrics: rabbitmqMetrics, charts: [deliveries, publishedRate, handledRate], bugs: rabbitmqBugs };
+export const rabbitmqDefinition: ProtocolEntry = {
+  protocol: rabbitmq,
+  bytes: rabbitmqBytes,
+  view: rabbitmqView,
+  settings: rabbitmqSettings,
+  unsimulated: rabbitmqUnsimulated,
+  requests: rabbitmqRequests,
+  invariants: rabbitmqInvariants,
+  metrics: rabbitmqMetrics,
+  charts: [deliveries, publishedRate, handledRate],
+  bugs: rabbitmqBugs,
+  limit: { nodes: 500 },
+};

@@ -8,4 +8,16 @@ import { zeromqView } from './panels.ts';
 import { zeromq } from './protocol.ts';
 import { zeromqRequests, zeromqSettings } from './settings.ts';
 
-export const zeromqDefinition: ProtocolEntry = { protocol: zeromq, bytes: zeromqBytes, view: zeromqView, settings: zeromqSettings, unsimulated: zeromqUnsimulated, requests: zeromqRequests, invariants: zeromqInvariants, metrics: zeromqMetrics, charts: [deliveries, publishedRate, handledRate], bugs: zeromqBugs };
+export const zeromqDefinition: ProtocolEntry = {
+  protocol: zeromq,
+  bytes: zeromqBytes,
+  view: zeromqView,
+  settings: zeromqSettings,
+  unsimulated: zeromqUnsimulated,
+  requests: zeromqRequests,
+  invariants: zeromqInvariants,
+  metrics: zeromqMetrics,
+  charts: [deliveries, publishedRate, handledRate],
+  bugs: zeromqBugs,
+  limit: { nodes: 200 },
+};

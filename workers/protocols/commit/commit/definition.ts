@@ -19,4 +19,5 @@ export const commitDefinition: ProtocolEntry = {
   bytes: commitBytes,
   bugs: commitBugs,
   placements: [commitPlacement],
+  limit: { nodes: 100 },
 };

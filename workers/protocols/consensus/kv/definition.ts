@@ -14,4 +14,5 @@ export const kvDefinition: ProtocolEntry = {
   metrics: kvMetrics,
   bytes: kvBytes,
   bugs: [],
+  limit: { nodes: 200 },
 };

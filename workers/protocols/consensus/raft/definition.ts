@@ -18,4 +18,5 @@ export const raftDefinition: ProtocolEntry = {
   bytes: raftBytes,
   bugs: raftBugs,
   placements: [raftPlacement],
+  limit: { nodes: 100 },
 };

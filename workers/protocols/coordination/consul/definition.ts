@@ -16,4 +16,5 @@ export const consulDefinition: ProtocolEntry = {
   metrics: consulMetrics,
   charts: [answerChart, lockChart],
   bugs: consulBugs,
+  limit: { nodes: 500 },
 };

@@ -16,4 +16,5 @@ export const gossipDefinition: ProtocolEntry = {
   metrics: gossipMetrics,
   charts: [rumourCharts, accusationChart],
   bugs: gossipBugs,
+  limit: { nodes: 2_000 },
 };

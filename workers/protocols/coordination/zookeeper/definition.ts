@@ -6,4 +6,15 @@ import { zookeeperView } from './panels.ts';
 import { zookeeper } from './protocol.ts';
 import { zookeeperRequests, zookeeperSettings } from './settings.ts';
 
-export const zookeeperDefinition: ProtocolEntry = { protocol: zookeeper, bytes: zookeeperBytes, view: zookeeperView, settings: zookeeperSettings, requests: zookeeperRequests, invariants: zookeeperInvariants, metrics: [], charts: zookeeperCharts, bugs: zookeeperBugs };
+export const zookeeperDefinition: ProtocolEntry = {
+  protocol: zookeeper,
+  bytes: zookeeperBytes,
+  view: zookeeperView,
+  settings: zookeeperSettings,
+  requests: zookeeperRequests,
+  invariants: zookeeperInvariants,
+  metrics: [],
+  charts: zookeeperCharts,
+  bugs: zookeeperBugs,
+  limit: { nodes: 200 },
+};

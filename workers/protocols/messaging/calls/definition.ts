@@ -6,4 +6,14 @@ import { callsView } from './panels.ts';
 import { calls } from './protocol.ts';
 import { callsSettings } from './settings.ts';
 
-export const callsDefinition: ProtocolEntry = { protocol: calls, view: callsView, bytes: callsBytes, settings: callsSettings, invariants: callsInvariants, metrics: callsMetrics, charts: callsCharts, bugs: callsBugs };
+export const callsDefinition: ProtocolEntry = {
+  protocol: calls,
+  view: callsView,
+  bytes: callsBytes,
+  settings: callsSettings,
+  invariants: callsInvariants,
+  metrics: callsMetrics,
+  charts: callsCharts,
+  bugs: callsBugs,
+  limit: { nodes: 1_000 },
+};

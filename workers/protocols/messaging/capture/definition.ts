@@ -5,4 +5,14 @@ import { capture } from './protocol.ts';
 import { captureSettings } from './settings.ts';
 import { captureWaterfall } from './waterfall.ts';
 
-export const captureDefinition: ProtocolEntry = { protocol: capture, view: captureView, settings: captureSettings, invariants: [], metrics: [], charts: [captureWaterfall], bugs: [], bytes: captureBytes };
+export const captureDefinition: ProtocolEntry = {
+  protocol: capture,
+  view: captureView,
+  settings: captureSettings,
+  invariants: [],
+  metrics: [],
+  charts: [captureWaterfall],
+  bugs: [],
+  bytes: captureBytes,
+  limit: { nodes: 5_000 },
+};

@@ -8,4 +8,12 @@ import { dnsLooks } from './view.ts';
 
 const view: ProtocolView<State, Message> = { ...dnsLooks, project: ({ cache }) => ({ glyph: 'disc', numbers: { cached: cache.length } }), panels: () => [] };
 
-export const dnsDefinition: ProtocolEntry = { protocol: dns, view, settings: dnsSettings, invariants: [], metrics: [], bugs: [], bytes: dnsBytes };
+export const dnsDefinition: ProtocolEntry = {
+  protocol: dns, view,
+  settings: dnsSettings,
+  invariants: [],
+  metrics: [],
+  bugs: [],
+  bytes: dnsBytes,
+  limit: { nodes: 1_000 },
+};

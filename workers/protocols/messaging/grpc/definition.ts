@@ -6,4 +6,14 @@ import { grpcView } from './panels.ts';
 import { grpc } from './protocol.ts';
 import { grpcSettings } from './settings.ts';
 
-export const grpcDefinition: ProtocolEntry = { protocol: grpc, view: grpcView, settings: grpcSettings, invariants: grpcInvariants, metrics: grpcMetrics, charts: grpcCharts, bugs: grpcBugs, bytes: grpcStreamBytes };
+export const grpcDefinition: ProtocolEntry = {
+  protocol: grpc,
+  view: grpcView,
+  settings: grpcSettings,
+  invariants: grpcInvariants,
+  metrics: grpcMetrics,
+  charts: grpcCharts,
+  bugs: grpcBugs,
+  bytes: grpcStreamBytes,
+  limit: { nodes: 1_000 },
+};

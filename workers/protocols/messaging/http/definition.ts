@@ -6,4 +6,14 @@ import { httpView } from './panels.ts';
 import { http } from './protocol.ts';
 import { httpSettings } from './settings.ts';
 
-export const httpDefinition: ProtocolEntry = { protocol: http, view: httpView, settings: httpSettings, invariants: httpInvariants, metrics: httpMetrics, charts: httpCharts, bugs: httpBugs, bytes: httpBytes };
+export const httpDefinition: ProtocolEntry = {
+  protocol: http,
+  view: httpView,
+  settings: httpSettings,
+  invariants: httpInvariants,
+  metrics: httpMetrics,
+  charts: httpCharts,
+  bugs: httpBugs,
+  bytes: httpBytes,
+  limit: { nodes: 1_000 },
+};

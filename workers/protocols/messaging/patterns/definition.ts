@@ -19,4 +19,5 @@ export const patternsDefinition: ProtocolEntry = {
   bytes: patternsBytes,
   bugs: patternsBugs,
   placements: patternsPlacements,
+  limit: { nodes: 200 },
 };

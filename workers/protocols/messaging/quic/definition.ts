@@ -5,4 +5,13 @@ import { quicView } from './panels.ts';
 import { quic } from './protocol.ts';
 import { quicSettings } from './settings.ts';
 
-export const quicDefinition: ProtocolEntry = { protocol: quic, view: quicView, settings: quicSettings, invariants: quicInvariants, metrics: [], bugs: quicBugs, bytes: quicBytes };
+export const quicDefinition: ProtocolEntry = {
+  protocol: quic,
+  view: quicView,
+  settings: quicSettings,
+  invariants: quicInvariants,
+  metrics: [],
+  bugs: quicBugs,
+  bytes: quicBytes,
+  limit: { nodes: 1_000 },
+};

@@ -17,4 +17,5 @@ export const tcpDefinition: ProtocolEntry = {
   charts: tcpCharts,
   bytes: tcpBytes,
   bugs: tcpBugs,
+  limit: { nodes: 500 },
 };

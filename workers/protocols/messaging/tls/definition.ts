@@ -4,4 +4,13 @@ import { tlsView } from './panels.ts';
 import { tls } from './protocol.ts';
 import { tlsSettings } from './settings.ts';
 
-export const tlsDefinition: ProtocolEntry = { protocol: tls, view: tlsView, settings: tlsSettings, invariants: [], metrics: [], bugs: [], bytes: tlsBytes };
+export const tlsDefinition: ProtocolEntry = {
+  protocol: tls,
+  view: tlsView,
+  settings: tlsSettings,
+  invariants: [],
+  metrics: [],
+  bugs: [],
+  bytes: tlsBytes,
+  limit: { nodes: 1_000 },
+};

@@ -4,4 +4,13 @@ import { udpView } from './panels.ts';
 import { udp } from './protocol.ts';
 import { udpSettings } from './settings.ts';
 
-export const udpDefinition: ProtocolEntry = { protocol: udp, view: udpView, settings: udpSettings, invariants: [], metrics: [], bugs: [], bytes: discardBytes };
+export const udpDefinition: ProtocolEntry = {
+  protocol: udp,
+  view: udpView,
+  settings: udpSettings,
+  invariants: [],
+  metrics: [],
+  bugs: [],
+  bytes: discardBytes,
+  limit: { nodes: 1_000 },
+};

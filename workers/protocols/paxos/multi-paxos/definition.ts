@@ -19,4 +19,5 @@ export const multiPaxosDefinition: ProtocolEntry = {
   bytes: multiPaxosBytes,
   bugs: multiPaxosBugs,
   placements: [multiPaxosPlacement],
+  limit: { nodes: 100 },
 };

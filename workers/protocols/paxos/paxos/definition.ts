@@ -19,4 +19,5 @@ export const paxosDefinition: ProtocolEntry = {
   bytes: paxosBytes,
   bugs: paxosBugs,
   placements: [paxosPlacement],
+  limit: { nodes: 200 },
 };

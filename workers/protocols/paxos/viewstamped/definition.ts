@@ -19,4 +19,5 @@ export const viewstampedDefinition: ProtocolEntry = {
   bytes: viewstampedBytes,
   bugs: viewstampedBugs,
   placements: [viewstampedPlacement],
+  limit: { nodes: 100 },
 };

@@ -13,4 +13,5 @@ export const dijkstraDefinition: ProtocolEntry = {
   metrics: [],
   bugs: dijkstraBugs,
   placements: [dijkstraPlacement],
+  limit: { nodes: 1_000 },
 };

@@ -4,6 +4,7 @@ import { convergenceTime } from '../convergence.ts';
 import { distanceVectorBytes } from './bytes.ts';
 import { distanceCharts } from './charts.ts';
 import { distanceVectorBugs, distanceVectorInvariants } from './checks.ts';
+import { distanceVectorMemory } from './memory.ts';
 import { distanceVectorView } from './panels.ts';
 import { distanceVector } from './protocol.ts';
 import { distanceVectorPlacement } from './put.ts';
@@ -19,4 +20,5 @@ export const distanceVectorDefinition: ProtocolEntry = {
   bytes: distanceVectorBytes,
   placements: [distanceVectorPlacement],
   bugs: distanceVectorBugs,
+  limit: { nodes: 500, links: 1_000, memory: distanceVectorMemory },
 };

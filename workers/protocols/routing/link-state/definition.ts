@@ -19,4 +19,5 @@ export const linkStateDefinition: ProtocolEntry = {
   bytes: linkStateBytes,
   bugs: linkStateBugs,
   placements: [linkStatePlacement],
+  limit: { nodes: 1_000, links: 2_000 },
 };

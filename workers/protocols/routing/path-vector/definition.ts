@@ -3,6 +3,7 @@ import { exchangeConvergence } from '../convergence-track.ts';
 import { convergenceTime } from '../convergence.ts';
 import { pathVectorBytes } from './bytes.ts';
 import { pathVectorBugs, pathVectorInvariants, pathVectorMetrics } from './checks.ts';
+import { pathVectorMemory } from './memory.ts';
 import { pathVectorView } from './panels.ts';
 import { pathVector } from './protocol.ts';
 import { pathVectorPlacement } from './put.ts';
@@ -18,4 +19,5 @@ export const pathVectorDefinition: ProtocolEntry = {
   bytes: pathVectorBytes,
   placements: [pathVectorPlacement],
   bugs: pathVectorBugs,
+  limit: { nodes: 200, links: 400, memory: pathVectorMemory },
 };

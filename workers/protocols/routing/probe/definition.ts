@@ -15,4 +15,5 @@ export const probeDefinition: ProtocolEntry = {
   charts: probeCharts,
   bytes: discardBytes,
   bugs: [],
+  limit: { nodes: 1_000 },
 };

@@ -1,0 +1,11 @@
+import type { RouteMemory } from '../../../model/size-limit.ts';
+
+/** Each router keeps a route to every other one that is nearer than infinity. */
+export const distanceVectorMemory: RouteMemory = {
+  bytes: 250,
+  bytesPerLink: 10,
+  hops({ infinity, triggeredUpdates, triggeredWaitMax, updateInterval, updateJitter }, time, { cost, latency }) {
+    const wait = triggeredUpdates === true ? Number(triggeredWaitMax) : Number(updateInterval) + Number(updateJitter);
+    return Math.floor(Math.min((Number(infinity) - 1) / cost, time / Math.max(1, wait + latency)));
+  },
+};

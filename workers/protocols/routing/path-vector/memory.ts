@@ -1,0 +1,12 @@
+import type { RouteMemory } from '../../../model/size-limit.ts';
+
+/** Each network keeps a path to every other one, and what each neighbour has told it and been told. */
+export const pathVectorMemory: RouteMemory = {
+  bytes: 250,
+  bytesPerLink: 90,
+  hops({ origins, providers, rankings, advertisementInterval }, time, { latency }) {
+    // With few origins, or with policies, any number of routes may never be told.
+    if ([origins, providers, rankings].some((list) => Array.isArray(list) && list.length > 0)) return 0;
+    return Math.floor(time / Math.max(1, Number(advertisementInterval) + 3 * latency));
+  },
+};
