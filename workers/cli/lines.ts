@@ -8,7 +8,7 @@ export const LINE_MAX = 100_000_000;
 const CHUNK = 1 << 16;
 
 /** Pieces of a file; each is gone when the next one comes. */
-function* piecesOf(file: string): Generator<Uint8Array> {
+export function* piecesOf(file: string): Generator<Uint8Array> {
   const buffer = Buffer.allocUnsafe(CHUNK);
   const descriptor = openSync(file, 'r');
   try {

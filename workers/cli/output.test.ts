@@ -88,6 +88,14 @@ describe('an output', () => {
     expect([textOf(file), fs.statSync(file).mode, namesBeside(file)]).toEqual(['later', mode, ['out']]);
   });
 
+  test('is written in place where its folder is read-only', async () => {
+    const file = temporaryFile('tape', 'earlier');
+    fs.chmodSync(path.dirname(file), 0o555);
+    const { status } = await runRing('--tape', file);
+    fs.chmodSync(path.dirname(file), 0o755);
+    expect([status, textOf(file).trim().split('\n').length, namesBeside(file)]).toEqual([0, 11, ['tape']]);
+  });
+
   test.each(['earlier', 'new'])('goes through a symbolic link to the file %s, and the link stays', async (target) => {
     const link = linked(fs.symlinkSync, target, beside(temporaryFile('earlier', ''), 'link'));
     expect((await runRing('--tape', link)).status).toBe(0);

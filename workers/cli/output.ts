@@ -4,6 +4,7 @@ import * as fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { codeOf, inFile } from './input.ts';
+import { piecesOf } from './lines.ts';
 import { CommandError } from './terminal.ts';
 
 /** What `/dev/stdout` and its like lead to, on Linux and on macOS. */
@@ -48,6 +49,16 @@ function createDraft(destination: string, exists: boolean): { readonly draft: st
   }
 }
 
+/** Unlike `copyFile`, this sets no permissions, which only the owner of a file may do. */
+function copyInto(destination: string, draft: string): void {
+  const descriptor = fs.openSync(destination, 'w');
+  try {
+    for (const piece of piecesOf(draft)) fs.writeFileSync(descriptor, piece);
+  } finally {
+    fs.closeSync(descriptor);
+  }
+}
+
 /** Where the bytes of an output go. */
 type Sink = { readonly descriptor: number; commit(): void; close(): void };
 
@@ -70,7 +81,7 @@ function replacing(destination: string): Sink {
       } catch (error) {
         // A file in a read-only folder, or one that is mounted into a container, can be written but not replaced.
         if (!['EXDEV', 'EBUSY', 'EACCES', 'EPERM'].includes(codeOf(error))) throw error;
-        fs.copyFileSync(draft, destination);
+        copyInto(destination, draft);
       }
     },
     close() {

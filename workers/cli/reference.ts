@@ -33,7 +33,8 @@ An output (\`--tape\`, \`--pcapng\`, \`--har\`, \`--shiviz\`, \`--out\`) is chec
 written, or if it is an input or another output, under any name or link.
 
 A file is written under a temporary name in its folder and then renamed, so after a failure an earlier file is as it was. A symbolic link is
-followed and stays a link. \`/dev/stdout\`, \`/dev/null\` and pipes are written directly.
+followed and stays a link. \`/dev/stdout\`, \`/dev/null\` and pipes are written directly. A file that can be written but not replaced
+(its folder is read-only, or it is mounted by itself) is overwritten when the work is done.
 
 ## Progress and Ctrl+C
 
