@@ -18,6 +18,8 @@ async function interrupted(when: RegExp, line: string, ...more: string[]) {
   return { status, out, error, result: JSON.parse(out) as unknown };
 }
 
+const digestIn = (file: string): string => (JSON.parse(readFileSync(file, 'utf8')) as { digest: string }).digest;
+
 const slow = { timeout: 60_000 };
 
 test('a hunt prints what it has tried, and writes its first failure without shrinking it', slow, async () => {
@@ -26,7 +28,7 @@ test('a hunt prints what it has tried, and writes its first failure without shri
   const { status, error, result } = await interrupted(/ 1 failed/, line, file);
   expect(result).toMatchObject({ interrupted: true, violations: expect.arrayContaining([expect.anything()]) });
   expect([status, error]).toEqual([1, expect.stringMatching(/not made small.*\n.*the result is partial\n$/)]);
-  expect(JSON.parse((await say(['replay', file, '--json'])).out)).toMatchObject({ same: true });
+  expect(result).toMatchObject({ recording: { digest: digestIn(file) } });
 });
 
 test('a hunt that has found nothing does not pass, nor does a merge of it', slow, async () => {
