@@ -2,6 +2,7 @@ import { scaleLinear } from 'd3';
 import { useLayoutEffect, useRef, useState, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import type { ActivityRow } from '../../workers/model/chart.ts';
+import { joinNames } from '../../workers/model/names.ts';
 import { aheadBy } from '../charts/ahead.ts';
 import { useMeasures } from '../charts/measures.ts';
 import { widthOf } from '../charts/paper.ts';
@@ -99,7 +100,7 @@ const [SAYS, SAYS_SHORT] = [176, 132];
 const GAP = 24;
 
 /** Rows of one node are told apart by their names. */
-const keyOf = ({ node, name = '' }: ActivityRow): string => `${node} ${name}`;
+const keyOf = ({ node, name = '' }: ActivityRow): string => joinNames([node, name]);
 
 /** What still goes on at a time is certain up to there. */
 function knownUntil(span: ActivityRow['spans'][number], time: number): ActivityRow['spans'] {

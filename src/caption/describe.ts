@@ -60,7 +60,8 @@ type Said = Omit<Spoken, 'weight'>;
 
 /** What a protocol has written about one of its timers: `hello`, or `dead:LINK` for the one that watches a link. */
 export function timerLine({ node, process, timer }: { readonly node: NodeId | null; readonly process: string | null; readonly timer: string }, part: 'sentence' | 'next'): Line | null {
-  const [name = '', link = ''] = timer.split(':');
+  const [name = '', ...rest] = timer.split(':');
+  const link = rest.join(':');
   const key = `${process ?? ''}.timer.${name}.${part}`;
   return hasText(key) ? { key, args: { node, link } } : null;
 }

@@ -91,10 +91,9 @@ const CellView = memo(DrawnCell, (before, after) => {
 });
 
 function DrawnCell({ session, cell, end }: CellProps): ReactNode {
-  const label = useLabel();
   const names = sessionNames(session);
   const { node, nodes, style } = cell;
-  const value = typeof cell.value === 'string' ? label(cell.value) : (cell.value ?? '');
+  const value = cell.value ?? '';
   const named = node === undefined ? value : style === 'code' ? names.node(node) : names.long(node);
   const shown = nodes ? listText(nodes, names, String(value)) : named;
   const light = (id: NodeId | null): void => names.light?.(id);
@@ -146,13 +145,14 @@ function FieldsPanel({ panel }: Props<'fields'>): ReactNode {
   const text = useText();
   const label = useLabel();
   const names = useContext(NamesContext);
+  const said = (value: string | TextRef): string => (typeof value === 'string' ? value : text(value.key, value.args, names));
   return (
     <dl className="pairs">
       {panel.fields.map(({ name, was, value, nodes, hand }) => (
-        <div key={name}>
-          <dt className={hasText(name) ? 'words' : undefined}>{label(name)}</dt>
+        <div key={JSON.stringify(name)}>
+          <dt className={typeof name === 'string' && hasText(name) ? 'words' : undefined}>{typeof name === 'string' ? label(name) : said(name)}</dt>
           {was === undefined ? null : <dd className="note">{text('inspector.was', { value: was })}</dd>}
-          <dd className={hand ? 'value handtext' : 'value'}>{nodes ? listText(nodes, names, value) : label(value)}</dd>
+          <dd className={hand ? 'value handtext' : 'value'}>{nodes ? listText(nodes, names, said(value)) : said(value)}</dd>
         </div>
       ))}
     </dl>

@@ -13,7 +13,7 @@ type Props = { readonly session: Session; readonly frame: Frame; readonly packet
 /** Who sent a packet, where that plays a role: what it is now, its state and its log. */
 export function Sender({ session, frame, packet }: Props): ReactNode {
   const text = useText();
-  const id = senderOf(packet);
+  const id = senderOf(packet, (one) => frame.nodes.some(({ spec }) => spec.id === one));
   const node = frame.nodes.find(({ spec }) => spec.id === id);
   if (!node || !roleOf(node)) return null;
   const panels = frame.panels.filter((panel) => panel.node === id).flatMap((process) => process.panels.filter(({ kind }) => kind === 'fields' || kind === 'log'));

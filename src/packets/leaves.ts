@@ -1,4 +1,5 @@
 import type { Json } from '../../workers/model/json.ts';
+import { lookUp } from '../../workers/model/names.ts';
 
 /** A value in a message, with the way to it (`entries[0].term`), as it is written. */
 export type Leaf = { readonly path: string; readonly value: string };
@@ -16,7 +17,7 @@ export function leavesOf(message: Json, path = ''): readonly Leaf[] {
 export function changedBy(message: Json, typed: { readonly [path: string]: string }, path = ''): Json {
   if (Array.isArray(message)) return (message as readonly Json[]).map((one, at) => changedBy(one, typed, `${path}[${at}]`));
   if (typeof message === 'object' && message !== null) return Object.fromEntries(Object.entries(message).map(([name, value]) => [name, changedBy(value, typed, within(path, name))]));
-  const text = typed[path];
+  const text = lookUp(typed, path);
   if (text === undefined || typeof message === 'string') return text ?? message;
   if (typeof message === 'boolean') return text === 'true' ? true : text === 'false' ? false : text;
   return text.trim() === '' || Number.isNaN(Number(text)) ? text : Number(text);

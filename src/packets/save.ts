@@ -1,4 +1,5 @@
 import type { CaptureForm, PacketRow } from '../../workers/contract.ts';
+import { csvOf, type CsvCell } from '../../workers/model/csv.ts';
 import { SECOND } from '../../workers/model/time.ts';
 import type { NodeId } from '../../workers/model/topology.ts';
 import { sessionNames } from '../i18n/session-names.ts';
@@ -23,7 +24,8 @@ export async function saveCapture({ simulator, store }: Session, form: CaptureFo
   if (!read.ok) store.setState({ problem: { key: 'packets.for-others', args: {}, because: read.problem } });
 }
 
-const quoted = (value: string | number): string => (typeof value === 'number' ? String(value) : `"${value.replaceAll('"', '""')}"`);
+/** The worker tells the values of fields as texts. */
+const fieldCell = (value = ''): CsvCell => (/^-?\d/.test(value) && String(Number(value)) === value ? Number(value) : value);
 
 /** All packets that the filter shows, as a table with these columns (RFC 4180). */
 export async function saveTable(session: Session, filter: string, columns: readonly string[], signal: AbortSignal): Promise<void> {
@@ -31,7 +33,7 @@ export async function saveTable(session: Session, filter: string, columns: reado
   const names = sessionNames(session);
   const { info, branch } = store.getState();
   const fields = fieldsOf(columns);
-  const lines: (readonly (string | number)[])[] = [columns.flatMap((column) => (isOwn(column) ? heads[column] : [column]))];
+  const lines: (readonly CsvCell[])[] = [columns.flatMap((column) => (isOwn(column) ? heads[column] : [column]))];
   for (let first = 0, all = 1; first < all; ) {
     const answer = await simulator.packets(info.run, branch, filter, first, fields);
     if (signal.aborted) return;
@@ -39,11 +41,11 @@ export async function saveTable(session: Session, filter: string, columns: reado
     const { rows, events, addresses } = answer.value;
     const ips = new Map(addresses.map(({ node, ip }) => [node, ip]));
     const endOf = (node: NodeId): readonly string[] => [names.node(node), ips.get(node) ?? ''];
-    lines.push(...rows.map((row) => columns.flatMap((column) => (isOwn(column) ? cellsOf(column, row, endOf) : [row.values?.[fields.indexOf(column)] ?? '']))));
+    lines.push(...rows.map((row) => columns.flatMap((column) => (isOwn(column) ? cellsOf(column, row, endOf) : [fieldCell(row.values?.[fields.indexOf(column)])]))));
     all = events.length;
     first += rows.length;
   }
-  download(new Blob([[...lines.map((line) => line.map(quoted).join(',')), ''].join('\r\n')], { type: 'text/csv' }), `${info.scenario.id}.csv`);
+  download(new Blob([csvOf(lines)], { type: 'text/csv' }), `${info.scenario.id}.csv`);
 }
 
 const heads: { readonly [Column in OwnColumn]: readonly string[] } = {
@@ -56,7 +58,7 @@ const heads: { readonly [Column in OwnColumn]: readonly string[] } = {
   info: ['Info'],
 };
 
-function cellsOf(column: OwnColumn, { number, time, from, to, process, protocol, length, message }: PacketRow, endOf: (node: NodeId) => readonly string[]): readonly (string | number)[] {
+function cellsOf(column: OwnColumn, { number, time, from, to, process, protocol, length, message }: PacketRow, endOf: (node: NodeId) => readonly string[]): readonly CsvCell[] {
   switch (column) {
     case 'number':
       return [number];

@@ -30,8 +30,11 @@ export function plainColour(colour: string): string {
   return plain;
 }
 
+/** What no XML document may hold, however it is written (XML 1.0, section 2.2). */
+const forbidden = /(?![\t\n\r])[\p{Cc}\p{Surrogate}\ufffe\uffff]/gu;
+
 export function escaped(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
+  return text.replace(forbidden, '\ufffd').replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 }
 
 function attribute(name: string, value: string | number): string {
@@ -89,14 +92,15 @@ export class Drawing {
     if (!parentElement || data.trim() === '') return '';
     const range = document.createRange();
     const lines: { text: string; left: number; bottom: number; height: number }[] = [];
-    for (let at = 0; at < data.length; at++) {
-      range.setStart(node, at);
-      range.setEnd(node, at + 1);
+    // An emoji, or a letter with its accent, has several code units and one box.
+    for (const { segment, index } of new Intl.Segmenter().segment(data)) {
+      range.setStart(node, index);
+      range.setEnd(node, index + segment.length);
       const [box] = range.getClientRects();
       if (!box || box.width === 0) continue;
       const line = lines.at(-1);
-      if (line && Math.abs(line.bottom - box.bottom) < box.height / 2) line.text += data[at]!;
-      else lines.push({ text: data[at]!, left: box.left, bottom: box.bottom, height: box.height });
+      if (line && Math.abs(line.bottom - box.bottom) < box.height / 2) line.text += segment;
+      else lines.push({ text: segment, left: box.left, bottom: box.bottom, height: box.height });
     }
     const { color, fontFamily, fontSize, fontWeight } = getComputedStyle(parentElement);
     const font = `${attribute('fill', plainColour(color))}${attribute('font-family', fontFamily)}${attribute('font-size', fontSize)}${attribute('font-weight', fontWeight)}`;

@@ -354,8 +354,9 @@ export class OpenSession implements Session {
     if (selection?.kind === 'node') return selection.id;
     if (story && selection?.kind !== 'packet') return info.scenario.opening.select ?? null;
     if (selection?.kind !== 'packet') return null;
-    const sender = senderOf(selection.id);
-    const at = this.player.frame()?.nodes.find(({ spec }) => spec.id === sender);
+    const nodes = this.player.frame()?.nodes ?? [];
+    const sender = senderOf(selection.id, (id) => nodes.some(({ spec }) => spec.id === id));
+    const at = nodes.find(({ spec }) => spec.id === sender);
     return at?.processes.some(({ view }) => view.role !== undefined) ? sender : null;
   }
 }

@@ -2,6 +2,7 @@
  * The way from an effect to its cause. An event names the one that set it off; what that does not say is why something did *not*
  * happen. A timer expires because nothing came that would have ended the wait, and that did not come because it was lost.
  */
+import { joinNames } from '../model/names.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Missing } from '../model/invariant.ts';
 import type { Facts, Loss } from './facts.ts';
@@ -55,7 +56,7 @@ export function wayBack(facts: Facts, event: number): readonly number[] {
     }
     if (at === null) break;
     const { kind, name, node, process } = facts.actionOf(at);
-    const timer = kind === 'timer' && !first ? `${node} ${process} ${name}` : null;
+    const timer = kind === 'timer' && !first ? joinNames([node, process, name].map(String)) : null;
     const known = timer === null ? undefined : timers.get(timer);
     if (known !== undefined) return way.slice(0, known);
     if (timer !== null) timers.set(timer, way.length + 1);

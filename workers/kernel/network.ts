@@ -85,7 +85,7 @@ export function transmit(world: World, key: Words, packet: Packet, way: Way, exi
     drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.duplication, side, way.hops, 0)) < parameters.duplication;
   depart(world, key, packet, twice ? { ...way, copies: way.copies + 1 } : way, exit, flight, packetKey);
   if (twice) {
-    const copy = copyOf(packet, way.copies + 1);
+    const copy = copyOf(world, packet, way.copies + 1);
     depart(world, key, copy, { ...way, copies: 0 }, exit, flight, packetKey);
     effects.push({ kind: 'flight', packet: copy.id, process: packet.process, to, bytes: packet.bytes, message: packet.message, flight });
   }
@@ -113,8 +113,11 @@ export function trafficOf({ carried }: LinkRecord): readonly [Traffic, Traffic] 
 }
 
 /** The `number`-th copy of a packet: a name of its own, the same content. Copies can be copied by hand. */
-export function copyOf(packet: Packet, number: number): Packet {
-  return { ...packet, id: `${packet.id}.${number}`, copy: Math.imul(packet.copy, 31) + number };
+export function copyOf({ nodeIndices }: World, packet: Packet, number: number): Packet {
+  // Beside a node `a.1`, a copy of the first packet of `a` is `a.1.0.1`: `a.1.1` is that node's own packet.
+  let stem = packet.id;
+  while (nodeIndices.has(stem)) stem += '.0';
+  return { ...packet, id: `${stem}.${number}`, copy: Math.imul(packet.copy, 31) + number };
 }
 
 /** Sends one packet on its flight, with its own draw of whether and where it is lost. */

@@ -95,7 +95,7 @@ export function duplicate(world: World, packet: PacketId, by: string): Effect | 
   if (!found) return null;
   const copies = found.transit.copies + 1;
   replace(world, found.entry, transitWith(found.transit, { copies }));
-  const transit = staged(world, transitWith(found.transit, { packet: copyOf(found.transit.packet, copies), copies: 0, sent: world.event }));
+  const transit = staged(world, transitWith(found.transit, { packet: copyOf(world, found.transit.packet, copies), copies: 0, sent: world.event }));
   schedule(world, stageTime(world, transit), transit, world.event, transit.packet.background, by);
   return flightEffect(world, transit);
 }

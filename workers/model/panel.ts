@@ -14,6 +14,16 @@ export type Cell = {
   readonly style?: 'was' | 'strong' | 'code' | 'muted';
 };
 
+export type Field = {
+  /** The key of a text, or an identifier of the protocol. */
+  readonly name: string | TextRef;
+  readonly was?: string;
+  /** A string is shown as it is, like that of a cell: it may be a name that somebody has given. */
+  readonly value: string | TextRef;
+  readonly nodes?: NodeList;
+  readonly hand?: boolean;
+};
+
 /** What the inspector shows of a process. The vocabulary is closed: a new kind is one member here and one file there. */
 export type Panel =
   | {
@@ -40,7 +50,7 @@ export type Panel =
       readonly id: string;
       readonly title: TextRef;
       readonly aside?: TextRef;
-      readonly fields: readonly { readonly name: string; readonly was?: string; readonly value: string; readonly nodes?: NodeList; readonly hand?: boolean }[];
+      readonly fields: readonly Field[];
     }
   | {
       /** A replicated log, newest entry first; a line is drawn above the newest committed entry. */

@@ -5,6 +5,7 @@
 import type { Live } from './control.ts';
 import type { NoteArgs } from './event.ts';
 import type { Json, JsonObject } from './json.ts';
+import { splitNames } from './names.ts';
 import { shown } from './shown.ts';
 import type { Nanoseconds } from './time.ts';
 import type { NodeId } from './topology.ts';
@@ -22,7 +23,7 @@ export type Range = {
   readonly prime?: true;
   /** For type 'text': the values allowed. */
   readonly choices?: readonly string[];
-  /** For type 'text': it names two nodes or more, with this between them. */
+  /** For type 'text': it names two nodes or more, with this character between them (`joinNames`). */
   readonly between?: string;
 };
 
@@ -150,11 +151,11 @@ function misfitOfOne(range: Range, value: Json, name: string, nodes: Nodes): Mis
 /** The nodes that a value of a setting names. */
 export function namedBy(setting: Setting, value: string): readonly NodeId[] {
   if (setting.type === 'node') return [value];
-  return setting.type === 'text' && setting.between !== undefined ? value.split(setting.between) : [];
+  return setting.type === 'text' && setting.between !== undefined ? splitNames(value, setting.between) : [];
 }
 
 function misfitOfNames(value: string, between: string, name: string, nodes: Nodes): Misfit | null {
-  const names = value.split(between);
+  const names = splitNames(value, between);
   if (names.length < 2) return { key: 'settings.between', args: { name, found: shown(value), between: shown(between) } };
   const stranger = nodes && names.find((one) => !nodes.has(one));
   return typeof stranger === 'string' ? { key: 'settings.node', args: { name, found: shown(stranger) }, slip: { word: stranger, known: nodes! } } : null;

@@ -12,13 +12,14 @@ import { valuesOf } from '../wire/field.ts';
 import { bytesOf } from '../wire/kinds/utf8.ts';
 import type { FileWriter } from './file-writer.ts';
 import { Framer, type Frame } from './framer.ts';
+import { HostNames } from './host-names.ts';
 import { headerLayers, payloadLayers } from './layers.ts';
 import { ETHERNET } from './pcapng.ts';
 
 /** Sees packets as their clients do: requests when they leave, responses when they arrive. */
 export class Archive implements FileWriter {
   readonly #framer: Framer;
-  readonly #labels: ReadonlyMap<string, string>;
+  readonly #labels: HostNames;
   readonly #streams = new Streams();
   readonly #exchanges = new Exchanges();
   /** What servers have sent. */
@@ -26,7 +27,7 @@ export class Archive implements FileWriter {
 
   constructor(scenario: Scenario, registry: Registry) {
     this.#framer = new Framer(scenario, registry, true);
-    this.#labels = new Map(scenario.topology.nodes.map(({ id, name, label }) => [id, name ?? label]));
+    this.#labels = new HostNames(scenario.topology.nodes.map(({ id, name, label }) => ({ id, label: name ?? label })));
   }
 
   begin(): Iterable<Uint8Array> {
@@ -93,12 +94,12 @@ function responseOf(response: HttpMessage): JsonObject {
 }
 
 /** The run begins with the year 1970. What is left of a millisecond counts as having been held up. */
-function entryOf({ client, server, request, response, sent, connect, first, last }: Exchange, labels: ReadonlyMap<string, string>): JsonObject {
+function entryOf({ client, server, request, response, sent, connect, first, last }: Exchange, labels: HostNames): JsonObject {
   const begun = milliseconds(sent - (connect ?? 0));
   const started = Math.floor(begun);
   const [blocked, connecting] = [begun - started, milliseconds(connect ?? 0)];
   const [wait, receive] = first === null ? [0, 0] : [milliseconds(first - sent), milliseconds((last ?? first) - first)];
-  const [from, to] = [labels.get(client) ?? client, labels.get(server) ?? server];
+  const [from, to] = [labels.of(client), labels.of(server)];
   return {
     startedDateTime: new Date(started).toISOString(),
     time: blocked + connecting + wait + receive,

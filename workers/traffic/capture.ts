@@ -14,6 +14,7 @@ import { Archive } from './archive.ts';
 import { ClockLog } from './clock-log.ts';
 import type { FileWriter } from './file-writer.ts';
 import { Framer, type Frame } from './framer.ts';
+import { HostNames } from './host-names.ts';
 import { ETHERNET, interfaceBlock, namesBlock, packetBlock, sectionBlock } from './pcapng.ts';
 
 /** Events between two pauses. */
@@ -37,7 +38,9 @@ export class Capture implements FileWriter {
 
   constructor({ scenario, registry, interventions }: Saved) {
     this.#framer = new Framer(scenario, registry);
-    this.#nodes = scenario.topology.nodes.map(({ id, label }) => [this.#framer.addresses.ipOf(id), label]);
+    // A zero would end the name of an address.
+    const names = new HostNames(scenario.topology.nodes, (name) => name.replaceAll('\0', '_'));
+    this.#nodes = scenario.topology.nodes.map(({ id }) => [this.#framer.addresses.ipOf(id), names.of(id)]);
     this.#links = scenario.topology.links.map(({ id }) => id);
     this.#title = scenario.text.en.title;
     this.#alteredUntil = lastAlterations(interventions);

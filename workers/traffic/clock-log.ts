@@ -6,6 +6,7 @@ import type { NodeId } from '../model/topology.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { bytesOf } from '../wire/kinds/utf8.ts';
 import type { FileWriter } from './file-writer.ts';
+import { HostNames } from './host-names.ts';
 
 type Clock = ReadonlyMap<string, number>;
 
@@ -16,17 +17,11 @@ export class ClockLog implements FileWriter {
   readonly #clocks = new Map<NodeId, Clock>();
   /** What the sender of each packet knew. */
   readonly #sent = new Map<PacketId, Clock>();
-  readonly #names: ReadonlyMap<NodeId, string>;
+  readonly #names: HostNames;
 
   constructor({ topology }: Scenario) {
-    this.#names = new Map(topology.nodes.map(({ id, label }) => [id, label]));
-  }
-
-  /** The label, where it tells a node from all others; a space would end it. */
-  #hostOf(node: NodeId): string {
-    const label = this.#names.get(node) ?? node;
-    const isAlone = [...this.#names.values()].filter((other) => other === label).length < 2;
-    return (isAlone ? label : node).replaceAll(/\s+/g, '_');
+    // A space would end the name of a host.
+    this.#names = new HostNames(topology.nodes, (name) => name.replaceAll(/\s+/g, '_'));
   }
 
   begin(): Iterable<Uint8Array> {
@@ -39,13 +34,13 @@ export class ClockLog implements FileWriter {
     // Whoever passes a packet on does not read it.
     const sent = input.kind === 'hop' ? [] : effects.flatMap((effect) => (effect.kind === 'send' && effect.to !== node ? [effect] : []));
     if (node === null || (!received && sent.length === 0)) return [];
-    const host = this.#hostOf(node);
+    const host = this.#names.of(node);
     const clock = new Map(this.#clocks.get(node));
     for (const [other, count] of received ?? []) clock.set(other, Math.max(count, clock.get(other) ?? 0));
     clock.set(host, (clock.get(host) ?? 0) + 1);
     this.#clocks.set(node, clock);
     for (const { packet } of sent) this.#sent.set(packet, clock);
-    const says = sent.length > 0 ? told(sent.map(({ message, to }) => [nameOf(message, process), this.#hostOf(to)])) : input.kind === 'receive' ? `receives ${nameOf(input.message, process)} from ${this.#hostOf(input.from)}` : '';
+    const says = sent.length > 0 ? told(sent.map(({ message, to }) => [nameOf(message, process), this.#names.of(to)])) : input.kind === 'receive' ? `receives ${nameOf(input.message, process)} from ${this.#names.of(input.from)}` : '';
     return [bytesOf(`${host} ${JSON.stringify(Object.fromEntries(clock))}\n${says}\n`)];
   }
 

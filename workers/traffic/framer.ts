@@ -2,7 +2,8 @@
 import { carriedIn, type CapturedBytes, type MessageBytes, type StreamBytes } from '../model/bytes.ts';
 import type { Effect, TapeEvent } from '../model/event.ts';
 import type { Json, JsonObject } from '../model/json.ts';
-import { senderOf, type PacketId, type Parcel } from '../model/packet.ts';
+import { joinNames } from '../model/names.ts';
+import { originalOf, senderOf, type PacketId, type Parcel } from '../model/packet.ts';
 import type { ProtocolEntry, Registry } from '../model/protocol.ts';
 import { defaultsOf } from '../model/setting.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -195,7 +196,7 @@ export class Framer {
   /** The frame of a copy, when it is made. Its name is that of its original with one more number. */
   #copy({ event, time, input }: TapeEvent, packet: PacketId): readonly Frame[] {
     const isMade = input.kind !== 'intervention' || input.intervention.do.kind === 'duplicate';
-    const original = isMade ? this.#underway.get(packet.slice(0, packet.lastIndexOf('.'))) : undefined;
+    const original = isMade ? this.#underway.get(originalOf(packet)) : undefined;
     if (!original) return [];
     const frame: Frame = { ...original.frame, event, time, packet, copied: true };
     this.#underway.set(packet, { ...original, send: { ...original.send, packet }, frame });
@@ -208,7 +209,11 @@ export class Framer {
     const isGroup = ethernet.dst !== '';
     const here = { src: this.addresses.macOf(from), dst: isGroup ? ethernet.dst : this.addresses.macOf(next) };
     const bytes = frameOf({ ...envelope, ethernet: here, ip: { ...ip, ttl: isGroup ? 1 : ttl } }, content);
-    return { event, time, packet, process, message, from: senderOf(packet), to, link, bytes, length: content.length < SNAP_LENGTH ? bytes.length : whole, isChecked: isChecked && content.length < SNAP_LENGTH, payload, captured: null };
+    return { event, time, packet, process, message, from: this.#senderOf(packet), to, link, bytes, length: content.length < SNAP_LENGTH ? bytes.length : whole, isChecked: isChecked && content.length < SNAP_LENGTH, payload, captured: null };
+  }
+
+  #senderOf(packet: PacketId): NodeId {
+    return senderOf(packet, (id) => this.addresses.numberOf(id) > 0);
   }
 
   /** The connection on which a message travels, and who of its ends says it. */
@@ -216,7 +221,7 @@ export class Framer {
     const { node, process } = event;
     const sender = bytes.isAnswer?.(send.message) ? 'server' : 'client';
     const [client, server] = sender === 'client' ? [node!, send.to] : [send.to, node!];
-    const key = `${process} ${client} ${server}`;
+    const key = joinNames([process!, client, server]);
     const known = this.#connections.get(key);
     if (known) return { connection: known, sender, openings: [] };
     // Several processes of a node may speak with the same server.
@@ -261,7 +266,7 @@ export class Framer {
     const { header } = this.#entries.get(event.process!)!.protocol;
     return {
       ethernet: { src: '', dst: group === undefined ? '' : groupMac(group) },
-      ip: { src: this.addresses.ipOf(event.node!), dst: group ?? this.addresses.ipOf(to), id: numberOf(packet), ttl: this.#ttl, protocol },
+      ip: { src: this.addresses.ipOf(event.node!), dst: group ?? this.addresses.ipOf(to), id: numberOf(packet, this.#senderOf(packet)), ttl: this.#ttl, protocol },
       transport,
       isChecked: header - lower === ETHERNET_CHECKSUM,
     };
@@ -303,9 +308,9 @@ export class Framer {
   /** A segment of a connection that the run itself has opened: what it carries was written before. */
   #segment(event: TapeEvent, { packet, to, message }: Send, bytes: StreamBytes<Json>): Sent {
     const node = event.node!;
-    const stamps = { tsval: stampOf(event.time), tsecr: this.#echoes.get(`${node} ${to}`) ?? 0 };
+    const stamps = { tsval: stampOf(event.time), tsecr: this.#echoes.get(joinNames([node, to])) ?? 0 };
     const envelopeOf = (said: Json): Envelope => this.#envelope(event, packet, to, TCP, this.#withPorts(bytes.header(said, stamps), event.process!, bytes.port), LOWER);
-    const arrived = (): void => void this.#echoes.set(`${to} ${node}`, stamps.tsval);
+    const arrived = (): void => void this.#echoes.set(joinNames([to, node]), stamps.tsval);
     const rewrite = (said: Json): Contents => {
       // A header that has no room for what a person has put in stays as it was.
       const envelope = envelopeOf(said);
@@ -316,6 +321,6 @@ export class Framer {
 }
 
 /** Which packet of its sender it is: the identification of IP has 16 bits of it. */
-function numberOf(packet: PacketId): number {
-  return Number(/\.(\d+)/.exec(packet.slice(senderOf(packet).length))?.[1] ?? 0) % 0x1_0000;
+function numberOf(packet: PacketId, sender: NodeId): number {
+  return Number(/\.(\d+)/.exec(packet.slice(sender.length))?.[1] ?? 0) % 0x1_0000;
 }

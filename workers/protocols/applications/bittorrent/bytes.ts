@@ -33,6 +33,6 @@ export const bittorrentBytes: MessageBytes<Message, State, Config> = {
   format: 'bittorrent',
   fields(message, { config, from }) {
     if (message.kind !== 'Handshake') return { msg_type: kinds.indexOf(message.kind), ...bodyOf(message) };
-    return { protocol_name: 'BitTorrent protocol', reserved: '00'.repeat(8), info_hash: infoHash(config), peer_id: `-NS0001-${from}`.slice(0, 20).padEnd(20, '-') };
+    return { protocol_name: 'BitTorrent protocol', reserved: '00'.repeat(8), info_hash: infoHash(config), peer_id: `-NS0001-${from.replace(/[^ -~]/g, '?')}`.slice(0, 20).padEnd(20, '-') };
   },
 };

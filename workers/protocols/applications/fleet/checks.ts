@@ -1,6 +1,7 @@
 /** What must hold between gateways and their log, and which alarms came late. */
 import type { NoteArgs } from '../../../model/event.ts';
 import type { Invariant, Metric } from '../../../model/invariant.ts';
+import { lookUp } from '../../../model/names.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { notesOf } from '../../notes.ts';
 import type { State } from './state.ts';
@@ -37,7 +38,7 @@ const once: Invariant = {
   step(value, event, _look, broken) {
     let known = value as { readonly [gateway: string]: readonly number[] };
     for (const { node, from, number } of notesOf(event, 'fleet.store')) {
-      const numbers = known[String(from)] ?? [];
+      const numbers = lookUp(known, String(from)) ?? [];
       if (numbers.includes(Number(number))) broken({ node: String(node), from: String(from), number: Number(number) });
       known = { ...known, [String(from)]: [...numbers, Number(number)].slice(-REMEMBERED) };
     }
@@ -55,7 +56,7 @@ const kept: Invariant = {
     const gateway = node === null ? undefined : (look.state(node, 'fleet') as State | undefined);
     if (node === null || gateway?.role !== 'gateway') return value;
     const log = look.nodes.map((other) => look.state(other, 'fleet') as State | undefined).find((state) => state?.role === 'log');
-    const written = log?.role === 'log' ? (log.from[node]?.readings ?? 0) : null;
+    const written = log?.role === 'log' ? (lookUp(log.from, node)?.readings ?? 0) : null;
     if (written !== null && gateway.stored > written) broken({ node, count: gateway.stored - written });
     return value;
   },

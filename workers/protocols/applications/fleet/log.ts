@@ -1,4 +1,5 @@
 /** The log: it writes down each batch once, and answers. */
+import { lookUp } from '../../../model/names.ts';
 import { millisecondsOf } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { LogState, Message, Process } from './state.ts';
@@ -12,7 +13,7 @@ export function startLog(disk: LogState | undefined): LogState {
 
 export function store(self: Process, state: LogState, gateway: NodeId, { number, readings, alarms }: Extract<Message, { kind: 'Batch' }>): LogState {
   self.send(gateway, { kind: 'Stored', number });
-  const known = state.from[gateway] ?? { readings: 0, numbers: [] };
+  const known = lookUp(state.from, gateway) ?? { readings: 0, numbers: [] };
   if (known.numbers.includes(number) && !self.bug('batch-twice')) return state;
   const next: LogState = {
     ...state,

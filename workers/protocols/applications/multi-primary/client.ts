@@ -25,7 +25,7 @@ export function change(self: Process, state: ClientState, from: NodeId, { number
   const { asked } = state;
   if (asked?.item !== '' || number !== state.number) return state;
   const found = itemsOf({ versions });
-  const own = found.filter((item) => item.startsWith(`${self.id} `));
+  const own = found.filter((item) => item.slice(0, item.lastIndexOf(' ')) === self.id);
   const removes = own.length >= self.config.items;
   const item = removes ? own[0]! : `${self.id} ${number}`;
   if (self.config.resolution === 'set') self.send(from, removes ? { kind: 'Remove', number, context, item } : { kind: 'Add', number, item });

@@ -1,4 +1,5 @@
 /** A primary: it takes changes by itself, tells the others, and reconciles what comes from them. */
+import { lookUp } from '../../../model/names.ts';
 import { millisecondsOf } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { Cart, Clock, Process, Received, ServerDisk, ServerState, Version } from './state.ts';
@@ -38,7 +39,7 @@ function changeOf(self: Process, { versions }: Cart, message: Received<'Put' | '
 
 export function write(self: Process, state: ServerState, client: NodeId, message: Received<'Put' | 'Add' | 'Remove'>): ServerState {
   const { number } = message;
-  if ((state.done[client] ?? 0) >= number) {
+  if ((lookUp(state.done, client) ?? 0) >= number) {
     self.send(client, { kind: 'Saved', number });
     return state;
   }

@@ -1,6 +1,7 @@
 /** How long reads and writes take, how long the logs are, and all logs side by side: what a former primary had to delete stays struck where it stood. */
 import type { ChartFold, LogCell, LogRow } from '../../../model/chart.ts';
 import type { NoteArgs } from '../../../model/event.ts';
+import { lookUp } from '../../../model/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { withPoint, type Curve } from '../../curves.ts';
@@ -126,7 +127,7 @@ export const replicationCharts: readonly ChartFold[] = [
       });
       const last = Math.max(0, ...servers.map(({ state }) => state.log.length));
       const primaries = servers.filter(({ state }) => state.role === 'primary').sort((a, b) => b.state.timeline - a.state.timeline);
-      return { charts: [], warnings: [], logs: servers.map(({ node, state }) => rowOf(node, state, primaries[0]?.state, last, (value as Deleted)[node] ?? [])) };
+      return { charts: [], warnings: [], logs: servers.map(({ node, state }) => rowOf(node, state, primaries[0]?.state, last, lookUp(value as Deleted, node) ?? [])) };
     },
   },
 ];

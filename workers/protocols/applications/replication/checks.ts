@@ -1,6 +1,7 @@
 /** What must hold of replicated databases, what they lose where nothing is promised, and what is measured. */
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
+import { lookUp } from '../../../model/names.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { counter, notesIn } from '../../notes.ts';
@@ -93,7 +94,7 @@ const ownWrites: Invariant = {
       if (key === 'replication.write') written = { ...written, [String(args['client'])]: event.event };
       if (key !== 'replication.stale') continue;
       const { node, from, number, value: read, own } = args;
-      const last = written[String(node)];
+      const last = lookUp(written, String(node));
       broken({ node: String(node), from: String(from), number: Number(number), value: Number(read) }, { ...(last !== undefined && { missing: { node: String(from), from: last } }), ...(own !== true && { allowed: true }) });
     }
     return written;
@@ -111,7 +112,7 @@ const inTime: Invariant = {
     for (const { key, args } of notesIn(event)) {
       const { node, number, took, deadline, form } = args;
       if (key === 'replication.ask') asked = { ...asked, [String(node)]: event.event };
-      const from = asked[String(node)];
+      const from = lookUp(asked, String(node));
       if (form === 'late') broken({ node: String(node), number: Number(number), took: Number(took), deadline: Number(deadline) }, { allowed: true, ...(from !== undefined && { missing: { node: String(node), from } }) });
     }
     return asked;

@@ -1,4 +1,5 @@
 /** A replica: it follows the primary's log, applies it, and answers reads. It may have to take the primary's place, or has lost its own. */
+import { lookUp } from '../../../model/names.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { append, commonWith, cutAfter, placeOf, slice } from './log.ts';
 import { keepAlive } from './primary.ts';
@@ -109,7 +110,7 @@ export function read(self: Process, state: ServerState, client: NodeId, { number
 }
 
 function answer(self: Process, { rows, log, applied }: ServerState, { client, number }: Reading): void {
-  self.send(client, { kind: 'Row', number, value: rows[client] ?? 0, timeline: placeOf(log, applied).timeline });
+  self.send(client, { kind: 'Row', number, value: lookUp(rows, client) ?? 0, timeline: placeOf(log, applied).timeline });
 }
 
 /** The monitor replaces the primary: nobody listens to the old one any more, and says how much of its log he has. */

@@ -1,6 +1,7 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
 import type { NoteArgs } from '../../../model/event.ts';
 import type { Invariant, Look } from '../../../model/invariant.ts';
+import { joinNames, splitNames } from '../../../model/names.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../model/table.ts';
 import { notesOf } from '../../notes.ts';
@@ -81,15 +82,15 @@ const outlierEjected: Invariant = {
   step(value, event, look, broken) {
     let streaks = value as Streaks;
     const set = ({ node, target }: NoteArgs, streak: number): void => {
-      streaks = tableSet(streaks, `${String(node)} ${String(target)}`, streak);
+      streaks = tableSet(streaks, joinNames([String(node), String(target)]), streak);
     };
     // Who starts anew has counted nothing.
-    if (event.input.kind === 'start') for (const name of tableKeys(streaks).filter((key) => key.startsWith(`${event.node} `))) streaks = tableRemove(streaks, name);
+    if (event.input.kind === 'start') for (const name of tableKeys(streaks).filter((key) => splitNames(key)[0] === event.node)) streaks = tableRemove(streaks, name);
     if (streaks.size > 0) for (const args of notesOf(event, 'balance.reply')) if (args['status'] === 200) set(args, 0);
     const decided = [...notesOf(event, 'balance.eject'), ...notesOf(event, 'balance.spare')];
     for (const args of notesOf(event, 'balance.bad')) {
       const { node = null, target = null } = args;
-      const errors = (tableGet(streaks, `${String(node)} ${String(target)}`) ?? 0) + 1;
+      const errors = (tableGet(streaks, joinNames([String(node), String(target)])) ?? 0) + 1;
       set(args, errors);
       const limit = Number(args['limit']);
       const isDecided = decided.some((other) => other['target'] === target) || isOut(look, String(node), String(target));

@@ -15,7 +15,7 @@ function after(id: PolicyId, choices: number): readonly string[] {
   let memory = policy.initial(candidates.length);
   for (let request = 1; request <= choices; request++) memory = policy.pick(memory, candidates, { client: 'C1', request, attempt: 1, key: 'C1', now: 0 }, () => 0, settings).state;
   const servers = candidates.map(({ index }) => knowsNothing({ servers: candidates.map(({ server }) => server), weights }, index));
-  return memoryFields({ policy: id, memory, servers, open: [0, 1, 2], isEased: false }).map(({ name, value, nodes = [] }) => `${name}: ${[...nodes.map(({ node, value: own }) => (own === undefined ? node : `${node} ${own}`)), value].join(', ').replace(/, $/, '')}`);
+  return memoryFields({ policy: id, memory, servers, open: [0, 1, 2], isEased: false }).map(({ name, value, nodes = [] }) => `${name as string}: ${[...nodes.map(({ node, value: own }) => (own === undefined ? node : `${node} ${own}`)), value as string].join(', ').replace(/, $/, '')}`);
 }
 
 test.each([

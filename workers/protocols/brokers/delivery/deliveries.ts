@@ -1,5 +1,6 @@
 /** What is done with each message, on one clock: where it waits, who has it, who works on it, and how that ends. */
 import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
+import { joinNames } from '../../../model/names.ts';
 import { tableValues } from '../../../model/table.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
 import type { TextRef } from '../../../model/view.ts';
@@ -51,7 +52,7 @@ function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Severa
 function rowOf(copy: Copy, several: Several): ActivityRow {
   const { origin, number, attempts, lost } = copy;
   const failed = attempts.flatMap(({ end, until, node }) => (until !== null && (end === 'returned' || end === 'crashed') ? [{ kind: 'lost', at: until, text: node } as const] : []));
-  return { node: `${origin} ${copy.group}`, name: several.origins ? `${origin} ${number}` : String(number), spans: spansOf(copy), marks: lost ? [...failed, { kind: 'lost', at: lost.at, text: lost.node }] : failed, line: null, says: saysOf(copy, several) };
+  return { node: joinNames([origin, copy.group]), name: several.origins ? `${origin} ${number}` : String(number), spans: spansOf(copy), marks: lost ? [...failed, { kind: 'lost', at: lost.at, text: lost.node }] : failed, line: null, says: saysOf(copy, several) };
 }
 
 /** When something happened to it last. */

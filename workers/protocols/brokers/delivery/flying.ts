@@ -6,7 +6,7 @@ import type { NodeId } from '../../../model/topology.ts';
 
 /** Which copy of which message; without a group it is on its way to the broker. */
 export type CopyName = { readonly origin: NodeId; readonly number: number; readonly group: string };
-export type Flown = CopyName & { readonly packet: PacketId };
+export type Flown = CopyName & { readonly packet: PacketId; readonly sender: NodeId };
 export type Flying = Table<Flown>;
 
 /** The packet in which a message was sent in this event. */
@@ -25,6 +25,6 @@ export function packetBefore({ effects }: TapeEvent, args: NoteArgs): PacketId |
   return effects.slice(0, note).findLast((effect) => effect.kind === 'send')?.packet;
 }
 
-export function flownIn(flying: Flying, isGone: (packet: PacketId) => boolean): readonly Flown[] {
-  return flying.size === 0 ? [] : tableValues(flying).filter(({ packet }) => isGone(packet));
+export function flownIn(flying: Flying, isGone: (flown: Flown) => boolean): readonly Flown[] {
+  return flying.size === 0 ? [] : tableValues(flying).filter(isGone);
 }

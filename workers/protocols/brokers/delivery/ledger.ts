@@ -1,15 +1,16 @@
 /** What has become of each message, as a fold over the notes that all brokers write (`notes.ts`). */
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import { extended } from '../../../model/json.ts';
+import { escapedName } from '../../../model/names.ts';
 import { emptyTable, tableFirst, tableForEach, tableGet, tableRemove, tableSet, type Table } from '../../../model/table.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
-import { senderOf, type PacketId } from '../../../model/packet.ts';
+import type { PacketId } from '../../../model/packet.ts';
 import { isHad, withHad } from '../../messaging/patterns/had.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
 import type { Had } from '../../messaging/patterns/state.ts';
 import { sharedStep } from '../../shared-step.ts';
-import { flownIn, packetBefore, packetWith, type CopyName, type Flying } from './flying.ts';
+import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './flying.ts';
 import { deliveryNotes } from './notes.ts';
 
 /** One consumer's try: since when it has the message, since when it works on it, and how that ended. */
@@ -64,12 +65,12 @@ function newCopy({ origin, number, group }: CopyName, storedAt: Nanoseconds): Co
 }
 
 function copyKey({ origin, number, group }: CopyName): string {
-  return `${keyOf(number)} ${origin} ${group}`;
+  return `${keyOf(number)} ${escapedName(origin)} ${group}`;
 }
 
 export const record = sharedStep((before: Ledger, event): Ledger => {
   const { input } = event;
-  let after = input.kind === 'drop' ? vanished(before, (packet) => packet === input.packet, event.time) : before;
+  let after = input.kind === 'drop' ? vanished(before, ({ packet }) => packet === input.packet, event.time) : before;
   for (const effect of event.effects) {
     if (effect.kind === 'node' && !effect.up) after = crashed(after, effect.node, event.time);
     else if (effect.kind === 'note' && effect.key in deliveryNotes) after = told(after, effect.key, effect.args, event);
@@ -82,7 +83,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
   const node = String(args['node']);
   const number = Number(args['number']);
   if (key === 'broker.publish') return published(ledger, args, event);
-  if (key === 'broker.send') return flown(ledger, { origin: node, number, group: '' }, packetBefore(event, args));
+  if (key === 'broker.send') return flown(ledger, { origin: node, number, group: '' }, packetBefore(event, args), event);
   if (key === 'broker.skip') return { ...ledger, lost: ledger.lost + Number(args['messages']) };
   if (key === 'broker.confirm') return { ...ledger, confirms: ledger.confirms + 1, confirmed: withHad(ledger.confirmed, { origin: node, topic: '', number }) };
   if (key === 'broker.repeat') return { ...ledger, repeated: withHad(ledger.repeated, { origin: node, topic: '', number }) };
@@ -118,7 +119,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
 function settled(ledger: Ledger, copy: Copy, event: TapeEvent): Ledger {
   const { origin, number, group, attempts } = copy;
   const last = attempts.at(-1);
-  if (!last) return kept(flown(ledger, { origin, number, group }, packetWith(event, copy)), { ...copy, keeper: null });
+  if (!last) return kept(flown(ledger, { origin, number, group }, packetWith(event, copy), event), { ...copy, keeper: null });
   return last.end === 'crashed' && packetWith(event, copy) === undefined ? dropped(ledger, copy, last.node, event.time, 'crash') : kept(ledger, { ...copy, keeper: null });
 }
 
@@ -132,12 +133,12 @@ function dropped(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reas
 function published(ledger: Ledger, { node, number, sure }: NoteArgs, event: TapeEvent): Ledger {
   const after = { ...ledger, published: ledger.published + 1 };
   const name = { origin: String(node), number: Number(number), group: '' };
-  return sure === false ? flown(after, name, packetWith(event, name)) : after;
+  return sure === false ? flown(after, name, packetWith(event, name), event) : after;
 }
 
 /** It was sent, and will not be sent again. */
-function flown(ledger: Ledger, name: CopyName, packet: PacketId | undefined): Ledger {
-  return packet === undefined ? ledger : { ...ledger, flying: tableSet(ledger.flying, copyKey(name), extended(name, { packet })) };
+function flown(ledger: Ledger, name: CopyName, packet: PacketId | undefined, { node }: TapeEvent): Ledger {
+  return packet === undefined ? ledger : { ...ledger, flying: tableSet(ledger.flying, copyKey(name), extended(name, { packet, sender: node! })) };
 }
 
 function landed(ledger: Ledger, name: CopyName): Ledger {
@@ -145,10 +146,10 @@ function landed(ledger: Ledger, name: CopyName): Ledger {
 }
 
 /** Packets are gone, and what was in them for good. */
-function vanished(ledger: Ledger, isGone: (packet: PacketId) => boolean, at: Nanoseconds): Ledger {
-  return flownIn(ledger.flying, isGone).reduce((after, { packet, ...name }) => {
+function vanished(ledger: Ledger, isGone: (flown: Flown) => boolean, at: Nanoseconds): Ledger {
+  return flownIn(ledger.flying, isGone).reduce((after, { packet: _packet, sender, ...name }) => {
     const copy = tableGet(after.open, copyKey(name)) ?? newCopy(name, at);
-    return lost(landed(after, name), copy, senderOf(packet), at, 'unacknowledged');
+    return lost(landed(after, name), copy, sender, at, 'unacknowledged');
   }, ledger);
 }
 
@@ -196,7 +197,7 @@ function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason:
 /** What a node had that went down: its own tries end, copies that do not outlast a crash are gone, and others may come back. */
 function crashed(before: Ledger, node: NodeId, at: Nanoseconds): Ledger {
   const back = (copy: Copy): Copy => (copy.home === node && copy.lasting ? { ...copy, returned: copy.returned + 1 } : copy);
-  const ledger = vanished({ ...before, open: mapped(before.open, back), done: mapped(before.done, back) }, (packet) => senderOf(packet) === node, at);
+  const ledger = vanished({ ...before, open: mapped(before.open, back), done: mapped(before.done, back) }, ({ sender }) => sender === node, at);
   const touched: Copy[] = [];
   tableForEach(ledger.open, (copy) => {
     if (copy.keeper === node || copy.attempts.some((attempt) => attempt.node === node && attempt.end === null)) touched.push(copy);

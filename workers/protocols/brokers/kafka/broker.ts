@@ -10,7 +10,7 @@ import { commitOffsets, dropSilent, endWaiting, fetchOffsets, heartbeat, join, l
 import { answeredByRaft, beat, decide, hear, isMetadataRecord } from './controller.ts';
 import { answerFetches, giveRecords, heardOf } from './fetching.ts';
 import { listen, lostBy, turnAway } from './connections.ts';
-import { applyRecord, coordinatorPartition, firstMetadata, isInternal, OFFSETS, leads, registrationOf, topicPartitions } from './metadata.ts';
+import { applyRecord, coordinatorPartition, firstMetadata, isInternal, isOf, OFFSETS, leads, registrationOf, topicPartitions } from './metadata.ts';
 import { produce, progressed, settle } from './producing.ts';
 import { emptyReplica } from './replica.ts';
 import { abortLate, addPartitions, endTransaction, initTransactions, LATE, loadTransactions, marked, nextProducerId, writeMarkers } from './transactions.ts';
@@ -51,7 +51,7 @@ function settled(self: Process, state: BrokerState, metadata: BrokerState['metad
     replicas = tableSet(replicas, partition, is.leader === self.id && is.epoch !== was?.epoch ? asLeader(self, replica, is) : { ...replica, asked: null });
   });
   const taken = led.filter((partition) => isInternal(partition) && tableGet(state.metadata.partitions, partition)?.leader !== self.id);
-  const after = taken.reduce((before, partition) => (partition.startsWith(OFFSETS) ? load : loadTransactions)(self, before, partition), { ...state, metadata, replicas });
+  const after = taken.reduce((before, partition) => (isOf(OFFSETS, partition) ? load : loadTransactions)(self, before, partition), { ...state, metadata, replicas });
   return led.length > 0 ? progressed(self, after, led) : answerFetches(self, settle(self, after));
 }
 

@@ -4,6 +4,7 @@ import type { Json, JsonObject } from '../../../model/json.ts';
 import { tableGet } from '../../../model/table.ts';
 import { MILLISECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
+import { bytesOf, lengthOf } from '../../../wire/kinds/utf8.ts';
 import { CORRELATIONS } from './connections.ts';
 import { valueBytesOf } from './records.ts';
 import { CLIENT, hostOf } from './size.ts';
@@ -60,15 +61,15 @@ const errors: { readonly [name in ErrorName]: number } = {
 const NULL = '[ Null ]';
 const PORT = 9092;
 
-/** Lengths are counted in letters, so each is one byte. */
-const plain = (text: string): string => text.replace(/[^ -~]/g, '?');
-const textOrNull = (text: string): string => (text === '' ? NULL : plain(text));
+/** With blanks up to so many bytes. */
+const padded = (text: string, bytes: number): string => text + ' '.repeat(Math.max(0, bytes - lengthOf(text)));
+const textOrNull = (text: string): string => (text === '' ? NULL : text);
 const numberOf = (partition: string): number => Number(partition.slice(partition.lastIndexOf('-') + 1));
 
 /** Partitions under the names of their topics. */
 function byTopic<Item>(items: readonly Item[], nameOf: (item: Item) => string): readonly (readonly [topic: string, items: readonly Item[]])[] {
   const topicOf = (item: Item): string => nameOf(item).slice(0, nameOf(item).lastIndexOf('-'));
-  return [...new Set(items.map(topicOf))].map((topic) => [plain(topic), items.filter((item) => topicOf(item) === topic)]);
+  return [...new Set(items.map(topicOf))].map((topic) => [topic, items.filter((item) => topicOf(item) === topic)]);
 }
 
 function topics<Item extends { readonly partition: string }>(items: readonly Item[], body: (item: Item) => JsonObject): readonly JsonObject[] {
@@ -86,7 +87,8 @@ const markers = { abort: 0, commit: 1 } as const;
 
 /** The number of the message, with blanks up to its length. What Kafka itself writes down is its content as text. */
 function valueOf({ number, data }: Entry, length: number): Json {
-  return plain(number === undefined ? JSON.stringify(data ?? '') : String(number)).slice(0, length).padEnd(length);
+  const text = number === undefined ? JSON.stringify(data ?? '') : String(number);
+  return padded(lengthOf(text) > length ? text.replace(/[^ -~]/g, '?').slice(0, length) : text, length);
 }
 
 function recordOf(entry: Entry, { base, at, control }: Batch): JsonObject {
@@ -94,7 +96,7 @@ function recordOf(entry: Entry, { base, at, control }: Batch): JsonObject {
   // A marker says in its key how the transaction ended, and in its value the epoch of the coordinator.
   if (control) return { ...head, message_key: { hex: hexOf(markers[control], 4) }, message_value: { hex: hexOf(0, 6) } };
   const { key, value } = valueBytesOf(entry);
-  return { ...head, message_key: plain(entry.key).padEnd(key), message_value: valueOf(entry, value) };
+  return { ...head, message_key: padded(entry.key, key), message_value: valueOf(entry, value) };
 }
 
 function batchOf(batch: Batch): JsonObject {
@@ -112,13 +114,13 @@ const recordsOf = (batches: readonly Batch[]): JsonObject => (batches.length ===
 
 // ── Members of a group ──
 
-const hexOfText = (text: string): string => hexOf(text.length, 2) + Array.from({ length: text.length }, (_item, at) => hexOf(plain(text).charCodeAt(at), 1)).join('');
+const hexOfText = (text: string): string => hexOf(lengthOf(text), 2) + Array.from(bytesOf(text), (byte) => hexOf(byte, 1)).join('');
 
 /** What a member wants to read, and behind it what it has. */
 function subscription(topic: string, owned: readonly string[]): JsonObject {
   const had = byTopic(owned, (name) => name);
   const rest = hexOf(had.length, 4) + had.map(([name, of]) => hexOfText(name) + hexOf(of.length, 4) + of.map((each) => hexOf(numberOf(each), 4)).join('')).join('');
-  return { version: 1, topics: [plain(topic)], user_data: '', rest: { hex: rest } };
+  return { version: 1, topics: [topic], user_data: '', rest: { hex: rest } };
 }
 
 function assignment(partitions: readonly string[]): JsonObject {
@@ -126,11 +128,11 @@ function assignment(partitions: readonly string[]): JsonObject {
 }
 
 function member({ group, generation, member: id }: { readonly group: string; readonly generation: number; readonly member: string }): JsonObject {
-  return { consumer_group: plain(group), generation_id: generation, member_id: plain(id) };
+  return { consumer_group: group, generation_id: generation, member_id: id };
 }
 
 function producer({ transactional, producer: id, epoch }: { readonly transactional: string; readonly producer: number; readonly epoch: number }): JsonObject {
-  return { transactional_id: plain(transactional), producer_id: id, producer_epoch: epoch };
+  return { transactional_id: transactional, producer_id: id, producer_epoch: epoch };
 }
 
 // ── Messages ──
@@ -149,29 +151,29 @@ function asked(message: Asked, config: Config, bytes: number): JsonObject {
     case 'ListOffsets':
       return { replica_id: -1, isolation_level: 0, Topic: topics(message.partitions.map((partition) => ({ partition })), () => ({ offset_time: message.at === 'latest' ? -1 : -2 })) };
     case 'Metadata':
-      return { Topic: message.topics.map((topic) => ({ topic_name: plain(topic) })), allow_auto_topic_creation: true };
+      return { Topic: message.topics.map((topic) => ({ topic_name: topic })), allow_auto_topic_creation: true };
     case 'FindCoordinator':
-      return { coordinator_key: plain(message.key), coordinator_type: message.of === 'group' ? 0 : 1 };
+      return { coordinator_key: message.key, coordinator_type: message.of === 'group' ? 0 : 1 };
     case 'JoinGroup': {
       const protocol = { protocol_name: message.strategy, 'protocol_metadata (own decoder)': subscription(message.topic, message.owned) };
-      return { consumer_group: plain(message.group), session_timeout: milliseconds(message.session), rebalance_timeout: milliseconds(message.patience), member_id: plain(message.member), consumer_group_instance: NULL, protocol_type: 'consumer', 'Group Protocols': { 'Group Protocol': [protocol] } };
+      return { consumer_group: message.group, session_timeout: milliseconds(message.session), rebalance_timeout: milliseconds(message.patience), member_id: message.member, consumer_group_instance: NULL, protocol_type: 'consumer', 'Group Protocols': { 'Group Protocol': [protocol] } };
     }
     case 'SyncGroup':
-      return { ...member(message), consumer_group_instance: NULL, 'Group Assignments': { 'Group Assignment': message.assignments.map(({ member: id, partitions }) => ({ member_id: plain(id), 'member_assignment (own decoder)': assignment(partitions) })) } };
+      return { ...member(message), consumer_group_instance: NULL, 'Group Assignments': { 'Group Assignment': message.assignments.map(({ member: id, partitions }) => ({ member_id: id, 'member_assignment (own decoder)': assignment(partitions) })) } };
     case 'Heartbeat':
       return { ...member(message), consumer_group_instance: NULL };
     case 'LeaveGroup':
-      return { consumer_group: plain(message.group), member_id: plain(message.member) };
+      return { consumer_group: message.group, member_id: message.member };
     case 'OffsetCommit':
       return { ...member(message), Topic: topics(message.offsets, ({ offset }) => ({ offset, metadata: NULL })) };
     case 'OffsetFetch':
-      return { consumer_group: plain(message.group), Topics: { Topic: numbersByTopic(message.partitions) } };
+      return { consumer_group: message.group, Topics: { Topic: numbersByTopic(message.partitions) } };
     case 'InitProducerId':
       return { transactional_id: textOrNull(message.transactional), transaction_timeout: milliseconds(message.timeout) };
     case 'AddPartitionsToTxn':
       return { ...producer(message), Topics: { Topic: numbersByTopic(message.partitions) } };
     case 'TxnOffsetCommit':
-      return { ...producer(message), consumer_group: plain(message.group), Topics: { Topic: topics(message.offsets, ({ offset }) => ({ offset, leader_epoch: -1, metadata: NULL })) } };
+      return { ...producer(message), consumer_group: message.group, Topics: { Topic: topics(message.offsets, ({ offset }) => ({ offset, leader_epoch: -1, metadata: NULL })) } };
     case 'EndTxn':
       return { ...producer(message), transaction_result: message.commit };
     case 'WriteTxnMarkers':
@@ -223,8 +225,8 @@ function answered(message: Answered, config: Config, state: State): JsonObject {
       return { ...head, error_message: NULL, Coordinator: { node_id: number, host: number < 0 ? '' : hostOf(number), port: number < 0 ? -1 : PORT } };
     }
     case 'JoinGroupResponse': {
-      const Member = message.members.map(({ id, owned }) => ({ member_id: plain(id), consumer_group_instance: NULL, 'member_metadata (own decoder)': subscription(message.topic, owned) }));
-      return { ...head, generation_id: message.generation, protocol_name: message.strategy, group_leader_id: plain(message.leader), member_id: plain(message.member), Members: { Member } };
+      const Member = message.members.map(({ id, owned }) => ({ member_id: id, consumer_group_instance: NULL, 'member_metadata (own decoder)': subscription(message.topic, owned) }));
+      return { ...head, generation_id: message.generation, protocol_name: message.strategy, group_leader_id: message.leader, member_id: message.member, Members: { Member } };
     }
     case 'SyncGroupResponse':
       return { ...head, 'member_assignment (own decoder)': assignment(message.partitions) };

@@ -11,6 +11,11 @@ export function partitionName(topic: string, number: number): string {
   return `${topic}-${number}`;
 }
 
+/** Whether a partition is one of this topic's. */
+export function isOf(topic: string, partition: string): boolean {
+  return partition.lastIndexOf('-') === topic.length && partition.startsWith(topic);
+}
+
 export function topicPartitions({ topic: own, 'num.partitions': count }: Config, topic = own): readonly string[] {
   return Array.from({ length: count }, (_item, number) => partitionName(topic, number));
 }
@@ -22,7 +27,7 @@ export function coordinatorPartition(of: 'group' | 'transaction', key: string, c
 
 /** Whether Kafka's own records are in it, which are compacted whatever the topics' policy is. */
 export function isInternal(partition: string): boolean {
-  return partition.startsWith('__');
+  return isOf(OFFSETS, partition) || isOf(TRANSACTIONS, partition);
 }
 
 /** What a cluster begins with: all topics are there, and each partition's first replica leads it. */

@@ -2,6 +2,7 @@
 import type { Json } from '../../../model/json.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
+import { lengthOf } from '../../../wire/kinds/utf8.ts';
 import type { Batch, Entry } from './log.ts';
 import type { Process } from './state.ts';
 
@@ -26,7 +27,7 @@ export function recordBytes(delta: number, later: Nanoseconds, keyBytes: number,
 
 /** How long key and value of a record are that was made here, by its length. */
 export function valueBytesOf({ delta, key, number, bytes }: Entry): { readonly key: number; readonly value: number } {
-  const keyBytes = key.length + (number === undefined ? OFFSET_KEY : 0);
+  const keyBytes = lengthOf(key) + (number === undefined ? OFFSET_KEY : 0);
   let value = Math.max(0, bytes - recordBytes(delta, 0, keyBytes, 0));
   while (value > 0 && recordBytes(delta, 0, keyBytes, value) > bytes) value--;
   return { key: keyBytes, value };
@@ -48,14 +49,14 @@ const OFFSET_KEY = 10;
 /** What a coordinator writes down. */
 export function ownBatch(self: Process, items: readonly { readonly key: string; readonly data: Json }[], more: Partial<Batch> = {}): Batch {
   const entries = items.map(({ key, data }, delta): Entry => {
-    const valueBytes = typeof data === 'number' ? OFFSET_VALUE : JSON.stringify(data).length;
-    return { delta, key, data, bytes: recordBytes(delta, 0, OFFSET_KEY + key.length, valueBytes) };
+    const valueBytes = typeof data === 'number' ? OFFSET_VALUE : lengthOf(JSON.stringify(data));
+    return { delta, key, data, bytes: recordBytes(delta, 0, OFFSET_KEY + lengthOf(key), valueBytes) };
   });
   return batchOf(self.now, entries, more);
 }
 
 /** A message of the workload; without a value it is a tombstone, whose length of −1 takes one byte as 0 does. */
 export function messageEntry(delta: number, later: Nanoseconds, key: string, origin: NodeId, number: number, valueBytes: number | null): Entry {
-  if (valueBytes === null) return { delta, key, origin, number, tombstone: true, bytes: recordBytes(delta, later, key.length, 0) };
-  return { delta, key, origin, number, bytes: recordBytes(delta, later, key.length, valueBytes) };
+  if (valueBytes === null) return { delta, key, origin, number, tombstone: true, bytes: recordBytes(delta, later, lengthOf(key), 0) };
+  return { delta, key, origin, number, bytes: recordBytes(delta, later, lengthOf(key), valueBytes) };
 }

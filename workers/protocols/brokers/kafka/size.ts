@@ -2,6 +2,7 @@
  * Exact lengths of the messages, field by field (kafka.apache.org/protocol), in the newest versions that are not flexible: what clients such
  * as kafkajs speak. A test holds them against what `workers/wire` makes of the same messages.
  */
+import { lengthOf } from '../../../wire/kinds/utf8.ts';
 import type { Batch } from './log.ts';
 import type { Message } from './messages.ts';
 
@@ -20,7 +21,7 @@ const ANSWERED = 4 + 4;
 export const LOWER_HEADERS = 66;
 
 function text(value: string): number {
-  return 2 + value.length;
+  return 2 + lengthOf(value);
 }
 
 function topicOf(partition: string): string {

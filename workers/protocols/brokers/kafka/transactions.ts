@@ -9,7 +9,7 @@ import type { NodeId } from '../../../model/topology.ts';
 import { applyTransaction } from './coordinator.ts';
 import { nextRequest } from './connections.ts';
 import { allBatches } from './log.ts';
-import { coordinatorPartition, leads, OFFSETS } from './metadata.ts';
+import { coordinatorPartition, isOf, leads, OFFSETS } from './metadata.ts';
 import { appendTo, wrote } from './producing.ts';
 import { batchOf, ownBatch, recordBytes } from './records.ts';
 import type { Answered, Asked, ErrorName } from './messages.ts';
@@ -117,7 +117,7 @@ export function writeMarkers(self: Process, before: BrokerState, from: NodeId, i
     const first = tableGet(tableGet(state.replicas, partition)?.written ?? { size: 0, chunks: [] }, String(producer))?.first ?? null;
     const marker = batchOf(self.now, [{ delta: 0, key: '', bytes: recordBytes(0, 0, 4, 6) }], { producer, producerEpoch: epoch, transactional: true, control });
     const [after, result] = appendTo(self, state, partition, marker, false);
-    state = partition.startsWith(OFFSETS) && commit && first !== null && result.error === 'NONE' ? applyTransaction(after, partition, producer, first) : after;
+    state = isOf(OFFSETS, partition) && commit && first !== null && result.error === 'NONE' ? applyTransaction(after, partition, producer, first) : after;
     return result;
   });
   return wrote(self, state, partitions, { from, id, until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND, results, instead: { kind: 'WriteTxnMarkersResponse', partitions, producer } });

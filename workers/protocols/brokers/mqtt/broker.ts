@@ -1,4 +1,5 @@
 /** The broker: what it does with each packet of a client (MQTT 3), as mosquitto does it where the standard leaves room. */
+import { joinNames } from '../../../model/names.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
 import { SECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -103,7 +104,7 @@ function subscribe(self: Process, state: BrokerState, session: Session, { id, fi
 }
 
 function joined({ turns }: BrokerState, client: string, { filter, group }: { readonly filter: string; readonly group: string }): BrokerState['turns'] {
-  const key = `${group} ${filter}`;
+  const key = joinNames([group, filter]);
   return group === '' ? turns : tableSet(turns, key, [...(tableGet(turns, key) ?? []), client]);
 }
 
@@ -111,7 +112,7 @@ function unsubscribe(self: Process, state: BrokerState, session: Session, { id, 
   const gone = subscriptionOf(text, 0);
   const subscriptions = session.subscriptions.filter(({ filter, group }) => filter !== gone?.filter || group !== gone.group);
   say(self, wayOf(session), { kind: 'UNSUBACK', id });
-  const key = `${gone?.group} ${gone?.filter}`;
+  const key = joinNames([gone?.group ?? '', gone?.filter ?? '']);
   const turn = tableGet(state.turns, key)?.filter((client) => client !== session.client);
   return { ...withSession(state, { ...session, subscriptions }), turns: turn === undefined ? state.turns : turn.length > 0 ? tableSet(state.turns, key, turn) : tableRemove(state.turns, key) };
 }

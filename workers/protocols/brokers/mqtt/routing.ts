@@ -1,4 +1,5 @@
 /** Who gets a message that was published (MQTT 3.3.1.3, 3.3.4, 4.8.2). */
+import { splitNames } from '../../../model/names.ts';
 import { tableForEach, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
 import { offer } from './copies.ts';
 import { isMatch } from './filters.ts';
@@ -26,8 +27,7 @@ export function route(self: Process, state: BrokerState, message: Content & Mann
     give(client, node, granted);
   });
   tableForEach(kept.turns, (turn, key) => {
-    const space = key.indexOf(' ');
-    const [group, filter] = [key.slice(0, space), key.slice(space + 1)];
+    const [group = '', filter = ''] = splitNames(key);
     if (!isMatch(filter, topic)) return;
     found = true;
     const [next, ...others] = turn as readonly [string, ...string[]];

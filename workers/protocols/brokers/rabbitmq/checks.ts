@@ -2,6 +2,7 @@
 import type { TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
 import { extended } from '../../../model/json.ts';
+import { joinNames } from '../../../model/names.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../model/table.ts';
 import { deliveryMetrics, handledOnce, nothingLost } from '../delivery/delivery.ts';
@@ -45,15 +46,16 @@ const inOrder: Invariant = {
     for (const effect of event.effects) {
       if (effect.kind === 'send' && (effect.message as Message).kind === 'Deliver') {
         const { queue, origin, number, priority = 0 } = effect.message as Extract<Message, { kind: 'Deliver' }>;
-        const key = `${queue} ${origin} ${priority}`;
+        const key = joinNames([queue, origin, String(priority)]);
         const before = (tableGet(all, key) ?? []).find((each) => each < number);
         if (before !== undefined) broken({ node: event.node, group: queue, number, before });
         all = without(key, number);
       } else if (effect.kind === 'note' && effect.key === 'broker.return') {
-        const key = `${String(effect.args['group'])} ${String(effect.args['origin'])} ${Number(effect.args['priority'] ?? 0)}`;
+        const key = joinNames([effect.args['group'], effect.args['origin'], effect.args['priority'] ?? 0].map(String));
         all = tableSet(all, key, [...(tableGet(all, key) ?? []), Number(effect.args['number'])]);
       } else if (effect.kind === 'note' && (effect.key === 'broker.lose' || effect.key === 'rabbitmq.dead-letter')) {
-        for (const key of all.chunks.flatMap(({ keys }) => keys)) if (key.startsWith(`${String(effect.args['group'])} ${String(effect.args['origin'])} `)) all = without(key, Number(effect.args['number']));
+        const stem = joinNames([effect.args['group'], effect.args['origin'], ''].map(String));
+        for (const key of all.chunks.flatMap(({ keys }) => keys)) if (key.startsWith(stem)) all = without(key, Number(effect.args['number']));
       }
     }
     return all;

@@ -1,5 +1,6 @@
 /** Where an exchange sends a message (AMQP 0-9-1, section 3.1.3; alternate exchanges and bindings between exchanges are RabbitMQ's). */
 import type { Json, JsonObject } from '../../../model/json.ts';
+import { lookUp } from '../../../model/names.ts';
 import { matches } from '../../messaging/patterns/topics.ts';
 import type { Binding, Definitions, Exchange } from './definitions.ts';
 
@@ -48,10 +49,10 @@ function fits({ type }: Exchange, binding: Binding, { key, headers = {} }: Omit<
 function headersFit(wanted: JsonObject, headers: JsonObject): boolean {
   const match = typeof wanted['x-match'] === 'string' ? wanted['x-match'] : 'all';
   const names = Object.keys(wanted).sort().filter((name) => (match.endsWith('-with-x') ? name !== 'x-match' : !name.startsWith('x-')));
-  const isThere = (name: string): boolean => headers[name] !== undefined && same(headers[name], wanted[name]);
+  const isThere = (name: string): boolean => same(lookUp(headers, name), wanted[name]);
   return match.startsWith('any') ? names.some(isThere) : names.every(isThere);
 }
 
-function same(a: Json, b: Json | undefined): boolean {
+function same(a: Json | undefined, b: Json | undefined): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }

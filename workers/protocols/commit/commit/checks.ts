@@ -2,6 +2,7 @@
 import type { NoteArgs } from '../../../model/event.ts';
 import { ofState, type Invariant, type Look, type Metric } from '../../../model/invariant.ts';
 import type { Json } from '../../../model/json.ts';
+import { lookUp } from '../../../model/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { Phase, State } from './state.ts';
@@ -41,7 +42,7 @@ const irrevocable: Invariant = {
   step(value, { node, process }, look, broken) {
     const state = process === 'commit' && node !== null ? (look.state(node, 'commit') as State | undefined) : undefined;
     if (node === null || (state?.phase !== 'committed' && state?.phase !== 'aborted')) return value;
-    const was = (value as Outcomes)[node];
+    const was = lookUp(value as Outcomes, node);
     if (was === state.phase) return value;
     if (was) broken({ node, was, phase: state.phase });
     return { ...(value as Outcomes), [node]: state.phase };

@@ -23,9 +23,9 @@ function transactionPanel({ phase }: ManagerState): Panel {
     id: 'transaction',
     title: { key: 'commit.panel.transaction' },
     fields: [
-      ...(over ? [] : [{ name: 'commit.field.vote', value: free ? 'commit.value.open' : 'commit.value.yes' }]),
-      { name: 'commit.field.outcome', value: over ? `role.${phase}` : 'commit.value.unknown' },
-      { name: 'commit.field.locks', value: phase === 'idle' || over ? 'commit.value.free' : 'commit.value.held' },
+      ...(over ? [] : [{ name: 'commit.field.vote', value: { key: free ? 'commit.value.open' : 'commit.value.yes' } }]),
+      { name: 'commit.field.outcome', value: { key: over ? `role.${phase}` : 'commit.value.unknown' } },
+      { name: 'commit.field.locks', value: { key: phase === 'idle' || over ? 'commit.value.free' : 'commit.value.held' } },
     ],
   };
 }

@@ -1,4 +1,5 @@
 /** An agent on every other machine: it watches its program and tells the catalogue, or looks the service up. */
+import { joinNames } from '../../../model/names.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { AgentState, Command, Found, Message, Mode, Process, Task } from './state.ts';
 
@@ -95,7 +96,7 @@ export function receiveAtAgent(self: Process, before: AgentState, message: Messa
 
 function found(self: Process, state: AgentState, result: Found): AgentState {
   const last = state.found.find(({ mode }) => mode === result.mode);
-  const isNew = last?.status !== result.status || last.nodes.join() !== result.nodes.join();
+  const isNew = last?.status !== result.status || joinNames(last.nodes) !== joinNames(result.nodes);
   const form = result.status === 'OK' ? undefined : result.status === 'SILENCE' ? 'silence' : 'no-leader';
   self.note(isNew ? 'consul.found' : 'consul.found-again', { node: self.id, mode: result.mode, nodes: result.nodes, index: result.index, ...(isNew && form && { form }) });
   return { ...state, found: modes.flatMap((mode) => (mode === result.mode ? [result] : state.found.filter((each) => each.mode === mode))) };

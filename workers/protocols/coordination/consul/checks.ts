@@ -1,5 +1,6 @@
 import type { Effect } from '../../../model/event.ts';
 import type { Invariant, Metric } from '../../../model/invariant.ts';
+import { joinNames } from '../../../model/names.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../model/table.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
@@ -21,9 +22,9 @@ const consistentReads: Invariant = {
       if (effect.kind !== 'note') continue;
       const { node, client, index, form } = effect.args;
       if (effect.key === 'consul.catalogue') newest = Math.max(newest, Number(index));
-      if (effect.key === 'consul.verify') began = tableSet(began, `${String(client)} ${String(node)}`, newest);
+      if (effect.key === 'consul.verify') began = tableSet(began, joinNames([String(client), String(node)]), newest);
       if (effect.key === 'consul.read' && form === 'consistent') {
-        const known = tableGet(began, `${String(client)} ${String(node)}`) ?? 0;
+        const known = tableGet(began, joinNames([String(client), String(node)])) ?? 0;
         if (Number(index) < known) broken({ node: String(node), client: String(client), index: Number(index), newest: known });
       }
     }
@@ -44,7 +45,7 @@ type Endings = { readonly newest: number; readonly ended: Table<{ readonly time:
 function letThrough(effect: Effect): string | null {
   if (effect.kind !== 'tell') return null;
   const { kind, data } = effect.data as { readonly kind: string; readonly data?: Command };
-  return kind === 'propose' && data?.kind === 'acquire' ? `${data.session} ${data.key}` : null;
+  return kind === 'propose' && data?.kind === 'acquire' ? joinNames([data.session, data.key]) : null;
 }
 
 /**
@@ -70,7 +71,7 @@ const delayed: Invariant = {
       else {
         const { lockDelay } = look.config(String(node), 'consul') as Config;
         const end = tableGet(ended, String(key));
-        const wasKnown = end !== undefined && end.index <= (tableGet(asked, `${String(session)} ${String(key)}`) ?? 0);
+        const wasKnown = end !== undefined && end.index <= (tableGet(asked, joinNames([String(session), String(key)])) ?? 0);
         if (wasKnown && time - end.time < DRIFT * lockDelay) broken({ key: String(key), session: String(session), seconds: Math.floor((time - end.time) / 1e9) });
       }
       newest = Number(index);

@@ -1,4 +1,5 @@
 import { ofState, type Invariant, type Look } from '../../../model/invariant.ts';
+import { lookUp } from '../../../model/names.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -45,7 +46,7 @@ const lasts: Invariant = {
   step(value, { node, process, input }, look, broken) {
     const state = node === null || process !== 'zookeeper' ? undefined : (look.state(node, process) as State | undefined);
     if (node === null || state?.role !== 'server') return value;
-    const [before = 0, last] = [(value as { readonly [server: NodeId]: Zxid })[node], lastOf(state.disk)];
+    const [before = 0, last] = [lookUp(value as { readonly [server: NodeId]: Zxid }, node), lastOf(state.disk)];
     if (input.kind === 'start' && last < before) broken({ node, zxid: zxidText(before), last: zxidText(last) });
     return before === last ? value : { ...(value as { readonly [server: NodeId]: Zxid }), [node]: last };
   },
@@ -138,7 +139,7 @@ const newestRead: Invariant = {
       if (effect.key === 'zookeeper.propose' && String(change).startsWith('setData')) known = { ...known, proposed: event };
       else if (effect.key === 'zookeeper.wrote') known = { ...known, newest: Number(number), from: known.proposed };
       else if (effect.key === 'zookeeper.read-ask') known = { ...known, asked: { ...known.asked, [reader]: known.newest } };
-      else if (effect.key === 'zookeeper.got' && Number(number) < (known.asked[reader] ?? 0)) {
+      else if (effect.key === 'zookeeper.got' && Number(number) < (lookUp(known.asked, reader) ?? 0)) {
         broken({ node: reader, from: String(server), value: Number(number), newest: known.asked[reader]! }, { allowed: true, missing: { node: String(server), from: known.from } });
       }
     }

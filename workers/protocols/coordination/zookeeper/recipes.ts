@@ -76,7 +76,7 @@ function see(self: Process, before: ClientState, children: readonly string[]): C
 
 /** An answer was lost: has it a node already? */
 function find(self: Process, state: ClientState, children: readonly string[]): ClientState {
-  const own = children.find((name) => name.startsWith(prefixOf(self)));
+  const own = children.find((name) => ownerOf(name) === self.id);
   return own === undefined ? queue(self, state) : look(self, withWork(state, { own: childOf(self.config.path, own) }));
 }
 

@@ -1,5 +1,6 @@
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Metric } from '../../../model/invariant.ts';
+import { lookUp } from '../../../model/names.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import { countOf, type Config } from './state.ts';
@@ -24,7 +25,7 @@ const inWindow: Invariant = {
     const { window, client } = look.config(node, 'grpc') as Config;
     // A client may use the usual window until it knows the server's (section 6.9.2).
     const allowed = node === client ? 0 : Math.min(0, window - USUAL_WINDOW);
-    let left = (value as Left)[node] ?? window;
+    let left = lookUp(value as Left, node) ?? window;
     for (const { key, args } of notesIn(event)) {
       if (key === 'grpc.call' || key === 'grpc.begin') left = window;
       if (key === 'grpc.got') left -= Number(args['bytes']);

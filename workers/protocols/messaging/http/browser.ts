@@ -1,4 +1,5 @@
 /** The browser: the page, then all files that it names, on as many connections as the version of HTTP needs. */
+import { lookUp } from '../../../model/names.ts';
 import { millisecondsOf } from '../../../model/time.ts';
 import type { Found, Lookup } from '../dns/state.ts';
 import type { News } from '../tcp/socket.ts';
@@ -36,7 +37,7 @@ function get(self: Process, state: BrowserState, path: string, connection: numbe
   const { version, spare } = self.config;
   const server = state.leaves && spare !== '' ? spare : self.config.server;
   // Streams that a client opens have odd numbers (RFC 9113, section 5.1.1).
-  const number = state.streams[server] ?? 0;
+  const number = lookUp(state.streams, server) ?? 0;
   const stream = version === '2' ? 2 * number + 1 : 1;
   const request = requestOf(self, { version, path, connection, stream });
   const windows = windowsOf(self.config);

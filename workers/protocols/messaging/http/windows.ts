@@ -1,4 +1,5 @@
 /** Flow control of HTTP/2 (RFC 9113, section 5.2): how much may still be sent, of each answer and of all together. */
+import { lookUp } from '../../../model/names.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { Answer, BrowserState, Config, Control, Process, ServerState, Windows } from './state.ts';
 
@@ -20,7 +21,7 @@ export function giveBack(self: Process, state: BrowserState, at: number, bytes: 
     self.note('http.update', { node: self.id, server: to, path, increment, ...(number === 0 ? { form: 'connection' } : {}) });
     self.send(to, { kind: 'WINDOW_UPDATE', version: '2', connection, stream: number, increment });
   };
-  const read = { connection: (state.owed[server] ?? 0) + bytes, stream: file.doneAt === null ? file.owed + bytes : 0 };
+  const read = { connection: (lookUp(state.owed, server) ?? 0) + bytes, stream: file.doneAt === null ? file.owed + bytes : 0 };
   const isDue = { connection: 2 * read.connection > windows.connection, stream: 2 * read.stream > windows.stream };
   if (isDue.connection) tell(server, 0, read.connection);
   if (isDue.stream) tell(server, stream, read.stream);

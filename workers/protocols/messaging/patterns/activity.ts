@@ -3,6 +3,7 @@ import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import type { Look } from '../../../model/invariant.ts';
 import { appended } from '../../../model/list.ts';
+import { joinNames, splitNames } from '../../../model/names.ts';
 import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../model/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -100,7 +101,7 @@ function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): bo
       return true;
     case 'patterns.handle':
     case 'patterns.next':
-      begin(doings, 'works', time, `${String(args['origin'])} ${text}`);
+      begin(doings, 'works', time, joinNames([String(args['origin']), text]));
       countWaiting(doings, time, args);
       return true;
     case 'patterns.wait':
@@ -138,7 +139,7 @@ function saysOf({ sent: messages, firstSentAt, lastSentAt, lost: missed, points 
 /** @param named whether messages of several senders have to be told apart */
 function rowOf(node: NodeId, doings: Doings, named: boolean): ActivityRow {
   const { spans, marks, points, room } = doings;
-  const textOf = ({ kind, text }: Span): string => (kind === 'works' && !named ? text.slice(text.indexOf(' ') + 1) : text);
+  const textOf = ({ kind, text }: Span): string => (kind === 'works' ? splitNames(text).slice(named ? 0 : 1).join(' ') : text);
   return { node, spans: spans.map((span) => ({ ...span, text: textOf(span) })), marks, line: points.some(([, value]) => value > 0) ? { points, room } : null, says: saysOf(doings) };
 }
 

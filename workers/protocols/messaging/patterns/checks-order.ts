@@ -1,6 +1,7 @@
 /** In which order receivers handle messages, judged from what they say on the tape and not from the protocol's own clocks. */
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Look } from '../../../model/invariant.ts';
+import { joinNames } from '../../../model/names.ts';
 import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../model/table.ts';
 import { keyOf, streamKey } from './names.ts';
 import type { Config } from './state.ts';
@@ -123,9 +124,9 @@ export const totalOrder: Invariant = {
       const [node, topic, place] = [String(args['node']), String(args['topic']), Number(args['place'])];
       const message = `${String(args['origin'])} ${Number(args['number'])}`;
       const key = `${keyOf(place)} ${topic}`;
-      const before = tableGet(last, `${node} ${topic}`) ?? 0;
+      const before = tableGet(last, joinNames([node, topic])) ?? 0;
       if (place <= before || (tableGet(messages, key) ?? message) !== message) broken({ node, origin: String(args['origin']), number: Number(args['number']), place, last: before });
-      last = tableSet(last, `${node} ${topic}`, Math.max(before, place));
+      last = tableSet(last, joinNames([node, topic]), Math.max(before, place));
       messages = tableSet(messages, key, message);
       if (messages.size > PLACES_MAX) messages = tableRemove(messages, tableKeys(messages)[0]!);
     }

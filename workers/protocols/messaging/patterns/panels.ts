@@ -69,7 +69,7 @@ function orderPanel({ delivered }: State): Panel {
     kind: 'fields',
     id: 'order',
     title: { key: 'patterns.panel.order' },
-    fields: tableValues(delivered).slice(0, ROWS_MAX).map((number, at) => ({ name: streams[at]!.slice(streams[at]!.indexOf(' ') + 1).trim(), value: String(number) })),
+    fields: tableValues(delivered).slice(0, ROWS_MAX).map((number, at) => ({ name: { key: 'patterns.field.stream', args: { stream: streams[at]!.slice(streams[at]!.indexOf(' ') + 1).trim() } }, value: String(number) })),
   };
 }
 

@@ -6,8 +6,9 @@ import { labelOf, nameKey, nameOf } from './names.ts';
 import { changed, type Copy, type Data, type Name, type Process, type State, type Task } from './state.ts';
 import { isAnswered } from './ways.ts';
 
+/** The length tells where the topic ends and the receiver begins. */
 function copyKey(name: Name, to: NodeId): string {
-  return `${nameKey(name)} ${to}`;
+  return `${nameKey(name)} ${to} ${to.length}`;
 }
 
 /** Sends a copy to each of these. */

@@ -63,6 +63,7 @@ export const texts = {
   'patterns.panel.order': 'Vector clock: last message of each sender',
   'patterns.field.due': 'to send',
   'patterns.field.begun': 'sent',
+  'patterns.field.stream': '{stream}',
   'patterns.field.underway': 'in flight',
   'patterns.field.waits': 'waits for an answer to',
   'patterns.column.place': 'place',

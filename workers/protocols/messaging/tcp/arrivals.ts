@@ -1,5 +1,6 @@
 /** What has come of each direction of each connection, as the tape has it and not as the connection remembers it. */
 import type { TapeEvent } from '../../../model/event.ts';
+import { escapedName } from '../../../model/names.ts';
 import { tableGet, tableSet, type Table } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { sharedStep } from '../../shared-step.ts';
@@ -29,7 +30,8 @@ export function sent({ effects, process }: TapeEvent): readonly Passing[] {
 export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'came' | 'left'): string {
   const { ports } = segment;
   const initial = initialOf(segment);
-  return way === 'came' ? `${node} ${keyOf(peer, ports[1], ports[0])} ${initial[0]}` : `${node} ${keyOf(peer, ports[0], ports[1])} ${initial[1]}`;
+  const here = escapedName(node ?? '');
+  return way === 'came' ? `${here} ${keyOf(peer, ports[1], ports[0])} ${initial[0]}` : `${here} ${keyOf(peer, ports[0], ports[1])} ${initial[1]}`;
 }
 
 /** Ranges of bytes by the end at which they came. */

@@ -3,6 +3,7 @@ import type { TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Look } from '../../../model/invariant.ts';
 import type { Json } from '../../../model/json.ts';
 import { appended } from '../../../model/list.ts';
+import { joinNames } from '../../../model/names.ts';
 import type { Parcel } from '../../../model/packet.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../model/table.ts';
@@ -74,7 +75,7 @@ type Broken = Parameters<Invariant['step']>[3];
 /** A process gets a message that was carried: it was sent, is the same, and none that was sent after it came before. */
 function withDelivery(messages: Messages, { input, node, process }: TapeEvent, broken: Broken): Messages {
   if (input.kind !== 'receive' || input.link !== null) return messages;
-  const way = `${input.from} ${node} ${process}`;
+  const way = joinNames([input.from, node!, process!]);
   const waiting = tableGet(messages, way);
   if (!waiting) return messages;
   const at = waiting.findIndex(({ packet }) => packet === input.packet);
@@ -85,7 +86,7 @@ function withDelivery(messages: Messages, { input, node, process }: TapeEvent, b
 }
 
 function withMessage(messages: Messages, parcel: Parcel): Messages {
-  const way = `${parcel.from} ${parcel.to} ${parcel.process}`;
+  const way = joinNames([parcel.from, parcel.to, parcel.process]);
   return tableSet(messages, way, appended(tableGet(messages, way) ?? [], parcel));
 }
 

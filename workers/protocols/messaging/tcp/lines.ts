@@ -11,12 +11,15 @@ import type { State } from './state.ts';
 
 type Tidings = Pick<News, 'kind' | 'closed'> | Pick<Room, 'kind' | 'left'>;
 
-export function lineOf(peer: NodeId, { connection }: Pick<Parcel, 'connection'>): string {
-  return connection === undefined || connection === 0 ? peer : `${peer} ${connection}`;
+const endsInNumber = / \d+$/;
+
+export function lineOf(peer: NodeId, { connection = 0 }: Pick<Parcel, 'connection'> = {}): string {
+  // The first line to `web 1` is not the second one to `web`.
+  return connection === 0 && !endsInNumber.test(peer) ? peer : `${peer} ${connection}`;
 }
 
 function tell(self: Process, { programs }: State, line: string, peer: NodeId, tidings: Tidings): void {
-  const isOnly = line === peer;
+  const isOnly = line === lineOf(peer);
   const whole: News | Room = { ...tidings, peer, connection: isOnly ? 0 : Number(line.slice(peer.length + 1)) };
   // Who holds its connections itself gives each a number.
   for (const program of [...(isOnly ? [] : programs), ...self.followers]) self.tell(program, whole);

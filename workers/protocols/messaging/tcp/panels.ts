@@ -41,7 +41,7 @@ function connectionPanel(connection: Connection): Panel {
       { name: 'tcp.field.beyond', value: String(beyond) },
       { name: 'tcp.field.round-trip', value: timing.smoothed === null ? '–' : milliseconds(timing.smoothed) },
       { name: 'tcp.field.rate', value: timing.smoothed === null ? '–' : rateOf(connection, timing.smoothed) },
-      { name: 'tcp.field.waits-for', value: sending.waitsFor ? `tcp.patience.${sending.waitsFor}` : '–' },
+      { name: 'tcp.field.waits-for', value: sending.waitsFor ? { key: `tcp.patience.${sending.waitsFor}` } : '–' },
     ],
   };
 }

@@ -95,7 +95,7 @@ function change(self: Process, state: State, key: string, work: (draft: Draft, o
 }
 
 /** The connection over which a node is spoken to; a new one where there is none. */
-function speakTo(self: Process, state: State, peer: NodeId, isBackground: boolean, line = peer): State {
+function speakTo(self: Process, state: State, peer: NodeId, isBackground: boolean, line = lineOf(peer)): State {
   const known = tableGet(state.speaking, line);
   const connection = known === undefined ? undefined : tableGet(state.connections, known);
   if (connection && !connection.sending.ended) return state;
@@ -133,7 +133,7 @@ function isGone({ programs, speaking, connections }: State, parcel: Parcel): boo
 }
 
 function say(self: Process, state: State, peer: NodeId, bytes: number, content: Omit<Piece, 'from' | 'to'>, isLast: boolean): State {
-  const line = lineOf(peer, content.parcel ?? {});
+  const line = lineOf(peer, content.parcel);
   const ready = speakTo(self, state, peer, content.background === true, line);
   return change(self, ready, tableGet(ready.speaking, line)!, (draft, outlet) => {
     if (bytes > 0) write(draft, bytes, content);
@@ -190,11 +190,12 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
     }
     const connections = tableSet(state.connections, key, answer(outlet, from, segment));
     // Whoever has asked at the same time goes on speaking over the connection for which it asked: so each direction stays in order.
-    return { ...state, connections, speaking: tableGet(state.speaking, from) === undefined ? tableSet(state.speaking, from, key) : state.speaking };
+    const line = lineOf(from);
+    return { ...state, connections, speaking: tableGet(state.speaking, line) === undefined ? tableSet(state.speaking, line, key) : state.speaking };
   },
   expire(self, state, name) {
     // A program whose connection has broken is told so when it writes, and stops.
-    if (name === 'write') return tableGet(state.speaking, self.config.to) === undefined ? state : writeOn(self, state);
+    if (name === 'write') return tableGet(state.speaking, lineOf(self.config.to)) === undefined ? state : writeOn(self, state);
     if (name === 'read') return readAll(self, { ...state, reads: true });
     const colon = name.indexOf(':');
     const timer = name.slice(0, colon);
@@ -207,7 +208,7 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
   request(self, state, request) {
     if (request.to === self.id) return state;
     if (request.kind === 'write') return say(self, state, request.to, request.bytes, {}, false);
-    const key = tableGet(state.speaking, request.to) ?? tableKeys(state.connections).find((name) => tableGet(state.connections, name)!.peer === request.to);
+    const key = tableGet(state.speaking, lineOf(request.to)) ?? tableKeys(state.connections).find((name) => tableGet(state.connections, name)!.peer === request.to);
     return key === undefined ? state : change(self, state, key, request.kind === 'close' ? close : abort);
   },
   lastWords(self, state) {

@@ -2,6 +2,7 @@
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import { ofState, type Invariant, type Look, type Metric } from '../../../model/invariant.ts';
 import type { Json } from '../../../model/json.ts';
+import { lookUp } from '../../../model/names.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import { majorityOf } from './roles.ts';
@@ -81,7 +82,8 @@ const promisesKept: Invariant = {
       if (effect.kind !== 'send' || node === null) continue;
       const message = effect.message as Message;
       if (message.kind === 'Promise') return { ...promised, [node]: message.ballot };
-      if (message.kind === 'Accepted' && message.ballot < (promised[node] ?? 0)) broken({ node, ballot: message.ballot, promised: promised[node]! });
+      const highest = lookUp(promised, node) ?? 0;
+      if (message.kind === 'Accepted' && message.ballot < highest) broken({ node, ballot: message.ballot, promised: highest });
     }
     return value;
   },

@@ -38,7 +38,7 @@ function knowledgePanel({ acceptor, ballot, accepted, chosen }: ServerState): Pa
     title: { key: 'paxos.panel.knowledge' },
     fields: [
       ...(acceptor ? [{ name: 'paxos.field.promised', value: ballot > 0 ? String(ballot) : '–' }, { name: 'paxos.field.accepted', value: proposalText(accepted) }] : []),
-      { name: 'paxos.field.chosen', value: chosen ? accepted!.wish.value : 'paxos.field.unknown' },
+      { name: 'paxos.field.chosen', value: chosen ? accepted!.wish.value : { key: 'paxos.field.unknown' } },
     ],
   };
 }

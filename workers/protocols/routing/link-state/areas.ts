@@ -1,4 +1,5 @@
 /** Areas: each has a database of its own, and its routers compute shortest paths only within it (RFC 2328, section 3). */
+import { splitNames } from '../../../model/names.ts';
 import type { Interface, Routes } from '../../../model/protocol.ts';
 import type { Json } from '../../../model/json.ts';
 import type { Parcel } from '../../../model/packet.ts';
@@ -10,7 +11,7 @@ import type { Config, Message, Timer } from './state.ts';
 
 /** The areas in which a node is, ascending; those who stand in none are in the backbone, area 0. */
 export function areasOf({ areas }: Pick<Config, 'areas'>, node: NodeId): readonly number[] {
-  const found = areas.flatMap((members, area) => (members.split(' ').includes(node) ? [area] : []));
+  const found = areas.flatMap((members, area) => (splitNames(members).includes(node) ? [area] : []));
   return found.length > 0 ? found : [0];
 }
 

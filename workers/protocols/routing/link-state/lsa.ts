@@ -1,3 +1,4 @@
+import { joinNames } from '../../../model/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import { MAX_AGE, MAX_AGE_DIFF } from './constants.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -85,7 +86,7 @@ export function subjectOf({ origin, other }: Lsa): NodeId {
 
 /** What names an LSA that is no router-LSA: several routers may tell of the same. */
 export function nameOf(about: NodeId, by: NodeId): string {
-  return `${about} ${by}`;
+  return joinNames([about, by]);
 }
 
 /** Makes the checksum of an LSA (checksum.ts). */

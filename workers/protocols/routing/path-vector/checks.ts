@@ -1,4 +1,5 @@
 import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
+import { lookUp } from '../../../model/names.ts';
 import type { BugSwitch } from '../../../model/protocol.ts';
 import { tableForEach } from '../../../model/table.ts';
 import { stableOutcomes } from './outcomes.ts';
@@ -28,7 +29,7 @@ const settles: Invariant = {
     const note = event.effects.find((effect) => effect.kind === 'note' && choices.includes(effect.key));
     if (note?.kind !== 'note' || chosen === null) return value;
     const way = String(note.args['path']);
-    const times = (chosen[way] ?? 0) + 1;
+    const times = (lookUp(chosen, way) ?? 0) + 1;
     if (times < RETURNS_MAX) return { ...chosen, [way]: times };
     broken({ node: event.node, to: note.args['to'] ?? null, path: way, times });
     return null;

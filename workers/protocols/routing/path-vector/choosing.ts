@@ -1,3 +1,4 @@
+import { joinNames } from '../../../model/names.ts';
 import type { NextHop, Self } from '../../../model/protocol.ts';
 import { tableGet, tableRemove, tableSet } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -21,7 +22,7 @@ function candidatesFor(config: Config, { id, neighbours }: State, to: NodeId): C
 }
 
 function sameWay(a: Choice | undefined, b: Choice | undefined): boolean {
-  return a === b || (a !== undefined && b !== undefined && a.link === b.link && a.cost === b.cost && a.path.join(' ') === b.path.join(' '));
+  return a === b || (a !== undefined && b !== undefined && a.link === b.link && a.cost === b.cost && joinNames(a.path) === joinNames(b.path));
 }
 
 function toTell(neighbour: Neighbour, to: NodeId): Neighbour {
@@ -30,12 +31,12 @@ function toTell(neighbour: Neighbour, to: NodeId): Neighbour {
 
 /** Says which way was taken, and why it is better than the next one. */
 function noteChoice(self: Process, to: NodeId, was: Choice | undefined, [best, second]: readonly Candidate[]): void {
-  const args = { node: self.id, to, was: was ? was.path.join(' ') : null };
+  const args = { node: self.id, to, was: was ? joinNames(was.path) : null };
   if (!best) return self.note('path-vector.lost', args);
   const { path, cost } = best.choice;
   const form = !second ? 'only' : best.preference > second.preference ? 'preferred' : best.choice.cost < second.choice.cost ? 'shorter' : 'equal';
-  const other = second ? second.choice.path.join(' ') : null;
-  self.note(`path-vector.choose-${form}`, { ...args, path: path.join(' '), from: best.neighbour, other, cost, otherCost: second ? second.choice.cost : null });
+  const other = second ? joinNames(second.choice.path) : null;
+  self.note(`path-vector.choose-${form}`, { ...args, path: joinNames(path), from: best.neighbour, other, cost, otherCost: second ? second.choice.cost : null });
 }
 
 /** Chooses again for these destinations, and remembers whom to tell. */

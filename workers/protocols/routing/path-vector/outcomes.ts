@@ -1,12 +1,13 @@
 /** Which states a network can end in, by trying all: the stable paths problem of Griffin, Shepherd & Wilfong (2002). */
+import { joinNames, splitNames } from '../../../model/names.ts';
 
 /** More states than are tried. */
 const STATES_MAX = 100_000;
 
 /** Whether a way is open when the others have chosen so: its next network uses exactly the rest of it. */
 function isOpen(way: string, chosen: ReadonlyMap<string, string | null>): boolean {
-  const rest = way.slice(way.indexOf(' ') + 1);
-  return rest.includes(' ') ? chosen.get(rest.slice(0, rest.indexOf(' '))) === rest : true;
+  const rest = splitNames(way).slice(1);
+  return rest.length > 1 ? chosen.get(rest[0]!) === joinNames(rest) : true;
 }
 
 /**
@@ -16,7 +17,7 @@ function isOpen(way: string, chosen: ReadonlyMap<string, string | null>): boolea
 export function stableOutcomes(rankings: readonly string[]): readonly (readonly string[])[] | null {
   const allowed = new Map<string, string[]>();
   for (const way of rankings) {
-    const network = way.slice(0, way.indexOf(' '));
+    const network = splitNames(way)[0]!;
     allowed.set(network, [...(allowed.get(network) ?? []), way]);
   }
   const networks = [...allowed];

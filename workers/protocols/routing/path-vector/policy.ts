@@ -1,3 +1,4 @@
+import { joinNames, splitNames } from '../../../model/names.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { Choice, Config, Neighbour, Offer } from './state.ts';
 
@@ -6,8 +7,8 @@ export type Relation = 'customer' | 'peer' | 'provider' | 'any';
 
 export function relationOf({ providers }: Config, self: NodeId, neighbour: NodeId): Relation {
   if (providers.length === 0) return 'any';
-  if (providers.includes(`${self}>${neighbour}`)) return 'customer';
-  return providers.includes(`${neighbour}>${self}`) ? 'provider' : 'peer';
+  if (providers.includes(joinNames([self, neighbour], '>'))) return 'customer';
+  return providers.includes(joinNames([neighbour, self], '>')) ? 'provider' : 'peer';
 }
 
 /** What is earned with comes first (Gao & Rexford 2001). */
@@ -15,9 +16,9 @@ const preferences: { readonly [relation in Relation]: number } = { customer: 3, 
 
 /** How much a network likes a way, more being better; null: it does not allow it. */
 export function preferenceOf(config: Config, self: NodeId, neighbour: NodeId, path: readonly NodeId[]): number | null {
-  const ranked = config.rankings.filter((ranking) => ranking.startsWith(`${self} `));
+  const ranked = config.rankings.map((ranking) => splitNames(ranking)).filter(([first]) => first === self);
   if (ranked.length === 0) return preferences[relationOf(config, self, neighbour)];
-  const place = ranked.indexOf(path.join(' '));
+  const place = ranked.findIndex((ranking) => joinNames(ranking) === joinNames(path));
   return place < 0 ? null : ranked.length - place;
 }
 

@@ -1,3 +1,4 @@
+import { joinNames } from '../../../model/names.ts';
 import type { Interface } from '../../../model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
@@ -37,7 +38,7 @@ export function receiveOpen(self: Process, state: State, neighbour: Neighbour, h
 
 /** Whether a neighbour knows already what it would be told. */
 function isSame(offer: Offer | null, told: Offer | undefined): boolean {
-  return offer === null ? told === undefined : offer.cost === told?.cost && offer.path.join(' ') === told.path.join(' ');
+  return offer === null ? told === undefined : offer.cost === told?.cost && joinNames(offer.path) === joinNames(told.path);
 }
 
 /** What a neighbour has to be told of the destinations that wait: new ways, and those taken back. */

@@ -9,7 +9,7 @@ export const pathVectorSettings = {
   providers: { type: 'text', between: '>', list: true, default: [], fixed: true },
   /** Those who tell everybody what only their customers should hear: a route leak. */
   leaks: { type: 'node', list: true, default: [] },
-  /** Ways that a network allows, the best first, such as `1 3 0` and `1 0` for network 1. One for which none stand takes any way. */
+  /** Ways that a network allows, the best first, such as `1 3 0` and `1 0` for network 1. One for which none stand takes any way. A space within a name has a backslash before it. */
   rankings: { type: 'text', between: ' ', list: true, default: [], fixed: true },
   /** Two updates to one neighbour are at least this far apart; up to a quarter less, at random. */
   advertisementInterval: { type: 'duration', default: 30 * SECOND, minimum: 0, maximum: DAY },

@@ -1,6 +1,7 @@
 /** How the stream of probes fares: the delay of each, those that were lost, and how long there was no way. */
 import type { ChartFold, Track } from '../../../model/chart.ts';
 import type { TapeEvent } from '../../../model/event.ts';
+import { joinNames } from '../../../model/names.ts';
 import { newest, none, pairs, withNewest, type Newest } from '../../../model/newest.ts';
 import { senderOf } from '../../../model/packet.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
@@ -36,13 +37,13 @@ function seeAll(streams: readonly Seen[], event: TapeEvent): readonly Seen[] {
   const sent = process === 'probe' && input.kind !== 'receive' ? effects.find((effect) => effect.kind === 'send') : undefined;
   const isNew = sent && streams.length < STREAMS && !streams.some(({ from, to }) => from === node && to === sent.to);
   const known = isNew ? [...streams, { from: node!, to: sent.to, sent: 0, lost: 0, action: null, failing: null, outages: none, arrivals: none, losses: none }] : streams;
-  return known.map((seen) => see(seen, event));
+  return known.map((seen) => see(seen, event, (id) => known.some(({ from }) => from === id)));
 }
 
-function see(seen: Seen, { input, node, process, time, effects }: TapeEvent): Seen {
+function see(seen: Seen, { input, node, process, time, effects }: TapeEvent, isNode: (id: NodeId) => boolean): Seen {
   if (input.kind === 'intervention') return { ...seen, action: { at: time, number: seen.sent } };
   if (input.kind === 'drop') {
-    if (input.to !== seen.to || senderOf(input.packet) !== seen.from) return seen;
+    if (input.to !== seen.to || senderOf(input.packet, isNode) !== seen.from) return seen;
     return { ...seen, lost: seen.lost + 1, losses: withNewest(seen.losses, [time], MARKS), failing: seen.failing ?? seen.action ?? { at: time, number: seen.sent } };
   }
   if (process !== 'probe') return seen;
@@ -70,7 +71,7 @@ function trackOf({ from, to, sent, lost, failing, outages, arrivals, losses }: S
   const last = known.at(-1);
   const name = isOne ? {} : { form: 'named', from, to };
   return {
-    id: isOne ? 'probes' : `probes ${from} ${to}`,
+    id: isOne ? 'probes' : joinNames(['probes', from, to]),
     finding: last
       ? { key: 'probe.way.none', args: { time: millisecondsOf(last.until - last.from), ...name } }
       : { key: 'probe.way.found', args: name },
