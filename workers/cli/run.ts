@@ -4,7 +4,7 @@ import { decodeText } from '../formats/decode.ts';
 import { InputError } from '../formats/input-error.ts';
 import { parseJson } from '../formats/json-text.ts';
 import { readInterventions } from '../formats/recording.ts';
-import { warningsOf } from '../formats/warnings.ts';
+import { warningsOf, type WrittenWarning } from '../formats/warnings.ts';
 import { firstViolations, type Violation } from '../model/invariant.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { SECOND } from '../model/time.ts';
@@ -117,6 +117,13 @@ function interruptedText(events: number, options: RunOptions): string {
   return `netsplit: interrupted after ${events} events: the result is partial${advice}`;
 }
 
+/** Says the warnings, and returns them. @throws InputError where the run cannot fit into memory */
+function checkedSize(scenario: Scenario, until: number | undefined, events: number | undefined, terminal: Terminal): WrittenWarning[] {
+  // So many events may fit where the whole run does not.
+  if (events === undefined) checkHeap(scenario, until ?? scenario.horizon);
+  return warn(warningsOf(scenario, registry), terminal);
+}
+
 /** Runs a scenario. @returns 1 when an invariant was violated */
 export async function run(name: string, options: RunOptions, terminal: Terminal): Promise<number> {
   if (options.states && options.tape === undefined) throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
@@ -127,9 +134,7 @@ export async function run(name: string, options: RunOptions, terminal: Terminal)
   const events = options.events === undefined ? undefined : wholeNumber('--events', options.events);
   const added = options.with === undefined ? [] : readFile(options.with, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
   const interventions = interventionsOf(scenario, added);
-  // So many events may fit where the whole run does not.
-  if (events === undefined) checkHeap({ ...scenario, interventions }, until ?? scenario.horizon);
-  const warnings = warn(warningsOf(scenario, registry), terminal);
+  const warnings = checkedSize({ ...scenario, interventions }, until, events, terminal);
   const kernel = kernelOf(scenario, interventions);
   const atQuiescence = until === undefined && events === undefined;
   // A recording may look at an event beyond the horizon.
