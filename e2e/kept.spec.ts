@@ -1,4 +1,5 @@
 // Whoever loads the page again goes on where he was.
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { udpCapture } from '../workers/captures/testing/files.ts';
@@ -176,4 +177,24 @@ test('runs are renamed, removed and brought back, and exported into another brow
   await other.goto('#/routing-ring');
   await expect(other.getByRole('note').filter({ hasText: 'Watch R2.' })).toBeVisible();
   await other.close();
+});
+
+test('a file that is gone on with after a reload stays one run, and outlasts any number of viewed runs', async ({ page }) => {
+  await openFile(page, path.join(import.meta.dirname, 'fixtures/kite.graphml'));
+  await expect(link(page, 'Ash–Birch')).toBeVisible();
+  await page.goto('#/');
+  await keptRuns(page).click();
+  await settle(page);
+  await page.reload();
+  await node(page, 'Birch').press('Enter');
+  await page.goto('#/');
+  await expect(keptRuns(page)).toHaveCount(1);
+
+  // The export, with 31 later runs that were only viewed.
+  const file = JSON.parse(readFileSync(await downloaded(page, 'Export all'), 'utf8').split('\n')[1]!);
+  const viewed = Array.from({ length: 31 }, (_, at) => ({ ...file, id: `v${at}`, hash: `#/v${at}`, at: file.at + 1 + at, viewed: true }));
+  const lines = [{ netsplitRuns: 1, count: viewed.length }, ...viewed].map((line) => JSON.stringify(line));
+  await openFile(page, { name: 'runs.jsonl', mimeType: 'application/jsonl', buffer: Buffer.from(lines.join('\n')) });
+  await expect(keptRuns(page)).toHaveCount(31);
+  await expect(keptRuns(page).last()).toHaveAttribute('href', file.hash);
 });

@@ -86,7 +86,7 @@ export function KeptNotice({ kept: { deleted: [last], failure, restore } }: { re
       {last ? (
         <output className="keptnotice">
           <span>{text('gallery.deleted', { title: last.recording.scenario.text[language].title })}</span>
-          <button ref={undo} type="button" className="btn" onClick={() => restore(last)}>{text('gallery.undo')}</button>
+          <button ref={undo} type="button" className="btn primary" onClick={() => restore(last)}>{text('gallery.undo')}</button>
         </output>
       ) : null}
     </>

@@ -94,6 +94,9 @@ function nameOf(session: OpenSession): { id: string; from: string | null } {
   return name;
 }
 
+/** Sessions in which something was done or brought: only these are among the recent runs. */
+const touchedSessions = new WeakSet<OpenSession>();
+
 /** A failed write is said once a session; for runs that were only viewed, once a page. */
 const warned = new WeakSet<OpenSession>();
 let hasWarned = false;
@@ -154,17 +157,17 @@ function isWork(session: OpenSession, recording: Recording): boolean {
   return isBrought || isCompared || isChanged;
 }
 
-function runOf(first: OpenSession, second: OpenSession | undefined, hash: string, touched: boolean): KeptRun {
+function runOf(first: OpenSession, second: OpenSession | undefined, hash: string): KeptRun {
   const { recorded } = first.store.getState().info;
   const recording = recordingOf(first, second);
   const own = recorded === undefined || recorded.own === true;
-  return { id: nameOf(first).id, writer, hash, recording, own, viewed: !touched || !isWork(first, recording) };
+  return { id: nameOf(first).id, writer, hash, recording, own, viewed: !isWork(first, recording) };
 }
 
 /** Stores a large file before it is shown: the tab's own storage has no room for it, and a reload would cut the write short. */
 export async function keepOpened(session: OpenSession, pair: Pair | null): Promise<void> {
   if (!isChosen(session)) return;
-  const run = runOf(session, pair?.runs[1], location.hash, true);
+  const run = runOf(session, pair?.runs[1], location.hash);
   if (isLarge(run.recording)) await keepRecent(session, run);
 }
 
@@ -176,8 +179,13 @@ function resume(session: OpenSession): boolean {
   // A scenario that was migrated is no longer the one that is stored.
   if (key !== undefined && kept.recording.netsplit === RECORDING_VERSION) setKey(recordingOf(session).scenario, key);
   if (kept.outdated) session.store.setState({ problem: { key: 'app.outdated', args: {} } });
-  // Only the tab's own record has no time. The last write before the reload may not have reached IndexedDB.
-  return !('at' in kept) && kept.viewed === false;
+  return kept.touched === true;
+}
+
+/** What still holds of the record from which a session was opened, as long as nothing is done in it. */
+function originOf(session: OpenSession): Partial<KeptRun> {
+  const kept = keptOf(session);
+  return kept ? { writer: kept.writer, outdated: kept.outdated === true } : {};
 }
 
 /** Keeps what is done in a session, and in the one beside it, as soon as it is done. @returns stops keeping. */
@@ -186,20 +194,21 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
   const runs: readonly OpenSession[] = pair?.runs ?? [session];
   const [first = session, second] = runs;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let touched = resume(first) || isChosen(first);
+  if (resume(first) || isChosen(first)) touchedSessions.add(first);
   const keep = (leaving: boolean): void => {
     clearTimeout(timer);
     timer = undefined;
     // Until the first picture is there, nothing is known of where one stands.
     if (!runs.every(({ player }) => player.frame())) return;
-    const run = runOf(first, second, hash, touched);
+    const run = runOf(first, second, hash);
+    const touched = touchedSessions.has(first);
     if (touched) void keepRecent(first, run);
-    if (location.hash === hash) keepInTab(run, leaving);
+    if (location.hash === hash) keepInTab(touched ? { ...run, touched } : { ...run, ...originOf(first) }, leaving);
   };
   const changed = (now: SessionState, before: SessionState): void => {
     const done = now.branches !== before.branches || now.branch !== before.branch || now.selection !== before.selection || (before.playing && !now.playing);
     const doing = now.positions !== before.positions || now.comment !== before.comment;
-    touched ||= done || doing;
+    if (done || doing) touchedSessions.add(first);
     if (done) keep(false);
     else if (doing || (now.idle && !before.idle && timer === undefined)) {
       clearTimeout(timer);
@@ -212,7 +221,7 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
     for (const stop of waiting) stop();
     keep(false);
   };
-  const waiting = touched ? runs.map(({ player }) => player.onFrame(pictured)) : [];
+  const waiting = touchedSessions.has(first) ? runs.map(({ player }) => player.onFrame(pictured)) : [];
   if (waiting.length > 0) pictured();
   const stops = [...waiting, ...runs.map(({ store }) => store.subscribe(changed))];
   const leave = (): void => keep(true);

@@ -19,11 +19,20 @@ export function withScenarios(recording: Recording, [first, second]: readonly Sc
   return { ...recording, ...(first && { scenario: first }), ...(beside && second && { beside: { ...beside, scenario: second } }) };
 }
 
+function lengthOf(scenario: Scenario): number {
+  try {
+    return JSON.stringify(scenario).length;
+  } catch {
+    // Longer than a string can be, as with a trace of many million requests.
+    return Infinity;
+  }
+}
+
 /** Characters of the scenarios as JSON. */
 export function sizeOf(recording: Recording): number {
   let size = 0;
   for (const scenario of scenariosOf(recording)) {
-    if (!sizes.has(scenario)) sizes.set(scenario, JSON.stringify(scenario).length);
+    if (!sizes.has(scenario)) sizes.set(scenario, lengthOf(scenario));
     size += sizes.get(scenario)!;
   }
   return size;

@@ -13,6 +13,8 @@ export type KeptRun = {
   readonly viewed?: boolean;
   /** The recording has only outlines of its scenarios, which are large: they are stored apart under these keys. */
   readonly scenarioKeys?: readonly string[];
+  /** In a tab's own record: something was done, and its last write to IndexedDB may have been cut short. */
+  readonly touched?: boolean;
   /** Later changes could not be stored. */
   readonly outdated?: boolean;
 };

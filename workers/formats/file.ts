@@ -88,12 +88,21 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
 /** Characters of JSON beyond which nobody edits a file by hand: indentation would only multiply its size. */
 const INDENTED_MAX = 2_000_000;
 
+/** @throws InputError where the text would be longer than a string can be */
+function compactJson(document: Json): string {
+  try {
+    return JSON.stringify(document);
+  } catch (error) {
+    throw error instanceof RangeError ? new InputError('file.too-large-to-write', { maximum: SAVED_BYTES_MAX }) : error;
+  }
+}
+
 /**
  * A scenario or a recording as a file. The file is read back, so that whatever is saved can be opened.
  * @throws InputError that says why it could not be opened
  */
 export function savedFile(document: Json, registry: Registry): Uint8Array<ArrayBuffer> {
-  const compact = JSON.stringify(document);
+  const compact = compactJson(document);
   const text = compact.length > INDENTED_MAX ? compact : JSON.stringify(document, null, 2);
   const bytes = new TextEncoder().encode(`${text}\n`);
   openFile('saved.json', bytes, registry);

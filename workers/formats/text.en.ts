@@ -23,6 +23,7 @@ const placed = {
 
 const plain = {
   'file.too-large': 'The file has {bytes} bytes; at most {maximum} are read.',
+  'file.too-large-to-write': 'The file would have more than {maximum} bytes.',
   'file.empty': 'The file is empty.',
   'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',
   'file.encoding-broken': 'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',

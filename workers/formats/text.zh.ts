@@ -23,6 +23,7 @@ const placed: Placed = {
 
 const plain: Plain = {
   'file.too-large': '文件有 {bytes} 字节，最多可以读取 {maximum} 字节。',
+  'file.too-large-to-write': '文件会超过 {maximum} 字节。',
   'file.empty': '文件是空的。',
   'file.encoding-unknown': '文件声明的编码是 {encoding}，不支持这种编码；请另存为 UTF-8。',
   'file.encoding-broken': '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
