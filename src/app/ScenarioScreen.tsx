@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useMemo, useRef, useState, useSyncExternalStore, type ComponentProps, type ReactNode } from 'react';
+import { Suspense, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore, type ComponentProps, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useText } from '../i18n/text.ts';
 import { Guard, part } from '../kit/part.tsx';
@@ -9,7 +9,6 @@ import type { OpenSession } from '../simulation/session.ts';
 import type { Source } from '../simulation/source.ts';
 import { classes } from '../stage/classes.ts';
 import { Stage } from '../stage/Stage.tsx';
-import { keepRun } from '../stores/kept-run.ts';
 import type { Asking } from '../timeline/Transport.tsx';
 import type { CommandActions } from './commands.ts';
 import { CompareContext } from './compare.ts';
@@ -106,7 +105,6 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   const [opened, open] = useState<OpenedMenu>(null);
   const actions: CommandActions = { session, toggleTable: () => setTable(!table), goTo: () => ask('go-to'), fork: () => ask('fork'), palette: () => open('palette'), shortcuts: () => open('shortcuts') };
   const [first = session] = stages;
-  useEffect(() => keepRun(first, pair), [first, pair]);
   const language = useLanguage();
   const { family, text } = session.store.getState().info.scenario;
   const { title } = text[language];
@@ -115,7 +113,9 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   }, [title]);
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const around = useAround(session);
-  const { Bar, Caption, Drawer, DrawerOpener, Hello, Inspector, showNow, StageTable, Transport } = around;
+  const { Bar, Caption, Drawer, DrawerOpener, Hello, Inspector, keepRun, showNow, StageTable, Transport } = around;
+  // Before the keys that were pressed early are pressed again.
+  useLayoutEffect(() => keepRun(first, pair), [keepRun, first, pair]);
   useEffect(() => (main.current ? showNow(main.current, session) : undefined), [showNow, session]);
   return (
     <OpenMenuContext value={open}>

@@ -8,6 +8,7 @@ export { mountKeyboard } from '../stage/keyboard.ts';
 export { StageChips } from '../stage/StageChips.tsx';
 export { StageKey } from '../stage/StageKey.tsx';
 export { StageTools } from '../stage/StageTools.tsx';
+export { keepRun } from '../stores/kept-run.ts';
 export { Transport } from '../timeline/Transport.tsx';
 export { Bar } from './Bar.tsx';
 export { Hello } from './Hello.tsx';

@@ -18,6 +18,7 @@ export const blank: typeof Around = {
   DrawerOpener: nothing,
   Hello: ({ session, className }) => (preferences.getState().greeted || !greets(session.store.getState()) ? null : <div className={`hello ${className}`}><span className="ib" /></div>),
   Inspector: ({ session }) => (session.store.getState().selection ? <section className="inspector only-desk" /> : null),
+  keepRun: () => () => {},
   mountGestures: () => () => {},
   mountKeyboard: () => () => {},
   showNow: () => () => {},

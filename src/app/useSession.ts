@@ -11,7 +11,6 @@ import type { Pair } from '../simulation/pair.ts';
 import { createSession, type OpenSession } from '../simulation/session.ts';
 import type { Source } from '../simulation/source.ts';
 import type { Session } from '../simulation/types.ts';
-import { keepOpened } from '../stores/kept-run.ts';
 import { preferences } from '../stores/preferences.ts';
 
 export type Opened =
@@ -56,7 +55,8 @@ export function useSession(client: SimulatorClient, source: Source): Opened & Co
       current.current = session;
       rememberDrawer(session);
       const pair = await besideFrom(session, source);
-      if (!left) await keepOpened(session, pair);
+      const keeping = source.kind === 'file' ? await insist(() => import('../stores/kept-run.ts')) : null;
+      if (!left) await keeping?.keepOpened(session, pair);
       if (stopped.current && !left) await session.stay();
       if (left) pair?.end(session);
       else setOpened({ kind: 'open', session, pair });

@@ -4,8 +4,8 @@ import type { Scenario } from '../../workers/model/scenario.ts';
 import { blankSheet, isSheet } from '../draw/sheet.ts';
 import { randomId } from '../kit/random-id.ts';
 import type { Source } from '../simulation/source.ts';
-import { isReturn, keptRun } from '../stores/kept-run.ts';
 import { completedRun, recentRuns } from '../stores/run-list.ts';
+import { isReturn, keptRun } from '../stores/tab-run.ts';
 import type { KeptRun } from '../stores/types.ts';
 import { FILE_HASH, fileHash, parseRoute, useHash } from './route.ts';
 

@@ -11,11 +11,10 @@ import type { OpenSession } from '../simulation/session.ts';
 import { sightOf } from '../simulation/sight.ts';
 import type { Session, SessionState } from '../simulation/types.ts';
 import { noteFailedWrite } from './failed-writes.ts';
-import { isLarge, outlined, setKey, sizeOf } from './outline.ts';
+import { outlined, setKey, sizeOf } from './outline.ts';
 import { askForPersistence, withRecent } from './run-list.ts';
+import { TAB_KEY } from './tab-run.ts';
 import type { KeptRun } from './types.ts';
-
-const KEY = 'netsplit.run';
 
 /** What is dragged is written when it has been at rest for so long (ms). */
 const DRAGGING = 300;
@@ -24,36 +23,6 @@ const DRAGGING = 300;
 const TAB_MAX = 5_000_000;
 
 const writer = randomId();
-
-/** Whether the page was loaded again, or reached through the history; not where somebody has just opened it. */
-export function isReturn(): boolean {
-  const [navigation] = performance.getEntriesByType('navigation');
-  return navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
-}
-
-/** What this tab had open before its page was loaded again; null for a page that somebody has just opened. */
-export function keptRun(): KeptRun | null {
-  if (!isReturn()) return null;
-  try {
-    const kept: unknown = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
-    return isKept(kept) ? kept : null;
-  } catch {
-    // Storage is refused, or holds what is not ours.
-    return null;
-  }
-}
-
-/** The worker checks the recording itself, like one from outside. */
-function isKept(value: unknown): value is KeptRun {
-  return (
-    typeof value === 'object' && value !== null &&
-    'id' in value && typeof value.id === 'string' &&
-    'writer' in value && typeof value.writer === 'string' &&
-    'hash' in value && typeof value.hash === 'string' &&
-    'own' in value && typeof value.own === 'boolean' &&
-    'recording' in value
-  );
-}
 
 /** A session as a recording. It has no digest: nobody waits for one while he works. */
 function recordingOf(session: Session, second?: Session): Recording {
@@ -133,8 +102,8 @@ function keepInTab(run: KeptRun, leaving: boolean): void {
   for (const form of forms) {
     try {
       // An older state must not outlive a write that fails.
-      sessionStorage.removeItem(KEY);
-      sessionStorage.setItem(KEY, JSON.stringify(form));
+      sessionStorage.removeItem(TAB_KEY);
+      sessionStorage.setItem(TAB_KEY, JSON.stringify(form));
       return;
     } catch {
       // Storage is refused or full: a reload looks among the recent runs.
@@ -164,11 +133,9 @@ function runOf(first: OpenSession, second: OpenSession | undefined, hash: string
   return { id: nameOf(first).id, writer, hash, recording, own, viewed: !isWork(first, recording) };
 }
 
-/** Stores a large file before it is shown: the tab's own storage has no room for it, and a reload would cut the write short. */
+/** Stores a file before it is shown: a reload would cut the write short, and the tab's own storage has no room for a large one. */
 export async function keepOpened(session: OpenSession, pair: Pair | null): Promise<void> {
-  if (!isChosen(session)) return;
-  const run = runOf(session, pair?.runs[1], location.hash);
-  if (isLarge(run.recording)) await keepRecent(session, run);
+  await keepRecent(session, runOf(session, pair?.runs[1], location.hash));
 }
 
 /** Takes up the record from which a session was opened. @returns whether it has to be written again */

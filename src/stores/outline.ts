@@ -38,10 +38,6 @@ export function sizeOf(recording: Recording): number {
   return size;
 }
 
-export function isLarge(recording: Recording): boolean {
-  return sizeOf(recording) > INLINE_MAX;
-}
-
 /** For a scenario that was read from storage: it need not be written again. */
 export function setKey(scenario: Scenario, key: string): void {
   keys.set(scenario, key);
@@ -59,7 +55,7 @@ function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
 
 /** The record of a run: the run itself, or with outlines in place of large scenarios. */
 export function outlined<Run extends KeptRun>(run: Run): Run {
-  if (!isLarge(run.recording)) return run;
+  if (sizeOf(run.recording) <= INLINE_MAX) return run;
   const scenarios = scenariosOf(run.recording);
   return { ...run, recording: withScenarios(run.recording, scenarios.map(outlineOf)), scenarioKeys: scenarios.map(keyOf) };
 }

@@ -1,0 +1,34 @@
+/** The run that a tab keeps for a reload. Reading it comes with the first picture; writing (`kept-run.ts`) comes after. */
+import type { KeptRun } from './types.ts';
+
+export const TAB_KEY = 'netsplit.run';
+
+/** Whether the page was loaded again, or reached through the history; not where somebody has just opened it. */
+export function isReturn(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation');
+  return navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
+}
+
+/** What this tab had open before its page was loaded again; null for a page that somebody has just opened. */
+export function keptRun(): KeptRun | null {
+  if (!isReturn()) return null;
+  try {
+    const kept: unknown = JSON.parse(sessionStorage.getItem(TAB_KEY) ?? 'null');
+    return isKept(kept) ? kept : null;
+  } catch {
+    // Storage is refused, or holds what is not ours.
+    return null;
+  }
+}
+
+/** The worker checks the recording itself, like one from outside. */
+function isKept(value: unknown): value is KeptRun {
+  return (
+    typeof value === 'object' && value !== null &&
+    'id' in value && typeof value.id === 'string' &&
+    'writer' in value && typeof value.writer === 'string' &&
+    'hash' in value && typeof value.hash === 'string' &&
+    'own' in value && typeof value.own === 'boolean' &&
+    'recording' in value
+  );
+}
