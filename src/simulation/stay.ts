@@ -35,8 +35,9 @@ function resume(computed: readonly Computed[]): void {
 }
 
 async function computedOf(run: OpenSession): Promise<Computed> {
-  const { info, branch, index: known } = run.store.getState();
-  const index = known ?? (await run.simulator.index(info.run, branch));
+  const { info, branch } = run.store.getState();
+  // The index in the store may be older than the picture.
+  const index = await run.simulator.index(info.run, branch);
   return { run, index, sought: run.player.playback.sought(run.player.screen) };
 }
 
