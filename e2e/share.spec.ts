@@ -101,3 +101,11 @@ test('on a first visit, the first cut makes the bar offer the link', async ({ pa
   await button(page, 'Send it to someone').click();
   await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/#\/routing-two-ways\?r=/);
 });
+
+test('a link of an earlier release says what has changed since, and what has become of its violations', async ({ page }) => {
+  const old = readFileSync('workers/formats/fixtures/release-0.1/old-retry-storm.link', 'utf8').trim();
+  await page.goto(old.slice(old.indexOf('#')));
+  const said = page.getByRole('alert').filter({ hasText: 'These protocols have changed since the recording: balance.' });
+  await expect(said).toContainText('This run violates no invariant');
+  await expect(said).toContainText('The built-in scenario balance-retry-storm has changed since');
+});

@@ -86,3 +86,9 @@ test('`run` goes on to an intervention and a playhead that lie beyond the horizo
   expect((await ran({ interventions: [crash] })).time).toBeGreaterThanOrEqual(crash.at.time);
   expect((await ran({ playhead: 19_999, events: 20_000 })).events).toBe(20_000);
 });
+
+test('`run` says that a recording may play differently, and that it leaves out a second run', async () => {
+  const codesOf = async (name: string) => (await json('run', name, '--events', '1')).warnings.map(({ code }: { code: string }) => code);
+  expect(await codesOf(fixtureFile('release-0.1/raft-retry.json'))).toEqual(['protocols-changed']);
+  expect(await codesOf(readFileSync(fixtureFile('release-0.2/two-runs.link'), 'utf8'))).toContain('second-run-ignored');
+});

@@ -4,6 +4,7 @@ import { decodeText } from '../formats/decode.ts';
 import { InputError } from '../formats/input-error.ts';
 import { parseJson } from '../formats/json-text.ts';
 import { readInterventions } from '../formats/recording.ts';
+import { recordingWarnings } from '../formats/replay-report.ts';
 import { warningsOf, type WrittenWarning } from '../formats/warnings.ts';
 import { firstViolations, type Violation } from '../model/invariant.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -134,7 +135,8 @@ export async function run(name: string, options: RunOptions, terminal: Terminal)
   const events = options.events === undefined ? undefined : wholeNumber('--events', options.events);
   const added = options.with === undefined ? [] : readFile(options.with, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
   const interventions = interventionsOf(scenario, added);
-  const warnings = checkedSize({ ...scenario, interventions }, until, events, terminal);
+  const ofRecording = warn(found.recording ? recordingWarnings(found.recording, registry) : [], terminal);
+  const warnings = [...ofRecording, ...checkedSize({ ...scenario, interventions }, until, events, terminal)];
   const kernel = kernelOf(scenario, interventions);
   const atQuiescence = until === undefined && events === undefined;
   // A recording may look at an event beyond the horizon.

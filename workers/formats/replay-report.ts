@@ -6,6 +6,7 @@ import type { Scenario } from '../model/scenario.ts';
 import { SECOND } from '../model/time.ts';
 import type { ProblemKey } from './input-error.ts';
 import { hasBuiltinChanged } from './revisions.ts';
+import type { Warning } from './warnings.ts';
 
 export type Finding = Problem & { readonly key: ProblemKey };
 
@@ -13,6 +14,15 @@ export type Finding = Problem & { readonly key: ProblemKey };
 export function changedProtocols(behaviours: Recording['behaviours'], registry: Registry): string[] {
   const now = new Map(registry.map(({ protocol }) => [protocol.name, protocol.behaviour]));
   return Object.entries(behaviours).flatMap(([name, behaviour]) => (now.get(name) === behaviour ? [] : [name]));
+}
+
+/** What whoever runs a recording as a scenario should know. */
+export function recordingWarnings({ behaviours, beside }: Recording, registry: Registry): Warning[] {
+  const protocols = changedProtocols(behaviours, registry);
+  const warnings: Warning[] = [];
+  if (protocols.length > 0) warnings.push({ key: 'warning.protocols-changed', args: { protocols } });
+  if (beside) warnings.push({ key: 'warning.second-run-ignored', args: {} });
+  return warnings;
 }
 
 /** A sentence where the built-in scenario of a recording has changed since. */
