@@ -1,7 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { NoteArgs } from '../../workers/model/event.ts';
-import { lookUp } from '../../workers/model/names.ts';
 import { preferences, type Language } from '../stores/preferences.ts';
 import { bringViews } from '../kit/views.ts';
 import { english, loadChinese, loadProblems, loadProtocols, loadSoon } from './catalogue.ts';
@@ -82,7 +81,7 @@ export function hasText(key: string): boolean {
 function written(keys: readonly string[]): string | undefined {
   const { language, en, zh } = catalogue.getState();
   for (const texts of language === 'zh' && zh ? [zh, en] : [en]) {
-    const key = keys.find((name) => lookUp(texts, name) !== undefined);
+    const key = keys.find((name) => Object.hasOwn(texts, name));
     if (key !== undefined) return texts[key];
   }
   return undefined;
