@@ -39,4 +39,5 @@ export const texts = {
   'open.another': 'Choose another file',
   'open.unreadable': 'The file could not be read. It may have been moved or changed since it was chosen.',
   'open.failed': 'The file could not be opened. What you had open is unchanged.',
+  'app.task.read': 'Parsing',
 } as const;

@@ -35,4 +35,5 @@ export const texts = {
   'open.another': '另选一个文件',
   'open.unreadable': '无法读取这个文件。它在选中之后可能被移动或修改过。',
   'open.failed': '无法打开这个文件，之前打开的内容没有改变。',
+  'app.task.read': '正在解析',
 } as const;

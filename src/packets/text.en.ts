@@ -52,4 +52,5 @@ export const texts = {
   'packets.conversation': 'Conversation',
   'packets.follow': 'Follow',
   'packets.for-others': 'The file is saved for other programs, but Netsplit cannot open it.',
+  'app.task.export': 'Writing the file',
 } as const;

@@ -53,4 +53,5 @@ export const texts: { readonly [Key in keyof typeof english]: string } = {
   'packets.conversation': '会话',
   'packets.follow': '跟踪',
   'packets.for-others': '文件已保存，可以用其他程序打开，但 Netsplit 打不开它。',
+  'app.task.export': '正在生成文件',
 };

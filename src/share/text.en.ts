@@ -25,4 +25,5 @@ export const texts = {
   'share.changed': 'These protocols have changed since the recording: {protocols}. The run was recomputed from its interventions and may differ.',
   'share.checks-changed': 'The events are the same as in the recording, but a check has changed since.',
   'share.other': 'The run was computed again from its interventions, and it differs from the recording.',
+  'app.task.digest': 'Computing the digest',
 } as const;

@@ -25,4 +25,5 @@ export const texts = {
   'share.changed': '录制之后，{protocols} 有了改动。这次运行已根据其中的干预重新计算，结果可能不同。',
   'share.checks-changed': '事件与录像完全相同，但有检查项在录制之后改动过。',
   'share.other': '这次运行已根据其中的干预重新计算，结果与录像不同。',
+  'app.task.digest': '正在计算摘要',
 } as const;
