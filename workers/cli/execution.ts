@@ -26,6 +26,8 @@ export type End = {
   readonly atQuiescence: boolean;
   /** Events before which neither `until` nor quiescence ends the run. */
   readonly eventsMin?: number;
+  /** Ends the run early; asked before each event. */
+  readonly isReached?: () => boolean;
 };
 
 type Visit = (event: TapeEvent) => void;
@@ -45,7 +47,7 @@ function progressText({ world }: Kernel, { events, until, atQuiescence }: End): 
  */
 function* slices(kernel: Kernel, end: End, visit?: Visit): Generator<string> {
   const { world, setup } = kernel;
-  while (world.event < end.events) {
+  while (world.event < end.events && !end.isReached?.()) {
     // Nothing is left to do but background work: it ends just before the event that makes the settling time full.
     const idle = end.atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
     const until = idle ? Math.min(end.until, world.lastForeground + kernel.settling - 1) : end.until;

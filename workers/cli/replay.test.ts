@@ -46,7 +46,7 @@ test('the violation of a recording happens again, in `replay` as in `run`', asyn
   const [replayed, ran] = [await json('replay', file), await json('run', file)];
   expect(replayed).toMatchObject({ status: 0, same: true, scenarioChanged: false, recordedViolations: recording.violations });
   expect(replayed.violations[0]).toMatchObject(recording.violations[0]);
-  expect(ran).toMatchObject({ status: 1, seed: 2, violations: replayed.violations });
+  expect(ran).toMatchObject({ status: 1, seed: 2, violations: expect.arrayContaining(replayed.violations) });
   expect((await say(['replay', file])).out).toContain(`The recorded violation of ${recording.violations[0].invariant} still happens`);
 });
 

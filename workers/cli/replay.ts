@@ -12,12 +12,16 @@ import { jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
 
 /**
- * Goes on to the end of the run: a check at rest is judged after the last event, and a changed run may fail later than it did.
+ * Goes on until the recorded violations have happened again, or to the end of the run: a check at rest is judged after the last event, and a changed run may fail later than it did.
  * @returns why the run stopped itself, if it did. Beyond the recorded events, that is no failure of the replay.
  */
-function runOn(kernel: Kernel, terminal: Terminal): Finding[] {
+function runOn(kernel: Kernel, { violations: recorded = [] }: Recording, terminal: Terminal): Finding[] {
+  const { world, setup } = kernel;
+  const isViolated = (name: string): boolean => world.violations.some(({ invariant }) => invariant === name);
+  // After its first violation a broken protocol may flood the network for minutes.
+  const isReached = (): boolean => world.violations.length > 0 && recorded.every(({ invariant }) => isViolated(invariant));
   try {
-    run(kernel, { until: kernel.setup.scenario.horizon, events: Infinity, atQuiescence: true }, terminal);
+    run(kernel, { until: setup.scenario.horizon, events: Infinity, atQuiescence: true, isReached }, terminal);
     return [];
   } catch (error) {
     if (error instanceof InputError) return [{ key: error.key, args: error.args }];
@@ -32,7 +36,7 @@ async function replayed(recording: Recording, terminal: Terminal) {
   const events = kernel.world.event;
   // A run that was kept while it was worked on has no digest: then there is nothing to compare.
   const same = recording.digest === undefined || digest === recording.digest;
-  const stops = runOn(kernel, terminal);
+  const stops = runOn(kernel, recording, terminal);
   const { violations } = kernel.world;
   const ofScenario = await scenarioFindings(scenario, builtinScenarios);
   const findings = [...violationFindings(recording.violations, violations, same), ...stops, ...ofScenario];
