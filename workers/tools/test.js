@@ -47,6 +47,7 @@ function step(name, program, args) {
   if (!run(program, args)) broken.push(name);
 }
 
+step('format', 'oxfmt', ['--check']);
 step('types', 'tsc', ['-b']);
 step('lint', 'oxlint', ['--type-aware', '--deny-warnings']);
 step('unit tests', 'vitest', ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`]);
