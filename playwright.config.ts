@@ -28,7 +28,8 @@ export default defineConfig({
     launchOptions: browser,
     // Every test sees the files that the server has; e2e/offline.spec.ts looks at those that the browser keeps.
     serviceWorkers: 'block',
-    // No trace: recording a page that draws sixty times a second takes longer than all that it does (`--trace on` makes one).
+    // No trace: recording a page that draws sixty times a second takes longer than all that it does (`--trace on` makes
+    // one).
     screenshot: 'only-on-failure',
   },
   // The page as it is published: built, with its Content-Security-Policy, by the server that everybody has.

@@ -37,17 +37,21 @@ function strictPolicy(): Plugin {
   };
 }
 
-/** A module that takes all files of a kind (`import.meta.glob`) changes with those files. Vitest sees that only where the call has no type. */
+/**
+ * A module that takes all files of a kind (`import.meta.glob`) changes with those files. Vitest sees that only where
+ * the call has no type.
+ */
 function globsAnew(): Plugin {
   return {
     name: 'netsplit:globs-anew',
-    configureVitest: ({ experimental_defineCacheKeyGenerator: decide }) => decide(({ sourceCode }) => (sourceCode.includes('import.meta.glob') ? false : undefined)),
+    configureVitest: ({ experimental_defineCacheKeyGenerator: decide }) =>
+      decide(({ sourceCode }) => (sourceCode.includes('import.meta.glob') ? false : undefined)),
   };
 }
 
 /**
- * Leaves out of the built page what D3 loads and nothing here uses. The development server hands out D3 whole, and parts of it mix
- * colours when they are loaded.
+ * Leaves out of the built page what D3 loads and nothing here uses. The development server hands out D3 whole, and
+ * parts of it mix colours when they are loaded.
  */
 function lessOfD3(): Plugin {
   return {
@@ -61,9 +65,28 @@ function lessOfD3(): Plugin {
         },
       },
       // Of what stands in one file, all that is computed when it is loaded would stay, whether anything uses it or not.
-      build: { rolldownOptions: { treeshake: { manualPureFunctions: ['azimuthalRaw', 'bisector', 'Blur2', 'cubehelix', 'hcl', 'hsl', 'interpolateTransform', 'rgbSpline', 'shuffler'] } } },
+      build: {
+        rolldownOptions: {
+          treeshake: {
+            manualPureFunctions: [
+              'azimuthalRaw',
+              'bisector',
+              'Blur2',
+              'cubehelix',
+              'hcl',
+              'hsl',
+              'interpolateTransform',
+              'rgbSpline',
+              'shuffler',
+            ],
+          },
+        },
+      },
     }),
-    resolveId: (name, importer) => (name === 'd3-interpolate' && importer?.includes('d3-zoom') ? path.join(import.meta.dirname, 'src/stage/no-flights.ts') : null),
+    resolveId: (name, importer) =>
+      name === 'd3-interpolate' && importer?.includes('d3-zoom')
+        ? path.join(import.meta.dirname, 'src/stage/no-flights.ts')
+        : null,
     enforce: 'pre',
   };
 }
@@ -76,7 +99,9 @@ function licensesOfWorkers(): { readonly collect: Plugin; readonly append: Plugi
   const collect: Plugin = {
     name: 'netsplit:packages-of-workers',
     renderChunk(_code, { moduleIds }) {
-      for (const id of moduleIds) for (const folder of /^[^\0]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id) ?? []) folders.add(folder);
+      for (const id of moduleIds) {
+        for (const folder of /^[^\0]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id) ?? []) folders.add(folder);
+      }
     },
   };
   const append: Plugin = {
@@ -86,7 +111,13 @@ function licensesOfWorkers(): { readonly collect: Plugin; readonly append: Plugi
       handler(_options, { [LICENSES]: listed }) {
         if (listed?.type !== 'asset') return;
         const known = String(listed.source);
-        listed.source = [known, ...[...folders].toSorted().map(licenseOf).filter((section) => !known.includes(section.split('\n', 1)[0]!))].join('\n');
+        listed.source = [
+          known,
+          ...[...folders]
+            .toSorted()
+            .map(licenseOf)
+            .filter((section) => !known.includes(section.split('\n', 1)[0]!)),
+        ].join('\n');
       },
     },
   };
@@ -96,8 +127,14 @@ function licensesOfWorkers(): { readonly collect: Plugin; readonly append: Plugi
 /** A section in the form of Vite's. */
 function licenseOf(folder: string): string {
   const read = (file: string): string => readFileSync(path.join(folder, file), 'utf8').trim();
-  const { name, version, license } = JSON.parse(read('package.json')) as { readonly name: string; readonly version: string; readonly license: string };
-  const texts = readdirSync(folder).filter((file) => /^licen[cs]e/i.test(file)).map(read);
+  const { name, version, license } = JSON.parse(read('package.json')) as {
+    readonly name: string;
+    readonly version: string;
+    readonly license: string;
+  };
+  const texts = readdirSync(folder)
+    .filter((file) => /^licen[cs]e/i.test(file))
+    .map(read);
   return `${[`## ${name} - ${version} (${license})`, ...texts].join('\n\n')}\n`;
 }
 
@@ -126,8 +163,12 @@ export default defineConfig({
     assetsInlineLimit: 0,
     // One style sheet: a part that is loaded later cannot be had without its looks.
     cssCodeSplit: false,
-    // A browser that could not load something ahead of time never tries again: what a later part needs is asked for with it.
-    modulePreload: { polyfill: false, resolveDependencies: (_file, needed, { hostType }) => (hostType === 'html' ? needed : []) },
+    // A browser that could not load something ahead of time never tries again: what a later part needs is asked for
+    // with it.
+    modulePreload: {
+      polyfill: false,
+      resolveDependencies: (_file, needed, { hostType }) => (hostType === 'html' ? needed : []),
+    },
     rolldownOptions: {
       output: {
         codeSplitting: {
@@ -147,7 +188,8 @@ export default defineConfig({
     environment: 'node',
     setupFiles: ['src/kit/testing/setup.ts'],
     include: ['{workers,src,e2e}/**/*.test.{ts,tsx}'],
-    // Loading the protocols anew for each file would take longer than the tests. What a file leaves behind is cleared away in `setupFiles`.
+    // Loading the protocols anew for each file would take longer than the tests. What a file leaves behind is cleared
+    // away in `setupFiles`.
     pool: 'threads',
     isolate: false,
     // What was transformed once is kept for the next run, in node_modules/.

@@ -1,7 +1,22 @@
 // Everything that a hand can do to a run: each is seen in the list of events, and taken back by one undo.
 import type { Page } from 'playwright/test';
 import {
-  button, caption, clickAt, cutLinks, drag, drawer, link, network, node, openStoppedAt, placeOfNode, placeOnLink, settle, takeTool, cutByScissors, type Place,
+  button,
+  caption,
+  clickAt,
+  cutLinks,
+  drag,
+  drawer,
+  link,
+  network,
+  node,
+  openStoppedAt,
+  placeOfNode,
+  placeOnLink,
+  settle,
+  takeTool,
+  cutByScissors,
+  type Place,
 } from './support/person.ts';
 import { expect, testInOpenPage as test } from './support/test.ts';
 
@@ -19,7 +34,10 @@ async function choose(page: Page, at: Place, item: string): Promise<void> {
   await expect(page.getByRole('menu')).toBeHidden();
 }
 
-/** The action is what the playhead stands on, in words and in the list; one undo takes it back, one redo brings it again. */
+/**
+ * The action is what the playhead stands on, in words and in the list; one undo takes it back, one redo brings it
+ * again.
+ */
 async function isRecorded(page: Page, sentence: RegExp, action: string): Promise<void> {
   await expect(caption(page)).toContainText(sentence);
   await settle(page);
@@ -55,7 +73,13 @@ async function placeOfProbe(page: Page): Promise<Place> {
 /** Walks to the probe by Tab and ↓ and gives it the focus. */
 async function focusProbe(page: Page): Promise<void> {
   const seattle = node(page, 'STTL');
-  for (let times = 0; times < 60 && !(await seattle.evaluate((element) => element === document.activeElement)); times++) await page.keyboard.press('Tab');
+  for (
+    let times = 0;
+    times < 60 && !(await seattle.evaluate((element) => element === document.activeElement));
+    times++
+  ) {
+    await page.keyboard.press('Tab');
+  }
   const probe = network(page).getByRole('button', { name: /^Probe to NYCM/ });
   for (let times = 0; times < 12; times++) {
     await page.keyboard.press('ArrowDown');
@@ -109,7 +133,10 @@ test('a packet that is held stays where it is until it is let go', async ({ page
   for (let steps = 0; steps < 5; steps++) await page.keyboard.press('ArrowRight');
   await settle(page);
   const packets = await drawer(page, 'Packets');
-  await packets.getByRole('row', { name: /held by you/ }).getByRole('button').click();
+  await packets
+    .getByRole('row', { name: /held by you/ })
+    .getByRole('button')
+    .click();
   await page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'Let go' }).click();
   await expect(caption(page)).toContainText(/You let go of Probe \(packet/);
 });

@@ -3,11 +3,16 @@ import { isAccessible } from './support/accessible.ts';
 import { clickAt, drawer, goTo, link, openAddress, openStoppedAt, pause, placeOnLink } from './support/person.ts';
 import { expect, testInOpenPage as test } from './support/test.ts';
 
-test('a synchronous publisher has sent three orders while the other has sent thirteen, and the orders wait instead', async ({ page }) => {
+test('a synchronous publisher has sent three orders while the other has sent thirteen, and the orders wait instead', async ({
+  page,
+}) => {
   await openStoppedAt(page, 'message-slow-subscriber', '249.5 ms');
   const clock = await drawer(page, 'On one clock');
   const runs = clock.getByRole('img');
-  const told = [/shop: 3 sent, one every 100\.1 ms\. print: 0 waiting\./, /shop: 13 sent, one every 20 ms\. print: 7 waiting, 1 lost\./];
+  const told = [
+    /shop: 3 sent, one every 100\.1 ms\. print: 0 waiting\./,
+    /shop: 13 sent, one every 20 ms\. print: 7 waiting, 1 lost\./,
+  ];
   await expect(runs).toHaveCount(2);
   for (const [at, words] of told.entries()) await expect(runs.nth(at)).toHaveAccessibleName(words);
   await expect(clock).toContainText(/reliability\s*9 ÷ 9 = 100 %/);
@@ -22,7 +27,9 @@ test('a synchronous publisher has sent three orders while the other has sent thi
   await isAccessible(page, '.drawer');
 });
 
-test('a message that is longer than its link can be clicked anywhere, and shows what its delay is made of', async ({ page }) => {
+test('a message that is longer than its link can be clicked anywhere, and shows what its delay is made of', async ({
+  page,
+}) => {
   // Its only link lies level, so it has no area: there is none to wait for.
   await openAddress(page, 'message-end-to-end');
   await pause(page);

@@ -1,6 +1,20 @@
 // The same as backbone-by-mouse.spec.ts, without ever touching the pointer.
 import type { Locator, Page } from 'playwright/test';
-import { button, caption, cutLinks, goTo, link, network, node, now, openScenario, placeOfNode, settle, standsAt, stepUntil } from './support/person.ts';
+import {
+  button,
+  caption,
+  cutLinks,
+  goTo,
+  link,
+  network,
+  node,
+  now,
+  openScenario,
+  placeOfNode,
+  settle,
+  standsAt,
+  stepUntil,
+} from './support/person.ts';
 import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
 
 /** Opens Abilene and stops it by the keys alone. */
@@ -37,7 +51,9 @@ async function walkToLink(page: Page, from: string, ends: string): Promise<void>
   await press(page, 'ArrowDown', link(page, ends));
 }
 
-test('a person without a mouse cuts a link, watches, steps back, cuts another, and has both branches', async ({ page }) => {
+test('a person without a mouse cuts a link, watches, steps back, cuts another, and has both branches', async ({
+  page,
+}) => {
   await openStopped(page);
   const before = await now(page);
 
@@ -125,7 +141,9 @@ test('M picks a node up, arrows move it, Enter puts it down, and the run stays a
   for (let times = 0; times < 3; times++) await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Shift+ArrowDown');
   await page.keyboard.press('Enter');
-  await expect.poll(() => placeOfNode(node(page, 'KSCY'))).toEqual({ x: expect.closeTo(at.x + 24, 0), y: expect.closeTo(at.y + 32, 0) });
+  await expect
+    .poll(() => placeOfNode(node(page, 'KSCY')))
+    .toEqual({ x: expect.closeTo(at.x + 24, 0), y: expect.closeTo(at.y + 32, 0) });
   expect(await now(page)).toEqual(before);
 
   // Put down, arrows are time again.
@@ -145,7 +163,13 @@ test('Shift F10 opens the menu of what has the focus', async ({ page }) => {
   await walkToLink(page, 'SNVA', 'LOSA–SNVA');
   await page.keyboard.press('Shift+F10');
   const menu = page.getByRole('menu');
-  await expect(menu.getByRole('menuitem')).toHaveText([/^Cut/, /^Cut one way/, /^Remove/, /^Change its cost/, /^Inspect/]);
+  await expect(menu.getByRole('menuitem')).toHaveText([
+    /^Cut/,
+    /^Cut one way/,
+    /^Remove/,
+    /^Change its cost/,
+    /^Inspect/,
+  ]);
   await expect(menu.getByRole('menuitem').first()).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(link(page, 'LOSA–SNVA')).toHaveAccessibleName(/, cut/);

@@ -1,7 +1,24 @@
 // The first paragraph of what this is for: cut a real backbone, step back, cut it elsewhere, keep both branches.
 import {
-  button, caption, clickAt, cutByScissors, cutLinks, digests, drag, drawer, link, network, node, now, openStoppedAt,
-  pause, placeOfNode, settle, standsAt, stepUntil, switchTo,
+  button,
+  caption,
+  clickAt,
+  cutByScissors,
+  cutLinks,
+  digests,
+  drag,
+  drawer,
+  link,
+  network,
+  node,
+  now,
+  openStoppedAt,
+  pause,
+  placeOfNode,
+  settle,
+  standsAt,
+  stepUntil,
+  switchTo,
 } from './support/person.ts';
 import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
 
@@ -109,7 +126,9 @@ test('a click on a crack with the scissors heals it, and so does the pill beside
   await expect(button(page, 'Undo: Heal Denver–Kansas City')).toBeEnabled();
 });
 
-test('stepping over a recorded cut plays it again, and back takes it away; what to watch can be read at any time', async ({ page }) => {
+test('stepping over a recorded cut plays it again, and back takes it away; what to watch can be read at any time', async ({
+  page,
+}) => {
   await openStoppedAt(page, ABILENE, QUIET);
   const before = await now(page);
   await cutByScissors(page, 'IPLS–KSCY', 0.5);
@@ -133,7 +152,12 @@ test('the playhead is dragged on the rail, and a click on an event goes there', 
   const box = await page.getByRole('contentinfo').locator('.scrub').boundingBox();
   if (!box) throw new Error('The rail has no place');
   const y = box.y + box.height / 2;
-  await drag(page, { x: box.x + box.width * 0.2, y }, { x: box.x + box.width * 0.5, y }, { x: box.x + box.width * 0.1, y });
+  await drag(
+    page,
+    { x: box.x + box.width * 0.2, y },
+    { x: box.x + box.width * 0.5, y },
+    { x: box.x + box.width * 0.1, y },
+  );
   await settle(page);
   const { time } = await now(page);
   expect(time).toBeGreaterThan(0);

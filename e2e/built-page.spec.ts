@@ -42,7 +42,11 @@ test('every address in the built page is relative, so that any folder can serve 
 
 test('the licences of the packages in the page and in its worker go with it, each once', () => {
   const named = [...readFileSync('dist/licenses.md', 'utf8').matchAll(/^## (\S+) - /gm)].map((match) => match[1]);
-  expect(named.filter((name) => name === 'react' || name === 'comlink' || name === 'valibot')).toEqual(['comlink', 'react', 'valibot']);
+  expect(named.filter((name) => name === 'react' || name === 'comlink' || name === 'valibot')).toEqual([
+    'comlink',
+    'react',
+    'valibot',
+  ]);
 });
 
 // React takes 68 kB of it, the stage 35, D3 11.
@@ -50,7 +54,9 @@ test('the first picture needs at most 150 kB of script', async ({ page }) => {
   const scripts: Response[] = [];
   page.on('response', (response) => {
     // The worker's script loads beside the page, and the progress bar only on a slow machine.
-    if (response.request().resourceType() === 'script' && !/\.worker|ProgressBar/.test(response.url())) scripts.push(response);
+    if (response.request().resourceType() === 'script' && !/\.worker|ProgressBar/.test(response.url())) {
+      scripts.push(response);
+    }
   });
   // What stands around the picture is held back until the picture has been seen.
   let release = (): void => {};
@@ -63,9 +69,14 @@ test('the first picture needs at most 150 kB of script', async ({ page }) => {
   });
   await page.goto('');
   await expect(page.locator('[data-node]').first()).toBeVisible();
-  const sizes = await Promise.all(scripts.map(async (script) => [script.url(), gzipSync(await script.body()).length] as const));
+  const sizes = await Promise.all(
+    scripts.map(async (script) => [script.url(), gzipSync(await script.body()).length] as const),
+  );
   expect(sizes.length).toBeGreaterThan(0);
-  expect(sizes.reduce((sum, [, size]) => sum + size, 0), `bytes of script, gzip: ${JSON.stringify(sizes)}`).toBeLessThanOrEqual(150_000);
+  expect(
+    sizes.reduce((sum, [, size]) => sum + size, 0),
+    `bytes of script, gzip: ${JSON.stringify(sizes)}`,
+  ).toBeLessThanOrEqual(150_000);
   release();
   await expect(page.getByRole('button', { name: 'Share' })).toBeVisible();
 });

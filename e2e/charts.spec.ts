@@ -1,4 +1,5 @@
-// The charts of load balancing: read at the playhead, the same on the way back, of both runs where two stand side by side.
+// The charts of load balancing: read at the playhead, the same on the way back, of both runs where two stand side by
+// side.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
 import { button, drawer, goTo, openScenario, openStoppedAt, settle } from './support/person.ts';
@@ -22,12 +23,15 @@ async function row(table: Locator, name: string): Promise<readonly string[]> {
 /** Where axes end: the last tick of each. */
 async function axes(page: Page): Promise<{ readonly time: number; readonly waiting: number }> {
   const ticks = await page.locator('.charts figure').first().locator('.tick').allTextContents();
-  const numbers = (of: (tick: string) => boolean): number => Math.max(...ticks.filter(of).map((tick) => Number.parseFloat(tick.replace(',', ''))));
+  const numbers = (of: (tick: string) => boolean): number =>
+    Math.max(...ticks.filter(of).map((tick) => Number.parseFloat(tick.replace(',', ''))));
   const isTime = (tick: string): boolean => / m?s$/.test(tick);
   return { time: numbers(isTime), waiting: numbers((tick) => !isTime(tick)) };
 }
 
-test('two policies under the same arrivals: four unequal servers are served far better by two choices', async ({ page }) => {
+test('two policies under the same arrivals: four unequal servers are served far better by two choices', async ({
+  page,
+}) => {
   await openStoppedAt(page, 'balance-unequal', '6 s');
   const charts = await drawer(page, 'Compare');
   await expect(page.locator('.drawer .legend')).toHaveText(/A Round-robin.*B Power of two choices/);
@@ -40,7 +44,9 @@ test('two policies under the same arrivals: four unequal servers are served far 
   // The figures beside the runs' names are those of late.
   const lately = await tableOf(charts, 'Latency, last 3 s');
   // Measures arrive after the playhead, so both are read until they agree.
-  await expect(async () => expect(await page.locator('.figures .large dd').allTextContents()).toEqual(await row(lately, 'p99'))).toPass();
+  await expect(async () =>
+    expect(await page.locator('.figures .large dd').allTextContents()).toEqual(await row(lately, 'p99')),
+  ).toPass();
 
   const [share, capacity] = await row(await tableOf(charts, 'Share of requests'), 'S4');
   expect([share, capacity]).toEqual(['25%', '14%']);
@@ -64,7 +70,10 @@ test('what is measured follows the playhead, and is the same on the way back', a
 test('numbers are those up to the playhead, of both runs', async ({ page }) => {
   await openStoppedAt(page, 'balance-unequal', '2 s');
   const metrics = await drawer(page, 'Metrics');
-  const arrived = metrics.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'Requests arrived', exact: true }) }).getByRole('cell');
+  const arrived = metrics
+    .getByRole('row')
+    .filter({ has: page.getByRole('rowheader', { name: 'Requests arrived', exact: true }) })
+    .getByRole('cell');
   await expect(arrived).toHaveCount(2);
   const [a, b] = await arrived.allInnerTexts();
   // The same arrivals: what A has received, B has.
@@ -109,11 +118,15 @@ test('one run alone has its charts, without letters', async ({ page }) => {
   await expect(shares.getByRole('columnheader', { name: 'share', exact: true })).toBeVisible();
 });
 
-test('every run has the charts of its network: delay, throughput, share delivered, each with its table', async ({ page }) => {
+test('every run has the charts of its network: delay, throughput, share delivered, each with its table', async ({
+  page,
+}) => {
   await openStoppedAt(page, 'routing-abilene', '10.4 s');
   const charts = await drawer(page, 'Charts');
   await expect(charts.getByText(/reliability\s*\d+ delivered ÷ \(\d+ \+ 0 lost\) = 100%/)).toBeVisible();
-  await expect(charts.getByText(/delay\s*queueing 0 \+ transmission [\d.]+ \+ propagation [\d.]+ = [\d.]+ ms/)).toBeVisible();
+  await expect(
+    charts.getByText(/delay\s*queueing 0 \+ transmission [\d.]+ \+ propagation [\d.]+ = [\d.]+ ms/),
+  ).toBeVisible();
   await charts.getByRole('button', { name: /^Table: No packet has been lost/ }).click();
   await expect(charts.getByRole('row', { name: 'share delivered 100%' })).toBeVisible();
 });
@@ -124,13 +137,19 @@ test('charts and tables can be read by everybody', async ({ page }) => {
   await tableOf(charts, 'Latency percentiles since the start');
   await isAccessible(page, '.drawer');
   // What a drawing shows is also said.
-  await expect(charts.locator('figure').first().locator('.unseen')).toHaveText(/A: The highest line is S4: \d+ now, \d+ at its peak\. B: /);
+  await expect(charts.locator('figure').first().locator('.unseen')).toHaveText(
+    /A: The highest line is S4: \d+ now, \d+ at its peak\. B: /,
+  );
 });
 
 test('on a phone each chart is a tab', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openScenario(page, 'balance-unequal');
-  for (const [tab, title] of [['Latency', 'Latency percentiles since the start'], ['Queues', 'Waiting at each server'], ['Shares', 'Share of requests']] as const) {
+  for (const [tab, title] of [
+    ['Latency', 'Latency percentiles since the start'],
+    ['Queues', 'Waiting at each server'],
+    ['Shares', 'Share of requests'],
+  ] as const) {
     await page.getByRole('tab', { name: tab, exact: true }).click();
     const figures = page.locator('.charts figure');
     await expect(figures).toHaveCount(1);

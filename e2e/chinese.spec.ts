@@ -5,7 +5,9 @@ import { expect, test } from './support/test.ts';
 /** Two English words one after the other. Names of messages, nodes and fields stay Latin, so one alone is none. */
 const ENGLISH = /\b[a-z]{2,} [a-z]{2,} [a-z]{2,}\b/;
 
-test('a scenario speaks Chinese: every region, the caption at every step, the inspector, a cut and its undo', async ({ page }) => {
+test('a scenario speaks Chinese: every region, the caption at every step, the inspector, a cut and its undo', async ({
+  page,
+}) => {
   await openStoppedAt(page, 'routing-abilene', '10.3 s');
   await button(page, '中文').click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');

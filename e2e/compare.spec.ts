@@ -1,7 +1,19 @@
 // Two policies under the same arrivals, side by side on one clock: by mouse, by keyboard, and what is done to which.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, caption, clickAt, goTo, now, openAddress, openScenario, pause, placeOfNode, settle, standsAt } from './support/person.ts';
+import {
+  button,
+  caption,
+  clickAt,
+  goTo,
+  now,
+  openAddress,
+  openScenario,
+  pause,
+  placeOfNode,
+  settle,
+  standsAt,
+} from './support/person.ts';
 import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
 
 /** Round-robin (A) beside two random choices (B), over four servers of different speed. */
@@ -30,7 +42,10 @@ async function openPair(page: Page, where = '2.5 s'): Promise<void> {
 
 /** The names of all nodes and links of a run, with what they say of their state, and its slots as they are drawn. */
 async function picture(page: Page, letter: 'A' | 'B'): Promise<string> {
-  const names = await run(page, letter).getByRole('group', { name: 'Network' }).getByRole('button').evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label')));
+  const names = await run(page, letter)
+    .getByRole('group', { name: 'Network' })
+    .getByRole('button')
+    .evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label')));
   return JSON.stringify([names, await run(page, letter).locator('.pill').count()]);
 }
 
@@ -78,12 +93,16 @@ test('both stand at the same time, whichever is focused; playing and scrubbing m
   expect(await both(page)).toEqual(before);
 });
 
-test('what is done to a server is done in both, what is set at a balancer in one; undo takes back the latest', async ({ page }) => {
+test('what is done to a server is done in both, what is set at a balancer in one; undo takes back the latest', async ({
+  page,
+}) => {
   await openPair(page);
   await clickAt(page, await placeOfNode(node(page, 'A', 'S1')), { button: 'right' });
   await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   await settle(page);
-  for (const letter of ['A', 'B'] as const) await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+  for (const letter of ['A', 'B'] as const) {
+    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+  }
   await policy(page, 'B').click();
   await page.getByRole('menuitemradio', { name: /^Least connections/ }).click();
   await settle(page);
@@ -95,13 +114,19 @@ test('what is done to a server is done in both, what is set at a balancer in one
   await button(page, /^Undo: .*policy/).click();
   await settle(page);
   await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');
-  for (const letter of ['A', 'B'] as const) await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+  for (const letter of ['A', 'B'] as const) {
+    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+  }
   await page.keyboard.press('Control+z');
   await settle(page);
-  for (const letter of ['A', 'B'] as const) await expect(node(page, letter, 'S1')).not.toHaveAccessibleName(/crashed|down/i);
+  for (const letter of ['A', 'B'] as const) {
+    await expect(node(page, letter, 'S1')).not.toHaveAccessibleName(/crashed|down/i);
+  }
   await page.keyboard.press('Control+Shift+Z');
   await settle(page);
-  for (const letter of ['A', 'B'] as const) await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+  for (const letter of ['A', 'B'] as const) {
+    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+  }
 });
 
 test('the caption says what both made of the same request', async ({ page }) => {
@@ -138,7 +163,9 @@ test('a run is compared by the menu, and one of the two goes on alone', async ({
   await fromMenu(page, /^Go on with run B alone/);
   await expect(run(page, 'B')).toBeHidden();
   await settle(page);
-  await expect(page.locator('.runhead').getByRole('button', { name: /^policy: / })).not.toHaveAccessibleName('policy: Round-robin');
+  await expect(page.locator('.runhead').getByRole('button', { name: /^policy: / })).not.toHaveAccessibleName(
+    'policy: Round-robin',
+  );
   expect((await now(page)).time).toBe(time);
   await page.keyboard.press('ArrowRight');
   await settle(page);
@@ -155,7 +182,9 @@ test('run anew with another rate, both have it, and each keeps its policy', asyn
   await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');
 });
 
-test('by keyboard: the run in which the focus is is the one that is looked at, and its policy is set and stepped back over', async ({ page }) => {
+test('by keyboard: the run in which the focus is is the one that is looked at, and its policy is set and stepped back over', async ({
+  page,
+}) => {
   await openPair(page);
   await policy(page, 'B').focus();
   await page.keyboard.press('Enter');
@@ -180,30 +209,39 @@ test('a closed loop says that the two cannot get the same requests, an open one 
   await openPair(page);
   await expect(page.getByText('Both runs get the same requests at the same times.')).toBeVisible();
   await page.goto('#/balance-closed-loop');
-  await expect(page.getByText('Clients wait for answers (closed loop), so the runs get different requests.')).toBeVisible();
+  await expect(
+    page.getByText('Clients wait for answers (closed loop), so the runs get different requests.'),
+  ).toBeVisible();
 });
 
-testAlone('a link holds both runs, with what was done in both and in one alone, and is undone as it was done', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await openPair(page);
-  await clickAt(page, await placeOfNode(node(page, 'A', 'S4')));
-  await page.keyboard.press('k');
-  await settle(page);
-  const { time } = await now(page);
-  await button(page, 'Share').click();
-  const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Both runs are in it');
-  await expect(dialog).toContainText('The link is on the clipboard.');
-  await page.goto(await dialog.getByRole('textbox').first().inputValue());
-  await settle(page);
-  for (const letter of ['A', 'B'] as const) await expect(node(page, letter, 'S4')).toHaveAccessibleName(/crashed|down/i);
-  await expect(policy(page, 'A')).toHaveAccessibleName(/Round-robin/);
-  await expect(policy(page, 'B')).toHaveAccessibleName(/Power of two choices/);
-  expect(await now(page)).toMatchObject({ time });
-  await page.keyboard.press('Control+z');
-  await settle(page);
-  for (const letter of ['A', 'B'] as const) await expect(node(page, letter, 'S4')).not.toHaveAccessibleName(/crashed|down/i);
-});
+testAlone(
+  'a link holds both runs, with what was done in both and in one alone, and is undone as it was done',
+  async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await openPair(page);
+    await clickAt(page, await placeOfNode(node(page, 'A', 'S4')));
+    await page.keyboard.press('k');
+    await settle(page);
+    const { time } = await now(page);
+    await button(page, 'Share').click();
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText('Both runs are in it');
+    await expect(dialog).toContainText('The link is on the clipboard.');
+    await page.goto(await dialog.getByRole('textbox').first().inputValue());
+    await settle(page);
+    for (const letter of ['A', 'B'] as const) {
+      await expect(node(page, letter, 'S4')).toHaveAccessibleName(/crashed|down/i);
+    }
+    await expect(policy(page, 'A')).toHaveAccessibleName(/Round-robin/);
+    await expect(policy(page, 'B')).toHaveAccessibleName(/Power of two choices/);
+    expect(await now(page)).toMatchObject({ time });
+    await page.keyboard.press('Control+z');
+    await settle(page);
+    for (const letter of ['A', 'B'] as const) {
+      await expect(node(page, letter, 'S4')).not.toHaveAccessibleName(/crashed|down/i);
+    }
+  },
+);
 
 testAlone.describe('on a phone', () => {
   testAlone.use({ viewport: { width: 390, height: 844 }, hasTouch: true });

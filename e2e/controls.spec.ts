@@ -1,12 +1,28 @@
-// What is set while a run plays: an intervention like any other, that can be stepped over, undone, and made in the past.
+// What is set while a run plays: an intervention like any other, that can be stepped over, undone, and made in the
+// past.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, caption, clickAt, drawer, goTo, node, now, openStoppedAt, placeOfNode, settle, standsAt } from './support/person.ts';
+import {
+  button,
+  caption,
+  clickAt,
+  drawer,
+  goTo,
+  node,
+  now,
+  openStoppedAt,
+  placeOfNode,
+  settle,
+  standsAt,
+} from './support/person.ts';
 import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
 
 /** The policy's name above the stage, which opens the list of the others. */
 function policy(page: Page): Locator {
-  return page.locator('.runhead').getByRole('button', { name: /^policy: / }).first();
+  return page
+    .locator('.runhead')
+    .getByRole('button', { name: /^policy: / })
+    .first();
 }
 
 async function choosePolicy(page: Page, name: RegExp): Promise<void> {
@@ -142,9 +158,13 @@ test('a hash ring tells which keys have moved since a server went; the table say
   const rows = panel.locator('tr.hl', { hasText: 'user-' });
   await expect(rows).toHaveCount(Number(moved));
   // On a ring only the keys of the server that went are moved.
-  expect(await rows.evaluateAll((list) => [...new Set(list.map((row) => row.querySelector('s')?.textContent ?? ''))])).toEqual(['S3']);
+  expect(
+    await rows.evaluateAll((list) => [...new Set(list.map((row) => row.querySelector('s')?.textContent ?? ''))]),
+  ).toEqual(['S3']);
   await choosePolicy(page, /^Maglev/);
-  for (let steps = 0; steps < 60 && !(await panel.locator('.hashtable').isVisible()); steps++) await page.keyboard.press('ArrowRight');
+  for (let steps = 0; steps < 60 && !(await panel.locator('.hashtable').isVisible()); steps++) {
+    await page.keyboard.press('ArrowRight');
+  }
   await expect(panel.getByRole('figure', { name: 'A table of 1009 entries with 40 keys' })).toBeVisible();
 });
 
@@ -169,14 +189,19 @@ test('axe finds nothing in the list of policies, the settings, and what a hash i
   await isAccessible(page, '.menu');
   await page.getByRole('menuitemradio', { name: /^Source hash/ }).click();
   await settle(page);
-  for (let steps = 0; steps < 60 && !(await panel.locator('.hashtable').isVisible()); steps++) await page.keyboard.press('ArrowRight');
+  for (let steps = 0; steps < 60 && !(await panel.locator('.hashtable').isVisible()); steps++) {
+    await page.keyboard.press('ArrowRight');
+  }
   await isAccessible(page, '.inspector');
 });
 
 test('a double click on the name of a policy opens the list, and chooses nothing', async ({ page }) => {
   await openStoppedAt(page, 'balance-unequal', '1 s');
   // There is no room for the whole list below the lower of the two: it lies under the pointer.
-  const lower = page.locator('.runhead').getByRole('button', { name: /^policy: / }).last();
+  const lower = page
+    .locator('.runhead')
+    .getByRole('button', { name: /^policy: / })
+    .last();
   const before = await lower.getAttribute('aria-label');
   await lower.dblclick();
   await expect(page.getByRole('menu')).toBeVisible();

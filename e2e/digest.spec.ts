@@ -8,7 +8,11 @@ import { kinds } from './support/kinds.ts';
 
 /** The first link cut a third of the way into the run. */
 function cut(scenario: (typeof builtinScenarios)[number]): BranchEdit {
-  return { kind: 'add', at: { time: Math.floor(scenario.horizon / 3), done: 0, order: 0 }, do: { kind: 'cut', link: scenario.topology.links[0]!.id } };
+  return {
+    kind: 'add',
+    at: { time: Math.floor(scenario.horizon / 3), done: 0, order: 0 },
+    do: { kind: 'cut', link: scenario.topology.links[0]!.id },
+  };
 }
 
 /** One document, which does nothing besides, and its worker serve all scenarios. */
@@ -33,8 +37,14 @@ for (const { scenarios } of kinds) {
   for (const [place, scenario] of scenarios.entries()) {
     // A branch is simulated like any run: one of each family will do.
     const edit = place === 0 ? cut(scenario) : null;
-    test(`${scenario.id}: the same digest in Node and in Chromium's worker${edit ? ', also after a cut' : ''}`, async ({ inBrowser }) => {
-      const [inNode = [], there] = await Promise.all([createSimulator(registry, builtinScenarios), inBrowser].map((simulator) => digestsFrom(simulator, scenario.id, edit)));
+    test(`${scenario.id}: the same digest in Node and in Chromium's worker${edit ? ', also after a cut' : ''}`, async ({
+      inBrowser,
+    }) => {
+      const [inNode = [], there] = await Promise.all(
+        [createSimulator(registry, builtinScenarios), inBrowser].map((simulator) =>
+          digestsFrom(simulator, scenario.id, edit),
+        ),
+      );
       expect(there).toEqual(inNode);
       for (const { events } of inNode) expect(events).toBeGreaterThan(0);
       expect(new Set(inNode.map(({ digest }) => digest)).size).toBe(edit ? 2 : 1);

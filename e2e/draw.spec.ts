@@ -1,18 +1,48 @@
-// Five routers drawn, named and joined; Dijkstra's algorithm from the third, a cut, and the link to it in another browser: by mouse, by keys alone, by touch.
+// Five routers drawn, named and joined; Dijkstra's algorithm from the third, a cut, and the link to it in another
+// browser: by mouse, by keys alone, by touch.
 import type { Browser, Locator, Page } from 'playwright/test';
 import { clickAt, placeOfNode, settle, type Place } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const words = {
-  en: { draw: 'Draw your own', runs: 'What runs on this network', first: 'Who begins', here: 'Start from here', share: 'Share', undo: /^Undo/, forward: 'Step forward' },
-  zh: { draw: '画自己的网络', runs: '在这个网络上运行什么', first: '由谁开始', here: '从这里出发', share: '分享', undo: /^撤销/, forward: '前进一步' },
+  en: {
+    draw: 'Draw your own',
+    runs: 'What runs on this network',
+    first: 'Who begins',
+    here: 'Start from here',
+    share: 'Share',
+    undo: /^Undo/,
+    forward: 'Step forward',
+  },
+  zh: {
+    draw: '画自己的网络',
+    runs: '在这个网络上运行什么',
+    first: '由谁开始',
+    here: '从这里出发',
+    share: '分享',
+    undo: /^撤销/,
+    forward: '前进一步',
+  },
 } as const;
 type Language = keyof typeof words;
 
 const names = ['Home', '咖啡馆', 'Lab', 'Park', 'Pier'];
 /** Shares of the stage's width and height. */
-const places: readonly (readonly [number, number])[] = [[0.2, 0.35], [0.45, 0.2], [0.4, 0.72], [0.72, 0.3], [0.7, 0.68]];
-const links = [['Home', '咖啡馆', 4], ['Home', 'Lab', 3], ['咖啡馆', 'Lab', 2], ['咖啡馆', 'Park', 12], ['Lab', 'Pier', 6], ['Lab', 'Park', 1]] as const;
+const places: readonly (readonly [number, number])[] = [
+  [0.2, 0.35],
+  [0.45, 0.2],
+  [0.4, 0.72],
+  [0.72, 0.3],
+  [0.7, 0.68],
+];
+const links = [
+  ['Home', '咖啡馆', 4],
+  ['Home', 'Lab', 3],
+  ['咖啡馆', 'Lab', 2],
+  ['咖啡馆', 'Park', 12],
+  ['Lab', 'Pier', 6],
+  ['Lab', 'Park', 1],
+] as const;
 
 function node(page: Page, name: string): Locator {
   return page.locator(`.sheetview [data-node][aria-label^="${name}"]`);
@@ -123,7 +153,9 @@ test('by keys alone', async ({ page, browser }) => {
     await node(page, a).focus();
     await page.keyboard.press('l');
     await expect(page.locator('.stagetip')).toBeVisible();
-    for (const _ of names) if (await node(page, b).and(page.locator(':focus')).count() === 0) await page.keyboard.press('Tab');
+    for (const _ of names) {
+      if ((await node(page, b).and(page.locator(':focus')).count()) === 0) await page.keyboard.press('Tab');
+    }
     await page.keyboard.press('Enter');
     await write(page, String(cost));
   }
@@ -156,7 +188,10 @@ test.describe('on a phone', () => {
     for (const [a, b, cost] of links) {
       const [from, to] = [await placeOfNode(node(page, a)), await placeOfNode(node(page, b))];
       await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
-      await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }] });
+      await touch.send('Input.dispatchTouchEvent', {
+        type: 'touchMove',
+        touchPoints: [{ x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }],
+      });
       await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [to] });
       await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
       await write(page, String(cost));
@@ -189,7 +224,9 @@ test('a typed list is kept when it is closed, and a slow double click renames it
   await expect(page.locator('.sheetfield')).toHaveValue('Home');
 });
 
-test('the palette opens a sheet, a node that is dropped on another is linked to it, and L goes on from there', async ({ page }) => {
+test('the palette opens a sheet, a node that is dropped on another is linked to it, and L goes on from there', async ({
+  page,
+}) => {
   await page.goto('#/routing-textbook');
   await page.getByRole('button', { name: /^Search or run/ }).click();
   await page.keyboard.type('draw your own\n');

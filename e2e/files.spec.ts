@@ -1,7 +1,19 @@
 // A file of one's own: by the dialog, by drop, broken, and with every choice that it offers.
 import path from 'node:path';
 import type { Locator, Page } from 'playwright/test';
-import { button, caption, goTo, link, network, node, now, openScenario, openStoppedAt, pause, settle } from './support/person.ts';
+import {
+  button,
+  caption,
+  goTo,
+  link,
+  network,
+  node,
+  now,
+  openScenario,
+  openStoppedAt,
+  pause,
+  settle,
+} from './support/person.ts';
 import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
 
 function fixture(name: string): string {
@@ -23,10 +35,12 @@ async function dropFile(page: Page, name: string): Promise<Locator> {
   const at = { x: 500, y: 400 };
   await session.send('Input.dispatchDragEvent', { type: 'dragEnter', ...at, data });
   // While a file is dragged, the system says where it is several times a second.
-  await expect.poll(async () => {
-    await session.send('Input.dispatchDragEvent', { type: 'dragOver', ...at, data });
-    return page.getByText('Drop the file to open it').isVisible();
-  }).toBe(true);
+  await expect
+    .poll(async () => {
+      await session.send('Input.dispatchDragEvent', { type: 'dragOver', ...at, data });
+      return page.getByText('Drop the file to open it').isVisible();
+    })
+    .toBe(true);
   await session.send('Input.dispatchDragEvent', { type: 'drop', ...at, data });
   await expect(page.getByText('Drop the file to open it')).toBeHidden();
   return page.getByRole('dialog', { name });
@@ -41,7 +55,11 @@ async function openGallery(page: Page): Promise<void> {
 async function openedFromFile(page: Page): Promise<void> {
   await expect(page).toHaveURL(/#\/file/);
   await settle(page);
-  await expect(network(page).getByRole('button', { name: /^Link / }).first()).toBeVisible();
+  await expect(
+    network(page)
+      .getByRole('button', { name: /^Link / })
+      .first(),
+  ).toBeVisible();
 }
 
 test('a GraphML file is chosen in the gallery, and Link-State runs on it by the cost of its own', async ({ page }) => {
@@ -82,16 +100,22 @@ test('node-link JSON is read too', async ({ page }) => {
   await expect(link(page, 'second–third')).toHaveAccessibleName(/cost 6/);
 });
 
-test('a directed drawing is read in one sentence, its costs are made whole, and its nodes stand where the file has them', async ({ page }) => {
+test('a directed drawing is read in one sentence, its costs are made whole, and its nodes stand where the file has them', async ({
+  page,
+}) => {
   await openGallery(page);
   const dialog = await dropFile(page, 'office.gml');
-  await expect(dialog).toContainText('A graph of 3 nodes and 3 links. Costs are taken from “weight”, node positions from the file.');
+  await expect(dialog).toContainText(
+    'A graph of 3 nodes and 3 links. Costs are taken from “weight”, node positions from the file.',
+  );
   await expect(dialog).toContainText('2 edges are one-way in the file; they are used in both directions.');
   await expect(dialog.getByLabel('Divide the costs by')).toHaveValue('0.1');
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await openedFromFile(page);
   await expect(link(page, 'Top–Left')).toHaveAccessibleName(/cost 5/);
-  const [top, left, right] = await Promise.all(['Top', 'Left', 'Right'].map(async (label) => await node(page, label).boundingBox()));
+  const [top, left, right] = await Promise.all(
+    ['Top', 'Left', 'Right'].map(async (label) => await node(page, label).boundingBox()),
+  );
   expect(top && left && right && left.x < top.x && top.x < right.x && top.y < left.y).toBe(true);
 });
 
@@ -104,7 +128,9 @@ testAlone('a graph is pasted as text, and a word opens nothing', async ({ page, 
   };
   await paste('a word');
   await paste('{"nodes": ["a", "b"], "edges": [["a", "b", 5]]}');
-  await expect(page.getByRole('dialog', { name: 'Pasted text' })).toContainText('A graph of 2 nodes and 1 link. Costs are taken from “weight”, and the file has no node positions.');
+  await expect(page.getByRole('dialog', { name: 'Pasted text' })).toContainText(
+    'A graph of 2 nodes and 1 link. Costs are taken from “weight”, and the file has no node positions.',
+  );
 });
 
 test('a broken file is refused in one sentence that says where, and what was open still is', async ({ page }) => {

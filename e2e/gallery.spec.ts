@@ -22,7 +22,9 @@ const titles = (page: Page): Locator => page.getByRole('region', { name: 'All sc
 test('each scenario is one link, named by its title', async ({ page }) => {
   await page.goto('#/');
   await expect(titles(page)).toHaveCount(builtinScenarios.length);
-  const found = await titles(page).evaluateAll((list) => list.map((link) => ({ name: link.textContent ?? '', href: link.getAttribute('href') ?? '' })));
+  const found = await titles(page).evaluateAll((list) =>
+    list.map((link) => ({ name: link.textContent ?? '', href: link.getAttribute('href') ?? '' })),
+  );
   expect(found.map(({ href }) => href).toSorted()).toEqual(builtinScenarios.map(({ id }) => `#/${id}`).toSorted());
   expect(new Set(found.map(({ name }) => name)).size).toBe(found.length);
 });
@@ -32,7 +34,11 @@ for (const { name, scenarios } of kinds) {
     for (const scenario of scenarios) {
       await openAddress(page, scenario.id);
       // A link that lies straight has no area: it does not count as seen.
-      await expect(network(page).getByRole('button', { name: /^Link / }).first()).toBeAttached();
+      await expect(
+        network(page)
+          .getByRole('button', { name: /^Link / })
+          .first(),
+      ).toBeAttached();
       await expect(button(page, 'Pause').or(button(page, 'Play'))).toBeVisible();
     }
   });
@@ -44,7 +50,9 @@ test('a family shows its scenarios when it is chosen, with their pictures; so do
   const cards = page.locator('.cards').getByRole('link');
   await expect(cards).toHaveCount(builtinScenarios.filter(({ family }) => family === 'raft').length);
   // Where a run has leaders and candidates, its card shows them, as soon as the run was asked.
-  await expect(page.getByRole('link', { name: 'A leader on the wrong side', exact: true }).locator('.role-solid text')).toHaveText('S1');
+  await expect(
+    page.getByRole('link', { name: 'A leader on the wrong side', exact: true }).locator('.role-solid text'),
+  ).toHaveText('S1');
   await page.getByRole('searchbox').fill('wrong side');
   await expect(cards.first()).toHaveAccessibleName('A leader on the wrong side');
   await expect(page.getByRole('navigation', { name: 'Families' })).toBeHidden();
@@ -61,7 +69,9 @@ test('a story is told to its first task, which notices when it is done', async (
     await expect(story).toContainText(said);
   }
   await expect(next).toHaveAttribute('aria-disabled', 'true');
-  await network(page).getByRole('button', { name: /^Link A–C/ }).focus();
+  await network(page)
+    .getByRole('button', { name: /^Link A–C/ })
+    .focus();
   await page.keyboard.press('x');
   await expect(next).toHaveAttribute('aria-disabled', 'false');
   await page.reload();

@@ -9,7 +9,9 @@ async function findABug(page: Page): Promise<Locator> {
   return page.getByRole('dialog', { name: 'Find a bug' });
 }
 
-test('with a majority of half, a hunt finds a run that breaks a check, makes it small and opens its tape at the violation', async ({ page }) => {
+test('with a majority of half, a hunt finds a run that breaks a check, makes it small and opens its tape at the violation', async ({
+  page,
+}) => {
   await openScenario(page, 'raft-chaos');
   const dialog = await findABug(page);
   await dialog.getByRole('switch', { name: 'A majority is more than half' }).click();
@@ -43,14 +45,18 @@ test('a hunt says how far it is, and can be stopped', async ({ page }) => {
   await expect(dialog).toBeHidden();
 });
 
-test('every order of events of a small cluster is tried, and the shortest violation opens as a run', async ({ page }) => {
+test('every order of events of a small cluster is tried, and the shortest violation opens as a run', async ({
+  page,
+}) => {
   await openScenario(page, 'paxos-count');
   await button(page, 'More').click();
   await page.getByRole('menuitem', { name: 'Try every order…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Try every order' });
   await dialog.getByRole('switch', { name: 'A promise tells what was accepted' }).click();
   await dialog.getByRole('button', { name: 'Start' }).click();
-  await expect(dialog.locator('.huntfound')).toContainText(/^A check fails after 10 steps.*Nobody learns of two chosen values/);
+  await expect(dialog.locator('.huntfound')).toContainText(
+    /^A check fails after 10 steps.*Nobody learns of two chosen values/,
+  );
   await expect(dialog.getByRole('button', { name: 'Open the tape' })).toBeFocused();
   await dialog.getByRole('button', { name: 'Open the tape' }).click();
   await expect(page).toHaveURL(/#\/paxos-count\?r=/);

@@ -3,7 +3,18 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { udpCapture } from '../workers/captures/testing/files.ts';
-import { button, caption, cutByScissors, drag, link, node, now, openStoppedAt, placeOfNode, settle } from './support/person.ts';
+import {
+  button,
+  caption,
+  cutByScissors,
+  drag,
+  link,
+  node,
+  now,
+  openStoppedAt,
+  placeOfNode,
+  settle,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('after a reload the cut, the moved router and the step are there, and can be gone on with', async ({ page }) => {
@@ -61,7 +72,13 @@ test('a file that was opened is there again in the gallery, after a reload too',
 });
 
 test('where the browser refuses to keep anything, that is said once, and a file is offered', async ({ page }) => {
-  await page.addInitScript(() => Object.defineProperty(window, 'indexedDB', { get: () => { throw new DOMException('refused', 'SecurityError'); } }));
+  await page.addInitScript(() =>
+    Object.defineProperty(window, 'indexedDB', {
+      get: () => {
+        throw new DOMException('refused', 'SecurityError');
+      },
+    }),
+  );
   await openStoppedAt(page, 'routing-ring', '12 s');
   const trouble = page.getByRole('alert').filter({ hasText: 'cannot store runs' });
   const download = page.waitForEvent('download');
@@ -97,7 +114,9 @@ async function downloaded(page: Page, name: string): Promise<string> {
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 const keptRuns = (page: Page): Locator => page.getByRole('region', { name: 'Go on' }).getByRole('link');
 
-test('each file has an address of its own; a capture of 16 MB survives a reload, and what is saved of it opens', async ({ page }) => {
+test('each file has an address of its own; a capture of 16 MB survives a reload, and what is saved of it opens', async ({
+  page,
+}) => {
   await openFile(page, capture('small.pcap', 2));
   await expect(title(page)).toHaveText('small.pcap');
   const small = page.url();
@@ -149,8 +168,14 @@ test('what could not be stored is said, and no older state passes for it', async
   await expect(page.getByRole('alert')).toContainText('does not keep the file at this address');
 });
 
-test('runs are renamed, removed and brought back, and exported into another browser', async ({ page, browser, baseURL }) => {
-  await page.addInitScript(() => (navigator.storage.persist = async () => Boolean((document.documentElement.dataset['persisted'] = 'asked'))));
+test('runs are renamed, removed and brought back, and exported into another browser', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  await page.addInitScript(
+    () => (navigator.storage.persist = async () => Boolean((document.documentElement.dataset['persisted'] = 'asked'))),
+  );
   await openFile(page, capture('large.pcap', 400));
   await expect(page.locator('html')).toHaveAttribute('data-persisted', 'asked');
   await openStoppedAt(page, 'routing-ring', '12 s');
@@ -179,7 +204,9 @@ test('runs are renamed, removed and brought back, and exported into another brow
   await other.close();
 });
 
-test('a file that is gone on with after a reload stays one run, and outlasts any number of viewed runs', async ({ page }) => {
+test('a file that is gone on with after a reload stays one run, and outlasts any number of viewed runs', async ({
+  page,
+}) => {
   await openFile(page, path.join(import.meta.dirname, 'fixtures/kite.graphml'));
   await expect(link(page, 'Ash–Birch')).toBeVisible();
   await page.goto('#/');
@@ -192,7 +219,13 @@ test('a file that is gone on with after a reload stays one run, and outlasts any
 
   // The export, with 31 later runs that were only viewed.
   const file = JSON.parse(readFileSync(await downloaded(page, 'Export all'), 'utf8').split('\n')[1]!);
-  const viewed = Array.from({ length: 31 }, (_, at) => ({ ...file, id: `v${at}`, hash: `#/v${at}`, at: file.at + 1 + at, viewed: true }));
+  const viewed = Array.from({ length: 31 }, (_, at) => ({
+    ...file,
+    id: `v${at}`,
+    hash: `#/v${at}`,
+    at: file.at + 1 + at,
+    viewed: true,
+  }));
   const lines = [{ netsplitRuns: 1, count: viewed.length }, ...viewed].map((line) => JSON.stringify(line));
   await openFile(page, { name: 'runs.jsonl', mimeType: 'application/jsonl', buffer: Buffer.from(lines.join('\n')) });
   await expect(keptRuns(page)).toHaveCount(31);

@@ -1,7 +1,21 @@
-// Requests in lanes: who waits is drawn as slots, the lane of the last choice is heavy, and servers are dragged, cut off and
-// crashed as the nodes of every network are.
+// Requests in lanes: who waits is drawn as slots, the lane of the last choice is heavy, and servers are dragged, cut
+// off and crashed as the nodes of every network are.
 import type { Page } from 'playwright/test';
-import { button, clickAt, cutByScissors, drag, goTo, link, network, node, now, openStoppedAt, placeOfNode, settle, standsAt } from './support/person.ts';
+import {
+  button,
+  clickAt,
+  cutByScissors,
+  drag,
+  goTo,
+  link,
+  network,
+  node,
+  now,
+  openStoppedAt,
+  placeOfNode,
+  settle,
+  standsAt,
+} from './support/person.ts';
 import { expect, testInOpenPage as test } from './support/test.ts';
 
 /** One run; from 1 s on S3 fails, and is ejected after five errors in a row. */
@@ -30,14 +44,20 @@ async function stepForward(page: Page): Promise<void> {
 }
 
 async function picture(page: Page): Promise<string> {
-  const names = await network(page).getByRole('button').evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label')));
+  const names = await network(page)
+    .getByRole('button')
+    .evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label')));
   const drawn = await page.locator('.lines').evaluate((lines) => lines.innerHTML);
   // Which element is cut to the shape of which box is no matter of the picture.
   return JSON.stringify([names, drawn]);
 }
 
-test('clients stand on the left, the balancer beside them, servers on the right, one above the other', async ({ page }) => {
-  const [client, balancer, ...servers] = await Promise.all(['C1', 'LB', ...SERVERS].map((label) => placeOfNode(node(page, label))));
+test('clients stand on the left, the balancer beside them, servers on the right, one above the other', async ({
+  page,
+}) => {
+  const [client, balancer, ...servers] = await Promise.all(
+    ['C1', 'LB', ...SERVERS].map((label) => placeOfNode(node(page, label))),
+  );
   expect(client?.x).toBeLessThan(balancer?.x ?? NaN);
   for (const [at, server] of servers.entries()) {
     expect(server.x).toBeGreaterThan(balancer?.x ?? NaN);
@@ -82,7 +102,9 @@ test('a press on those who wait is one on their server', async ({ page }) => {
   const line = page.locator('.line[data-node="S1"]');
   await expect(line.locator('.pill').first()).toBeVisible();
   await line.locator('.pill').first().click();
-  await expect(page.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'S1', exact: true })).toBeVisible();
+  await expect(
+    page.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'S1', exact: true }),
+  ).toBeVisible();
 });
 
 test('Tab reads clients, balancer and servers from left to right, each column from above', async ({ page }) => {
@@ -112,11 +134,18 @@ test('a server is dragged without a change of the run', async ({ page }) => {
 test('lanes take what room there is', async ({ page }) => {
   await page.setViewportSize({ width: 1100, height: 700 });
   for (const label of ['C1', 'LB', ...SERVERS]) {
-    await expect.poll(async () => {
-      const stage = await network(page).boundingBox();
-      const box = await node(page, label).boundingBox();
-      return stage && box ? box.x >= stage.x && box.x + box.width <= stage.x + stage.width && box.y >= stage.y && box.y + box.height <= stage.y + stage.height : false;
-    }, label).toBe(true);
+    await expect
+      .poll(async () => {
+        const stage = await network(page).boundingBox();
+        const box = await node(page, label).boundingBox();
+        return stage && box
+          ? box.x >= stage.x &&
+              box.x + box.width <= stage.x + stage.width &&
+              box.y >= stage.y &&
+              box.y + box.height <= stage.y + stage.height
+          : false;
+      }, label)
+      .toBe(true);
   }
 });
 

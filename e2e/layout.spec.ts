@@ -1,6 +1,20 @@
 // Nothing runs over the side of the window, and a finger does what a mouse does.
 import type { Page } from 'playwright/test';
-import { button, clickAt, goTo, link, node, now, openAddress, openStoppedAt, placeOfNode, placeOnLink, settle, standsAt, type Place } from './support/person.ts';
+import {
+  button,
+  clickAt,
+  goTo,
+  link,
+  node,
+  now,
+  openAddress,
+  openStoppedAt,
+  placeOfNode,
+  placeOnLink,
+  settle,
+  standsAt,
+  type Place,
+} from './support/person.ts';
 import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
 
 /** What sticks out to the right or left of the window, by its tag and class. */
@@ -12,12 +26,20 @@ async function overflowing(page: Page): Promise<readonly string[]> {
       const { left, right, width } = element.getBoundingClientRect();
       if (width <= 1 || (right <= innerWidth + 0.5 && left >= -0.5)) return false;
       for (let box = element.parentElement; box; box = box.parentElement) {
-        if (getComputedStyle(box).overflowX !== 'visible' && box !== document.body && box !== document.documentElement) return false;
+        if (
+          getComputedStyle(box).overflowX !== 'visible' &&
+          box !== document.body &&
+          box !== document.documentElement
+        ) {
+          return false;
+        }
       }
       return true;
     });
     return [
-      ...(document.documentElement.scrollWidth > innerWidth ? [`the page is ${document.documentElement.scrollWidth} px wide`] : []),
+      ...(document.documentElement.scrollWidth > innerWidth
+        ? [`the page is ${document.documentElement.scrollWidth} px wide`]
+        : []),
       ...over.map((element) => `${element.tagName} ${element.className}`),
     ];
   });
@@ -29,7 +51,9 @@ for (const size of [
   { width: 820, height: 1180 },
   { width: 390, height: 844 },
 ]) {
-  test(`the gallery fits, and so does a scenario with the inspector, a cut and two branches: ${size.width} × ${size.height}`, async ({ page }) => {
+  test(`the gallery fits, and so does a scenario with the inspector, a cut and two branches: ${size.width} × ${size.height}`, async ({
+    page,
+  }) => {
     await page.setViewportSize(size);
     await page.goto('#/');
     await settle(page);
@@ -56,7 +80,8 @@ test('the stage keeps its height, however long the sentence below it is', async 
   await page.setViewportSize({ width: 1024, height: 720 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openStoppedAt(page, 'raft-wrong-side', '0.2s');
-  const heightOf = async (selector: string): Promise<number | undefined> => (await page.locator(selector).boundingBox())?.height;
+  const heightOf = async (selector: string): Promise<number | undefined> =>
+    (await page.locator(selector).boundingBox())?.height;
   const [stages, sentences] = [new Set<number | undefined>(), new Set<number | undefined>()];
   const { event } = await now(page);
   for (let step = 1; step <= 8; step++) {
@@ -80,28 +105,36 @@ testAlone.describe('with a finger', () => {
     };
   }
 
-  testAlone('a tap selects, a long press opens the menu, and what is touched is at least 44 px high', async ({ page }) => {
-    await openAddress(page, 'routing-abilene');
-    await button(page, 'Pause').tap();
-    await settle(page);
-    for (const control of await page.getByRole('contentinfo').getByRole('button').all()) {
-      if (!(await control.isVisible())) continue;
-      const box = await control.boundingBox();
-      expect(box?.height, await control.evaluate((element) => element.outerHTML.slice(0, 120))).toBeGreaterThanOrEqual(44);
-    }
+  testAlone(
+    'a tap selects, a long press opens the menu, and what is touched is at least 44 px high',
+    async ({ page }) => {
+      await openAddress(page, 'routing-abilene');
+      await button(page, 'Pause').tap();
+      await settle(page);
+      for (const control of await page.getByRole('contentinfo').getByRole('button').all()) {
+        if (!(await control.isVisible())) continue;
+        const box = await control.boundingBox();
+        expect(
+          box?.height,
+          await control.evaluate((element) => element.outerHTML.slice(0, 120)),
+        ).toBeGreaterThanOrEqual(44);
+      }
 
-    const lift = await hold(page, await placeOfNode(node(page, 'HSTN')));
-    const crash = page.getByRole('menuitem', { name: 'Crash' });
-    await expect(crash).toBeVisible();
-    await lift();
-    await expect(crash).toBeVisible();
-    await crash.tap();
-    await expect(node(page, 'HSTN')).toHaveAccessibleName(/crashed/);
+      const lift = await hold(page, await placeOfNode(node(page, 'HSTN')));
+      const crash = page.getByRole('menuitem', { name: 'Crash' });
+      await expect(crash).toBeVisible();
+      await lift();
+      await expect(crash).toBeVisible();
+      await crash.tap();
+      await expect(node(page, 'HSTN')).toHaveAccessibleName(/crashed/);
 
-    const { x, y } = await placeOfNode(node(page, 'ATLA'));
-    await page.touchscreen.tap(x, y);
-    await expect(page.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'Atlanta' })).toBeVisible();
-  });
+      const { x, y } = await placeOfNode(node(page, 'ATLA'));
+      await page.touchscreen.tap(x, y);
+      await expect(
+        page.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'Atlanta' }),
+      ).toBeVisible();
+    },
+  );
 });
 
 test('the buttons of the caption keep their places while one steps and reads the instructions', async ({ page }) => {
@@ -113,7 +146,9 @@ test('the buttons of the caption keep their places while one steps and reads the
   const before = (await next.textContent()) ?? '';
   await goTo(page, '1');
   await expect(next).not.toHaveText(before);
-  expect([await about.boundingBox(), await why.boundingBox()].map((box) => box?.x)).toEqual(places.map((box) => box?.x));
+  expect([await about.boundingBox(), await why.boundingBox()].map((box) => box?.x)).toEqual(
+    places.map((box) => box?.x),
+  );
   await about.click();
   await expect(why).toBeHidden();
   expect((await about.boundingBox())?.x).toBe(places[0]?.x);

@@ -18,7 +18,9 @@ test('three clicks lead from a lost write to the cut that lost it', async ({ pag
   await expect(cut).toHaveAttribute('aria-current', 'step');
 });
 
-test('a late write is drawn through its layers, from the cut; a layer that is hidden is passed over', async ({ page }) => {
+test('a late write is drawn through its layers, from the cut; a layer that is hidden is passed over', async ({
+  page,
+}) => {
   await openAddress(page, 'application-layers');
   const late = page.getByRole('button', { name: /write late/ });
   // Until its own network is there, the run before may still be the one that has settled.

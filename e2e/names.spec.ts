@@ -4,8 +4,21 @@ import type { Locator, Page } from 'playwright/test';
 import { button, caption, drawer, network, pause, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-const names = ['constructor', '__proto__', '=1+1', '@SUM(1,2)', 'New York', 'New_York', '<n>{node}]]>', '🙂 北京', '10.0.0.9'];
-const ring = { nodes: names.map((id) => ({ id })), links: names.map((source, at) => ({ source, target: names.at(at - 1) })) };
+const names = [
+  'constructor',
+  '__proto__',
+  '=1+1',
+  '@SUM(1,2)',
+  'New York',
+  'New_York',
+  '<n>{node}]]>',
+  '🙂 北京',
+  '10.0.0.9',
+];
+const ring = {
+  nodes: names.map((id) => ({ id })),
+  links: names.map((source, at) => ({ source, target: names.at(at - 1) })),
+};
 
 async function saved(page: Page, control: Locator): Promise<string> {
   const download = page.waitForEvent('download');
@@ -17,7 +30,9 @@ test('a network with awkward names is shown and saved like any other', async ({ 
   await page.goto('#/');
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a file').click();
-  await (await chooser).setFiles({ name: 'ring.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(ring)) });
+  await (
+    await chooser
+  ).setFiles({ name: 'ring.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(ring)) });
   const dialog = page.getByRole('dialog', { name: 'ring.json' });
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page).toHaveURL(/#\/file/);
@@ -27,21 +42,30 @@ test('a network with awkward names is shown and saved like any other', async ({ 
   await settle(page);
 
   const inspector = page.getByRole('region', { name: 'Inspector' });
-  await network(page).getByRole('button', { name: /^constructor/ }).press('Enter');
-  for (const name of names.slice(1)) await expect(inspector.getByRole('cell', { name, exact: true }).first()).toBeVisible();
+  await network(page)
+    .getByRole('button', { name: /^constructor/ })
+    .press('Enter');
+  for (const name of names.slice(1)) {
+    await expect(inspector.getByRole('cell', { name, exact: true }).first()).toBeVisible();
+  }
   await expect(caption(page)).not.toBeEmpty();
   for (const name of ['Space–time', 'Events', 'Checks', 'Metrics'] as const) await drawer(page, name);
 
   const packets = await drawer(page, 'Packets');
   const csv = await saved(page, packets.getByRole('button', { name: 'CSV' }));
-  for (const cell of [`"'=1+1"`, `"'@SUM(1,2)"`, '"10.0.0.9","10.0.0.9"', '"__proto__"']) expect(csv).toContain(`,${cell},`);
+  for (const cell of [`"'=1+1"`, `"'@SUM(1,2)"`, '"10.0.0.9","10.0.0.9"', '"__proto__"']) {
+    expect(csv).toContain(`,${cell},`);
+  }
   expect(csv).not.toMatch(/,"[=@]/);
   const log = await saved(page, packets.getByRole('button', { name: /ShiViz/ }));
   expect(new Set(log.match(/^\S+(?= \{)/gm)).size).toBe(names.length);
 
   await button(page, 'More').click();
   const svg = await saved(page, page.getByRole('menuitem', { name: 'Save as a picture (SVG)' }));
-  const words = await page.evaluate((text) => new DOMParser().parseFromString(text, 'image/svg+xml').documentElement.textContent, svg);
+  const words = await page.evaluate(
+    (text) => new DOMParser().parseFromString(text, 'image/svg+xml').documentElement.textContent,
+    svg,
+  );
   for (const name of names) expect(words).toContain(name);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });

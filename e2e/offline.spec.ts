@@ -1,4 +1,5 @@
-// The page outlives its server: after the first visit its files are in the browser, and a newer version is only offered.
+// The page outlives its server: after the first visit its files are in the browser, and a newer version is only
+// offered.
 import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { once } from 'node:events';
 import os from 'node:os';
@@ -75,9 +76,16 @@ test('a new version is offered; until the page is loaded again, it goes on with 
 function publishAnother(site: string): void {
   const assets = path.join(site, 'assets');
   const scripts = readdirSync(assets).filter((name) => name.endsWith('.js'));
-  for (const file of [...scripts.map((name) => path.join(assets, name)), path.join(site, 'index.html'), path.join(site, 'service-worker.js')]) {
+  for (const file of [
+    ...scripts.map((name) => path.join(assets, name)),
+    path.join(site, 'index.html'),
+    path.join(site, 'service-worker.js'),
+  ]) {
     const text = readFileSync(file, 'utf8').replace(/"version":"/, '$&another-');
-    writeFileSync(file, scripts.reduce((changed, name) => changed.replaceAll(name, `another-${name}`), text));
+    writeFileSync(
+      file,
+      scripts.reduce((changed, name) => changed.replaceAll(name, `another-${name}`), text),
+    );
   }
   for (const name of scripts) renameSync(path.join(assets, name), path.join(assets, `another-${name}`));
 }

@@ -1,7 +1,19 @@
 // Why clients do not see one store: the story of a client that asks twice, with its sessions switched off.
 import type { Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, clickAt, drawer, goTo, node, now, openScenario, openStoppedAt, pause, placeOfNode, settle } from './support/person.ts';
+import {
+  button,
+  clickAt,
+  drawer,
+  goTo,
+  node,
+  now,
+  openScenario,
+  openStoppedAt,
+  pause,
+  placeOfNode,
+  settle,
+} from './support/person.ts';
 import { expect, testInOpenPage as test } from './support/test.ts';
 
 /** Runs the scenario anew without sessions. */
@@ -15,13 +27,17 @@ async function withoutSessions(page: Page): Promise<void> {
   await settle(page);
 }
 
-test('with sessions one order explains every answer; without them the page says which answer nothing explains', async ({ page }) => {
+test('with sessions one order explains every answer; without them the page says which answer nothing explains', async ({
+  page,
+}) => {
   await openScenario(page, 'raft-retry');
   await pause(page);
   const before = await drawer(page, 'Operations');
   await expect(before.getByText('x: one order explains every answer')).toBeVisible();
   await before.getByRole('button', { name: /^C1, operation 2: x: 1 → 2, answered/ }).hover();
-  await expect(before.getByText('x: 1 → 2 by C1 is operation 2 of 3 in a sequential order that explains every answer for x.')).toBeVisible();
+  await expect(
+    before.getByText('x: 1 → 2 by C1 is operation 2 of 3 in a sequential order that explains every answer for x.'),
+  ).toBeVisible();
 
   await withoutSessions(page);
   const after = await drawer(page, 'Operations');
@@ -29,7 +45,11 @@ test('with sessions one order explains every answer; without them the page says 
   await expect(after.getByRole('button', { name: /^C1, operation 2: x: 1 → 2, without effect/ })).toBeVisible();
   const read = after.getByRole('button', { name: /^C2, operation 1: x = 2, answered/ });
   await read.hover();
-  await expect(after.getByText('No order explains x = 2 by C2: in the longest valid one, x is 1 after one operation, which contradicts this answer.')).toBeVisible();
+  await expect(
+    after.getByText(
+      'No order explains x = 2 by C2: in the longest valid one, x is 1 after one operation, which contradicts this answer.',
+    ),
+  ).toBeVisible();
   // What was done to the network stands on the same axis.
   await expect(after.getByRole('button', { name: /^Cut S1–C1/ })).toBeVisible();
   await isAccessible(page, '.operations');
@@ -64,7 +84,9 @@ test('a person asks a client to write, and a server to stand for election', asyn
   await inspector.getByRole('button', { name: 'Ask' }).click();
   await settle(page);
   await expect(page.getByRole('button', { name: 'Undo: Ask C1: color ← blue' })).toBeVisible();
-  await expect((await drawer(page, 'Operations')).getByRole('button', { name: /^C1, operation 3: color ← blue, answered/ })).toBeVisible();
+  await expect(
+    (await drawer(page, 'Operations')).getByRole('button', { name: /^C1, operation 3: color ← blue, answered/ }),
+  ).toBeVisible();
 
   await clickAt(page, await placeOfNode(node(page, 'S2')));
   await inspector.getByLabel('What is asked').selectOption('Start an election now');

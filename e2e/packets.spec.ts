@@ -20,7 +20,9 @@ test('one filter finds the packet that makes a leader step down', async ({ page 
   await expect(filter).toHaveValue('raft.term > 1 && !frame.lost && ip.dst == 10.0.0.1');
   await expect(packets).toContainText('Shows packets: term above 1, not lost, to S1');
   await packets.getByRole('row', { name: /S5 .* AppendEntriesReply term 10/ }).click();
-  await expect(page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'term 10', exact: true })).toBeVisible();
+  await expect(
+    page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'term 10', exact: true }),
+  ).toBeVisible();
 
   // Tab leaves the list at once, however long it is; the arrow keys go from row to row.
   const focused = packets.getByRole('row').filter({ has: page.locator(':focus') });

@@ -1,10 +1,24 @@
 // What is loaded when it is first wanted may not be there: the network is down, or the server has another build by now.
-import { button, caption, clickAt, link, now, openStoppedAt, placeOnLink, settle, standsAt, takeTool } from './support/person.ts';
+import {
+  button,
+  caption,
+  clickAt,
+  link,
+  now,
+  openStoppedAt,
+  placeOnLink,
+  settle,
+  standsAt,
+  takeTool,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ expectedComplaint: /Failed to load resource|MissingPart/ });
 
-test('a part that cannot be had says so in its own place and is had at the next try; the run goes on', async ({ page, context }) => {
+test('a part that cannot be had says so in its own place and is had at the next try; the run goes on', async ({
+  page,
+  context,
+}) => {
   await openStoppedAt(page, 'routing-ring', '12 s');
   const { event } = await now(page);
   const missing = page.getByRole('alert').filter({ hasText: 'A part of the page could not be loaded' });

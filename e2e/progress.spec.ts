@@ -1,4 +1,5 @@
-// Long work shows its progress and can be stopped. The work here would take hours on any machine, or is held by the test.
+// Long work shows its progress and can be stopped. The work here would take hours on any machine, or is held by the
+// test.
 import type { Locator, Page } from 'playwright/test';
 import type { Recording } from '../workers/contract.ts';
 import { writeLink } from '../workers/formats/share.ts';
@@ -24,7 +25,12 @@ const late: Recording = {
   events: 20_000_000,
   behaviours: {},
 };
-const crash = { kind: 'add', id: 'i1', at: { time: 90 * DAY, done: 0, order: 0 }, do: { kind: 'crash', node: 'S1' } } as const;
+const crash = {
+  kind: 'add',
+  id: 'i1',
+  at: { time: 90 * DAY, done: 0, order: 0 },
+  do: { kind: 'crash', node: 'S1' },
+} as const;
 const lateBranch: Recording = { ...late, branches: [{ parent: 0, edit: crash }], branch: 1 };
 
 async function open(page: Page, recording: Recording): Promise<string> {
@@ -48,7 +54,9 @@ async function stop(page: Page): Promise<number> {
   return event;
 }
 
-test('a link to a late step shows progress before its first picture, stops where it has got, and continues', async ({ page }) => {
+test('a link to a late step shows progress before its first picture, stops where it has got, and continues', async ({
+  page,
+}) => {
   const link = await open(page, late);
   const first = await stop(page);
   expect(first).toBeGreaterThan(0);
@@ -131,7 +139,15 @@ test('a network too large for its protocol says so, and runs', async ({ page }) 
   const nodes = Array.from({ length: 101 }, (_item, at) => ({ id: `n${at}`, label: `n${at}` }));
   const processes = [{ protocol: 'raft', nodes: 'all', config: {} }] as const;
   const opening = { time: 0, speed: 1 };
-  const large = { ...election, topology: { nodes, links: [] }, processes, parameters: [], workload: [], interventions: [], opening };
+  const large = {
+    ...election,
+    topology: { nodes, links: [] },
+    processes,
+    parameters: [],
+    workload: [],
+    interventions: [],
+    opening,
+  };
   await open(page, { ...late, scenario: large, playhead: 5, events: 6 });
   await expect(page.getByRole('alert')).toContainText('Raft runs well on up to 100 nodes, and here it runs on 101');
   await settle(page);

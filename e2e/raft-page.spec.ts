@@ -1,7 +1,24 @@
 // A leader on the wrong side: a line is drawn through five servers, the leader on the smaller side loses its power, the
 // other side elects, the crack is healed, and everything is stepped back. By mouse and by keyboard.
 import type { Locator, Page } from 'playwright/test';
-import { button, caption, clickAt, cutLinks, link, network, node, now, openAddress, openStoppedAt, pause, placeOfNode, placeOnLink, placeOnPath, settle, type Place } from './support/person.ts';
+import {
+  button,
+  caption,
+  clickAt,
+  cutLinks,
+  link,
+  network,
+  node,
+  now,
+  openAddress,
+  openStoppedAt,
+  pause,
+  placeOfNode,
+  placeOnLink,
+  placeOnPath,
+  settle,
+  type Place,
+} from './support/person.ts';
 import { expect, testInOpenPage as test } from './support/test.ts';
 
 const SCENARIO = 'raft-wrong-side';
@@ -44,7 +61,9 @@ async function electsOnTheOtherSide(page: Page): Promise<string> {
   return elected.getAttribute('aria-label').then((name) => name?.slice(0, 2) ?? '');
 }
 
-test('by mouse: a line drawn with ⇧ splits the cluster, the other side elects, the label on the crack heals it', async ({ page }) => {
+test('by mouse: a line drawn with ⇧ splits the cluster, the other side elects, the label on the crack heals it', async ({
+  page,
+}) => {
   const before = await now(page);
   const { from, to } = await lineBetween(page);
 

@@ -4,7 +4,13 @@ import type { Page } from 'playwright/test';
 import { cutLinks, node, now, standsAt } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-type Shown = { readonly hash: string; readonly title: string; readonly event: number; readonly time: number; readonly links: readonly string[] };
+type Shown = {
+  readonly hash: string;
+  readonly title: string;
+  readonly event: number;
+  readonly time: number;
+  readonly links: readonly string[];
+};
 type Snapshot = {
   readonly shown: readonly Shown[];
   readonly localStorage: { readonly [key: string]: string };
@@ -34,14 +40,17 @@ async function install(page: Page, snapshot: Snapshot): Promise<void> {
 
 async function expectShown(page: Page, { event, links }: Shown): Promise<void> {
   await standsAt(page, event);
-  const cut = () => cutLinks(page).evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label')?.split(',')[0]));
+  const cut = () =>
+    cutLinks(page).evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label')?.split(',')[0]));
   await expect.poll(cut).toEqual(links);
 }
 
 // A script that is shown as text has no icon.
 test.use({ expectedComplaint: /404/ });
 
-test('2c2a2b5d: a run of every family, a drawing and two files are in the gallery, and open as they were left', async ({ page }) => {
+test('2c2a2b5d: a run of every family, a drawing and two files are in the gallery, and open as they were left', async ({
+  page,
+}) => {
   const snapshot = snapshotsOf('2c2a2b5d')[0]!;
   await install(page, snapshot);
   const kept = page.getByRole('region', { name: 'Go on' }).getByRole('link');
@@ -51,19 +60,28 @@ test('2c2a2b5d: a run of every family, a drawing and two files are in the galler
     await kept.filter({ hasText: shown.title }).click();
     await expectShown(page, shown);
     expect((await now(page)).time).toBe(shown.time);
-    if (shown.hash.startsWith('#/sheet-')) for (const name of ['Home', '咖啡馆', 'Lab']) await expect(page.locator(`[data-node][aria-label^="${name}"]`)).toBeVisible();
+    if (shown.hash.startsWith('#/sheet-')) {
+      for (const name of ['Home', '咖啡馆', 'Lab']) {
+        await expect(page.locator(`[data-node][aria-label^="${name}"]`)).toBeVisible();
+      }
+    }
   }
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });
 
-test('2c2a2b5d: the address that all files had leads to the newest, and a tab that is reloaded there keeps its run', async ({ page }) => {
+test('2c2a2b5d: the address that all files had leads to the newest, and a tab that is reloaded there keeps its run', async ({
+  page,
+}) => {
   const snapshot = snapshotsOf('2c2a2b5d')[0]!;
   const kite = snapshot.shown.at(-1)!;
   await install(page, snapshot);
   await page.goto('./#/file');
   await expectShown(page, kite);
   await expect(page).toHaveURL(/#\/file\/./);
-  await page.addInitScript((stored) => sessionStorage.setItem('netsplit.run', stored), snapshot.sessionStorage['netsplit.run'] ?? '');
+  await page.addInitScript(
+    (stored) => sessionStorage.setItem('netsplit.run', stored),
+    snapshot.sessionStorage['netsplit.run'] ?? '',
+  );
   await page.evaluate(() => history.replaceState(null, '', '#/file'));
   await page.reload();
   await expectShown(page, kite);
@@ -73,7 +91,9 @@ test('2c2a2b5d: the address that all files had leads to the newest, and a tab th
 for (const snapshot of snapshotsOf('63bca03')) {
   const shown = snapshot.shown[0]!;
   const isFile = shown.hash === '#/file';
-  test(`63bca03: ${isFile ? 'the id of a file, which is all that was kept, does no harm' : `${shown.hash} goes on where it was left`}`, async ({ page }) => {
+  test(`63bca03: ${isFile ? 'the id of a file, which is all that was kept, does no harm' : `${shown.hash} goes on where it was left`}`, async ({
+    page,
+  }) => {
     await install(page, snapshot);
     await page.goto('./#/');
     await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');

@@ -2,7 +2,9 @@
 import { button, caption, link, network, node, now, openScenario, settle } from './support/person.ts';
 import { expect, testInOpenPage as test } from './support/test.ts';
 
-test('the textbook graph waits to be stepped through, and each step says and shows what it changes', async ({ page }) => {
+test('the textbook graph waits to be stepped through, and each step says and shows what it changes', async ({
+  page,
+}) => {
   await openScenario(page, 'routing-textbook');
   await expect(button(page, 'Play')).toBeVisible();
   expect(await now(page)).toMatchObject({ event: 0 });

@@ -19,12 +19,17 @@ async function runAnew(page: Page, dialog: Locator): Promise<void> {
 }
 
 async function choosePolicy(page: Page, within: Locator, name: RegExp): Promise<void> {
-  await within.getByRole('button', { name: /^policy: / }).first().click();
+  await within
+    .getByRole('button', { name: /^policy: / })
+    .first()
+    .click();
   await page.getByRole('menuitemradio', { name }).click();
   await settle(page);
 }
 
-test('a policy that was chosen while it ran is kept when it runs anew with weights, and can go back', async ({ page }) => {
+test('a policy that was chosen while it ran is kept when it runs anew with weights, and can go back', async ({
+  page,
+}) => {
   await openScenario(page, 'balance');
   await pause(page);
   await choosePolicy(page, page.locator('.runhead'), /^Smooth weighted/);
@@ -33,7 +38,9 @@ test('a policy that was chosen while it ran is kept when it runs anew with weigh
   await expect(dialog.getByRole('button', { name: 'As the scenario has it: Round-robin' })).toBeVisible();
   await dialog.getByLabel('weights', { exact: true }).fill('5,1,1');
   await runAnew(page, dialog);
-  await expect(page.locator('.runhead').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Smooth weighted round-robin (nginx)');
+  await expect(page.locator('.runhead').getByRole('button', { name: /^policy: / })).toHaveAccessibleName(
+    'policy: Smooth weighted round-robin (nginx)',
+  );
 
   const again = await settings(page);
   await expect(again.getByLabel('weights', { exact: true })).toHaveValue('5, 1, 1');
@@ -74,8 +81,13 @@ test('of two runs, each keeps the policy that was chosen in it', async ({ page }
   await expect(run('B').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Maglev');
 });
 
-for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
-  test(`the button that runs it anew needs no scrolling at ${viewport.width} × ${viewport.height}, and nothing is wider than the dialog`, async ({ page }) => {
+for (const viewport of [
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+]) {
+  test(`the button that runs it anew needs no scrolling at ${viewport.width} × ${viewport.height}, and nothing is wider than the dialog`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewport);
     await openScenario(page, 'balance');
     const dialog = await settings(page);

@@ -1,7 +1,22 @@
 // A run as a link: on the clipboard, opened where its maker stood, damaged, and as a file.
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
-import { button, clickAt, cutByScissors, cutLinks, drag, goTo, link, node, now, openScenario, openStoppedAt, pause, placeOfNode, settle } from './support/person.ts';
+import {
+  button,
+  clickAt,
+  cutByScissors,
+  cutLinks,
+  drag,
+  goTo,
+  link,
+  node,
+  now,
+  openScenario,
+  openStoppedAt,
+  pause,
+  placeOfNode,
+  settle,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -21,7 +36,10 @@ async function share(page: Page): Promise<Locator> {
   return dialog;
 }
 
-test('Share puts a link on the clipboard and shows it; opened, all is as its maker had it, with what he says of it', async ({ page, context }) => {
+test('Share puts a link on the clipboard and shows it; opened, all is as its maker had it, with what he says of it', async ({
+  page,
+  context,
+}) => {
   await openStoppedAt(page, 'routing-ring', '12 s');
   await cut(page, 'R2–R3');
   await goTo(page, '12.03 s');
@@ -43,7 +61,9 @@ test('Share puts a link on the clipboard and shows it; opened, all is as its mak
   await other.goto(shown);
   await settle(other);
   expect(await now(other)).toEqual(before);
-  await expect(other.getByRole('note').filter({ hasText: 'From whoever shared this run' })).toContainText('“R5 has <b>not</b> heard of it yet.”');
+  await expect(other.getByRole('note').filter({ hasText: 'From whoever shared this run' })).toContainText(
+    '“R5 has <b>not</b> heard of it yet.”',
+  );
   await expect(other.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'R5' })).toBeVisible();
   const moved = await placeOfNode(node(other, 'R5'));
   const still = await placeOfNode(node(other, 'R1'));
@@ -60,7 +80,9 @@ test('Share puts a link on the clipboard and shows it; opened, all is as its mak
 test('a damaged link opens the scenario and says what cannot be read', async ({ page }) => {
   await page.goto('#/routing-ring?r=eJxVzUtuxCAQhOG71JpI5mXjvkqURRuaGGWER0AsRSPfPXJ2Wdbi');
   await settle(page);
-  await expect(page.getByRole('alert')).toHaveText('The recording in this link cannot be read, so the original scenario is shown. The recording in the link is incomplete or was changed.');
+  await expect(page.getByRole('alert')).toHaveText(
+    'The recording in this link cannot be read, so the original scenario is shown. The recording in the link is incomplete or was changed.',
+  );
   await expect(page.getByRole('heading', { level: 1 })).toContainText('A loop that ends by itself');
   await page.goto('#/routing-ring?r=abc%25d');
   await expect(page.getByRole('alert')).toContainText('character 4 is "%"');
@@ -102,10 +124,14 @@ test('on a first visit, the first cut makes the bar offer the link', async ({ pa
   await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/#\/routing-two-ways\?r=/);
 });
 
-test('a link of an earlier release says what has changed since, and what has become of its violations', async ({ page }) => {
+test('a link of an earlier release says what has changed since, and what has become of its violations', async ({
+  page,
+}) => {
   const old = readFileSync('workers/formats/fixtures/release-0.1/old-retry-storm.link', 'utf8').trim();
   await page.goto(old.slice(old.indexOf('#')));
-  const said = page.getByRole('alert').filter({ hasText: 'These protocols have changed since the recording: balance.' });
+  const said = page
+    .getByRole('alert')
+    .filter({ hasText: 'These protocols have changed since the recording: balance.' });
   await expect(said).toContainText('This run violates no invariant');
   await expect(said).toContainText('The built-in scenario balance-retry-storm has changed since');
 });

@@ -1,10 +1,24 @@
 // The space–time diagram: opened by S, walked by pointer and keys, zoomed, and pulled by its arrows.
 import type { Locator, Page } from 'playwright/test';
-import { button, caption, clickAt, cutLinks, drag, drawer, goTo, now, openStoppedAt, settle, standsAt, type Place } from './support/person.ts';
+import {
+  button,
+  caption,
+  clickAt,
+  cutLinks,
+  drag,
+  drawer,
+  goTo,
+  now,
+  openStoppedAt,
+  settle,
+  standsAt,
+  type Place,
+} from './support/person.ts';
 import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
 
 const diagram = (page: Page): Locator => page.getByRole('group', { name: /^Space–time diagram/ });
-const lifeline = (page: Page, label: string): Locator => diagram(page).getByRole('button', { name: new RegExp(`^${label}\\b`) });
+const lifeline = (page: Page, label: string): Locator =>
+  diagram(page).getByRole('button', { name: new RegExp(`^${label}\\b`) });
 
 async function opened(page: Page, scenario: string, where: string): Promise<void> {
   await openStoppedAt(page, scenario, where);
@@ -122,7 +136,10 @@ test('dragging moves the paper, not the playhead; dragging at the foot scrubs', 
   expect((await now(page)).time).not.toBe(before.time);
 });
 
-/** Steps forward until somebody hears from the leader: there the head of an arrow stands under the playhead. @returns who. */
+/**
+ * Steps forward until somebody hears from the leader: there the head of an arrow stands under the playhead.
+ * @returns who.
+ */
 async function stepToArrival(page: Page): Promise<string> {
   for (let steps = 0; steps < 40; steps++) {
     const { event } = await now(page);

@@ -9,8 +9,16 @@ async function settings(page: Page): Promise<Locator> {
   return page.getByRole('dialog', { name: 'Settings' });
 }
 
-async function choose(dialog: Locator, name: string, text: string, encoding: 'utf8' | 'utf16le' = 'utf8'): Promise<void> {
-  await dialog.getByLabel('From a file…').and(dialog.locator('input')).setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text, encoding) });
+async function choose(
+  dialog: Locator,
+  name: string,
+  text: string,
+  encoding: 'utf8' | 'utf16le' = 'utf8',
+): Promise<void> {
+  await dialog
+    .getByLabel('From a file…')
+    .and(dialog.locator('input'))
+    .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text, encoding) });
   await expect(dialog.getByText(name)).toBeVisible();
   await dialog.getByRole('button', { name: 'Run anew' }).click();
 }

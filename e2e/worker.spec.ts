@@ -1,6 +1,16 @@
 // What a person sees when the simulator dies, does not start, or is of another version.
 import { CONTRACT_VERSION } from '../workers/contract.ts';
-import { button, caption, cutByScissors, link, network, now, openStoppedAt, settle, standsAt } from './support/person.ts';
+import {
+  button,
+  caption,
+  cutByScissors,
+  link,
+  network,
+  now,
+  openStoppedAt,
+  settle,
+  standsAt,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const WORKER = '**/simulator.worker*.js';
@@ -8,7 +18,9 @@ const WORKER = '**/simulator.worker*.js';
 test.describe('a worker that dies', () => {
   test.use({ expectedComplaint: /killed by the test/ });
 
-  test('leaves the stage, says at which step it was, and starts again there with the branch that was open', async ({ page }) => {
+  test('leaves the stage, says at which step it was, and starts again there with the branch that was open', async ({
+    page,
+  }) => {
     await openStoppedAt(page, 'routing-abilene', '10.3 s');
     await cutByScissors(page, 'DNVR–KSCY', 0.4);
     const { event } = await now(page);
@@ -18,7 +30,9 @@ test.describe('a worker that dies', () => {
         throw new Error('killed by the test');
       });
     });
-    const message = page.getByRole('alert').filter({ hasText: `The run stopped at step ${event.toLocaleString('en')}.` });
+    const message = page
+      .getByRole('alert')
+      .filter({ hasText: `The run stopped at step ${event.toLocaleString('en')}.` });
     await expect(message).toBeVisible();
     await expect(link(page, 'DNVR–KSCY')).toHaveAccessibleName(/, cut/);
     await message.getByRole('button', { name: 'Restart from there' }).click();

@@ -1,6 +1,7 @@
 /**
- * Where data would go if a link were cut. Nobody computes that but the protocols themselves: the run goes on in a branch of its own, without
- * anything that is still to be done to it, until it has come to rest; then the forwarding tables tell.
+ * Where data would go if a link were cut. Nobody computes that but the protocols themselves: the run goes on in a
+ * branch of its own, without anything that is still to be done to it, until it has come to rest; then the forwarding
+ * tables tell.
  */
 import type { Detours } from './contract.ts';
 import { seedKey } from './kernel/draws.ts';
@@ -22,7 +23,9 @@ const PART_MIN = 0.005;
 /** The world as it will be at rest, if nothing but this is done to it. */
 function* restOf({ setup }: Tape, world: World, action: Intervention | null): Steps<World | null> {
   const done = setup.interventions.slice(0, world.intervention);
-  const interventions = action ? [...done, { id: 'detours', at: { time: world.time, done: world.done, order: done.length }, do: action }] : done;
+  const interventions = action
+    ? [...done, { id: 'detours', at: { time: world.time, done: world.done, order: done.length }, do: action }]
+    : done;
   const kernel = new Kernel({ ...setup, interventions, folds: 'none' }, copyWorld(world));
   for (let count = 1; !kernel.settled || kernel.world.intervention < interventions.length; count++) {
     if (!kernel.step() && !kernel.settled) return null;
@@ -33,7 +36,11 @@ function* restOf({ setup }: Tape, world: World, action: Intervention | null): St
 }
 
 /** What each link carries of all data, and how much of that does not arrive. */
-function carried(world: World, seed: number, streams: readonly DataStream[]): { readonly links: ReadonlyMap<LinkId, number>; readonly stranded: number } {
+function carried(
+  world: World,
+  seed: number,
+  streams: readonly DataStream[],
+): { readonly links: ReadonlyMap<LinkId, number>; readonly stranded: number } {
   const links = new Map<LinkId, number>();
   let stranded = 0;
   for (const { from, to, part } of streams) {
@@ -54,7 +61,12 @@ export function* detoursOf(tape: Tape, event: number, link: LinkId): Steps<Detou
   const whole = yield* restOf(tape, world, null);
   const cut = whole && (yield* restOf(tape, world, { kind: 'cut', link }));
   if (!cut) return null;
-  const [before, after] = [whole, cut].map((rested) => carried(rested, tape.setup.seed, streams)) as [ReturnType<typeof carried>, ReturnType<typeof carried>];
-  const gains = [...after.links].map(([id, part]) => ({ link: id, more: part - (before.links.get(id) ?? 0) })).filter(({ more }) => more >= PART_MIN);
+  const [before, after] = [whole, cut].map((rested) => carried(rested, tape.setup.seed, streams)) as [
+    ReturnType<typeof carried>,
+    ReturnType<typeof carried>,
+  ];
+  const gains = [...after.links]
+    .map(([id, part]) => ({ link: id, more: part - (before.links.get(id) ?? 0) }))
+    .filter(({ more }) => more >= PART_MIN);
   return { gains: gains.toSorted((a, b) => b.more - a.more), stranded: Math.max(0, after.stranded - before.stranded) };
 }

@@ -1,7 +1,10 @@
 import type { Tape } from './kernel/tape.ts';
 import type { Setup } from './kernel/world.ts';
 
-/** Reads along the tape that somebody looks at. Questions are answered in turn, because they share the place up to which it has been read. */
+/**
+ * Reads along the tape that somebody looks at. Questions are answered in turn, because they share the place up to which
+ * it has been read.
+ */
 export class Follower<Reader> {
   readonly #readerOf: (setup: Setup) => Reader;
   #following: { readonly tape: Tape; readonly reader: Reader; last: Promise<unknown> } | null = null;
@@ -11,7 +14,9 @@ export class Follower<Reader> {
   }
 
   async ask<Result>(tape: Tape, question: (reader: Reader) => Promise<Result>): Promise<Result> {
-    if (this.#following?.tape !== tape) this.#following = { tape, reader: this.#readerOf(tape.setup), last: Promise.resolve() };
+    if (this.#following?.tape !== tape) {
+      this.#following = { tape, reader: this.#readerOf(tape.setup), last: Promise.resolve() };
+    }
     const following = this.#following;
     const answer = following.last.then(() => question(following.reader));
     following.last = answer.catch(() => undefined);

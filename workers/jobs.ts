@@ -26,7 +26,10 @@ export class Jobs {
    * Does the work as its turn comes.
    * @returns its result, and a function that cancels it; the result is null then.
    */
-  run<Result>(urgency: number, work: Iterator<void, Result, void>): { readonly done: Promise<Result | null>; cancel(): void } {
+  run<Result>(
+    urgency: number,
+    work: Iterator<void, Result, void>,
+  ): { readonly done: Promise<Result | null>; cancel(): void } {
     const { promise, resolve, reject } = withResolvers<Result | null>();
     const step = (): boolean => {
       try {
@@ -95,7 +98,9 @@ export class Jobs {
   }
 
   #advance(): void {
-    const job = this.#jobs.reduce((best, other) => (other.urgency < best.urgency || (other.urgency === best.urgency && other.number > best.number) ? other : best));
+    const job = this.#jobs.reduce((best, other) =>
+      other.urgency < best.urgency || (other.urgency === best.urgency && other.number > best.number) ? other : best,
+    );
     if (job.step()) this.#jobs = this.#jobs.filter((candidate) => candidate !== job);
   }
 }
@@ -112,7 +117,11 @@ function pause(): Promise<void> {
   });
 }
 
-function withResolvers<Value>(): { promise: Promise<Value>; resolve: (value: Value) => void; reject: (reason: unknown) => void } {
+function withResolvers<Value>(): {
+  promise: Promise<Value>;
+  resolve: (value: Value) => void;
+  reject: (reason: unknown) => void;
+} {
   let resolve!: (value: Value) => void;
   let reject!: (reason: unknown) => void;
   const promise = new Promise<Value>((accept, refuse) => {

@@ -1,4 +1,5 @@
-// Names are only names: a scenario with awkward names runs, is judged, shown, saved and exported as one with plain names.
+// Names are only names: a scenario with awkward names runs, is judged, shown, saved and exported as one with plain
+// names.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CausesReader } from './causes/reader.ts';
@@ -21,16 +22,45 @@ const EVENTS = 800;
 const ROUNDS = Number(process.env['NETSPLIT_NAME_ROUNDS'] ?? 1);
 
 /** `a`, `a-a`, `a-a-a`: joined by the same separator, any two of them can be taken for two others. */
-const repeated = (first: string, next: string): string[] => Array.from({ length: 12 }, (_name, at) => first + next.repeat(at));
+const repeated = (first: string, next: string): string[] =>
+  Array.from({ length: 12 }, (_name, at) => first + next.repeat(at));
 
 /** Each has three bytes or more, as a plain name needs. */
 const nameSets: readonly (readonly string[])[] = [
-  ['__proto__', 'constructor', 'toString', 'valueOf', 'hasOwnProperty', 'prototype', 'length', 'toJSON', 'null', 'undefined'],
+  [
+    '__proto__',
+    'constructor',
+    'toString',
+    'valueOf',
+    'hasOwnProperty',
+    'prototype',
+    'length',
+    'toJSON',
+    'null',
+    'undefined',
+  ],
   repeated('abc', ' abc'),
   repeated('100', '.1'),
   ['New York', 'New_York', 'new york', 'New  York', ' New York', 'New\tYork', 'New\nYork', 'New\\ York', 'York\\'],
-  [...repeated('abc', '-abc').slice(0, 4), ...[':', '/', '|', ',', '>', '@', '#', '→'].flatMap((sign) => [`abc${sign}1`, `abc${sign}abc`])],
-  ['{node}', '<n>x', '</b>', '<img src=x>', '&amp;', '"a"', "it's", '=1+1', '@SUM(1,2)', '$&$1', '%20', '(.*', 'inspector.was'],
+  [
+    ...repeated('abc', '-abc').slice(0, 4),
+    ...[':', '/', '|', ',', '>', '@', '#', '→'].flatMap((sign) => [`abc${sign}1`, `abc${sign}abc`]),
+  ],
+  [
+    '{node}',
+    '<n>x',
+    '</b>',
+    '<img src=x>',
+    '&amp;',
+    '"a"',
+    "it's",
+    '=1+1',
+    '@SUM(1,2)',
+    '$&$1',
+    '%20',
+    '(.*',
+    'inspector.was',
+  ],
   ['007', '100', '1000', '099', '1e3', '0x10', '-10', 'NaN', '10.0.0.1', '4294967296'],
   ['北京', '上海', 'Zürich', 'Zu\u0308rich', 'Москва', 'القاهرة', 'ירושלים', '🙂', '🙂🙂', '👩‍💻'],
 ];
@@ -48,11 +78,14 @@ const reserved: { readonly [protocol: string]: { readonly [Kind in Named]?: RegE
 const forms = ['pcapng', 'har', 'shiviz'] as const;
 const logs = ['raft', 'multi-paxos', 'viewstamped', 'kafka'];
 
-const runs = ({ processes }: Scenario, protocols: readonly string[]): boolean => processes.some(({ protocol }) => protocols.includes(protocol));
+const runs = ({ processes }: Scenario, protocols: readonly string[]): boolean =>
+  processes.some(({ protocol }) => protocols.includes(protocol));
 
 /** On a hash ring, a server with another name stands elsewhere. */
 function withoutHashing(scenario: Scenario): Scenario {
-  const processes = scenario.processes.map((one) => (one.config['policy'] === 'ring-hash' ? { ...one, config: { ...one.config, policy: 'source-hash' } } : one));
+  const processes = scenario.processes.map((one) =>
+    one.config['policy'] === 'ring-hash' ? { ...one, config: { ...one.config, policy: 'source-hash' } } : one,
+  );
   return { ...scenario, processes };
 }
 
@@ -66,28 +99,44 @@ function namesIn(scenario: Scenario): Names {
   return { node: [...found.node].sort(), link: [...found.link].sort(), word: word.sort() };
 }
 
-/** As many awkward names of each kind, in ascending order. Where a set has too few, its names come again with letters before them. */
+/**
+ * As many awkward names of each kind, in ascending order. Where a set has too few, its names come again with letters
+ * before them.
+ */
 function awkwardNames(scenario: Scenario, set: readonly string[], seed: number): Names {
   const names = namesIn(scenario);
   const [shuffled] = fc.sample(fc.shuffledSubarray([...set], { minLength: set.length }), { seed, numRuns: 1 });
   const more = Array.from({ length: 400 }, (_name, at) => [`x${at}x${set[at % set.length]}`, `x${at}x`]).flat();
   const pick = (named: Named, taken: readonly string[] = []): string[] => {
-    const isFree = (name: string): boolean => scenario.processes.every(({ protocol }) => !reserved[protocol]?.[named]?.test(name));
-    return [...shuffled!, ...more].filter((name) => isFree(name) && !taken.includes(name)).slice(0, names[named].length).sort();
+    const isFree = (name: string): boolean =>
+      scenario.processes.every(({ protocol }) => !reserved[protocol]?.[named]?.test(name));
+    return [...shuffled!, ...more]
+      .filter((name) => isFree(name) && !taken.includes(name))
+      .slice(0, names[named].length)
+      .sort();
   };
   // Nodes and words take turns at having the first choice.
   const word = pick('word', seed % 2 === 0 ? [] : pick('node'));
   return { node: pick('node', word), link: pick('link'), word };
 }
 
-/** For each name one of letters alone, with as many bytes and in the same order: messages keep their sizes, and ties their winners. */
+/**
+ * For each name one of letters alone, with as many bytes and in the same order: messages keep their sizes, and ties
+ * their winners.
+ */
 function plainNames({ node, link, word }: Names, sizeOf: (name: string) => number): ReadonlyMap<string, string> {
   const letter = (number: number): string => String.fromCodePoint(65 + (number % 26));
   const all = [...new Set([...node, ...link, ...word])].sort();
-  return new Map(all.map((name, at) => [name, `Q${letter(Math.floor(at / 26))}${letter(at)}`.padEnd(sizeOf(name), 'q')]));
+  return new Map(
+    all.map((name, at) => [name, `Q${letter(Math.floor(at / 26))}${letter(at)}`.padEnd(sizeOf(name), 'q')]),
+  );
 }
 
-function withNames(scenario: Scenario, names: Names, spell = (name: string, _field?: string): string => name): Scenario {
+function withNames(
+  scenario: Scenario,
+  names: Names,
+  spell = (name: string, _field?: string): string => name,
+): Scenario {
   const before = namesIn(scenario);
   return renamed(scenario, registry, (name, named, field) => {
     const kind = named === 'word' && before.node.includes(name) ? 'node' : named;
@@ -95,14 +144,26 @@ function withNames(scenario: Scenario, names: Names, spell = (name: string, _fie
   });
 }
 
-/** In the middle of the run a link is cut and a node crashes. Every third seed turns on one of the bugs that the checks are there for. */
+/**
+ * In the middle of the run a link is cut and a node crashes. Every third seed turns on one of the bugs that the checks
+ * are there for.
+ */
 function disturbed(scenario: Scenario, seed: number): Scenario {
-  const times = eventsOf(new Kernel({ ...setupOf(scenario, registry), folds: 'none' }), Infinity, EVENTS).map(({ time }) => time);
+  const times = eventsOf(new Kernel({ ...setupOf(scenario, registry), folds: 'none' }), Infinity, EVENTS).map(
+    ({ time }) => time,
+  );
   const at = (part: number): number => times[Math.floor(part * (times.length - 1))]!;
   const { nodes, links } = scenario.topology;
   const [node, link] = [nodes[seed % nodes.length]!.id, links[seed % links.length]!.id];
-  const faults = actions([at(0.4), { kind: 'cut', link }], [at(0.5), { kind: 'crash', node }], [at(0.6), { kind: 'restart', node }], [at(0.7), { kind: 'restore', link }]);
-  const bugs = registry.filter(({ protocol }) => scenario.processes.some((one) => one.protocol === protocol.name)).flatMap((entry) => entry.bugs);
+  const faults = actions(
+    [at(0.4), { kind: 'cut', link }],
+    [at(0.5), { kind: 'crash', node }],
+    [at(0.6), { kind: 'restart', node }],
+    [at(0.7), { kind: 'restore', link }],
+  );
+  const bugs = registry
+    .filter(({ protocol }) => scenario.processes.some((one) => one.protocol === protocol.name))
+    .flatMap((entry) => entry.bugs);
   const bug = seed % 3 === 0 ? bugs[(seed / 3) % bugs.length]?.name : undefined;
   const interventions = [...scenario.interventions, ...faults.map((fault) => ({ ...fault, id: `test-${fault.id}` }))];
   return { ...scenario, interventions, bugs: bug === undefined ? scenario.bugs : [bug] };
@@ -123,12 +184,23 @@ function observed(scenario: Scenario, original: Scenario): Json[] {
   const seen: Json[] = [];
   for (let done = 0; done < EVENTS; done += 100) {
     for (const { time, node, process, input, effects, view } of eventsOf(kernel, scenario.horizon, 100)) {
-      const said = effects.map((effect) => (effect.kind === 'note' ? effect : effect.kind === 'send' ? [effect.to, effect.bytes] : effect.kind));
+      const said = effects.map((effect) =>
+        effect.kind === 'note' ? effect : effect.kind === 'send' ? [effect.to, effect.bytes] : effect.kind,
+      );
       seen.push({ time, node, input: input.kind, said, view: isCompared(process) ? (view ?? null) : null });
     }
-    const panels = world.processes.flatMap(({ entry, state }) => (state === undefined ? [] : entry.view.panels(state)).filter(() => isCompared(entry.protocol.name)));
+    const panels = world.processes.flatMap(({ entry, state }) =>
+      (state === undefined ? [] : entry.view.panels(state)).filter(() => isCompared(entry.protocol.name)),
+    );
     const { violations, losses, halt } = world;
-    seen.push({ halt, violations, losses, metrics: folds.metricValues(world), panels, ...folds.chartReading(world, look) });
+    seen.push({
+      halt,
+      violations,
+      losses,
+      metrics: folds.metricValues(world),
+      panels,
+      ...folds.chartReading(world, look),
+    });
   }
   return seen;
 }
@@ -150,14 +222,19 @@ function expectSame(found: unknown, expected: unknown, translate: (text: string)
 
 /** Each node has a name of its own in every file for another program. */
 function checkExports(setup: Setup, events: number): void {
-  const [pcapng = '', har = '', shiviz = ''] = forms.map((form) => new TextDecoder().decode(finish(captureOf(setup, events, form))));
+  const [pcapng = '', har = '', shiviz = ''] = forms.map((form) =>
+    new TextDecoder().decode(finish(captureOf(setup, events, form))),
+  );
   const ids = setup.scenario.topology.nodes.map(({ id }) => id);
   expect(ids.filter((id) => !pcapng.includes(`${id}\0`))).toEqual([]);
   const { entries } = (JSON.parse(har) as { log: { entries: readonly { _from: string; _to: string }[] } }).log;
   expect(ids).toEqual(expect.arrayContaining(entries.flatMap(({ _from, _to }) => [_from, _to])));
   // ShiViz reads two lines an event, and wants each host to count its own events from 1.
   const counts = new Map<string, number>();
-  for (const line of shiviz.split('\n').slice(0, -1).filter((_line, at) => at % 2 === 0)) {
+  for (const line of shiviz
+    .split('\n')
+    .slice(0, -1)
+    .filter((_line, at) => at % 2 === 0)) {
     const [, host = '', clock = ''] = /^(\S+) (\{.*\})$/.exec(line) ?? [];
     counts.set(host, (counts.get(host) ?? 0) + 1);
     expect(lookUp(JSON.parse(clock) as JsonObject, host)).toBe(counts.get(host));
@@ -165,20 +242,36 @@ function checkExports(setup: Setup, events: number): void {
 }
 
 const cases = builtinScenarios.flatMap((scenario, at) =>
-  Array.from({ length: ROUNDS }, (_round, round) => ({ id: scenario.id, scenario, seed: at + Math.floor(at / 8) + round * 3, set: (at + round) % nameSets.length })),
+  Array.from({ length: ROUNDS }, (_round, round) => ({
+    id: scenario.id,
+    scenario,
+    seed: at + Math.floor(at / 8) + round * 3,
+    set: (at + round) % nameSets.length,
+  })),
 );
 
 describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, set, seed }) => {
   test('does, judges and shows what it does with plain names', () => {
     const original = disturbed(withoutHashing(scenario), seed);
     // JSON in a log or a message takes more bytes for these characters, and so more time.
-    const names = awkwardNames(scenario, nameSets[set]!.filter((name) => !runs(scenario, logs) || !/["\\\t\n]/.test(name)), seed);
-    const plain = plainNames(names, (name) => (runs(scenario, ['balance']) ? encodeURIComponent(name) : bytesOf(name)).length);
+    const names = awkwardNames(
+      scenario,
+      nameSets[set]!.filter((name) => !runs(scenario, logs) || !/["\\\t\n]/.test(name)),
+      seed,
+    );
+    const plain = plainNames(
+      names,
+      (name) => (runs(scenario, ['balance']) ? encodeURIComponent(name) : bytesOf(name)).length,
+    );
     // The hash of a key decides its partition.
-    const isHashed = (field = ''): boolean => runs(scenario, ['kafka']) && ['messageKeys', 'key', 'group.id'].includes(field);
+    const isHashed = (field = ''): boolean =>
+      runs(scenario, ['kafka']) && ['messageKeys', 'key', 'group.id'].includes(field);
     const awkward = new Map([...plain].map(([name, other]) => [other, name]));
     const translate = (text: string): string => text.replace(/Q[A-Z]{2}q*/g, (name) => awkward.get(name) ?? name);
-    const expected = observed(withNames(original, names, (name, field) => (isHashed(field) ? name : plain.get(name)!)), original);
+    const expected = observed(
+      withNames(original, names, (name, field) => (isHashed(field) ? name : plain.get(name)!)),
+      original,
+    );
     expect(expected.length).toBeGreaterThan(EVENTS / 100);
     expectSame(observed(withNames(original, names), original), expected, translate);
   });
@@ -191,8 +284,12 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
     const last = eventsOf(new Kernel(branch.tape.setup), Infinity, 200).length - 1;
     const saved = finish(run.record(branch, last));
     const opened = readRecording(JSON.parse(JSON.stringify(saved)) as Json, registry);
-    expect(finish(new Run('again', opened.scenario, registry, undefined, opened).branches[0]!.tape.digest(last + 1))).toBe(saved.digest);
-    expect(finish(new CausesReader(branch.tape).why(last, null)).happened.map(({ event }) => event.event)).toContain(last);
+    expect(
+      finish(new Run('again', opened.scenario, registry, undefined, opened).branches[0]!.tape.digest(last + 1)),
+    ).toBe(saved.digest);
+    expect(finish(new CausesReader(branch.tape).why(last, null)).happened.map(({ event }) => event.event)).toContain(
+      last,
+    );
     expect(branch.tape.head.halt).toBeNull();
     checkExports(branch.tape.setup, last + 1);
   });

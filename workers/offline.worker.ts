@@ -2,7 +2,8 @@
  * Keeps the built page on this machine, so that it opens without a network. The build puts it beside `index.html` as
  * `service-worker.js` (`workers/tools/offline.js`).
  *
- * A new build is fetched beside the old one. It takes over, and the old files go, when no page is open that may need them.
+ * A new build is fetched beside the old one. It takes over, and the old files go, when no page is open that may need
+ * them.
  */
 declare const self: ServiceWorkerGlobalScope;
 

@@ -24,7 +24,9 @@ export class OperationsReader {
   readonly #hasClients: boolean;
 
   constructor(setup: Setup) {
-    this.#hasClients = setup.scenario.processes.some(({ protocol }) => setup.registry.some((entry) => entry.protocol.name === protocol && 'client.invoke' in entry.view.notes));
+    this.#hasClients = setup.scenario.processes.some(({ protocol }) =>
+      setup.registry.some((entry) => entry.protocol.name === protocol && 'client.invoke' in entry.view.notes),
+    );
     // Nothing is judged on the way: the tape itself does that.
     this.#kernel = new Kernel({ ...setup, folds: 'none' });
   }
@@ -54,9 +56,17 @@ export class OperationsReader {
     const first = Math.max(0, operations.length - OPERATIONS_MAX);
     const keys = judgeHistory(operations, STEPS_MAX);
     const orders = new Orders(first);
-    const orderOf = new Map(keys.flatMap((key) => key.operations.flatMap((index, place) => (index < first ? [] : [[index, orders.add(key, key.judgement.longestWith(place))] as const]))));
+    const orderOf = new Map(
+      keys.flatMap((key) =>
+        key.operations.flatMap((index, place) =>
+          index < first ? [] : [[index, orders.add(key, key.judgement.longestWith(place))] as const],
+        ),
+      ),
+    );
     return {
-      operations: operations.slice(first).map((operation, at) => this.#toldOf(operation, orderOf.get(first + at) ?? null)),
+      operations: operations
+        .slice(first)
+        .map((operation, at) => this.#toldOf(operation, orderOf.get(first + at) ?? null)),
       before: first,
       orders: orders.all,
       keys: keys.map(({ key, judgement }) => ({ key, verdict: judgement.verdict })),
@@ -98,7 +108,15 @@ class Orders {
     const places = order.map((index) => operations[index]! - this.#first);
     const told = places.filter((place) => place >= 0);
     this.#known.set(linearization, this.all.length);
-    return this.all.push({ key, operations: told, before: places.length - told.length, value: valueText(value), blocked: blocked === null ? null : Math.max(-1, operations[blocked]! - this.#first) }) - 1;
+    return (
+      this.all.push({
+        key,
+        operations: told,
+        before: places.length - told.length,
+        value: valueText(value),
+        blocked: blocked === null ? null : Math.max(-1, operations[blocked]! - this.#first),
+      }) - 1
+    );
   }
 }
 

@@ -13,12 +13,33 @@ function linkFrame(index: number): LinkFrame {
 }
 
 function reelOf(links: number, knows: number): Reel {
-  const view = (badge: string): View => ({ glyph: 'router', badge, numbers: {}, knows: Array.from({ length: knows }, (_item, at) => [`n${at}`, at] as const) });
+  const view = (badge: string): View => ({
+    glyph: 'router',
+    badge,
+    numbers: {},
+    knows: Array.from({ length: knows }, (_item, at) => [`n${at}`, at] as const),
+  });
   return {
     run: 'r',
     branch: 2,
-    opening: { event: -1, time: 0, nodes: [], links: Array.from({ length: links }, (_item, index) => linkFrame(index)), flights: [], panels: [] },
-    events: Array.from({ length: 100 }, (_item, event) => ({ event, time: event, cause: null, node: 'a', process: 'p', input: { kind: 'timer', timer: 't' } as const, effects: [], view: view(String(event)) })),
+    opening: {
+      event: -1,
+      time: 0,
+      nodes: [],
+      links: Array.from({ length: links }, (_item, index) => linkFrame(index)),
+      flights: [],
+      panels: [],
+    },
+    events: Array.from({ length: 100 }, (_item, event) => ({
+      event,
+      time: event,
+      cause: null,
+      node: 'a',
+      process: 'p',
+      input: { kind: 'timer', timer: 't' } as const,
+      effects: [],
+      view: view(String(event)),
+    })),
     panels: [{ event: 3, panels: { node: 'a', process: 'p', panels: [] } }],
     watch: 'a',
     nextTime: 7,

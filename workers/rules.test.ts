@@ -20,20 +20,22 @@ describe('layers', () => {
   });
 
   // One forbidden import for each rule, in the order of `rules`.
-  test.each([
-    ['workers/model/a.ts', "import type { App } from '../../src/app/app.ts'"],
-    ['workers/formats/a.ts', "import { select } from 'd3'"],
-    ['src/stage/a.ts', "export { run } from '../../workers/kernel/world.ts'"],
-    ['workers/formats/a.ts', "import { readFileSync } from 'fs'"],
-    ['workers/kernel/a.ts', "import { registry } from '../protocols/registry.ts'"],
-    ['workers/protocols/routing/a.ts', "import { readGraph } from '../../formats/graphml.ts'"],
-    ['workers/wire/a.ts', "import { registry } from '../protocols/registry.ts'"],
-    ['workers/checks/linearizability.ts', "import { registry } from '../protocols/registry.ts'"],
-    ['workers/model/a.ts', "type World = import('../kernel/world.ts').World"],
-    ['workers/simulator.ts', "const { expose } = await import('comlink')"],
-    ['src/stage/a.ts', "import { useEffect } from 'react'"],
-    ['workers/protocols/routing/oracle.test.ts', "import { shortestPaths } from './shortest-path.ts'"],
-  ].map(([file, text], index) => [rules[index]?.says ?? 'a rule', file, text] as const))('%s', (says, file, text) => {
+  test.each(
+    [
+      ['workers/model/a.ts', "import type { App } from '../../src/app/app.ts'"],
+      ['workers/formats/a.ts', "import { select } from 'd3'"],
+      ['src/stage/a.ts', "export { run } from '../../workers/kernel/world.ts'"],
+      ['workers/formats/a.ts', "import { readFileSync } from 'fs'"],
+      ['workers/kernel/a.ts', "import { registry } from '../protocols/registry.ts'"],
+      ['workers/protocols/routing/a.ts', "import { readGraph } from '../../formats/graphml.ts'"],
+      ['workers/wire/a.ts', "import { registry } from '../protocols/registry.ts'"],
+      ['workers/checks/linearizability.ts', "import { registry } from '../protocols/registry.ts'"],
+      ['workers/model/a.ts', "type World = import('../kernel/world.ts').World"],
+      ['workers/simulator.ts', "const { expose } = await import('comlink')"],
+      ['src/stage/a.ts', "import { useEffect } from 'react'"],
+      ['workers/protocols/routing/oracle.test.ts', "import { shortestPaths } from './shortest-path.ts'"],
+    ].map(([file, text], index) => [rules[index]?.says ?? 'a rule', file, text] as const),
+  )('%s', (says, file, text) => {
     expect(brokenLayers([{ path: file ?? '', text: text ?? '' }]).join()).toContain(says);
   });
 
@@ -55,28 +57,45 @@ describe('layers', () => {
 
 describe('the page', () => {
   const page = filesUnder('src', /\.tsx?$/).filter(({ path: file }) => !isTest(file) && !/\btext\.\w+\.ts$/.test(file));
-  const outlines = registry.flatMap(({ view }) => Object.values(view.nodes ?? {}).map(({ outline }): string => outline));
+  const outlines = registry.flatMap(({ view }) =>
+    Object.values(view.nodes ?? {}).map(({ outline }): string => outline),
+  );
   /** Names of families, protocols and what these declare. */
-  const names = [...families.map(({ id }) => id), ...registry.flatMap(namesOf)].filter((name) => !outlines.includes(name));
+  const names = [...families.map(({ id }) => id), ...registry.flatMap(namesOf)].filter(
+    (name) => !outlines.includes(name),
+  );
   /** Whatever is asked for by such a name: compared with it, or looked up under it. */
   const asked = /(?:[!=]==? |case |includes\(|numbers\[|metrics\[|get\()(['"`])([\w-]+)\1/g;
   const known = ({ path: file, text }: SourceFile): string[] =>
-    [...new Set([...text.matchAll(asked)].map((match) => match[2]!))].filter((word) => names.includes(word)).map((word) => `${file} asks for '${word}': let view.ts of the protocol declare what the page must know`);
+    [...new Set([...text.matchAll(asked)].map((match) => match[2]!))]
+      .filter((word) => names.includes(word))
+      .map((word) => `${file} asks for '${word}': let view.ts of the protocol declare what the page must know`);
 
   test('asks for nothing by the name that a protocol gives it', () => {
     expect(page.length).toBeGreaterThan(200);
     expect(page.flatMap(known)).toEqual([]);
   });
 
-  test.each(["process === 'raft'", "glyph !== 'balancer'", "case 'leader':", "kinds.includes('RequestVote')", "invariant === 'linearizability'", "metrics['failedLatelyPercent']"])('is told of `%s`', (text) => {
+  test.each([
+    "process === 'raft'",
+    "glyph !== 'balancer'",
+    "case 'leader':",
+    "kinds.includes('RequestVote')",
+    "invariant === 'linearizability'",
+    "metrics['failedLatelyPercent']",
+  ])('is told of `%s`', (text) => {
     expect(known({ path: 'src/a.ts', text })).toHaveLength(1);
   });
 });
 
 describe('the pure core', () => {
-  const folders = ['kernel', 'protocols', 'model', 'wire'].flatMap((folder) => filesUnder(`workers/${folder}`, /\.ts$/));
+  const folders = ['kernel', 'protocols', 'model', 'wire'].flatMap((folder) =>
+    filesUnder(`workers/${folder}`, /\.ts$/),
+  );
   // Of the checks those that protocols use.
-  const core = [...folders, ...filesUnder('workers/checks', /(history|linearizability)\.ts$/)].filter((file) => !isTest(file.path));
+  const core = [...folders, ...filesUnder('workers/checks', /(history|linearizability)\.ts$/)].filter(
+    (file) => !isTest(file.path),
+  );
 
   test('does nothing that another engine or another moment would do differently', () => {
     expect(core.length).toBeGreaterThan(5);
@@ -134,10 +153,21 @@ const words = (...parts: string[]): string => parts.join('');
 const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 const leftovers: readonly (readonly [string, RegExp])[] = [
-  ['a path of this machine', new RegExp([`${root}/`, `${path.dirname(root)}/shared`, `${os.homedir()}/`].filter((folder) => folder.length > 2).map((folder) => `(?<![\\w.])${escaped(folder)}`).join('|'))],
+  [
+    'a path of this machine',
+    new RegExp(
+      [`${root}/`, `${path.dirname(root)}/shared`, `${os.homedir()}/`]
+        .filter((folder) => folder.length > 2)
+        .map((folder) => `(?<![\\w.])${escaped(folder)}`)
+        .join('|'),
+    ),
+  ],
   ['a path to data beside the repository', new RegExp(words('\\.\\./', 'shared/'))],
   ['a home folder of some machine', /(?<![\w.])\/(home|Users)\/[a-z][\w-]*\//],
-  ['the host of a package registry', new RegExp(`registry\\.(${words('npm', 'js')}|yarnpkg)\\.|"resolved": *"https?:|^registry *=`, 'm')],
+  [
+    'the host of a package registry',
+    new RegExp(`registry\\.(${words('npm', 'js')}|yarnpkg)\\.|"resolved": *"https?:|^registry *=`, 'm'),
+  ],
   ['a number of an issue, which says nothing to a reader', new RegExp(`\\b${words('iss', 'ue')} \\d+`, 'i')],
   ['a note to oneself', new RegExp(`\\b(${words('TO', 'DO')}|${words('FIX', 'ME')}|${words('XX', 'X')})\\b`)],
 ];
@@ -161,27 +191,44 @@ describe('the repository', () => {
   const program = everything.filter((file) => /\.tsx?$/.test(file.path));
 
   test('holds at its top five folders, what the tools make, and nothing else', () => {
-    const folders = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isDirectory() && !generated.has(entry.name));
-    expect(folders.map((folder) => folder.name).filter((name) => !name.startsWith('.')).sort()).toEqual(['docs', 'e2e', 'public', 'src', 'workers']);
+    const folders = readdirSync(root, { withFileTypes: true }).filter(
+      (entry) => entry.isDirectory() && !generated.has(entry.name),
+    );
+    expect(
+      folders
+        .map((folder) => folder.name)
+        .filter((name) => !name.startsWith('.'))
+        .sort(),
+    ).toEqual(['docs', 'e2e', 'public', 'src', 'workers']);
   });
 
   test('exports nothing that nobody uses', () => {
     const uses = new Map<string, number>();
-    for (const { text } of program) for (const [word] of text.matchAll(/[A-Za-z_]\w*/g)) uses.set(word, (uses.get(word) ?? 0) + 1);
+    for (const { text } of program) {
+      for (const [word] of text.matchAll(/[A-Za-z_]\w*/g)) uses.set(word, (uses.get(word) ?? 0) + 1);
+    }
     const exported = /^export (?:declare |abstract |async )*(?:const|function\*?|class|type|interface) (\w+)/gm;
     // What the page finds by the name of its file is used by its own name nowhere.
-    const dead = program.filter((file) => !isTest(file.path) && !/\/(view|controls|scenarios|text\.\w+)\.ts$/.test(file.path)).flatMap(({ path: file, text }) => [...text.matchAll(exported)].filter(([, name]) => uses.get(name!) === 1).map(([, name]) => `${file}: ${name}`));
+    const dead = program
+      .filter((file) => !isTest(file.path) && !/\/(view|controls|scenarios|text\.\w+)\.ts$/.test(file.path))
+      .flatMap(({ path: file, text }) =>
+        [...text.matchAll(exported)].filter(([, name]) => uses.get(name!) === 1).map(([, name]) => `${file}: ${name}`),
+      );
     expect(dead).toEqual([]);
   });
 
   test('names no document that it does not hold', () => {
     const known = new Set([...everything.map((file) => path.posix.basename(file.path)), 'licenses.md']);
-    const named = everything.flatMap((file) => [...file.text.matchAll(/(?<![\w/*-])[\w-]+\.md\b/g)].map(([name]) => ({ file: file.path, name })));
+    const named = everything.flatMap((file) =>
+      [...file.text.matchAll(/(?<![\w/*-])[\w-]+\.md\b/g)].map(([name]) => ({ file: file.path, name })),
+    );
     expect(named.filter(({ name }) => !known.has(name)).map(({ file, name }) => `${file}: ${name}`)).toEqual([]);
   });
 
   test('speaks of the project alone', () => {
-    expect(everything.map((file) => file.path)).toEqual(expect.arrayContaining(['.npmrc', '.ci/run', 'package-lock.json', 'README.md']));
+    expect(everything.map((file) => file.path)).toEqual(
+      expect.arrayContaining(['.npmrc', '.ci/run', 'package-lock.json', 'README.md']),
+    );
     expect(found(everything, leftovers)).toEqual([]);
     expect(found(program, codeLeftovers)).toEqual([]);
   });

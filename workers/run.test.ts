@@ -23,7 +23,9 @@ function digestAlone(interventions: Parameters<typeof setupOf>[2]): string {
 describe('branches', () => {
   test('the first is the run as the scenario has it', () => {
     const run = make();
-    expect(run.info.branches).toEqual([{ branch: 0, parent: null, forkEvent: 0, forkTime: 0, edit: null, interventions: own }]);
+    expect(run.info.branches).toEqual([
+      { branch: 0, parent: null, forkEvent: 0, forkTime: 0, edit: null, interventions: own },
+    ]);
     expect(finish(run.branch(0)!.tape.digest(COUNT))).toBe(digestAlone(own));
   });
 
@@ -33,7 +35,10 @@ describe('branches', () => {
     const { tape } = run.branch(1)!;
     expect(info).toMatchObject({ branch: 1, parent: 0, forkTime: 10 * MILLISECOND, edit: { kind: 'add' } });
     expect(info.interventions.map(({ do: action }) => action.kind)).toEqual(['cut', 'crash']);
-    expect(finish(tape.kernelAt(info.forkEvent))!.step()).toMatchObject({ time: 10 * MILLISECOND, input: { kind: 'intervention', intervention: { do: cut } } });
+    expect(finish(tape.kernelAt(info.forkEvent))!.step()).toMatchObject({
+      time: 10 * MILLISECOND,
+      input: { kind: 'intervention', intervention: { do: cut } },
+    });
     expect(finish(tape.digest(info.forkEvent))).toBe(finish(run.branch(0)!.tape.digest(info.forkEvent)));
     expect(finish(tape.digest(COUNT))).toBe(digestAlone(info.interventions));
   });
@@ -50,7 +55,13 @@ describe('branches', () => {
     const first = finish(run.fork(run.branch(0)!, add(10 * MILLISECOND, cut)));
     const id = first.interventions[0]!.id;
     const info = finish(run.fork(run.branch(1)!, { kind: 'remove', id }));
-    expect(info).toMatchObject({ branch: 2, parent: 1, forkEvent: first.forkEvent, forkTime: 10 * MILLISECOND, interventions: own });
+    expect(info).toMatchObject({
+      branch: 2,
+      parent: 1,
+      forkEvent: first.forkEvent,
+      forkTime: 10 * MILLISECOND,
+      interventions: own,
+    });
     expect(finish(run.branch(2)!.tape.digest(COUNT))).toBe(digestAlone(own));
   });
 
@@ -65,7 +76,10 @@ describe('branches', () => {
     const run = make();
     const info = finish(run.fork(run.branch(0)!, add(1000 * SECOND, { kind: 'restart', node: 'c' })));
     expect(info.forkTime).toBe(1000 * SECOND);
-    expect(finish(run.branch(1)!.tape.kernelAt(info.forkEvent))!.step()).toMatchObject({ time: 1000 * SECOND, input: { kind: 'intervention', applied: true } });
+    expect(finish(run.branch(1)!.tape.kernelAt(info.forkEvent))!.step()).toMatchObject({
+      time: 1000 * SECOND,
+      input: { kind: 'intervention', applied: true },
+    });
   });
 });
 
@@ -78,18 +92,35 @@ describe('a recording', () => {
     const branch = run.branch(2)!;
     finish(run.ahead({ ...branch, wanted: 50 * MILLISECOND }));
     const recording = finish(run.record(branch, 20));
-    expect(recording).toMatchObject({ branch: 2, playhead: 20, behaviours: { chatter: 1, echo: 1 }, branches: [{ parent: 0 }, { parent: 1 }, { parent: 1, edit: { kind: 'remove' } }] });
+    expect(recording).toMatchObject({
+      branch: 2,
+      playhead: 20,
+      behaviours: { chatter: 1, echo: 1 },
+      branches: [{ parent: 0 }, { parent: 1 }, { parent: 1, edit: { kind: 'remove' } }],
+    });
     expect(recording.events).toBeGreaterThan(50);
     const again = new Run('again', recording.scenario, chatterRegistry, undefined, recording);
     for (const { parent, edit } of recording.branches) finish(again.fork(again.branch(parent)!, edit));
     expect(again.info.branches).toEqual(run.info.branches);
-    expect(again.info.recorded).toEqual({ violations: [], branch: 2, playhead: 20, events: recording.events, digest: recording.digest, changed: [] });
+    expect(again.info.recorded).toEqual({
+      violations: [],
+      branch: 2,
+      playhead: 20,
+      events: recording.events,
+      digest: recording.digest,
+      changed: [],
+    });
     expect(finish(again.branch(2)!.tape.digest(recording.events))).toBe(recording.digest);
   });
 
   test('says which protocols behave otherwise now', () => {
     const run = make();
     const recording = finish(run.record(run.branch(0)!, -1));
-    expect(new Run('again', recording.scenario, chatterRegistry, undefined, { ...recording, behaviours: { chatter: 0, echo: 1, gone: 1 } }).info.recorded?.changed).toEqual(['chatter', 'gone']);
+    expect(
+      new Run('again', recording.scenario, chatterRegistry, undefined, {
+        ...recording,
+        behaviours: { chatter: 0, echo: 1, gone: 1 },
+      }).info.recorded?.changed,
+    ).toEqual(['chatter', 'gone']);
   });
 });

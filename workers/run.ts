@@ -1,5 +1,15 @@
 /** One run: its scenario, and the tree of its branches, each with its tape. */
-import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RecordedBranch, RunFacts, RunId, RunInfo } from './contract.ts';
+import type {
+  BranchEdit,
+  BranchId,
+  BranchInfo,
+  Recorded,
+  Recording,
+  RecordedBranch,
+  RunFacts,
+  RunId,
+  RunInfo,
+} from './contract.ts';
 import { drawn } from './formats/drawn.ts';
 import { InputError } from './formats/input-error.ts';
 import { changedProtocols, violationFindings, type Finding } from './formats/replay-report.ts';
@@ -32,7 +42,13 @@ export class Run {
    * @param keyframeBudget Bytes of keyframes to keep, for all branches together.
    * @param recording Where the run is opened from one; its branches are not made yet.
    */
-  constructor(id: RunId, scenario: Scenario, registry: Registry, keyframeBudget: number = KEYFRAME_BUDGET, recording?: Recording) {
+  constructor(
+    id: RunId,
+    scenario: Scenario,
+    registry: Registry,
+    keyframeBudget: number = KEYFRAME_BUDGET,
+    recording?: Recording,
+  ) {
     this.id = id;
     this.scenario = scenario;
     this.#registry = registry;
@@ -47,25 +63,51 @@ export class Run {
 
   get info(): RunInfo {
     const branches = this.#branches.map((branch) => branch.info);
-    return { run: this.id, branches, ...this.#factsOf(this.scenario), ...(this.#recorded && { recorded: this.#recorded }) };
+    return {
+      run: this.id,
+      branches,
+      ...this.#factsOf(this.scenario),
+      ...(this.#recorded && { recorded: this.#recorded }),
+    };
   }
 
   #factsOf(scenario: Scenario): RunFacts {
     const protocols = new Set(scenario.processes.map(({ protocol }) => protocol));
     const entries = this.#registry.filter(({ protocol }) => protocols.has(protocol.name));
     const bugs = entries.flatMap((entry) => entry.bugs);
-    const configsOf = ({ protocol: { name } }: ProtocolEntry) => scenario.processes.filter(({ protocol }) => protocol === name).map(({ config }) => config);
-    const folds = entries.flatMap((entry) => (entry.charts ?? []).filter((fold) => !fold.concerns || configsOf(entry).some((config) => fold.concerns!(config))));
+    const configsOf = ({ protocol: { name } }: ProtocolEntry) =>
+      scenario.processes.filter(({ protocol }) => protocol === name).map(({ config }) => config);
+    const folds = entries.flatMap((entry) =>
+      (entry.charts ?? []).filter(
+        (fold) => !fold.concerns || configsOf(entry).some((config) => fold.concerns!(config)),
+      ),
+    );
     const charts = folds.some(({ logs: ofLogs, activity: ofActivity, tracks }) => !ofLogs && !ofActivity && !tracks);
     const logs = folds.some((fold) => fold.logs);
     const activity = folds.some((fold) => fold.activity);
-    const loads = entries.some((entry) => entry.charts?.some((fold) => fold.loads) && scenario.processes.filter(({ protocol }) => protocol === entry.protocol.name).length > 1);
+    const loads = entries.some(
+      (entry) =>
+        entry.charts?.some((fold) => fold.loads) &&
+        scenario.processes.filter(({ protocol }) => protocol === entry.protocol.name).length > 1,
+    );
     const figures = folds.some((fold) => fold.lately);
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
     const fixed = entries.some(({ view }) => view.recorded);
     const behaviours = behavioursOf(scenario, this.#registry);
     const warnings = warningsOf(scenario, this.#registry);
-    return { scenario, warnings, ...(fixed && { fixed }), bugs, charts, chartTabs, figures, logs, activity, loads, behaviours };
+    return {
+      scenario,
+      warnings,
+      ...(fixed && { fixed }),
+      bugs,
+      charts,
+      chartTabs,
+      figures,
+      logs,
+      activity,
+      loads,
+      behaviours,
+    };
   }
 
   /** Keeps no more keyframes than its part of a budget that so many runs share. */
@@ -81,7 +123,10 @@ export class Run {
     return this.#branches[id];
   }
 
-  /** Makes a branch, and computes it as far as the first event that may differ. @throws InputError where a message is changed into none of its protocol */
+  /**
+   * Makes a branch, and computes it as far as the first event that may differ.
+   * @throws InputError where a message is changed into none of its protocol
+   */
   *fork(parent: Branch, edit: BranchEdit, track = untracked): Steps<BranchInfo> {
     if (edit.kind === 'draw') return this.#draw(parent, edit);
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
@@ -94,7 +139,15 @@ export class Run {
     const { halt } = tape.head;
     if (halt?.key === 'kernel.misfit' && !parent.tape.head.halt) throw new InputError(halt.key, halt.args);
     const branch = this.#branches.length;
-    const info: BranchInfo = { branch, parent: parent.info.branch, forkEvent: event ?? tape.events, forkTime: at.time, edit: { ...edit, id }, interventions, ...(early && { early }) };
+    const info: BranchInfo = {
+      branch,
+      parent: parent.info.branch,
+      forkEvent: event ?? tape.events,
+      forkTime: at.time,
+      edit: { ...edit, id },
+      interventions,
+      ...(early && { early }),
+    };
     this.#branches.push({ info, tape, wanted: Math.max(parent.wanted, at.time + tape.setup.scenario.horizon / 2) });
     return info;
   }
@@ -105,7 +158,15 @@ export class Run {
     const scenario = drawn(setup.scenario, edit.do, this.#registry);
     const tape = Tape.start({ ...setup, scenario }, this.#keyframes);
     const { branch: from, interventions } = parent.info;
-    const info: BranchInfo = { branch: this.#branches.length, parent: from, forkEvent: 0, forkTime: 0, edit, interventions, facts: this.#factsOf(scenario) };
+    const info: BranchInfo = {
+      branch: this.#branches.length,
+      parent: from,
+      forkEvent: 0,
+      forkTime: 0,
+      edit,
+      interventions,
+      facts: this.#factsOf(scenario),
+    };
     this.#branches.push({ info, tape, wanted: Math.max(parent.wanted, scenario.horizon) });
     return info;
   }
@@ -124,15 +185,31 @@ export class Run {
   *record(branch: Branch, playhead: number, track: Track = untracked): Steps<Recording> {
     const { scenario } = this;
     const interventions = this.#branches[0]!.info.interventions;
-    const branches = this.#branches.flatMap(({ info: { parent, edit } }): RecordedBranch[] => (parent === null || edit === null ? [] : [{ parent, edit }]));
+    const branches = this.#branches.flatMap(({ info: { parent, edit } }): RecordedBranch[] =>
+      parent === null || edit === null ? [] : [{ parent, edit }],
+    );
     const events = Math.max(playhead + 1, Math.min(branch.tape.events, EVENTS_DIGESTED));
     const digest = yield* track(branch.tape.digest(events), () => progressOf(branch.tape.digested, events));
     const { behaviours } = this.#factsOf(branch.tape.setup.scenario);
     const violations = firstViolations(branch.tape.head.world.violations);
-    return { netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions, branches, branch: branch.info.branch, playhead, behaviours, events, ...(digest !== null && { digest }), violations };
+    return {
+      netsplit: RECORDING_VERSION,
+      scenario,
+      seed: scenario.seed,
+      interventions,
+      branches,
+      branch: branch.info.branch,
+      playhead,
+      behaviours,
+      events,
+      ...(digest !== null && { digest }),
+      violations,
+    };
   }
 
-  /** What has become of the violations of the recording from which the run was opened. Computes its branch to the end. */
+  /**
+   * What has become of the violations of the recording from which the run was opened. Computes its branch to the end.
+   */
   *violationFindings(isSameTape: boolean): Steps<Finding[]> {
     const branch = this.#recorded && this.branch(this.#recorded.branch);
     if (!branch) return [];
@@ -155,7 +232,18 @@ export class Run {
   }
 }
 
-function recordedOf({ netsplit: _version, scenario: _scenario, seed: _seed, interventions: _interventions, branches: _branches, behaviours, ...recorded }: Recording, registry: Registry): Recorded {
+function recordedOf(
+  {
+    netsplit: _version,
+    scenario: _scenario,
+    seed: _seed,
+    interventions: _interventions,
+    branches: _branches,
+    behaviours,
+    ...recorded
+  }: Recording,
+  registry: Registry,
+): Recorded {
   return { ...recorded, changed: changedProtocols(behaviours, registry) };
 }
 

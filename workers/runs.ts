@@ -36,7 +36,9 @@ export class Runs {
   async reopen(recording: Recording, track: Track): Promise<RunInfo> {
     const { scenario, seed, branches } = recording;
     const run = this.#open({ ...scenario, seed }, this.#keyframeBudget, recording);
-    for (const { parent, edit } of branches) await this.#jobs.finish(Urgency.picture, run.fork(run.branch(parent)!, edit, track));
+    for (const { parent, edit } of branches) {
+      await this.#jobs.finish(Urgency.picture, run.fork(run.branch(parent)!, edit, track));
+    }
     for (const branch of new Set([0, recording.branch])) this.computeAhead(run, branch);
     return run.info;
   }

@@ -1,4 +1,7 @@
-/** Searches for violations, by random faults or in every order of events. They do not yield, because they run in a worker of their own. */
+/**
+ * Searches for violations, by random faults or in every order of events. They do not yield, because they run in a
+ * worker of their own.
+ */
 import { counterexample } from './checks/counterexample.ts';
 import { Explorer, type Exploration } from './checks/explore/explore.ts';
 import { recordWay } from './checks/explore/record.ts';
@@ -58,7 +61,9 @@ export class Searches {
 
   async exploredWay(): Promise<Counterexample | null> {
     const [violation] = this.#exploring?.found?.violations ?? [];
-    return this.#linked(this.#exploring && violation ? recordWay(this.#exploring.scenario, this.#options.registry, violation) : null);
+    return this.#linked(
+      this.#exploring && violation ? recordWay(this.#exploring.scenario, this.#options.registry, violation) : null,
+    );
   }
 
   #huntOf({ faults, ...request }: HuntRequest): Hunt {

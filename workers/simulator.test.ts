@@ -28,11 +28,16 @@ describe('opening', () => {
 
   test('a built-in scenario by its id', async () => {
     const info = valueOf(await createSimulator(chatterRegistry, [scenario]).open({ scenario: scenario.id, seed: 5 }));
-    expect(info).toMatchObject({ scenario: { id: 'message-chatter', seed: 5 }, branches: [{ branch: 0, parent: null }] });
+    expect(info).toMatchObject({
+      scenario: { id: 'message-chatter', seed: 5 },
+      branches: [{ branch: 0, parent: null }],
+    });
   });
 
   test('a scenario as such', async () => {
-    const info = valueOf(await createSimulator(chatterRegistry, []).open({ scenario: JSON.parse(JSON.stringify(scenario)) as Json }));
+    const info = valueOf(
+      await createSimulator(chatterRegistry, []).open({ scenario: JSON.parse(JSON.stringify(scenario)) as Json }),
+    );
     expect(info.scenario).toEqual(scenario);
   });
 
@@ -100,7 +105,11 @@ describe('reading', () => {
     const reel = await simulator.reel(reelRequest(run, event), 'current');
     expect(reel!.events[0]!.time).toBeLessThanOrEqual(at.time);
     expect(reel!.events[1]!.time).toBeGreaterThan(at.time);
-    expect(await simulator.inspect(run, 0, event, 'a', 'chatter')).toMatchObject({ event, state: { lives: 1 }, panels: [{ id: 'chatter' }] });
+    expect(await simulator.inspect(run, 0, event, 'a', 'chatter')).toMatchObject({
+      event,
+      state: { lives: 1 },
+      panels: [{ id: 'chatter' }],
+    });
     expect(await simulator.inspect(run, 0, event, 'a', 'nothing')).toBeNull();
   });
 
@@ -157,15 +166,23 @@ describe('branching', () => {
     const { simulator, run } = await opened();
     const info = valueOf(await simulator.branch(run, 0, { kind: 'add', at, do: { kind: 'cut', link: 'a-b' } }));
     expect(await simulator.digest(run, 1, info.forkEvent)).toBe(await simulator.digest(run, 0, info.forkEvent));
-    expect(await simulator.digest(run, 1, info.forkEvent + 1)).not.toBe(await simulator.digest(run, 0, info.forkEvent + 1));
-    expect((await simulator.reel(reelRequest(run, info.forkEvent, 1), 'current'))!.events[0]).toMatchObject({ time: at.time, input: { kind: 'intervention' } });
+    expect(await simulator.digest(run, 1, info.forkEvent + 1)).not.toBe(
+      await simulator.digest(run, 0, info.forkEvent + 1),
+    );
+    expect((await simulator.reel(reelRequest(run, info.forkEvent, 1), 'current'))!.events[0]).toMatchObject({
+      time: at.time,
+      input: { kind: 'intervention' },
+    });
     expect((await simulator.index(run, 1)).marks.some((mark) => mark.kind === 'intervention')).toBe(true);
     expect((await simulator.index(run, 0)).marks.some((mark) => mark.kind === 'intervention')).toBe(false);
   });
 
   test('removing an intervention that is not there is a problem', async () => {
     const { simulator, run } = await opened();
-    expect(await simulator.branch(run, 0, { kind: 'remove', id: 'x' })).toEqual({ ok: false, problem: { key: 'branch.no-intervention', args: { id: 'x' } } });
+    expect(await simulator.branch(run, 0, { kind: 'remove', id: 'x' })).toEqual({
+      ok: false,
+      problem: { key: 'branch.no-intervention', args: { id: 'x' } },
+    });
   });
 
   test('an exported recording, opened as a file, is the same run with its branches', async () => {
@@ -186,9 +203,15 @@ describe('branching', () => {
     valueOf(await simulator.branch(run, 0, { kind: 'add', at, do: { kind: 'cut', link: 'a-b' } }));
     const link = await simulator.share(run, 1, 12);
     const again = valueOf(await simulator.openLink(link ?? ''));
-    expect(again.branches).toEqual([expect.objectContaining({ branch: 0 }), expect.objectContaining({ branch: 1, edit: { kind: 'add', id: 'i1', at, do: { kind: 'cut', link: 'a-b' } } })]);
+    expect(again.branches).toEqual([
+      expect.objectContaining({ branch: 0 }),
+      expect.objectContaining({ branch: 1, edit: { kind: 'add', id: 'i1', at, do: { kind: 'cut', link: 'a-b' } } }),
+    ]);
     expect(again.recorded).toMatchObject({ branch: 1, playhead: 12 });
-    expect(await simulator.openLink((link ?? '').slice(0, -9))).toEqual({ ok: false, problem: { key: 'link.damaged', args: {} } });
+    expect(await simulator.openLink((link ?? '').slice(0, -9))).toEqual({
+      ok: false,
+      problem: { key: 'link.damaged', args: {} },
+    });
   });
 
   test('a run that was closed is not there any more', async () => {

@@ -94,7 +94,11 @@ async function answered<Value>(work: () => Value | Promise<Value>): Promise<Answ
  * @param builtin Scenarios that can be opened by id.
  * @param keyframeBudget Bytes of keyframes that the open runs keep together, where its request does not say otherwise.
  */
-export function createSimulator(registry: Registry, builtin: readonly Scenario[], keyframeBudget = KEYFRAME_BUDGET): Simulator {
+export function createSimulator(
+  registry: Registry,
+  builtin: readonly Scenario[],
+  keyframeBudget = KEYFRAME_BUDGET,
+): Simulator {
   return new Service(registry, builtin, keyframeBudget);
 }
 
@@ -123,15 +127,23 @@ class Service implements Simulator {
   async open(request: OpenRequest): Promise<Answer<RunInfo>> {
     return answered(async () => {
       const { scenario, revision } = request;
-      const earlier = typeof scenario === 'string' && revision !== undefined ? await definitionAt(this.#findBuiltin(scenario), revision) : null;
+      const earlier =
+        typeof scenario === 'string' && revision !== undefined
+          ? await definitionAt(this.#findBuiltin(scenario), revision)
+          : null;
       return this.#runs.start(this.#scenario({ ...request, scenario: earlier ?? scenario }), request.keyframeBudget);
     });
   }
 
   /** The scenario that is asked for, with its settings. */
   #scenario(request: OpenRequest): Scenario {
-    const named = typeof request.scenario === 'string' ? this.#findBuiltin(request.scenario) : readScenario(request.scenario, this.#registry);
-    const scenario = request.runs ? drawn(named, { kind: 'run', runs: request.runs, changes: [] }, this.#registry) : named;
+    const named =
+      typeof request.scenario === 'string'
+        ? this.#findBuiltin(request.scenario)
+        : readScenario(request.scenario, this.#registry);
+    const scenario = request.runs
+      ? drawn(named, { kind: 'run', runs: request.runs, changes: [] }, this.#registry)
+      : named;
     return applySettings(scenario, request, this.#registry);
   }
 
@@ -162,7 +174,9 @@ class Service implements Simulator {
     return answered(() => {
       const opened = openFile(request.name, request.bytes, this.#registry);
       if (opened.kind === 'recording') return this.#reopen(opened.recording);
-      return this.#runs.start(opened.kind === 'graph' ? scenarioOf(opened.graph, request, this.#registry) : opened.scenario);
+      return this.#runs.start(
+        opened.kind === 'graph' ? scenarioOf(opened.graph, request, this.#registry) : opened.scenario,
+      );
     });
   }
 
@@ -195,7 +209,11 @@ class Service implements Simulator {
     const isFar = slot === 'current' && request.first > tape.events;
     const steps = recordReel(tape, request);
     const work = isFar ? this.#tasks.reported('run', steps, () => progressOf(tape.events, request.first)) : steps;
-    const recorded = this.#jobs.newest(`${request.run}/reel/${slot}`, slot === 'current' ? Urgency.picture : Urgency.ahead, work);
+    const recorded = this.#jobs.newest(
+      `${request.run}/reel/${slot}`,
+      slot === 'current' ? Urgency.picture : Urgency.ahead,
+      work,
+    );
     if (isFar) this.#runs.computeAhead(run, request.branch);
     const reel = await recorded;
     if (!reel || !port) return reel;
@@ -208,7 +226,9 @@ class Service implements Simulator {
     const found = this.#runs.find(run, branch);
     const { tape } = found.branch;
     const isFar = tape.nextTime !== null && tape.nextTime <= time;
-    const work = isFar ? this.#tasks.reported('run', tape.locate(time), () => progressUntil(tape, time)) : tape.locate(time);
+    const work = isFar
+      ? this.#tasks.reported('run', tape.locate(time), () => progressUntil(tape, time))
+      : tape.locate(time);
     const located = this.#jobs.newest(`${run}/locate`, Urgency.picture, work);
     if (isFar) this.#runs.computeAhead(found.run, branch);
     return (await located) ?? tape.events - 1;
@@ -229,10 +249,16 @@ class Service implements Simulator {
 
   async branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>> {
     const found = this.#runs.find(run, parent);
-    if ('id' in edit && edit.kind !== 'add' && !found.branch.info.interventions.some((intervention) => intervention.id === edit.id)) {
+    if (
+      'id' in edit &&
+      edit.kind !== 'add' &&
+      !found.branch.info.interventions.some((intervention) => intervention.id === edit.id)
+    ) {
       return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
     }
-    const fits = await answered(() => this.#checkEdit(found.branch.tape.setup.scenario, found.branch.info.interventions, edit));
+    const fits = await answered(() =>
+      this.#checkEdit(found.branch.tape.setup.scenario, found.branch.info.interventions, edit),
+    );
     if (!fits.ok) return fits;
     const track = this.#tasks.stoppable('run');
     const made = await answered(() => this.#jobs.finish(Urgency.picture, found.run.fork(found.branch, edit, track)));
@@ -246,7 +272,9 @@ class Service implements Simulator {
     if (edit.kind === 'draw') {
       const after = drawn(scenario, edit.do, this.#registry);
       checkMemory(after, this.#registry, after.horizon);
-    } else if (edit.kind !== 'remove') checkIntervention(edit.do, namesOf(scenario, interventions, this.#registry), 'do');
+    } else if (edit.kind !== 'remove') {
+      checkIntervention(edit.do, namesOf(scenario, interventions, this.#registry), 'do');
+    }
   }
 
   async index(run: RunId, branch: BranchId): Promise<TapeIndex> {
@@ -260,15 +288,25 @@ class Service implements Simulator {
     this.#runs.computeAhead(found.run, branch);
   }
 
-  async inspect(run: RunId, branch: BranchId, event: number, node: NodeId, process: string): Promise<Inspection | null> {
+  async inspect(
+    run: RunId,
+    branch: BranchId,
+    event: number,
+    node: NodeId,
+    process: string,
+  ): Promise<Inspection | null> {
     const { tape } = this.#runs.find(run, branch).branch;
     const kernel = await this.#jobs.run(Urgency.answer, tape.kernelAt(event + 1)).done;
     if (!kernel) return null;
     const { world } = kernel;
-    const index = world.nodes[findNode(world, node)]?.processes.find((candidate) => world.processes[candidate]!.name === process);
+    const index = world.nodes[findNode(world, node)]?.processes.find(
+      (candidate) => world.processes[candidate]!.name === process,
+    );
     const record = index === undefined ? undefined : world.processes[index]!;
     tape.leave(world);
-    return record?.state === undefined ? null : { event, state: record.state, panels: record.entry.view.panels(record.state) };
+    return record?.state === undefined
+      ? null
+      : { event, state: record.state, panels: record.entry.view.panels(record.state) };
   }
 
   async measure(run: RunId, branch: BranchId, event: number, where: MeasuredAt = 'playhead'): Promise<Measures | null> {
@@ -279,7 +317,14 @@ class Service implements Simulator {
     if (!kernel) return null;
     const { world, folds, look } = kernel;
     tape.leave(world);
-    return { branch, event, time: world.time, metrics: folds.metricValues(world), drops: world.drops, ...folds.chartReading(world, look) };
+    return {
+      branch,
+      event,
+      time: world.time,
+      metrics: folds.metricValues(world),
+      drops: world.drops,
+      ...folds.chartReading(world, look),
+    };
   }
 
   async detours(run: RunId, branch: BranchId, event: number, link: LinkId): Promise<Detours | null> {
@@ -302,15 +347,28 @@ class Service implements Simulator {
     return this.#operations.ask(tape, (reader) => this.#jobs.finish(Urgency.answer, reader.read(tape.events)));
   }
 
-  async packets(run: RunId, branch: BranchId, text: string, first: number, fields: readonly string[] = []): Promise<Answer<PacketList>> {
+  async packets(
+    run: RunId,
+    branch: BranchId,
+    text: string,
+    first: number,
+    fields: readonly string[] = [],
+  ): Promise<Answer<PacketList>> {
     const { tape } = this.#runs.find(run, branch).branch;
     const filter = await answered(() => (text.trim() === '' ? null : readFilter(text)));
-    return filter.ok ? this.#traffic.ask(tape, (reader) => this.#jobs.finish(Urgency.answer, reader.list(tape.events, filter.value, first, fields))) : filter;
+    return filter.ok
+      ? this.#traffic.ask(tape, (reader) =>
+          this.#jobs.finish(Urgency.answer, reader.list(tape.events, filter.value, first, fields)),
+        )
+      : filter;
   }
 
   async packet(run: RunId, branch: BranchId, packet: PacketId, event = Infinity): Promise<PacketDetail | null> {
     const { tape } = this.#runs.find(run, branch).branch;
-    return this.#traffic.ask(tape, (reader) => this.#jobs.run(Urgency.answer, reader.detail(tape.events, packet, event)).done);
+    return this.#traffic.ask(
+      tape,
+      (reader) => this.#jobs.run(Urgency.answer, reader.detail(tape.events, packet, event)).done,
+    );
   }
 
   async simulate(run: RunId): Promise<Answer<Scenario>> {
@@ -330,9 +388,17 @@ class Service implements Simulator {
     // Checks a recording while it is looked at: nobody waits for that, and the run must be able to play meanwhile.
     if (events !== undefined) return this.#jobs.named(`${run}/`, Urgency.ahead, tape.digest(events));
     const track = this.#tasks.stoppable('digest');
-    const last = await this.#jobs.named(`${run}/`, Urgency.answer, track(tape.locate(wanted), () => progressUntil(tape, wanted)));
+    const last = await this.#jobs.named(
+      `${run}/`,
+      Urgency.answer,
+      track(tape.locate(wanted), () => progressUntil(tape, wanted)),
+    );
     if (last === null) return null;
-    return this.#jobs.named(`${run}/`, Urgency.answer, track(tape.digest(last + 1), () => progressOf(tape.digested, last + 1)));
+    return this.#jobs.named(
+      `${run}/`,
+      Urgency.answer,
+      track(tape.digest(last + 1), () => progressOf(tape.digested, last + 1)),
+    );
   }
 
   async findings(id: RunId, isSameTape: boolean): Promise<readonly Problem[]> {

@@ -34,7 +34,12 @@ export class Tasks {
     return this.#track(task, work, progress, () => false);
   }
 
-  *#track<Result>(task: Task, work: Steps<Result>, progress: () => Progress, isStopped: () => boolean): Steps<Result | null> {
+  *#track<Result>(
+    task: Task,
+    work: Steps<Result>,
+    progress: () => Progress,
+    isStopped: () => boolean,
+  ): Steps<Result | null> {
     try {
       for (;;) {
         const next = work.next();

@@ -1,4 +1,5 @@
-// Kdl, 754 routers: dropped on the page, converged, cut by hand, 1,000 events back, cut elsewhere. Nothing is extrapolated.
+// Kdl, 754 routers: dropped on the page, converged, cut by hand, 1,000 events back, cut elsewhere. Nothing is
+// extrapolated.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, CDPSession, Page } from 'playwright/test';
@@ -17,7 +18,9 @@ if (!existsSync(file)) throw new Error('Name the folder of Kdl.graphml in NETSPL
 /** Drops the file on the window, as it comes from the desktop. */
 async function dropFile(session: CDPSession): Promise<void> {
   const data = { items: [], files: [path.resolve(file)], dragOperationsMask: 1 };
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const) await session.send('Input.dispatchDragEvent', { type, x: 700, y: 400, data });
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
+    await session.send('Input.dispatchDragEvent', { type, x: 700, y: 400, data });
+  }
 }
 
 interface Task {
@@ -37,18 +40,25 @@ interface TraceEvent {
 
 /** The tasks of the pages' main threads, the longest first. */
 async function mainTasks(browser: Browser): Promise<readonly Task[]> {
-  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as { readonly traceEvents: readonly TraceEvent[] };
+  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as {
+    readonly traceEvents: readonly TraceEvent[];
+  };
   const key = ({ pid, tid }: TraceEvent): string => `${pid} ${tid}`;
-  const mains = new Set(traceEvents.filter(({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain').map(key));
-  return traceEvents
-    .filter((event) => event.name === 'ThreadControllerImpl::RunTask' && mains.has(key(event)))
-    // On a virtual machine a thread's clock sometimes leaps: no task had the processor for longer than it lasted.
-    .map(({ dur = 0, tdur = 0 }) => ({ cpu: Math.min(tdur, dur) / 1000, wall: dur / 1000 }))
-    .toSorted((a, b) => b.cpu - a.cpu);
+  const mains = new Set(
+    traceEvents.filter(({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain').map(key),
+  );
+  return (
+    traceEvents
+      .filter((event) => event.name === 'ThreadControllerImpl::RunTask' && mains.has(key(event)))
+      // On a virtual machine a thread's clock sometimes leaps: no task had the processor for longer than it lasted.
+      .map(({ dur = 0, tdur = 0 }) => ({ cpu: Math.min(tdur, dur) / 1000, wall: dur / 1000 }))
+      .toSorted((a, b) => b.cpu - a.cpu)
+  );
 }
 
-// What the test does inside the page would be measured as the page's own work. So everything is found by what it is, not by its
-// role (that computes 1,600 accessible names), and awaited without `expect` (whose every look that fails describes the whole page).
+// What the test does inside the page would be measured as the page's own work. So everything is found by what it is,
+// not by its role (that computes 1,600 accessible names), and awaited without `expect` (whose every look that fails
+// describes the whole page).
 
 /** Waits until something is there. */
 async function comes(page: Page, selector: string, timeout = 120_000): Promise<void> {
@@ -80,7 +90,9 @@ test('Kdl: drop, converge, cut, 1,000 events back, branch', async ({ page, brows
   let began = performance.now();
   const lap = (name: string): void => {
     const seconds = (performance.now() - began) / 1000;
-    lines.push(`${name.padEnd(28)} ${seconds.toFixed(1).padStart(7)} s ${(memory.look() / 1e6).toFixed(0).padStart(6)} MB`);
+    lines.push(
+      `${name.padEnd(28)} ${seconds.toFixed(1).padStart(7)} s ${(memory.look() / 1e6).toFixed(0).padStart(6)} MB`,
+    );
     began = performance.now();
   };
 
@@ -124,7 +136,10 @@ test('Kdl: drop, converge, cut, 1,000 events back, branch', async ({ page, brows
   const [longest] = tasks;
   lines.push(
     `peak memory ${(memory.peak / 1e6).toFixed(0)} MB`,
-    `longest main-thread tasks, processor/wall ms: ${tasks.slice(0, 10).map(({ cpu, wall }) => `${cpu.toFixed(0)}/${wall.toFixed(0)}`).join(', ')}`,
+    `longest main-thread tasks, processor/wall ms: ${tasks
+      .slice(0, 10)
+      .map(({ cpu, wall }) => `${cpu.toFixed(0)}/${wall.toFixed(0)}`)
+      .join(', ')}`,
   );
   process.stdout.write(`${lines.join('\n')}\n`);
   expect(longest?.cpu).toBeLessThanOrEqual(LONGEST_TASK);

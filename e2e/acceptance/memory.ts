@@ -25,15 +25,23 @@ function readProcess(id: string): Process | null {
 
 /** @param ancestor The process whose descendants are counted. @returns bytes. */
 function renderers(ancestor: number): number {
-  const processes = new Map(readdirSync('/proc').filter((name) => /^\d+$/.test(name)).flatMap((id) => {
-    const found = readProcess(id);
-    return found ? [[Number(id), found] as const] : [];
-  }));
+  const processes = new Map(
+    readdirSync('/proc')
+      .filter((name) => /^\d+$/.test(name))
+      .flatMap((id) => {
+        const found = readProcess(id);
+        return found ? [[Number(id), found] as const] : [];
+      }),
+  );
   const descends = (id: number): boolean => {
-    for (let at: number | undefined = id; at !== undefined && at > 1; at = processes.get(at)?.parent) if (at === ancestor) return true;
+    for (let at: number | undefined = id; at !== undefined && at > 1; at = processes.get(at)?.parent) {
+      if (at === ancestor) return true;
+    }
     return false;
   };
-  return [...processes].filter(([id, { command }]) => command.includes('--type=renderer') && descends(id)).reduce((sum, [, { resident }]) => sum + resident, 0);
+  return [...processes]
+    .filter(([id, { command }]) => command.includes('--type=renderer') && descends(id))
+    .reduce((sum, [, { resident }]) => sum + resident, 0);
 }
 
 /** Watches the memory of the page, several times a second. */

@@ -11,7 +11,10 @@ export async function sampleWhile(page: Page, work: () => Promise<void>): Promis
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const read = async (): Promise<{ readonly busy: number; readonly frames: number; readonly now: number }> => {
     const { metrics } = await session.send('Performance.getMetrics');
-    const counted = await page.evaluate(() => ({ frames: Number(document.documentElement.dataset['benchFrames'] ?? 0), now: performance.now() }));
+    const counted = await page.evaluate(() => ({
+      frames: Number(document.documentElement.dataset['benchFrames'] ?? 0),
+      now: performance.now(),
+    }));
     return { busy: 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? NaN), ...counted };
   };
   await page.evaluate(() => {

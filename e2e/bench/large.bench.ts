@@ -1,4 +1,7 @@
-/** What the page does with as many nodes as a network may have: the longest task of its main thread, by what a person does. Writes a table to build/bench-large.md. */
+/**
+ * What the page does with as many nodes as a network may have: the longest task of its main thread, by what a person
+ * does. Writes a table to build/bench-large.md.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from 'playwright/test';
 import { preferentialAttachment } from '../../workers/bench/graphs.ts';
@@ -16,13 +19,23 @@ const MEMORY = 1_000;
 
 function graphFile(): { readonly name: string; readonly mimeType: string; readonly buffer: Buffer } {
   const { size, edges } = preferentialAttachment(SIZE, 2, 1);
-  const graph = { nodes: Array.from({ length: size }, (_, at) => ({ id: `R${at}`, x: 100 * (at % 100), y: 100 * Math.floor(at / 100) })), links: edges.map(([source, target, cost]) => ({ source: `R${source}`, target: `R${target}`, cost })) };
+  const graph = {
+    nodes: Array.from({ length: size }, (_, at) => ({
+      id: `R${at}`,
+      x: 100 * (at % 100),
+      y: 100 * Math.floor(at / 100),
+    })),
+    links: edges.map(([source, target, cost]) => ({ source: `R${source}`, target: `R${target}`, cost })),
+  };
   return { name: 'large.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(graph)) };
 }
 
 type Action = readonly [name: string, work: () => Promise<void>];
 
-/** What a person does to a network that is open. To look for something by its role among thousands would be a long task of its own. */
+/**
+ * What a person does to a network that is open. To look for something by its role among thousands would be a long task
+ * of its own.
+ */
 async function actionsOn(page: Page): Promise<readonly Action[]> {
   const node = await placeOfNode(page.locator('[data-node="R0"]'));
   const link = await placeOnLink(page.locator('[data-link]').last(), 0.5);
@@ -63,8 +76,19 @@ test('a network of 5,000 nodes', async ({ browser, page }) => {
   const actions = await actionsOn(page);
   for (let round = 0; round < ROUNDS; round++) for (const action of actions) await measure(action);
   const memory = await memoryOfPage(browser);
-  const rows = [...tasks].map(([name, longest]) => [name, Math.min(...longest), median(longest), goal(`≤ ${TASK}`, median(longest) <= TASK)]);
-  const held = table(['memory of the page', 'MB', 'goal'], [['after all this', memory, goal(`≤ ${MEMORY}`, memory <= MEMORY)]]);
+  const rows = [...tasks].map(([name, longest]) => [
+    name,
+    Math.min(...longest),
+    median(longest),
+    goal(`≤ ${TASK}`, median(longest) <= TASK),
+  ]);
+  const held = table(
+    ['memory of the page', 'MB', 'goal'],
+    [['after all this', memory, goal(`≤ ${MEMORY}`, memory <= MEMORY)]],
+  );
   mkdirSync('build', { recursive: true });
-  writeFileSync('build/bench-large.md', `## A network of 5,000 nodes\n\n${table(['longest task when', 'best, ms', 'median, ms', 'goal'], rows)}\n\n${held}\n`);
+  writeFileSync(
+    'build/bench-large.md',
+    `## A network of 5,000 nodes\n\n${table(['longest task when', 'best, ms', 'median, ms', 'goal'], rows)}\n\n${held}\n`,
+  );
 });

@@ -1,7 +1,7 @@
 /**
- * A monkey at the page: seeded clicks, keys, drags, touches and turns of the wheel on one scenario after the other. Nothing may go wrong, no frame
- * may take long, and what a run took is given back when it is closed. Writes a table to build/bench-monkey.md.
- * NETSPLIT_MONKEY_SEED and NETSPLIT_MONKEY_MINUTES choose another walk.
+ * A monkey at the page: seeded clicks, keys, drags, touches and turns of the wheel on one scenario after the other.
+ * Nothing may go wrong, no frame may take long, and what a run took is given back when it is closed. Writes a table to
+ * build/bench-monkey.md. NETSPLIT_MONKEY_SEED and NETSPLIT_MONKEY_MINUTES choose another walk.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test, type CDPSession, type Page } from 'playwright/test';
@@ -20,7 +20,51 @@ const FRAME = 100;
 /** So much of the memory before may be in use afterwards. */
 const GROWTH = 1.2;
 
-const keys = ['Space', 'ArrowLeft', 'ArrowRight', 'Shift+ArrowRight', '[', ']', ',', '.', '-', '=', 'Home', 'End', 'Tab', 'Shift+Tab', 'ArrowUp', 'ArrowDown', 'Enter', 'Escape', 'v', 'c', 'n', 'x', 'h', 'k', 'p', 'm', 's', 't', 'f', '0', 'z', 'Shift+Z', 'd', 'Shift+D', 'Shift+C', 'Backspace', '?', 'Control+k', 'Control+z', 'Control+Shift+z', '1', '2', '3'];
+const keys = [
+  'Space',
+  'ArrowLeft',
+  'ArrowRight',
+  'Shift+ArrowRight',
+  '[',
+  ']',
+  ',',
+  '.',
+  '-',
+  '=',
+  'Home',
+  'End',
+  'Tab',
+  'Shift+Tab',
+  'ArrowUp',
+  'ArrowDown',
+  'Enter',
+  'Escape',
+  'v',
+  'c',
+  'n',
+  'x',
+  'h',
+  'k',
+  'p',
+  'm',
+  's',
+  't',
+  'f',
+  '0',
+  'z',
+  'Shift+Z',
+  'd',
+  'Shift+D',
+  'Shift+C',
+  'Backspace',
+  '?',
+  'Control+k',
+  'Control+z',
+  'Control+Shift+z',
+  '1',
+  '2',
+  '3',
+];
 /** What leaves the page, or opens windows of the system. */
 const elsewhere = /file|save|download|share|picture|文件/i;
 
@@ -40,12 +84,17 @@ async function action({ page, draw, touch }: Walk): Promise<string> {
     }
     case 2:
     case 3: {
-      const buttons = page.locator('button:visible, [role=tab]:visible, [role=menuitem]:visible, [role=option]:visible');
-      // Pressed where it stands: Playwright's own click keeps a hold on an element that goes meanwhile, and with it on the whole run.
-      const list = await buttons.evaluateAll((found) => found.map((each) => {
-        const { x: left, y: top, width: across, height: down } = each.getBoundingClientRect();
-        return { name: each.getAttribute('aria-label') ?? each.textContent, x: left + across / 2, y: top + down / 2 };
-      }));
+      const buttons = page.locator(
+        'button:visible, [role=tab]:visible, [role=menuitem]:visible, [role=option]:visible',
+      );
+      // Pressed where it stands: Playwright's own click keeps a hold on an element that goes meanwhile, and with it on
+      // the whole run.
+      const list = await buttons.evaluateAll((found) =>
+        found.map((each) => {
+          const { x: left, y: top, width: across, height: down } = each.getBoundingClientRect();
+          return { name: each.getAttribute('aria-label') ?? each.textContent, x: left + across / 2, y: top + down / 2 };
+        }),
+      );
       const button = list[draw(Math.max(1, list.length))];
       if (!button || elsewhere.test(button.name)) return 'nothing';
       await page.mouse.click(button.x, button.y);
@@ -77,7 +126,9 @@ async function action({ page, draw, touch }: Walk): Promise<string> {
   }
 }
 
-/** Opens a scenario of each family: what it loads of their words and looks stays in the page, however many runs follow. */
+/**
+ * Opens a scenario of each family: what it loads of their words and looks stays in the page, however many runs follow.
+ */
 async function seeFamilies(page: Page): Promise<void> {
   for (const { id } of new Map(builtinScenarios.map((scenario) => [scenario.family, scenario])).values()) {
     await page.goto(`#/${id}`);
@@ -93,11 +144,17 @@ async function memory(page: Page, session: CDPSession): Promise<Heap> {
 }
 
 /**
- * The same for the page as it was at the start, but with all the modules that it has now, and with the runs that its gallery now offers to go on with.
- * A browser never unloads a module, nor the texts and scenarios in it.
+ * The same for the page as it was at the start, but with all the modules that it has now, and with the runs that its
+ * gallery now offers to go on with. A browser never unloads a module, nor the texts and scenarios in it.
  */
 async function memoryAfresh(page: Page, session: CDPSession): Promise<Heap> {
-  const modules = await page.evaluate(() => performance.getEntriesByType('resource').flatMap((entry) => (entry instanceof PerformanceResourceTiming && entry.initiatorType === 'script' ? [entry.name] : [])));
+  const modules = await page.evaluate(() =>
+    performance
+      .getEntriesByType('resource')
+      .flatMap((entry) =>
+        entry instanceof PerformanceResourceTiming && entry.initiatorType === 'script' ? [entry.name] : [],
+      ),
+  );
   await page.reload();
   await seeFamilies(page);
   await page.evaluate(async (addresses) => {
@@ -110,11 +167,20 @@ type Memories = Readonly<Record<'before' | 'halfway' | 'after' | 'afresh', Heap>
 
 function memoryRows({ before, halfway, after, afresh }: Memories): Cell[][] {
   const ratio = (name: string, value: number): Cell[] => [name, value, goal(`≤ ${GROWTH}`, value <= GROWTH)];
-  return [ratio('heap afterwards ÷ before', after.used / before.used), ['heap afterwards ÷ halfway', after.used / halfway.used, ''], ratio('data afterwards ÷ loaded afresh with the same modules', after.data / afresh.data)];
+  return [
+    ratio('heap afterwards ÷ before', after.used / before.used),
+    ['heap afterwards ÷ halfway', after.used / halfway.used, ''],
+    ratio('data afterwards ÷ loaded afresh with the same modules', after.data / afresh.data),
+  ];
 }
 
 function memoryTable({ before, halfway, after, afresh }: Memories): string {
-  const rows = Object.entries({ before, halfway, afterwards: after, 'loaded afresh with the same modules': afresh }).map(([when, { used, code, data }]) => [when, used / 1e6, code / 1e6, data / 1e6]);
+  const rows = Object.entries({
+    before,
+    halfway,
+    afterwards: after,
+    'loaded afresh with the same modules': afresh,
+  }).map(([when, { used, code, data }]) => [when, used / 1e6, code / 1e6, data / 1e6]);
   return table(['in the gallery', 'heap, MB', 'compiled code, MB', 'data with elements, MB'], rows);
 }
 
@@ -128,7 +194,12 @@ test('a monkey', async ({ browser, page }) => {
   const wrong: string[] = [];
   const slow: { readonly frame: number; readonly after: string }[] = [];
   const done: Done[] = [];
-  const lately = (time = Infinity): string => done.filter(({ began }) => began <= time).slice(-3).map(({ what }) => what).join('; ');
+  const lately = (time = Infinity): string =>
+    done
+      .filter(({ began }) => began <= time)
+      .slice(-3)
+      .map(({ what }) => what)
+      .join('; ');
   page.on('pageerror', (error) => wrong.push(`${error.message} after ${lately()}`));
   page.on('console', (message) => message.type() === 'error' && wrong.push(`${message.text()} after ${lately()}`));
   page.on('dialog', (dialog) => void dialog.dismiss());
@@ -139,7 +210,8 @@ test('a monkey', async ({ browser, page }) => {
   const before = await memory(page, session);
   const end = performance.now() + MINUTES * 60_000;
   let most = 0;
-  // The script and words that were loaded and compiled on first use stay. What still grows in the second half is more likely a leak.
+  // The script and words that were loaded and compiled on first use stay. What still grows in the second half is more
+  // likely a leak.
   let halfway: Heap | undefined;
   while (performance.now() < end) {
     const { id } = builtinScenarios[draw(builtinScenarios.length)]!;
@@ -147,7 +219,9 @@ test('a monkey', async ({ browser, page }) => {
       done.push({ began: now(), what: 'opening' });
       await page.goto(`#/${id}`);
       await expect(page.locator('main')).toHaveAttribute('data-idle', /true|false/);
-      for (let times = 0; times < ACTIONS && performance.now() < end; times++) done.push({ began: now(), what: await action({ page, draw, touch: session }) });
+      for (let times = 0; times < ACTIONS && performance.now() < end; times++) {
+        done.push({ began: now(), what: await action({ page, draw, touch: session }) });
+      }
     });
     for (const { began, took } of tasks) {
       most = Math.max(most, took);
@@ -155,7 +229,12 @@ test('a monkey', async ({ browser, page }) => {
     }
     if (end - performance.now() < MINUTES * 30_000) halfway ??= await memory(page, session);
   }
-  const memories = { before, halfway: halfway ?? before, after: await memory(page, session), afresh: await memoryAfresh(page, session) };
+  const memories = {
+    before,
+    halfway: halfway ?? before,
+    after: await memory(page, session),
+    afresh: await memoryAfresh(page, session),
+  };
   mkdirSync('build', { recursive: true });
   const rows = [
     ['errors', wrong.length, goal('none', wrong.length === 0)],
@@ -163,6 +242,15 @@ test('a monkey', async ({ browser, page }) => {
     ['longest frame, ms', most, ''],
     ...memoryRows(memories),
   ];
-  const told = [...wrong, ...slow.toSorted((a, b) => b.frame - a.frame).slice(0, 20).map((each) => `${each.frame.toFixed(0)} ms after ${each.after}`)];
-  writeFileSync('build/bench-monkey.md', `## A monkey (seed ${SEED}, ${done.length} actions)\n\n${table(['what', 'measured', 'goal'], rows)}\n\n${memoryTable(memories)}\n${told.map((line) => `\n- ${line}`).join('')}\n`);
+  const told = [
+    ...wrong,
+    ...slow
+      .toSorted((a, b) => b.frame - a.frame)
+      .slice(0, 20)
+      .map((each) => `${each.frame.toFixed(0)} ms after ${each.after}`),
+  ];
+  writeFileSync(
+    'build/bench-monkey.md',
+    `## A monkey (seed ${SEED}, ${done.length} actions)\n\n${table(['what', 'measured', 'goal'], rows)}\n\n${memoryTable(memories)}\n${told.map((line) => `\n- ${line}`).join('')}\n`,
+  );
 });

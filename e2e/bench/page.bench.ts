@@ -31,7 +31,10 @@ async function openOurs(page: Page, size: number): Promise<Place> {
   await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
   const scenario = scenarioOf(sceneOf(size));
   const buffer = Buffer.from(JSON.stringify(scenario));
-  await page.locator('input[type=file]').first().setInputFiles({ name: 'bench.json', mimeType: 'application/json', buffer });
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles({ name: 'bench.json', mimeType: 'application/json', buffer });
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   // To look for something by its role among thousands would hold the page for seconds.
   await expect(page.locator(`[data-link="${scenario.topology.links.at(-1)?.id}"]`)).toBeAttached();
@@ -50,14 +53,23 @@ async function openPeer(page: Page, peer: Peer, size: number): Promise<Place> {
 async function sample(page: Page, { x, y }: Place): Promise<Sample> {
   await page.mouse.move(x, y);
   await page.mouse.down();
-  // Playwright's own mouse runs script in the page with each move, and waits for it: a slower page would get fewer moves.
+  // Playwright's own mouse runs script in the page with each move, and waits for it: a slower page would get fewer
+  // moves.
   const session = await page.context().newCDPSession(page);
   const circle = async (duration: number): Promise<void> => {
     const began = performance.now();
     const moves: Promise<unknown>[] = [];
     for (let step = 0; step * MOVE < duration; step++) {
       await delay(Math.max(0, began + step * MOVE - performance.now()));
-      moves.push(session.send('Input.dispatchMouseEvent', { type: 'mouseMoved', button: 'left', buttons: 1, x: x + 40 + 40 * Math.cos(Math.PI + step / 8), y: y + 40 * Math.sin(step / 8) }));
+      moves.push(
+        session.send('Input.dispatchMouseEvent', {
+          type: 'mouseMoved',
+          button: 'left',
+          buttons: 1,
+          x: x + 40 + 40 * Math.cos(Math.PI + step / 8),
+          y: y + 40 * Math.sin(step / 8),
+        }),
+      );
     }
     await Promise.all(moves);
   };
@@ -68,9 +80,17 @@ async function sample(page: Page, { x, y }: Place): Promise<Sample> {
   return sampled;
 }
 
-async function inFreshPage<Value>(browser: Browser, baseURL: string, use: (page: Page) => Promise<Value>): Promise<Value> {
+async function inFreshPage<Value>(
+  browser: Browser,
+  baseURL: string,
+  use: (page: Page) => Promise<Value>,
+): Promise<Value> {
   // A first visit would fill the offline cache while it is measured.
-  const context = await browser.newContext({ baseURL, viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
+  const context = await browser.newContext({
+    baseURL,
+    viewport: { width: 1440, height: 900 },
+    serviceWorkers: 'block',
+  });
   try {
     return await use(await context.newPage());
   } finally {
@@ -81,7 +101,8 @@ async function inFreshPage<Value>(browser: Browser, baseURL: string, use: (page:
 type Round = Readonly<Record<Peer | 'ours', Sample>>;
 
 async function measureRound(browser: Browser, baseURL: string, size: number): Promise<Round> {
-  const peer = async (name: Peer): Promise<Sample> => inFreshPage(browser, baseURL, async (page) => sample(page, await openPeer(page, name, size)));
+  const peer = async (name: Peer): Promise<Sample> =>
+    inFreshPage(browser, baseURL, async (page) => sample(page, await openPeer(page, name, size)));
   return {
     ours: await inFreshPage(browser, baseURL, async (page) => sample(page, await openOurs(page, size))),
     'force-graph': await peer('force-graph'),
@@ -90,7 +111,12 @@ async function measureRound(browser: Browser, baseURL: string, size: number): Pr
 }
 
 function rowsOf(size: number, rounds: readonly Round[]): Cell[][] {
-  const drawn = (name: Peer | 'ours'): Cell[] => [size, name, median(rounds.map((round) => round[name].main)), median(rounds.map((round) => round[name].rate))];
+  const drawn = (name: Peer | 'ours'): Cell[] => [
+    size,
+    name,
+    median(rounds.map((round) => round[name].main)),
+    median(rounds.map((round) => round[name].rate)),
+  ];
   const against = (name: Peer): Cell[] => {
     const ratio = median(rounds.map((round) => round.ours.main / round[name].main));
     return [...drawn(name), ratio, goal(`≤ ${RATIOS[name]}`, ratio <= RATIOS[name])];
@@ -104,8 +130,9 @@ async function measureStart(browser: Browser, baseURL: string): Promise<number> 
     await page.addInitScript(() => {
       const look = (): void => {
         const main = document.querySelector<HTMLElement>('main');
-        if (main?.dataset['idle'] === 'true' && Number(main.dataset['event'] ?? -1) >= 0) document.documentElement.dataset['benchStart'] = String(performance.now());
-        else requestAnimationFrame(look);
+        if (main?.dataset['idle'] === 'true' && Number(main.dataset['event'] ?? -1) >= 0) {
+          document.documentElement.dataset['benchStart'] = String(performance.now());
+        } else requestAnimationFrame(look);
       };
       requestAnimationFrame(look);
     });
@@ -124,9 +151,18 @@ test('the page beside force-graph and cytoscape', async ({ browser, baseURL }) =
     rows.push(...rowsOf(size, rounds));
   }
   const largest: Sample[] = [];
-  for (let round = 0; round < ROUNDS; round++) largest.push(await inFreshPage(browser, base, async (page) => sample(page, await openOurs(page, LARGEST.size))));
+  for (let round = 0; round < ROUNDS; round++) {
+    largest.push(await inFreshPage(browser, base, async (page) => sample(page, await openOurs(page, LARGEST.size))));
+  }
   const rate = median(largest.map((each) => each.rate));
-  rows.push([LARGEST.size, 'ours', median(largest.map(({ main }) => main)), rate, undefined, goal(`≥ ${LARGEST.rate} frames`, rate >= LARGEST.rate)]);
+  rows.push([
+    LARGEST.size,
+    'ours',
+    median(largest.map(({ main }) => main)),
+    rate,
+    undefined,
+    goal(`≥ ${LARGEST.rate} frames`, rate >= LARGEST.rate),
+  ]);
   const starts: number[] = [];
   for (let round = 0; round < ROUNDS; round++) starts.push(await measureStart(browser, base));
   const frames = table(['nodes', 'by', 'main thread, ms a frame', 'frames a second', 'ours to this', 'goal'], rows);

@@ -18,9 +18,18 @@ export default defineConfig({
   expect: { timeout: 60_000 },
   workers: 1,
   reporter: 'dot',
-  use: { baseURL: `http://127.0.0.1:${ours}/`, browserName: 'chromium', viewport: { width: 1440, height: 900 }, launchOptions: await findBrowser() },
+  use: {
+    baseURL: `http://127.0.0.1:${ours}/`,
+    browserName: 'chromium',
+    viewport: { width: 1440, height: 900 },
+    launchOptions: await findBrowser(),
+  },
   webServer: [
     { command: serve(ours), cwd: root, url: `http://127.0.0.1:${ours}/` },
-    { command: serve(peers, 'e2e/bench/peers', '--config e2e/bench/peers/vite.config.ts'), cwd: root, url: `http://127.0.0.1:${peers}/` },
+    {
+      command: serve(peers, 'e2e/bench/peers', '--config e2e/bench/peers/vite.config.ts'),
+      cwd: root,
+      url: `http://127.0.0.1:${peers}/`,
+    },
   ],
 });

@@ -19,12 +19,19 @@ export type Scene = {
 /** Every node is linked to the next one in its row, and every second one to that below: about 1.5 links a node. */
 export function sceneOf(size: number): Scene {
   const columns = Math.ceil(Math.sqrt(size * 1.6));
-  const nodes = Array.from({ length: size }, (_, index) => ({ id: `n${index}`, column: index % columns, row: Math.floor(index / columns) }));
+  const nodes = Array.from({ length: size }, (_, index) => ({
+    id: `n${index}`,
+    column: index % columns,
+    row: Math.floor(index / columns),
+  }));
   const across = nodes.slice(1).flatMap((node, before) => (node.column === 0 ? [] : [[before, before + 1] as const]));
-  const down = nodes.flatMap((_, index) => (index % 2 === 0 && index + columns < size ? [[index, index + columns] as const] : []));
+  const down = nodes.flatMap((_, index) =>
+    index % 2 === 0 && index + columns < size ? [[index, index + columns] as const] : [],
+  );
   // A stream has a sender and a receiver of its own.
   const streams = across.filter(([from]) => nodes[from]!.column % 2 === 0).slice(0, MOVING / 2);
-  const share = (stream: number): number => Math.floor(((stream + 1) * MOVING) / streams.length) - Math.floor((stream * MOVING) / streams.length);
+  const share = (stream: number): number =>
+    Math.floor(((stream + 1) * MOVING) / streams.length) - Math.floor((stream * MOVING) / streams.length);
   const packetsOn = new Map(streams.map(([from], stream) => [from, share(stream)]));
   const links = [
     ...across.map(([from, to]) => ({ source: `n${from}`, target: `n${to}`, packets: packetsOn.get(from) ?? 0 })),
@@ -46,12 +53,21 @@ export function scenarioOf(scene: Scene): Scenario {
     seed: 1,
     topology: {
       nodes: scene.nodes.map(({ id, column, row }) => ({ id, label: id, drawn: { x: column, y: row } })),
-      links: scene.links.map(({ source, target }) => ({ id: `${source}-${target}`, ends: [source, target], directions: [direction, direction], detection: null })),
+      links: scene.links.map(({ source, target }) => ({
+        id: `${source}-${target}`,
+        ends: [source, target],
+        directions: [direction, direction],
+        detection: null,
+      })),
     },
     processes: streams.map(({ source, target, packets }, stream): ProcessSpec => {
       const interval = Math.floor(LATENCY / packets);
       const start = Math.floor((interval * (stream % 17)) / 17);
-      return { protocol: 'probe', nodes: [source, target], config: { from: source, to: target, interval, start, size: 100 } };
+      return {
+        protocol: 'probe',
+        nodes: [source, target],
+        config: { from: source, to: target, interval, start, size: 100 },
+      };
     }),
     parameters: [],
     workload: [],

@@ -25,10 +25,22 @@ function rowOfStreams(): Scenario {
     family: 'routing',
     text: { en: text, zh: text },
     seed: 1,
-    topology: { nodes, links: nodes.slice(1).map(({ id }, at) => ({ id: `n${at}-${id}`, ends: [`n${at}`, id], directions: [direction, direction], detection: null })) },
+    topology: {
+      nodes,
+      links: nodes.slice(1).map(({ id }, at) => ({
+        id: `n${at}-${id}`,
+        ends: [`n${at}`, id],
+        directions: [direction, direction],
+        detection: null,
+      })),
+    },
     processes: Array.from({ length: LIFELINES / 2 }, (_, stream): ProcessSpec => {
       const [from, to] = [`n${2 * stream}`, `n${2 * stream + 1}`];
-      return { protocol: 'probe', nodes: [from, to], config: { from, to, interval: INTERVAL, start: Math.floor((INTERVAL * (stream % 17)) / 17), size: 100 } };
+      return {
+        protocol: 'probe',
+        nodes: [from, to],
+        config: { from, to, interval: INTERVAL, start: Math.floor((INTERVAL * (stream % 17)) / 17), size: 100 },
+      };
     }),
     parameters: [],
     workload: [],
@@ -43,7 +55,14 @@ function rowOfStreams(): Scenario {
 async function openRow(page: Page): Promise<Locator> {
   await page.goto('');
   await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
-  await page.locator('input[type=file]').first().setInputFiles({ name: 'bench.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(rowOfStreams())) });
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles({
+      name: 'bench.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(JSON.stringify(rowOfStreams())),
+    });
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible({ timeout: 30_000 });
   await page.keyboard.press(' ');
   await page.keyboard.press('s');
@@ -75,7 +94,11 @@ test('the space–time diagram', async ({ page }) => {
   };
   const rows: Cell[][] = [];
   const measure = async (shown: string): Promise<void> => {
-    for (const [doing, work] of [['moved', pan], ['pointed at', point], ['played', play]] as const) {
+    for (const [doing, work] of [
+      ['moved', pan],
+      ['pointed at', point],
+      ['played', play],
+    ] as const) {
       await work();
       const { main, rate } = await sampleWhile(page, work);
       rows.push([shown, doing, main, rate, goal('≤ 16.7', main <= FRAME)]);
@@ -87,5 +110,8 @@ test('the space–time diagram', async ({ page }) => {
   await measure('100,000');
   mkdirSync('build', { recursive: true });
   const header = ['arrows in view', 'being', 'main thread, ms a frame', 'frames a second', 'goal'];
-  writeFileSync('build/bench-spacetime.md', `## Space–time (${LIFELINES} lifelines, ${ARROWS} arrows)\n\n${table(header, rows)}\n`);
+  writeFileSync(
+    'build/bench-spacetime.md',
+    `## Space–time (${LIFELINES} lifelines, ${ARROWS} arrows)\n\n${table(header, rows)}\n`,
+  );
 });

@@ -2,7 +2,16 @@
 import { execFileSync } from 'node:child_process';
 import type { Browser, Page } from 'playwright/test';
 
-type TraceEvent = { readonly name: string; readonly ph: string; readonly pid: number; readonly tid: number; readonly ts: number; readonly dur?: number; readonly tdur?: number; readonly args: { readonly name?: string } };
+type TraceEvent = {
+  readonly name: string;
+  readonly ph: string;
+  readonly pid: number;
+  readonly tid: number;
+  readonly ts: number;
+  readonly dur?: number;
+  readonly tdur?: number;
+  readonly args: { readonly name?: string };
+};
 
 /** What follows from an action is over after so many frames. */
 const SETTLING = 90;
@@ -13,7 +22,10 @@ async function paintFrames(page: Page, count: number): Promise<void> {
   }, count);
 }
 
-/** When it began (µs of the system's monotonic clock), and how long it took (ms of the thread's own time: what other programs take does not count). */
+/**
+ * When it began (µs of the system's monotonic clock), and how long it took (ms of the thread's own time: what other
+ * programs take does not count).
+ */
 export type Task = { readonly began: number; readonly took: number };
 
 /** @returns the tasks of the main thread while `action` is done, and what follows from it. */
@@ -21,9 +33,16 @@ export async function tasksWhile(browser: Browser, page: Page, action: () => Pro
   await browser.startTracing(page, { categories: ['toplevel'] });
   await action();
   await paintFrames(page, SETTLING);
-  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as { readonly traceEvents: readonly TraceEvent[] };
+  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as {
+    readonly traceEvents: readonly TraceEvent[];
+  };
   const mains = traceEvents.filter(({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain');
-  const tasks = traceEvents.filter(({ name, ph, pid, tid }) => name === 'ThreadControllerImpl::RunTask' && ph === 'X' && mains.some((main) => main.pid === pid && main.tid === tid));
+  const tasks = traceEvents.filter(
+    ({ name, ph, pid, tid }) =>
+      name === 'ThreadControllerImpl::RunTask' &&
+      ph === 'X' &&
+      mains.some((main) => main.pid === pid && main.tid === tid),
+  );
   return tasks.map(({ ts, dur = 0, tdur = dur }) => ({ began: ts, took: tdur / 1000 }));
 }
 

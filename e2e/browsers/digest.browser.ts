@@ -11,8 +11,13 @@ test.beforeAll(async ({ tab, site }) => {
 
 for (const { id } of builtinScenarios) {
   test(`${id}: the same digest as in Node`, async ({ tab }) => {
-    const simulators = [simulatorBehind(async (call) => tab.evaluate(ask, call)), createSimulator(registry, builtinScenarios)];
-    const [inBrowser, inNode] = await Promise.all(simulators.map(async (simulator) => digestsFrom(simulator, id, null)));
+    const simulators = [
+      simulatorBehind(async (call) => tab.evaluate(ask, call)),
+      createSimulator(registry, builtinScenarios),
+    ];
+    const [inBrowser, inNode] = await Promise.all(
+      simulators.map(async (simulator) => digestsFrom(simulator, id, null)),
+    );
     expect(inBrowser).toEqual(inNode);
     expect(inNode?.[0]?.events).toBeGreaterThan(0);
   });

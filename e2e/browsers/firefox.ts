@@ -10,7 +10,11 @@ function findFirefox(): string {
 }
 
 /** Few processes, for a small computer. */
-const preferences = { 'fission.autostart': false, 'dom.ipc.processPrelaunch.enabled': false, 'dom.ipc.processCount': 1 };
+const preferences = {
+  'fission.autostart': false,
+  'dom.ipc.processPrelaunch.enabled': false,
+  'dom.ipc.processCount': 1,
+};
 
 export async function startFirefox(): Promise<Browser> {
   const firefox = await launch({

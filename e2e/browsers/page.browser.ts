@@ -21,7 +21,9 @@ async function drag(tab: Browser): Promise<void> {
   const from = before[index]!;
   const way = [1, 2, 3, 4].map((part) => ({ x: from.x + 10 * part, y: from.y + 8 * part }));
   await tab.pointer(from, ...way);
-  await expect.poll(async () => (await nodes(tab))[index]).toMatchObject({ x: near(from.x + 40), y: near(from.y + 32) });
+  await expect
+    .poll(async () => (await nodes(tab))[index])
+    .toMatchObject({ x: near(from.x + 40), y: near(from.y + 32) });
 }
 
 /** Within 5 px: a pointer stands on whole pixels. */

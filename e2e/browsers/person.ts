@@ -41,7 +41,9 @@ async function found<Value>(what: string, look: () => Promise<Value | null>): Pr
 export async function clickButton(tab: Browser, name: string): Promise<void> {
   const middleOf = (wanted: string): Place | null => {
     const buttons = [...document.querySelectorAll('button')];
-    const button = buttons.find((each) => (each.ariaLabel ?? each.innerText.trim()) === wanted && each.checkVisibility());
+    const button = buttons.find(
+      (each) => (each.ariaLabel ?? each.innerText.trim()) === wanted && each.checkVisibility(),
+    );
     const box = button?.getBoundingClientRect();
     return box ? { x: box.x + box.width / 2, y: box.y + box.height / 2 } : null;
   };

@@ -13,7 +13,9 @@ export type Options = { readonly engine: 'firefox' | 'webkit' };
 
 const ERRORS = 'test.errors';
 
-/** Runs in the page. WebKit's driver hands out no messages of the console; the tab's storage keeps them over a reload. */
+/**
+ * Runs in the page. WebKit's driver hands out no messages of the console; the tab's storage keeps them over a reload.
+ */
 function collectErrors(key: string): void {
   const note = (text: string): void => sessionStorage.setItem(key, `${sessionStorage.getItem(key) ?? ''}${text}\n`);
   addEventListener('error', ({ message }) => note(message));
@@ -41,7 +43,10 @@ function pageServer(): Server {
   });
 }
 
-export const test = base.extend<{ readonly watched: undefined }, Options & { readonly site: string; readonly tab: Browser }>({
+export const test = base.extend<
+  { readonly watched: undefined },
+  Options & { readonly site: string; readonly tab: Browser }
+>({
   engine: ['firefox', { option: true, scope: 'worker' }],
   site: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads from this pattern which fixtures are needed.

@@ -9,7 +9,9 @@ import { callOf, installed, onPath, PATIENCE, WINDOW, type Browser, type Key } f
 
 function findPrograms(): { readonly driver: string; readonly binary: string; readonly xvfb: string } {
   const advice = 'WebKit is tested on Linux. Install it (Debian: `apt-get install webkit2gtk-driver xvfb`).';
-  const architectures = existsSync('/usr/lib') ? readdirSync('/usr/lib').filter((name) => name.includes('-linux-')) : [];
+  const architectures = existsSync('/usr/lib')
+    ? readdirSync('/usr/lib').filter((name) => name.includes('-linux-'))
+    : [];
   const libraries = ['/usr/libexec', '/usr/lib', ...architectures.map((name) => `/usr/lib/${name}`)];
   const versions = ['webkit2gtk-4.1', 'webkit2gtk-4.0', 'webkitgtk-6.0'];
   const browsers = libraries.flatMap((folder) => versions.map((version) => `${folder}/${version}/MiniBrowser`));
@@ -58,8 +60,13 @@ function browserAt(session: string, stop: () => void): Browser {
 /** @returns the address of a new session, once the driver answers */
 async function openSession(driver: string, binary: string): Promise<string> {
   await expect(async () => command('GET', `${driver}/status`)).toPass({ timeout: PATIENCE });
-  const alwaysMatch = { timeouts: { script: PATIENCE }, 'webkitgtk:browserOptions': { binary, args: ['--automation'] } };
-  const { sessionId } = await command<{ sessionId: string }>('POST', `${driver}/session`, { capabilities: { alwaysMatch } });
+  const alwaysMatch = {
+    timeouts: { script: PATIENCE },
+    'webkitgtk:browserOptions': { binary, args: ['--automation'] },
+  };
+  const { sessionId } = await command<{ sessionId: string }>('POST', `${driver}/session`, {
+    capabilities: { alwaysMatch },
+  });
   const session = `${driver}/session/${sessionId}`;
   await command('POST', `${session}/window/rect`, WINDOW);
   return session;
@@ -69,10 +76,17 @@ export async function startWebKit(): Promise<Browser> {
   const { driver, binary, xvfb } = findPrograms();
   const screen = ['-screen', '0', `${WINDOW.width}x${WINDOW.height}x24`];
   // Xvfb takes a free display, and prints its number when the display is ready.
-  const server = spawn(xvfb, ['-displayfd', '1', '-nolisten', 'tcp', ...screen], { stdio: ['ignore', 'pipe', 'ignore'] });
+  const server = spawn(xvfb, ['-displayfd', '1', '-nolisten', 'tcp', ...screen], {
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
   const display = String(await once(server.stdout, 'data')).trim();
   const port = await freePort();
-  const env = { ...process.env, DISPLAY: `:${display}`, WEBKIT_DISABLE_COMPOSITING_MODE: '1', LIBGL_ALWAYS_SOFTWARE: '1' };
+  const env = {
+    ...process.env,
+    DISPLAY: `:${display}`,
+    WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+    LIBGL_ALWAYS_SOFTWARE: '1',
+  };
   const webDriver = spawn(driver, [`--port=${port}`, '--host=127.0.0.1'], { env, stdio: 'ignore' });
   const stop = (): void => {
     webDriver.kill();

@@ -1,7 +1,9 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from 'playwright/test';
 
-/** axe finds nothing on the page, or in a part of it: every rule in the light theme, and contrast in the dark one too. */
+/**
+ * axe finds nothing on the page, or in a part of it: every rule in the light theme, and contrast in the dark one too.
+ */
 export async function isAccessible(page: Page, part?: string): Promise<void> {
   if (part !== undefined) await expect(page.locator(part).first()).toBeAttached();
   for (const colorScheme of ['dark', 'light'] as const) {
@@ -11,6 +13,12 @@ export async function isAccessible(page: Page, part?: string): Promise<void> {
     if (part !== undefined) axe.include(part);
     if (colorScheme === 'dark') axe.withRules('color-contrast');
     const { violations } = await axe.analyze();
-    expect(violations.map(({ id, nodes }) => ({ id, nodes: nodes.map(({ target, failureSummary }) => `${target.join(' ')}: ${failureSummary ?? ''}`) })), colorScheme).toEqual([]);
+    expect(
+      violations.map(({ id, nodes }) => ({
+        id,
+        nodes: nodes.map(({ target, failureSummary }) => `${target.join(' ')}: ${failureSummary ?? ''}`),
+      })),
+      colorScheme,
+    ).toEqual([]);
   }
 }

@@ -23,8 +23,8 @@ const quietFlags = [
 ];
 
 /**
- * The shipped Chromium runs without a sandbox of its own, and draws on the processor: composing with an emulated graphics card
- * takes ten times as long.
+ * The shipped Chromium runs without a sandbox of its own, and draws on the processor: composing with an emulated
+ * graphics card takes ten times as long.
  */
 const shippedFlags = ['--no-sandbox', '--no-zygote', '--disable-gpu', '--disable-software-rasterizer'];
 
@@ -42,7 +42,9 @@ function systemBrowsers(): string[] {
         .filter((folder) => folder !== undefined)
         .map((folder) => path.join(folder, 'Google/Chrome/Application/chrome.exe'));
     default:
-      return ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'].map((name) => `/usr/bin/${name}`);
+      return ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'].map(
+        (name) => `/usr/bin/${name}`,
+      );
   }
 }
 
@@ -72,7 +74,8 @@ async function unpackShipped(folder: string): Promise<void> {
     const { default: shipped } = await import('@sparticuz/chromium');
     await shipped.executablePath();
   } finally {
-    // One by one: a new object in the place of `process.env` would leave the real environment as it is, and `os.tmpdir` reads that.
+    // One by one: a new object in the place of `process.env` would leave the real environment as it is, and `os.tmpdir`
+    // reads that.
     for (const name of Object.keys(process.env)) if (!(name in before)) Reflect.deleteProperty(process.env, name);
     Object.assign(process.env, before);
   }

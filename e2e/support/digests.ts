@@ -10,7 +10,11 @@ export function workerScripts(): readonly string[] {
 /** Of a scenario as it is, and of a branch of it where an edit is given. */
 type Digests = readonly { readonly events: number; readonly digest: string }[];
 
-export async function digestsFrom(simulator: Pick<Simulator, 'open' | 'branch' | 'digest' | 'index' | 'close'>, scenario: string, edit: BranchEdit | null): Promise<Digests> {
+export async function digestsFrom(
+  simulator: Pick<Simulator, 'open' | 'branch' | 'digest' | 'index' | 'close'>,
+  scenario: string,
+  edit: BranchEdit | null,
+): Promise<Digests> {
   const opened = await simulator.open({ scenario });
   if (!opened.ok) throw new Error(opened.problem.key);
   const { run } = opened.value;
@@ -43,19 +47,28 @@ export function ask([method, values]: Call): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const id = crypto.randomUUID();
     worker.addEventListener('error', (event) => reject(new Error(event.message)));
-    worker.addEventListener('message', function answered({ data }: MessageEvent<{ id: string; type: string; value: unknown }>) {
-      if (data.id !== id) return;
-      worker.removeEventListener('message', answered);
-      if (data.type === 'RAW') resolve(data.value);
-      else reject(new Error(JSON.stringify(data)));
+    worker.addEventListener(
+      'message',
+      function answered({ data }: MessageEvent<{ id: string; type: string; value: unknown }>) {
+        if (data.id !== id) return;
+        worker.removeEventListener('message', answered);
+        if (data.type === 'RAW') resolve(data.value);
+        else reject(new Error(JSON.stringify(data)));
+      },
+    );
+    worker.postMessage({
+      id,
+      type: 'APPLY',
+      path: [method],
+      argumentList: values.map((value) => ({ type: 'RAW', value })),
     });
-    worker.postMessage({ id, type: 'APPLY', path: [method], argumentList: values.map((value) => ({ type: 'RAW', value })) });
   });
 }
 
 /** A simulator whose every method is a call of `send`. */
 export function simulatorBehind(send: (call: Call) => Promise<unknown>): Simulator {
   return new Proxy({} as Simulator, {
-    get: (_simulator, method) => (method === 'then' ? undefined : (...values: unknown[]) => send([String(method), values])),
+    get: (_simulator, method) =>
+      method === 'then' ? undefined : (...values: unknown[]) => send([String(method), values]),
   });
 }

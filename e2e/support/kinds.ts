@@ -1,11 +1,15 @@
-// Scenarios that run the same protocols are simulated and drawn by the same code: one of them shows whether the browser can do it.
+// Scenarios that run the same protocols are simulated and drawn by the same code: one of them shows whether the browser
+// can do it.
 import type { Scenario } from '../../workers/model/scenario.ts';
 import { families } from '../../workers/protocols/registry.ts';
 
-const protocolsOf = ({ processes }: Scenario): string => [...new Set(processes.map(({ protocol }) => protocol))].toSorted().join();
+const protocolsOf = ({ processes }: Scenario): string =>
+  [...new Set(processes.map(({ protocol }) => protocol))].toSorted().join();
 
 /** The first scenario with each set of protocols, by family. */
 export const kinds = families.map(({ name, scenarios }) => ({
   name,
-  scenarios: [...new Map(scenarios.toReversed().map((scenario) => [protocolsOf(scenario), scenario])).values()].toReversed(),
+  scenarios: [
+    ...new Map(scenarios.toReversed().map((scenario) => [protocolsOf(scenario), scenario])).values(),
+  ].toReversed(),
 }));

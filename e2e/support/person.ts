@@ -24,7 +24,12 @@ export async function openAddress(page: Page, scenario: string): Promise<void> {
 export async function openScenario(page: Page, scenario: string): Promise<void> {
   await openAddress(page, scenario);
   // A link that lies level or upright has no area: it does not count as seen.
-  await expect(network(page).getByRole('button', { name: /^Link / }).filter({ visible: true }).first()).toBeVisible();
+  await expect(
+    network(page)
+      .getByRole('button', { name: /^Link / })
+      .filter({ visible: true })
+      .first(),
+  ).toBeVisible();
 }
 
 /** Leaves what was done to a run behind. */
@@ -150,7 +155,18 @@ export async function cutByScissors(page: Page, ends: string, fraction: number):
   await takeTool(page, 'Select and move');
 }
 
-export type DrawerPage = 'On one clock' | 'Both ends' | 'Charts' | 'Compare' | 'Space–time' | 'Operations' | 'Events' | 'Packets' | 'Branches' | 'Checks' | 'Metrics';
+export type DrawerPage =
+  | 'On one clock'
+  | 'Both ends'
+  | 'Charts'
+  | 'Compare'
+  | 'Space–time'
+  | 'Operations'
+  | 'Events'
+  | 'Packets'
+  | 'Branches'
+  | 'Checks'
+  | 'Metrics';
 
 /** Turns the drawer to a page, opening it if it is closed. @returns the page's region. */
 export async function drawer(page: Page, name: DrawerPage): Promise<Locator> {
@@ -165,7 +181,10 @@ export async function drawer(page: Page, name: DrawerPage): Promise<Locator> {
   return region;
 }
 
-/** Steps forward, event by event, until the caption says something. Nobody watches what moves meanwhile. Fails after 80 events without it. */
+/**
+ * Steps forward, event by event, until the caption says something. Nobody watches what moves meanwhile. Fails after 80
+ * events without it.
+ */
 export async function stepUntil(page: Page, sentence: RegExp, forward: () => Promise<void>): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (let steps = 0; ; steps++) {
@@ -185,7 +204,10 @@ export async function digests(page: Page): Promise<ReadonlyMap<string, string>> 
   const rows = branches.locator('.branchrow');
   await expect(branches.locator('.digest')).toHaveCount(await rows.count());
   const found = await rows.evaluateAll((list) =>
-    list.map((row) => [row.querySelector('.name')?.textContent ?? '', row.querySelector('.digest')?.textContent ?? ''] as const),
+    list.map(
+      (row) =>
+        [row.querySelector('.name')?.textContent ?? '', row.querySelector('.digest')?.textContent ?? ''] as const,
+    ),
   );
   return new Map(found);
 }

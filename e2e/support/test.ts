@@ -19,7 +19,18 @@ interface OfWorker {
 /** What somebody has stored who has been here before and has chosen nothing. */
 const usual = {
   name: 'netsplit.preferences',
-  value: JSON.stringify({ version: 1, state: { theme: 'system', language: 'en', singleKeys: true, large: false, greeted: true, columns: null, drawers: {} } }),
+  value: JSON.stringify({
+    version: 1,
+    state: {
+      theme: 'system',
+      language: 'en',
+      singleKeys: true,
+      large: false,
+      greeted: true,
+      columns: null,
+      drawers: {},
+    },
+  }),
 };
 
 /** Puts the preferences back, as another tab would. */
@@ -51,7 +62,12 @@ export const test = base.extend<Fixtures & Options, OfWorker>({
   openPage: [
     async ({ browser }, use, { project }) => {
       const { baseURL = '', viewport = null, serviceWorkers = 'block' } = project.use;
-      const page = await browser.newPage({ baseURL, viewport, serviceWorkers, storageState: { cookies: [], origins: [{ origin: new URL(baseURL).origin, localStorage: [usual] }] } });
+      const page = await browser.newPage({
+        baseURL,
+        viewport,
+        serviceWorkers,
+        storageState: { cookies: [], origins: [{ origin: new URL(baseURL).origin, localStorage: [usual] }] },
+      });
       await use(page);
       await page.close();
     },
@@ -60,8 +76,9 @@ export const test = base.extend<Fixtures & Options, OfWorker>({
 });
 
 /**
- * A test that goes on in the page of the one before, where `openScenario` begins afresh: loading the page takes longer than most of what is
- * done in it. Which test that was depends on the machine's speed, so the preferences are put back first. After a test that failed there is a new page.
+ * A test that goes on in the page of the one before, where `openScenario` begins afresh: loading the page takes longer
+ * than most of what is done in it. Which test that was depends on the machine's speed, so the preferences are put back
+ * first. After a test that failed there is a new page.
  */
 export const testInOpenPage = test.extend({
   page: async ({ openPage }, use, { project }) => {

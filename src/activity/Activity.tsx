@@ -48,10 +48,13 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   const all = useHeight(page);
   // When the end of the run is found, the stretch may become shorter.
   useStore(session.store, ({ index }) => index?.ended);
-  const drawn = [useRows(runs[0]!.session), useRows(runs.at(-1)!.session)].slice(0, runs.length).map((rows) => rows.map((row) => row.drawn));
+  const drawn = [useRows(runs[0]!.session), useRows(runs.at(-1)!.session)]
+    .slice(0, runs.length)
+    .map((rows) => rows.map((row) => row.drawn));
   const named = drawn.flat().flatMap(({ name }) => name ?? []);
   // Rows of messages or files are many: below each other, the second run would be out of sight.
-  const isBeside = (named.length > 0 || !haveRoom(drawn, all)) && runs.length > 1 && whole >= runs.length * (NARROW + GAP) - GAP;
+  const isBeside =
+    (named.length > 0 || !haveRoom(drawn, all)) && runs.length > 1 && whole >= runs.length * (NARROW + GAP) - GAP;
   const columns = isBeside ? runs.map((run) => [run]) : [runs];
   const width = Math.floor((whole + GAP) / columns.length) - GAP;
   const isKeyAbove = isBeside && width < KEYED;
@@ -59,16 +62,26 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   const stretch = useStretch(session, lengthOf);
   const isNarrow = width < NARROW;
   const left = Math.max(isNarrow ? 50 : 74, ...named.map((name) => Math.min(widthOf(name) + 12, width / 4)));
-  const x = scaleLinear([stretch.from, stretch.until], [left, width - (isNarrow ? 8 : width < KEYED ? SAYS_SHORT : SAYS)]);
+  const x = scaleLinear(
+    [stretch.from, stretch.until],
+    [left, width - (isNarrow ? 8 : width < KEYED ? SAYS_SHORT : SAYS)],
+  );
   const sizes = sizesFor(isBeside ? drawn.slice(0, 1) : drawn, height);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
-    <section ref={page} className={classes('drawerpage scrolls activity', { keyabove: isKeyAbove })} aria-label={text('drawer.activity')} tabIndex={0}>
+    <section
+      ref={page}
+      className={classes('drawerpage scrolls activity', { keyabove: isKeyAbove })}
+      aria-label={text('drawer.activity')}
+      tabIndex={0}
+    >
       <ActivityKey session={session} rows={drawn.flat()} />
       <div ref={box} className="activitycolumns" style={{ gap: GAP }}>
         {columns.map((column) => (
           <div key={column[0]?.letter}>
-            {column.map((run) => <RunActivity key={run.letter} run={run} x={x} width={width} sizes={sizes} />)}
+            {column.map((run) => (
+              <RunActivity key={run.letter} run={run} x={x} width={width} sizes={sizes} />
+            ))}
             <TimeAxis x={x} width={width} session={session} />
           </div>
         ))}
@@ -104,14 +117,24 @@ const keyOf = ({ node, name = '' }: ActivityRow): string => joinNames([node, nam
 
 /** What still goes on at a time is certain up to there. */
 function knownUntil(span: ActivityRow['spans'][number], time: number): ActivityRow['spans'] {
-  return span.until === null && span.from < time ? [{ ...span, until: time }, { ...span, from: time, text: '' }] : [span];
+  return span.until === null && span.from < time
+    ? [
+        { ...span, until: time },
+        { ...span, from: time, text: '' },
+      ]
+    : [span];
 }
 
-/** Each row as it is at the playhead, and as it is drawn: with what is still to come. Which rows there are must not depend on that. */
+/**
+ * Each row as it is at the playhead, and as it is drawn: with what is still to come. Which rows there are must not
+ * depend on that.
+ */
 function useRows(session: Session): readonly (ActivityRow & { readonly drawn: ActivityRow })[] {
   const now = useMeasures(session)?.activity ?? [];
   const { activity: later = [], time = 0 } = useAhead(session) ?? {};
-  const ahead = new Map(later.map((row) => [keyOf(row), { ...row, spans: row.spans.flatMap((span) => knownUntil(span, time)) }]));
+  const ahead = new Map(
+    later.map((row) => [keyOf(row), { ...row, spans: row.spans.flatMap((span) => knownUntil(span, time)) }]),
+  );
   return now.filter(({ aside }) => !aside).map((row) => ({ ...row, drawn: ahead.get(keyOf(row)) ?? row }));
 }
 
@@ -123,21 +146,43 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
   const policy = usePolicyName(session);
   const first = useRuns(session)[0]!.session;
   const above = useMeasures(first)?.sums?.map((sum) => JSON.stringify(sum)) ?? [];
-  const sums = useMeasures(session)?.sums?.filter((sum) => session === first || !sum.fixed || !above.includes(JSON.stringify(sum))) ?? [];
+  const sums =
+    useMeasures(session)?.sums?.filter(
+      (sum) => session === first || !sum.fixed || !above.includes(JSON.stringify(sum)),
+    ) ?? [];
   const rows = useRows(session);
   const nameOf = ({ node, name }: ActivityRow): string => name ?? names.node(node);
   const says = (row: ActivityRow): readonly string[] => row.says.map(({ key, args }) => text(key, args, names));
-  const summary = rows.map((row) => text('activity.summary', { node: nameOf(row), says: says(row).join(', ') })).join(' ');
+  const summary = rows
+    .map((row) => text('activity.summary', { node: nameOf(row), says: says(row).join(', ') }))
+    .join(' ');
   return (
     <div className="activityrun">
       <div className="activityhead">
-        {letter === null ? null : <h2><b>{letter}</b> {policy}</h2>}
-        {sums.map(({ key, args }) => <p key={key}><Text id={key} args={args ?? {}} /></p>)}
+        {letter === null ? null : (
+          <h2>
+            <b>{letter}</b> {policy}
+          </h2>
+        )}
+        {sums.map(({ key, args }) => (
+          <p key={key}>
+            <Text id={key} args={args ?? {}} />
+          </p>
+        ))}
       </div>
       <div className="activityrows">
-        <Past session={session} x={x} width={width} height={rows.reduce((sum, { drawn }) => sum + heightOf(drawn, sizes), 0)} summary={summary}>
+        <Past
+          session={session}
+          x={x}
+          width={width}
+          height={rows.reduce((sum, { drawn }) => sum + heightOf(drawn, sizes), 0)}
+          summary={summary}
+        >
           {rows.map(({ drawn }, at) => (
-            <g key={keyOf(drawn)} transform={`translate(0 ${rows.slice(0, at).reduce((sum, row) => sum + heightOf(row.drawn, sizes), 0)})`}>
+            <g
+              key={keyOf(drawn)}
+              transform={`translate(0 ${rows.slice(0, at).reduce((sum, row) => sum + heightOf(row.drawn, sizes), 0)})`}
+            >
               <Row row={drawn} x={x} sizes={sizes} />
             </g>
           ))}
@@ -146,7 +191,11 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
           {rows.map((row) => (
             <li key={keyOf(row)} style={{ height: heightOf(row.drawn, sizes), lineHeight: `${sizes.bar + 4}px` }}>
               <span style={{ maxWidth: x.range()[0]! - 6 }}>{nameOf(row)}</span>
-              {width < NARROW ? null : <small style={{ width: width - x.range()[1]! - 10 }}>{says(row).map((said, place) => (place === 0 ? <b key={said}>{said}</b> : <i key={said}>{said}</i>))}</small>}
+              {width < NARROW ? null : (
+                <small style={{ width: width - x.range()[1]! - 10 }}>
+                  {says(row).map((said, place) => (place === 0 ? <b key={said}>{said}</b> : <i key={said}>{said}</i>))}
+                </small>
+              )}
             </li>
           ))}
         </ul>

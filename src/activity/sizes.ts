@@ -9,11 +9,16 @@ const [AXIS, RULE] = [28, 5];
 const PITCH_MIN = 13;
 
 /** Whether the rows of some runs have room below each other, under heads of one line. */
-export const haveRoom = (runs: readonly (readonly ActivityRow[])[], height: number): boolean => AXIS + 25 * runs.length + PITCH_MIN * runs.flat().length <= height;
+export const haveRoom = (runs: readonly (readonly ActivityRow[])[], height: number): boolean =>
+  AXIS + 25 * runs.length + PITCH_MIN * runs.flat().length <= height;
 
-const within = (least: number, value: number, most: number): number => Math.max(least, Math.min(most, Math.floor(value)));
+const within = (least: number, value: number, most: number): number =>
+  Math.max(least, Math.min(most, Math.floor(value)));
 
-/** Sizes at which the rows of some runs, below each other, fill a height (px) that their heads leave. Where even the smallest do not fit, the page scrolls. */
+/**
+ * Sizes at which the rows of some runs, below each other, fill a height (px) that their heads leave. Where even the
+ * smallest do not fit, the page scrolls.
+ */
 export function sizesFor(runs: readonly (readonly ActivityRow[])[], height: number): Sizes {
   const rows = runs.flat();
   const [lines, ladders] = [rows.filter(({ line }) => line).length, rows.filter(({ ladder }) => ladder).length];
@@ -22,7 +27,12 @@ export function sizesFor(runs: readonly (readonly ActivityRow[])[], height: numb
   const pitch = within(PITCH_MIN, room / Math.max(1, rows.length + 2 * lines + 3 * ladders), 28);
   const left = room - pitch * rows.length;
   const line = within(26, left / Math.max(1, lines + 1.5 * ladders), 64);
-  return { bar: Math.round(pitch * 0.76), pitch, line, ladder: within(16, (left - line * lines) / Math.max(1, ladders), 120) };
+  return {
+    bar: Math.round(pitch * 0.76),
+    pitch,
+    line,
+    ladder: within(16, (left - line * lines) / Math.max(1, ladders), 120),
+  };
 }
 
 export function heightOf({ line, ladder }: ActivityRow, sizes: Sizes): number {

@@ -1,6 +1,6 @@
 /**
- * What a person can do to a node, a link or a packet, as it stands. Menus, keys, the inspector, the tables and "Fork here" all
- * offer what stands here.
+ * What a person can do to a node, a link or a packet, as it stands. Menus, keys, the inspector, the tables and "Fork
+ * here" all offer what stands here.
  */
 import type { PacketInFlight } from '../../workers/contract.ts';
 import { DRIFT_MIN, isStopped } from '../../workers/model/clock.ts';
@@ -29,7 +29,9 @@ export function actsOnNode({ spec, up, clock, processes }: NodeAt, frame: Frame 
   // Where there is a log or a promise to lose, some crashes take more than memory.
   const hasDisk = up && processes.some(({ process, view }) => view.strip || viewOf(process)?.remembers);
   return [
-    up ? { id: 'crash', icon: 'crash', shortcut: 'K', action: { kind: 'crash', node } } : { id: 'restart-node', icon: 'restart', shortcut: 'K', action: { kind: 'restart', node } },
+    up
+      ? { id: 'crash', icon: 'crash', shortcut: 'K', action: { kind: 'crash', node } }
+      : { id: 'restart-node', icon: 'restart', shortcut: 'K', action: { kind: 'restart', node } },
     ...(hasDisk
       ? ([
           { id: 'power-failure', icon: 'crash', action: { kind: 'crash', node, disk: 'synced' } },
@@ -47,7 +49,8 @@ export function actsOnNode({ spec, up, clock, processes }: NodeAt, frame: Frame 
 /** Another node with the same links. */
 function copyOf({ id, label }: NodeSpec, { nodes, links }: Frame): Intervention {
   const fresh = freshNode((taken) => nodes.some(({ spec }) => spec.id === taken));
-  const node = label === id ? fresh : { ...fresh, label: freshLabel(label, new Set(nodes.map(({ spec }) => spec.label))) };
+  const node =
+    label === id ? fresh : { ...fresh, label: freshLabel(label, new Set(nodes.map(({ spec }) => spec.label))) };
   const names = new Set(links.map(({ spec }) => spec.id));
   const joined = links.flatMap(({ spec: { ends }, state: { directions } }): NetworkChange[] => {
     if (!ends.includes(id) || ends[0] === ends[1]) return [];
@@ -68,7 +71,10 @@ function freshLabel(label: string, taken: ReadonlySet<string>): string {
 }
 
 /** @param at where it is cut, and which end can send no longer where only one way is */
-export function actsOnLink({ spec: { id: link, ends }, state }: LinkAt, { position, from = ends[0] }: Pick<Cut, 'position' | 'from'> = {}): readonly Act[] {
+export function actsOnLink(
+  { spec: { id: link, ends }, state }: LinkAt,
+  { position, from = ends[0] }: Pick<Cut, 'position' | 'from'> = {},
+): readonly Act[] {
   const cut = { kind: 'cut', link, ...(position !== undefined && { position }) } as const;
   const cuts = state.cut.filter((place) => place !== null).length;
   return [
@@ -85,7 +91,9 @@ export function actsOnPacket({ packet, flight }: Pick<PacketInFlight, 'packet' |
   return [
     { id: 'drop', icon: 'close', shortcut: '⌫', action: { kind: 'drop', packet } },
     { id: 'delay', icon: 'clock', shortcut: 'D', action: { kind: 'delay', packet, by } },
-    isInHand(flight) ? { id: 'release', icon: 'play', shortcut: '⇧D', action: { kind: 'release', packet } } : { id: 'hold', icon: 'pause', shortcut: '⇧D', action: { kind: 'hold', packet } },
+    isInHand(flight)
+      ? { id: 'release', icon: 'play', shortcut: '⇧D', action: { kind: 'release', packet } }
+      : { id: 'hold', icon: 'pause', shortcut: '⇧D', action: { kind: 'hold', packet } },
     { id: 'duplicate', icon: 'duplicate', shortcut: '⇧C', action: { kind: 'duplicate', packet } },
   ];
 }
@@ -100,7 +108,10 @@ export function actsOn(target: Selection | null, frame: Frame | null): readonly 
 }
 
 /** The act that a key does. */
-export function actByKey(acts: readonly Act[], { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>): Act | undefined {
+export function actByKey(
+  acts: readonly Act[],
+  { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
+): Act | undefined {
   const written = key === 'Backspace' || key === 'Delete' ? '⌫' : `${shiftKey ? '⇧' : ''}${key.toUpperCase()}`;
   return acts.find(({ shortcut }) => shortcut === written);
 }

@@ -1,4 +1,11 @@
-import { DEFAULT_DETECTION, defaultDirection, type LinkId, type LinkSpec, type NodeId, type NodeSpec } from '../../workers/model/topology.ts';
+import {
+  DEFAULT_DETECTION,
+  defaultDirection,
+  type LinkId,
+  type LinkSpec,
+  type NodeId,
+  type NodeSpec,
+} from '../../workers/model/topology.ts';
 
 /** A node with the first free name: n1, n2, … */
 export function freshNode(isTaken: (id: NodeId) => boolean): NodeSpec {
@@ -8,7 +15,12 @@ export function freshNode(isTaken: (id: NodeId) => boolean): NodeSpec {
 }
 
 /** A link of the default kind unless told otherwise, with a name of its own beside others between the same nodes. */
-export function freshLink(isTaken: (id: LinkId) => boolean, from: NodeId, to: NodeId, directions: LinkSpec['directions'] = [defaultDirection, defaultDirection]): LinkSpec {
+export function freshLink(
+  isTaken: (id: LinkId) => boolean,
+  from: NodeId,
+  to: NodeId,
+  directions: LinkSpec['directions'] = [defaultDirection, defaultDirection],
+): LinkSpec {
   const name = `${from}-${to}`;
   let id = name;
   for (let number = 2; isTaken(id); number += 1) id = `${name}-${number}`;

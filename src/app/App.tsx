@@ -14,7 +14,9 @@ export function App({ client }: { readonly client: SimulatorClient }): ReactNode
   return (
     <OpenFile simulator={client.simulator} open={ways.open}>
       <WaysContext value={ways}>
-        {source === undefined ? <main className="sorry" data-idle="false" aria-busy="true" aria-label={text('app.opening')} /> : null}
+        {source === undefined ? (
+          <main className="sorry" data-idle="false" aria-busy="true" aria-label={text('app.opening')} />
+        ) : null}
         {isMissing ? <Sorry sentence={text('app.file-missing')} /> : null}
         {source === null && !isMissing ? <Gallery simulator={client.simulator} /> : null}
         {source ? <ScenarioScreen key={number} client={client} source={source} /> : null}

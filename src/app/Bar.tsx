@@ -17,9 +17,16 @@ import { useHistory } from './useHistory.ts';
 import { useShortcuts } from './useShortcuts.ts';
 import { useTypedAhead } from './useTypedAhead.ts';
 
-const MoreMenu = part(() => import('./MoreMenu.tsx'), (module) => module.MoreMenu);
+const MoreMenu = part(
+  () => import('./MoreMenu.tsx'),
+  (module) => module.MoreMenu,
+);
 
-type Props = { readonly actions: CommandActions; readonly opened: OpenedMenu; readonly open: (menu: OpenedMenu) => void };
+type Props = {
+  readonly actions: CommandActions;
+  readonly opened: OpenedMenu;
+  readonly open: (menu: OpenedMenu) => void;
+};
 
 /** Above the stage: where one is, and what has been done. Whatever it offers has its keys. */
 export function Bar({ actions, opened, open }: Props): ReactNode {
@@ -38,8 +45,12 @@ export function Bar({ actions, opened, open }: Props): ReactNode {
         <ScenarioMenu id={scenario.id} title={scenario.text[language].title} />
       </h1>
       <span className="sub">{text(pair ? 'app.seed.two' : 'app.seed', { seed: scenario.seed })}</span>
-      {scenario.bugs.length > 0 ? <span className="sub rulesoff">{text('rules.off', { count: scenario.bugs.length })}</span> : null}
-      <span className="grow"><Hello session={session} className="only-desk" /></span>
+      {scenario.bugs.length > 0 ? (
+        <span className="sub rulesoff">{text('rules.off', { count: scenario.bugs.length })}</span>
+      ) : null}
+      <span className="grow">
+        <Hello session={session} className="only-desk" />
+      </span>
       <History session={session} />
       <button type="button" className="find" onClick={() => open('palette')}>
         <Icon name="search" />
@@ -50,7 +61,9 @@ export function Bar({ actions, opened, open }: Props): ReactNode {
         <LanguageButton />
         <ThemeButton />
       </span>
-      <button type="button" className="btn primary only-desk" onClick={() => open('share')}>{text('app.share')}</button>
+      <button type="button" className="btn primary only-desk" onClick={() => open('share')}>
+        {text('app.share')}
+      </button>
       <IconButton className="only-phone" icon="share" name={text('app.share')} onClick={() => open('share')} />
       <More actions={actions} opened={opened} open={open} />
       <NewerPage />
@@ -63,8 +76,21 @@ function History({ session }: { readonly session: Session }): ReactNode {
   const { undo, redo } = useHistory(session);
   return (
     <span className="grp">
-      <IconButton icon="undo" name={undo.name} shortcut={keyName('Z', 'command')} disabled={!undo.possible} onClick={() => session.undo()} />
-      <IconButton className="only-desk" icon="redo" name={redo.name} shortcut={keyName('Z', 'command', 'shift')} disabled={!redo.possible} onClick={() => session.redo()} />
+      <IconButton
+        icon="undo"
+        name={undo.name}
+        shortcut={keyName('Z', 'command')}
+        disabled={!undo.possible}
+        onClick={() => session.undo()}
+      />
+      <IconButton
+        className="only-desk"
+        icon="redo"
+        name={redo.name}
+        shortcut={keyName('Z', 'command', 'shift')}
+        disabled={!redo.possible}
+        onClick={() => session.redo()}
+      />
     </span>
   );
 }
@@ -75,7 +101,15 @@ function More({ actions, opened, open }: Props): ReactNode {
   const typed = useTypedAhead(opened === 'palette');
   return (
     <>
-      <button type="button" className="ib" aria-label={text('app.more')} title={text('app.more')} aria-haspopup="menu" aria-expanded={opened === 'menu'} onClick={() => open('menu')}>
+      <button
+        type="button"
+        className="ib"
+        aria-label={text('app.more')}
+        title={text('app.more')}
+        aria-haspopup="menu"
+        aria-expanded={opened === 'menu'}
+        onClick={() => open('menu')}
+      >
         <Icon name="more" size={18} />
       </button>
       {opened ? (

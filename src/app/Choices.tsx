@@ -34,5 +34,11 @@ export function useTheme(): { readonly other: 'light' | 'dark'; readonly otherNa
 
 export function ThemeButton(): ReactNode {
   const { other, otherName } = useTheme();
-  return <IconButton icon={other === 'dark' ? 'moon' : 'sun'} name={otherName} onClick={() => setPreference('theme', other)} />;
+  return (
+    <IconButton
+      icon={other === 'dark' ? 'moon' : 'sun'}
+      name={otherName}
+      onClick={() => setPreference('theme', other)}
+    />
+  );
 }

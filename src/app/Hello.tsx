@@ -7,8 +7,17 @@ import { preferences, setPreference } from '../stores/preferences.ts';
 import { greets } from './greets.ts';
 import { OpenMenuContext } from './open-menu.ts';
 
-/** On the first visit, one line on what the page is, and where to begin; once something was done to the run, that it can be handed on. */
-export function Hello({ session, className }: { readonly session: Session; readonly className: 'only-desk' | 'only-phone' }): ReactNode {
+/**
+ * On the first visit, one line on what the page is, and where to begin; once something was done to the run, that it can
+ * be handed on.
+ */
+export function Hello({
+  session,
+  className,
+}: {
+  readonly session: Session;
+  readonly className: 'only-desk' | 'only-phone';
+}): ReactNode {
   const text = useText();
   const [shown, show] = useState(() => !preferences.getState().greeted);
   // A visit ends with its page: until then the line stays, also in the next run.
@@ -31,7 +40,13 @@ export function Hello({ session, className }: { readonly session: Session; reado
   return (
     <div className={`hello ${className}`}>
       <p>{text(className === 'only-phone' ? `${line}.short` : line)}</p>
-      {acted ? <button type="button" onClick={() => open('share')}>{text('app.hello.send')}</button> : <a href="#/">{text('app.hello.stories')}</a>}
+      {acted ? (
+        <button type="button" onClick={() => open('share')}>
+          {text('app.hello.send')}
+        </button>
+      ) : (
+        <a href="#/">{text('app.hello.stories')}</a>
+      )}
       <IconButton icon="close" size={14} name={text('app.hello.close')} onClick={close} />
     </div>
   );

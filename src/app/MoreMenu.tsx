@@ -18,13 +18,34 @@ import { useHistory } from './useHistory.ts';
 import type { Typed } from './useTypedAhead.ts';
 import { WaysContext } from './ways.ts';
 
-const Palette = part(() => import('../palette/Palette.tsx'), (module) => module.Palette);
-const Shortcuts = part(() => import('../palette/Shortcuts.tsx'), (module) => module.Shortcuts);
-const CompareMenu = part(() => import('../beside/CompareMenu.tsx'), (module) => module.CompareMenu);
-const HuntDialog = part(() => import('../hunt/HuntDialog.tsx'), (module) => module.HuntDialog);
-const ExploreDialog = part(() => import('../hunt/ExploreDialog.tsx'), (module) => module.ExploreDialog);
-const ShareDialog = part(() => import('../share/ShareDialog.tsx'), (module) => module.ShareDialog);
-const SettingsDialog = part(() => import('../settings/SettingsDialog.tsx'), (module) => module.SettingsDialog);
+const Palette = part(
+  () => import('../palette/Palette.tsx'),
+  (module) => module.Palette,
+);
+const Shortcuts = part(
+  () => import('../palette/Shortcuts.tsx'),
+  (module) => module.Shortcuts,
+);
+const CompareMenu = part(
+  () => import('../beside/CompareMenu.tsx'),
+  (module) => module.CompareMenu,
+);
+const HuntDialog = part(
+  () => import('../hunt/HuntDialog.tsx'),
+  (module) => module.HuntDialog,
+);
+const ExploreDialog = part(
+  () => import('../hunt/ExploreDialog.tsx'),
+  (module) => module.ExploreDialog,
+);
+const ShareDialog = part(
+  () => import('../share/ShareDialog.tsx'),
+  (module) => module.ShareDialog,
+);
+const SettingsDialog = part(
+  () => import('../settings/SettingsDialog.tsx'),
+  (module) => module.SettingsDialog,
+);
 
 /** What a person opens first: the menu, or what keys and buttons open directly. */
 export type OpenedMenu = 'menu' | 'palette' | 'shortcuts' | 'share' | 'settings' | null;
@@ -79,12 +100,33 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     { id: 'about', name: text('caption.about'), icon: 'about', act: () => session.store.setState({ reading: true }) },
     { id: 'redo', name: redo.name, icon: 'redo', disabled: !redo.possible, act: () => session.redo() },
     { id: 'restart', name: text('timeline.restart'), icon: 'restart', act: () => session.player.seekEvent(-1) },
-    { id: 'language', name: language === 'en' ? '中文' : 'English', icon: 'right', act: () => setPreference('language', language === 'en' ? 'zh' : 'en') },
-    { id: 'theme', name: theme.otherName, icon: theme.other === 'dark' ? 'moon' : 'sun', act: () => setPreference('theme', theme.other) },
+    {
+      id: 'language',
+      name: language === 'en' ? '中文' : 'English',
+      icon: 'right',
+      act: () => setPreference('language', language === 'en' ? 'zh' : 'en'),
+    },
+    {
+      id: 'theme',
+      name: theme.otherName,
+      icon: theme.other === 'dark' ? 'moon' : 'sun',
+      act: () => setPreference('theme', theme.other),
+    },
   ];
   const run = pair && (pair.runs[0] === session ? 'A' : 'B');
-  const alone: readonly MenuItem[] = hasSettings ? [{ id: 'compare', name: text(charts ? 'app.compare' : 'app.compare.settings'), icon: 'beside', act: () => ask('compare') }] : [];
-  const besides: readonly MenuItem[] = run ? [{ id: 'separate', name: text('app.separate', { run }), icon: 'beside', act: separate }] : alone;
+  const alone: readonly MenuItem[] = hasSettings
+    ? [
+        {
+          id: 'compare',
+          name: text(charts ? 'app.compare' : 'app.compare.settings'),
+          icon: 'beside',
+          act: () => ask('compare'),
+        },
+      ]
+    : [];
+  const besides: readonly MenuItem[] = run
+    ? [{ id: 'separate', name: text('app.separate', { run }), icon: 'beside', act: separate }]
+    : alone;
   const runAnew = async (request: OpenRequest): Promise<void> => {
     const beside = session.store.getState().info.scenario.opening.beside !== undefined || pair !== null;
     settle(beside ? (await insist(() => import('../beside/beside.ts'))).anew(pair, session, request) : request);
@@ -92,18 +134,42 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   const items: readonly MenuItem[] = [
     ...(phone ? onPhone : []),
     ...besides,
-    { id: 'afresh', name: text('app.afresh'), icon: 'restart', act: () => startAfresh(session.store.getState().info.scenario) },
-    ...(drawable ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', act: () => drawOn(session) } as const] : []),
+    {
+      id: 'afresh',
+      name: text('app.afresh'),
+      icon: 'restart',
+      act: () => startAfresh(session.store.getState().info.scenario),
+    },
+    ...(drawable
+      ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', act: () => drawOn(session) } as const]
+      : []),
     { id: 'settings', name: text('parameters.title'), icon: 'pen', act: () => ask('settings') },
     { id: 'hunt', name: text('app.hunt'), icon: 'search', act: () => ask('hunt') },
     { id: 'explore', name: text('app.explore'), icon: 'fork', act: () => ask('explore') },
     { id: 'share', name: text('app.share'), icon: 'share', separated: true, act: () => ask('share') },
     { id: 'svg', name: text('app.picture.svg'), icon: 'save', act: () => void savePicture(session, 'svg') },
     { id: 'png', name: text('app.picture.png'), icon: 'save', act: () => void savePicture(session, 'png') },
-    { id: 'large', name: text(large ? 'app.size.usual' : 'app.size.large'), icon: 'eye', separated: true, act: () => setPreference('large', !large) },
-    { id: 'palette', name: text('app.find'), icon: 'search', shortcut: keyName('K', 'command'), act: () => ask('palette') },
+    {
+      id: 'large',
+      name: text(large ? 'app.size.usual' : 'app.size.large'),
+      icon: 'eye',
+      separated: true,
+      act: () => setPreference('large', !large),
+    },
+    {
+      id: 'palette',
+      name: text('app.find'),
+      icon: 'search',
+      shortcut: keyName('K', 'command'),
+      act: () => ask('palette'),
+    },
     { id: 'shortcuts', name: text('app.shortcuts'), icon: 'about', shortcut: '?', act: () => ask('shortcuts') },
-    { id: 'keys', name: text(singleKeys ? 'app.single-keys.off' : 'app.single-keys.on'), icon: singleKeys ? 'close' : 'check', act: () => setPreference('singleKeys', !singleKeys) },
+    {
+      id: 'keys',
+      name: text(singleKeys ? 'app.single-keys.off' : 'app.single-keys.on'),
+      icon: singleKeys ? 'close' : 'check',
+      act: () => setPreference('singleKeys', !singleKeys),
+    },
     ...elsewhere(text, openFile),
   ];
   const shown: Readonly<Record<NonNullable<typeof asking>, ReactNode>> = {

@@ -2,7 +2,10 @@ import { Suspense, useEffect, useState, type ReactNode } from 'react';
 import { part } from '../kit/part.tsx';
 import type { ProgressProps } from './ProgressBar.tsx';
 
-const ProgressBar = part(() => import('./ProgressBar.tsx'), (module) => module.ProgressBar);
+const ProgressBar = part(
+  () => import('./ProgressBar.tsx'),
+  (module) => module.ProgressBar,
+);
 
 /** Work that takes longer than this (ms) is shown. */
 const SLOW = 500;

@@ -6,7 +6,11 @@ import { useText } from '../i18n/text.ts';
 /** The worker is asked for its progress so often (ms). */
 const INTERVAL = 200;
 
-export type ProgressProps = { readonly simulator: Pick<Simulator, 'progress'>; readonly task: Task; readonly stop: () => void };
+export type ProgressProps = {
+  readonly simulator: Pick<Simulator, 'progress'>;
+  readonly task: Task;
+  readonly stop: () => void;
+};
 
 /** How far the worker has come, and a way to stop it. */
 export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode {
@@ -39,7 +43,9 @@ export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode
   const name = text(stopping ? 'app.task.stopping' : `app.task.${task}`);
   return (
     <div className="progress">
-      <p>{progress && !stopping ? text('app.task.at', { task: name, step: formatCount(progress.event) }) : `${name}…`}</p>
+      <p>
+        {progress && !stopping ? text('app.task.at', { task: name, step: formatCount(progress.event) }) : `${name}…`}
+      </p>
       <progress value={progress?.fraction} aria-label={name} />
       <button type="button" className="btn primary" onClick={press}>
         {text('app.task.stop')}

@@ -25,7 +25,13 @@ export function ScenarioMenu({ id, title }: { readonly id: string; readonly titl
   };
   // The list is several screens long: the short ways stand before it.
   const items = (families: readonly Family[]): readonly MenuItem[] => [
-    { id: 'palette', name: text('app.find-scenario'), icon: 'search', shortcut: keyName('K', 'command'), act: () => openMenu('palette') },
+    {
+      id: 'palette',
+      name: text('app.find-scenario'),
+      icon: 'search',
+      shortcut: keyName('K', 'command'),
+      act: () => openMenu('palette'),
+    },
     ...elsewhere(text, openFile),
     ...ownFirst(families, id).flatMap(({ name, scenarios }) =>
       scenarios.map(({ id: scenario, text: words }, at) => ({
@@ -39,11 +45,24 @@ export function ScenarioMenu({ id, title }: { readonly id: string; readonly titl
   ];
   return (
     <>
-      <button type="button" className="title" aria-haspopup="menu" aria-expanded={opened !== null} onClick={(event) => void open(event.currentTarget)}>
+      <button
+        type="button"
+        className="title"
+        aria-haspopup="menu"
+        aria-expanded={opened !== null}
+        onClick={(event) => void open(event.currentTarget)}
+      >
         <span className="t">{title}</span>
         <Icon name="down" size={14} />
       </button>
-      {opened ? <Menu title={text('app.scenarios')} items={items(opened.families)} at={opened.at} close={() => setOpened(null)} /> : null}
+      {opened ? (
+        <Menu
+          title={text('app.scenarios')}
+          items={items(opened.families)}
+          at={opened.at}
+          close={() => setOpened(null)}
+        />
+      ) : null}
     </>
   );
 }

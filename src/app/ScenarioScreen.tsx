@@ -1,4 +1,14 @@
-import { Suspense, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore, type ComponentProps, type ReactNode } from 'react';
+import {
+  Suspense,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type ComponentProps,
+  type ReactNode,
+} from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useText } from '../i18n/text.ts';
 import { Guard, part } from '../kit/part.tsx';
@@ -20,9 +30,18 @@ import { useAround } from './useAround.ts';
 import { useSession } from './useSession.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
-const Said = part(() => import('../share/Said.tsx'), (module) => module.Said);
-const Warnings = part(() => import('./Warnings.tsx'), (module) => module.Warnings);
-const RunHead = part(() => import('../beside/RunHead.tsx'), (module) => module.RunHead);
+const Said = part(
+  () => import('../share/Said.tsx'),
+  (module) => module.Said,
+);
+const Warnings = part(
+  () => import('./Warnings.tsx'),
+  (module) => module.Warnings,
+);
+const RunHead = part(
+  () => import('../beside/RunHead.tsx'),
+  (module) => module.RunHead,
+);
 
 /** One run, or two side by side: bar, stage, caption, drawer, inspector, transport. */
 export function ScenarioScreen(props: { readonly client: SimulatorClient; readonly source: Source }): ReactNode {
@@ -81,7 +100,10 @@ const noRuns: readonly RunOnPage[] = [];
 /** What is on the page: bar, panels, caption and transport are those of the focused run. */
 function Runs({ session, pair }: RunsProps): ReactNode {
   const focused = useFocused(session, pair);
-  const runs = useMemo(() => pair?.runs.map((run, at): RunOnPage => ({ session: run, letter: at === 0 ? 'A' : 'B' })) ?? noRuns, [pair]);
+  const runs = useMemo(
+    () => pair?.runs.map((run, at): RunOnPage => ({ session: run, letter: at === 0 ? 'A' : 'B' })) ?? noRuns,
+    [pair],
+  );
   return (
     <RunsContext value={runs}>
       <Screen session={focused} pair={pair} stages={pair?.runs ?? [session]} />
@@ -103,7 +125,14 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   const [table, setTable] = useState(false);
   const [asking, ask] = useState<Asking>(null);
   const [opened, open] = useState<OpenedMenu>(null);
-  const actions: CommandActions = { session, toggleTable: () => setTable(!table), goTo: () => ask('go-to'), fork: () => ask('fork'), palette: () => open('palette'), shortcuts: () => open('shortcuts') };
+  const actions: CommandActions = {
+    session,
+    toggleTable: () => setTable(!table),
+    goTo: () => ask('go-to'),
+    fork: () => ask('fork'),
+    palette: () => open('palette'),
+    shortcuts: () => open('shortcuts'),
+  };
   const [first = session] = stages;
   const language = useLanguage();
   const { family, text } = session.store.getState().info.scenario;
@@ -133,19 +162,40 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
             <DrawerOpener session={session} />
             <Computing session={session} />
           </section>
-          {first.store.getState().info.recorded?.comment === undefined ? null : <Suspense><Said session={first} /></Suspense>}
-          {warnings?.length ? <Suspense><Warnings warnings={warnings} /></Suspense> : null}
-          <Guard><Caption session={session} /></Guard>
-          <Guard><Drawer session={session} /></Guard>
+          {first.store.getState().info.recorded?.comment === undefined ? null : (
+            <Suspense>
+              <Said session={first} />
+            </Suspense>
+          )}
+          {warnings?.length ? (
+            <Suspense>
+              <Warnings warnings={warnings} />
+            </Suspense>
+          ) : null}
+          <Guard>
+            <Caption session={session} />
+          </Guard>
+          <Guard>
+            <Drawer session={session} />
+          </Guard>
         </main>
-        <Guard><Inspector session={session} /></Guard>
-        <Guard><Transport session={session} asking={asking} ask={ask} /></Guard>
+        <Guard>
+          <Inspector session={session} />
+        </Guard>
+        <Guard>
+          <Transport session={session} asking={asking} ask={ask} />
+        </Guard>
       </div>
     </OpenMenuContext>
   );
 }
 
-type StageProps = { readonly run: OpenSession; readonly pair: Pair | null; readonly focused: boolean; readonly around: ComponentProps<typeof Stage>['around'] };
+type StageProps = {
+  readonly run: OpenSession;
+  readonly pair: Pair | null;
+  readonly focused: boolean;
+  readonly around: ComponentProps<typeof Stage>['around'];
+};
 
 /** The stage of one run. Whoever presses or tabs into it turns to that run. */
 function StageOf({ run, pair, focused, around }: StageProps): ReactNode {
@@ -154,7 +204,13 @@ function StageOf({ run, pair, focused, around }: StageProps): ReactNode {
   const label = pair ? { role: 'group', 'aria-label': text('app.run', { run: run === pair.runs[0] ? 'A' : 'B' }) } : {};
   const { figures = false } = run.store.getState().info;
   return (
-    <div className={classes('runstage', { named: figures || pair !== null, headed: figures })} data-focused={pair !== null && focused} {...label} onPointerDownCapture={focus} onFocusCapture={focus}>
+    <div
+      className={classes('runstage', { named: figures || pair !== null, headed: figures })}
+      data-focused={pair !== null && focused}
+      {...label}
+      onPointerDownCapture={focus}
+      onFocusCapture={focus}
+    >
       <Stage session={run} around={around}>
         {figures || pair ? (
           <Suspense>

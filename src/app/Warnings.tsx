@@ -4,7 +4,10 @@ import { useText } from '../i18n/text.ts';
 import { IconButton } from '../kit/IconButton.tsx';
 import { Icon } from '../kit/icons.tsx';
 
-/** What a person should know of the scenario that runs. A kind of warning that was put away stays away while the network is drawn on. */
+/**
+ * What a person should know of the scenario that runs. A kind of warning that was put away stays away while the network
+ * is drawn on.
+ */
 export function Warnings({ warnings }: { readonly warnings: readonly Problem[] }): ReactNode {
   const text = useText();
   const [read, setRead] = useState<readonly string[]>([]);

@@ -1,4 +1,7 @@
-/** What stands around the picture of a network and over it, in one piece: it is loaded when the first picture has been drawn. */
+/**
+ * What stands around the picture of a network and over it, in one piece: it is loaded when the first picture has been
+ * drawn.
+ */
 export { Caption } from '../caption/Caption.tsx';
 export { Drawer, DrawerOpener } from '../drawer/Drawer.tsx';
 export { StageTable } from '../drawer/StageTable.tsx';

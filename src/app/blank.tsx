@@ -16,7 +16,12 @@ export const blank: typeof Around = {
   Caption: FirstWords,
   Drawer,
   DrawerOpener: nothing,
-  Hello: ({ session, className }) => (preferences.getState().greeted || !greets(session.store.getState()) ? null : <div className={`hello ${className}`}><span className="ib" /></div>),
+  Hello: ({ session, className }) =>
+    preferences.getState().greeted || !greets(session.store.getState()) ? null : (
+      <div className={`hello ${className}`}>
+        <span className="ib" />
+      </div>
+    ),
   Inspector: ({ session }) => (session.store.getState().selection ? <section className="inspector only-desk" /> : null),
   keepRun: () => () => {},
   mountGestures: () => () => {},
@@ -36,7 +41,14 @@ function FirstWords({ session }: Props): ReactNode {
   return (
     <div className="caption">
       <div className="say">
-        {recorded ? null : <><p>{words.try}</p><div className="why"><span>{words.watch}</span></div></>}
+        {recorded ? null : (
+          <>
+            <p>{words.try}</p>
+            <div className="why">
+              <span>{words.watch}</span>
+            </div>
+          </>
+        )}
       </div>
     </div>
   );

@@ -28,13 +28,37 @@ export type Command = {
 
 /** In the order in which they are listed. */
 export const commands: readonly Command[] = [
-  { id: 'play', group: 'time', keys: ['Space'], icon: 'play', act: ({ session: { player, store } }) => (store.getState().playing ? player.pause() : player.play()) },
+  {
+    id: 'play',
+    group: 'time',
+    keys: ['Space'],
+    icon: 'play',
+    act: ({ session: { player, store } }) => (store.getState().playing ? player.pause() : player.play()),
+  },
   { id: 'forward', group: 'time', keys: ['→'], icon: 'stepForward', act: ({ session }) => session.player.step(1) },
   { id: 'back', group: 'time', keys: ['←'], icon: 'stepBack', act: ({ session }) => session.player.step(-1) },
-  { id: 'own-forward', group: 'time', keys: ['⇧→'], icon: 'stepForward', act: ({ session }) => session.player.step(1, selectedNode(session)) },
-  { id: 'own-back', group: 'time', keys: ['⇧←'], icon: 'stepBack', act: ({ session }) => session.player.step(-1, selectedNode(session)) },
+  {
+    id: 'own-forward',
+    group: 'time',
+    keys: ['⇧→'],
+    icon: 'stepForward',
+    act: ({ session }) => session.player.step(1, selectedNode(session)),
+  },
+  {
+    id: 'own-back',
+    group: 'time',
+    keys: ['⇧←'],
+    icon: 'stepBack',
+    act: ({ session }) => session.player.step(-1, selectedNode(session)),
+  },
   { id: 'next-mark', group: 'time', keys: [']'], icon: 'nextMark', act: ({ session }) => session.player.seekMark(1) },
-  { id: 'previous-mark', group: 'time', keys: ['['], icon: 'previousMark', act: ({ session }) => session.player.seekMark(-1) },
+  {
+    id: 'previous-mark',
+    group: 'time',
+    keys: ['['],
+    icon: 'previousMark',
+    act: ({ session }) => session.player.seekMark(-1),
+  },
   { id: 'cause', group: 'time', keys: [','], icon: 'left', act: ({ session }) => void walkTo('cause', session) },
   { id: 'effect', group: 'time', keys: ['.'], icon: 'right', act: ({ session }) => void walkTo('effect', session) },
   { id: 'why', group: 'time', keys: ['W'], icon: 'about', act: ({ session }) => ask(session) },

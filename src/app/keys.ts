@@ -9,12 +9,20 @@ const otherSigns = { command: 'Ctrl+', shift: 'Shift+' } as const;
 export function keyName(key: string, ...modifiers: readonly ('command' | 'shift')[]): string {
   const signs = apple ? appleSigns : otherSigns;
   const order = apple ? (['shift', 'command'] as const) : (['command', 'shift'] as const);
-  return order.filter((modifier) => modifiers.includes(modifier)).map((modifier) => signs[modifier]).join('') + key;
+  return (
+    order
+      .filter((modifier) => modifiers.includes(modifier))
+      .map((modifier) => signs[modifier])
+      .join('') + key
+  );
 }
 
 /** The same of keys as lists write them: `⇧⌘Z`. */
 export function printed(keys: string): string {
-  const modifiers = [keys.includes('⌘') ? ['command' as const] : [], keys.includes('⇧') ? ['shift' as const] : []].flat();
+  const modifiers = [
+    keys.includes('⌘') ? ['command' as const] : [],
+    keys.includes('⇧') ? ['shift' as const] : [],
+  ].flat();
   return keyName(keys.replaceAll(/[⌘⇧]/g, ''), ...modifiers);
 }
 
@@ -24,12 +32,17 @@ const TEXT = 'input:not([type=range], [type=checkbox]), textarea, [contenteditab
 /** What has opened above the page. */
 const OPENED = '[role=menu], dialog, [popover]';
 
-/** Controls in which arrows, Home, End and letters have a meaning of their own. The rail takes what it needs itself, and a switch only Space. */
+/**
+ * Controls in which arrows, Home, End and letters have a meaning of their own. The rail takes what it needs itself, and
+ * a switch only Space.
+ */
 const OWN_KEYS = `${TEXT}, ${OPENED}, select, [role=tablist], [role=listbox]`;
 
 /** Whether an event comes from inside something that a selector names. */
 export function isWithin(target: EventTarget | null, selector: string): boolean {
-  return target !== null && 'closest' in target && typeof target.closest === 'function' && target.closest(selector) !== null;
+  return (
+    target !== null && 'closest' in target && typeof target.closest === 'function' && target.closest(selector) !== null
+  );
 }
 
 /** Whether the focus is where keys are not the page's. */
@@ -38,8 +51,8 @@ export function keepsKeys(target: EventTarget | null): boolean {
 }
 
 /**
- * Whether Space plays where the focus is. It always belongs to text and to what has opened. A control that was reached by
- * the keyboard is pressed by it; one that was clicked has done its work.
+ * Whether Space plays where the focus is. It always belongs to text and to what has opened. A control that was reached
+ * by the keyboard is pressed by it; one that was clicked has done its work.
  */
 export function leavesSpace(target: EventTarget | null, clicked: boolean): boolean {
   if (isWithin(target, `${TEXT}, ${OPENED}`)) return false;

@@ -1,7 +1,10 @@
 /** The page outlives its server: a service worker (`workers/offline.worker.ts`) keeps its files on this machine. */
 import { createStore } from 'zustand/vanilla';
 
-/** Whether a newer page than this one has been fetched. This one goes on with its own files until somebody loads it again. */
+/**
+ * Whether a newer page than this one has been fetched. This one goes on with its own files until somebody loads it
+ * again.
+ */
 export const newerPage = createStore<{ readonly ready: boolean }>(() => ({ ready: false }));
 
 /** @param script the address of the page's own script: its name changes with every build */

@@ -10,11 +10,17 @@ test('the brand’s address is the gallery', () => {
 });
 
 test('a scenario is named by its id, whatever letters it has', () => {
-  for (const id of ['routing-ring', 'Größe 1', '路由/环', '100%']) expect(parseRoute(scenarioHash(id))).toEqual({ kind: 'scenario', id });
+  for (const id of ['routing-ring', 'Größe 1', '路由/环', '100%']) {
+    expect(parseRoute(scenarioHash(id))).toEqual({ kind: 'scenario', id });
+  }
 });
 
 test('what follows a question mark is a run that was shared', () => {
-  expect(parseRoute('#/routing-ring?r=eJw')).toEqual({ kind: 'link', id: 'routing-ring', link: '#/routing-ring?r=eJw' });
+  expect(parseRoute('#/routing-ring?r=eJw')).toEqual({
+    kind: 'link',
+    id: 'routing-ring',
+    link: '#/routing-ring?r=eJw',
+  });
 });
 
 test('an older link to two runs holds the code of each', () => {

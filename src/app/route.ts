@@ -1,7 +1,10 @@
 import { useSyncExternalStore } from 'react';
 import type { Story } from '../../workers/model/story.ts';
 
-/** What the address names: the gallery, a built-in scenario, a run of a scenario that was shared, or a file that was opened in this browser. */
+/**
+ * What the address names: the gallery, a built-in scenario, a run of a scenario that was shared, or a file that was
+ * opened in this browser.
+ */
 export type Route =
   | { readonly kind: 'gallery' }
   | { readonly kind: 'scenario'; readonly id: string; /** The story that is told in it. */ readonly story?: string }
@@ -12,7 +15,9 @@ export type Route =
 /** What is seen by whoever comes without an address: a real network, running. */
 const FIRST_SCENARIO = 'routing-abilene';
 
-/** The address that earlier versions gave to every file. It leads to the newest file that is kept, or to the gallery. */
+/**
+ * The address that earlier versions gave to every file. It leads to the newest file that is kept, or to the gallery.
+ */
 export const FILE_HASH = '#/file';
 
 /** The address of an opened file. It holds no file: it names what this browser keeps. */

@@ -6,8 +6,19 @@ import { nextSpeed } from '../simulation/speeds.ts';
 import type { Player, Session, SessionState } from '../simulation/types.ts';
 import { shortcutOf, type Manner } from './shortcuts.ts';
 
-const scenario: Partial<Scenario> = { topology: { nodes: [], links: [] }, processes: [], opening: { time: 0, speed: 1 } };
-const branch = (number: number): BranchInfo => ({ branch: number, parent: null, forkEvent: 0, forkTime: 0, edit: null, interventions: [] });
+const scenario: Partial<Scenario> = {
+  topology: { nodes: [], links: [] },
+  processes: [],
+  opening: { time: 0, speed: 1 },
+};
+const branch = (number: number): BranchInfo => ({
+  branch: number,
+  parent: null,
+  forkEvent: 0,
+  forkTime: 0,
+  edit: null,
+  interventions: [],
+});
 
 /** A session of which only what keys touch is there; it writes down what is asked of it. */
 class Bench {
@@ -15,7 +26,16 @@ class Bench {
   readonly store;
 
   constructor(state: Partial<SessionState> = {}) {
-    const start: Partial<SessionState> = { selection: null, speed: 1, playing: false, index: null, drawer: 'closed', branches: [branch(0), branch(4)], info: { charts: false, scenario: scenario as Scenario } as SessionState['info'], ...state };
+    const start: Partial<SessionState> = {
+      selection: null,
+      speed: 1,
+      playing: false,
+      index: null,
+      drawer: 'closed',
+      branches: [branch(0), branch(4)],
+      info: { charts: false, scenario: scenario as Scenario } as SessionState['info'],
+      ...state,
+    };
     this.store = createStore(() => start as SessionState);
   }
 
@@ -27,10 +47,38 @@ class Bench {
 
   /** @returns whether the key did something. */
   press(key: string, besides: Partial<KeyboardEvent> = {}, manner: Partial<Manner> = {}): boolean {
-    const player: Partial<Player> = { step: this.spy('step'), play: this.spy('play'), pause: this.spy('pause'), seekMark: this.spy('seekMark'), seekEvent: this.spy('seekEvent') };
-    const session: Partial<Session> = { player: player as Player, store: this.store, undo: this.spy('undo'), redo: this.spy('redo'), switchBranch: this.spy('switchBranch') };
-    const event = { key, code: '', shiftKey: false, metaKey: false, ctrlKey: false, altKey: false, target: null, ...besides };
-    const actions = { session: session as Session, toggleTable: this.spy('toggleTable'), goTo: this.spy('goTo'), fork: this.spy('fork'), palette: this.spy('palette'), shortcuts: this.spy('shortcuts') };
+    const player: Partial<Player> = {
+      step: this.spy('step'),
+      play: this.spy('play'),
+      pause: this.spy('pause'),
+      seekMark: this.spy('seekMark'),
+      seekEvent: this.spy('seekEvent'),
+    };
+    const session: Partial<Session> = {
+      player: player as Player,
+      store: this.store,
+      undo: this.spy('undo'),
+      redo: this.spy('redo'),
+      switchBranch: this.spy('switchBranch'),
+    };
+    const event = {
+      key,
+      code: '',
+      shiftKey: false,
+      metaKey: false,
+      ctrlKey: false,
+      altKey: false,
+      target: null,
+      ...besides,
+    };
+    const actions = {
+      session: session as Session,
+      toggleTable: this.spy('toggleTable'),
+      goTo: this.spy('goTo'),
+      fork: this.spy('fork'),
+      palette: this.spy('palette'),
+      shortcuts: this.spy('shortcuts'),
+    };
     const act = shortcutOf(event, { singleKeys: true, clicked: false, ...manner }, actions);
     act?.();
     return act !== null;
@@ -90,7 +138,12 @@ describe('keys of time', () => {
     made.press('-');
     made.press('-');
     expect(made.store.getState().speed).toBe(0.05);
-    expect([nextSpeed(100, 1), nextSpeed(0.001, -1), nextSpeed('even', 1), nextSpeed(0.03, 1)]).toEqual([100, 'even', 0.001, 0.05]);
+    expect([nextSpeed(100, 1), nextSpeed(0.001, -1), nextSpeed('even', 1), nextSpeed(0.03, 1)]).toEqual([
+      100,
+      'even',
+      0.001,
+      0.05,
+    ]);
   });
 
   test('digits go to branches in the order in which they were made', () => {
@@ -124,7 +177,9 @@ describe('keys of time', () => {
 
   test('single keys do nothing where they are turned off, nor together with ⌘, Ctrl or Alt', () => {
     const made = new Bench();
-    for (const key of [' ', 'ArrowRight', 'g', 's', '[']) expect(made.press(key, {}, { singleKeys: false })).toBe(false);
+    for (const key of [' ', 'ArrowRight', 'g', 's', '[']) {
+      expect(made.press(key, {}, { singleKeys: false })).toBe(false);
+    }
     for (const modifier of ['metaKey', 'ctrlKey', 'altKey']) expect(made.press('g', { [modifier]: true })).toBe(false);
   });
 
@@ -135,12 +190,16 @@ describe('keys of time', () => {
       expect(made.press(' ', { target: new Focused(inside) }, { clicked: true })).toBe(true);
       expect(made.calls).toEqual([['play']]);
     }
-    for (const inside of ['textarea', '[role=menu]', 'dialog']) expect(new Bench().press(' ', { target: new Focused(inside) }, { clicked: true })).toBe(false);
+    for (const inside of ['textarea', '[role=menu]', 'dialog']) {
+      expect(new Bench().press(' ', { target: new Focused(inside) }, { clicked: true })).toBe(false);
+    }
   });
 
   test('in fields and menus keys are theirs, undo of a text included', () => {
     const made = new Bench();
-    for (const inside of ['textarea', '[role=menu]', 'dialog']) expect(made.press('ArrowLeft', { target: new Focused(inside) })).toBe(false);
+    for (const inside of ['textarea', '[role=menu]', 'dialog']) {
+      expect(made.press('ArrowLeft', { target: new Focused(inside) })).toBe(false);
+    }
     expect(made.press('z', { ctrlKey: true, target: new Focused('textarea') })).toBe(false);
     expect(made.press('ArrowLeft', { target: new Focused('button') })).toBe(true);
   });

@@ -20,7 +20,11 @@ function writtenAs({ key, shiftKey, metaKey, ctrlKey }: Press): string {
 }
 
 /** What a key does here, or null when it is not one of these. */
-export function shortcutOf(press: Press, { singleKeys, clicked }: Manner, actions: CommandActions): (() => void) | null {
+export function shortcutOf(
+  press: Press,
+  { singleKeys, clicked }: Manner,
+  actions: CommandActions,
+): (() => void) | null {
   if (press.altKey) return null;
   const name = writtenAs(press);
   const command = commands.find(({ keys }) => keys.includes(name));

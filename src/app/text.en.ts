@@ -4,10 +4,12 @@ export const texts = {
   'app.run': 'Run {run}',
   'app.theme.light': 'Light theme',
   'app.theme.dark': 'Dark theme',
-  'app.not-kept': 'This browser cannot store runs: its storage is full or turned off. Save this run as a file to keep it.',
+  'app.not-kept':
+    'This browser cannot store runs: its storage is full or turned off. Save this run as a file to keep it.',
   'app.outdated': 'This is an earlier state of the run: the browser could not store your later changes.',
   'app.kept-unreadable': 'The run that was kept here cannot be read, so it starts afresh. It is still in the gallery.',
-  'app.file-missing': 'This browser does not keep the file at this address. It was deleted, opened in another browser, or could not be stored. Open the file again.',
+  'app.file-missing':
+    'This browser does not keep the file at this address. It was deleted, opened in another browser, or could not be stored. Open the file again.',
   'app.all-scenarios': 'All scenarios',
   'app.opening': 'Opening the run…',
   'app.task.run': 'Computing the run',

@@ -9,7 +9,10 @@ import { blank } from './blank.tsx';
 
 const parts = createStore<{ readonly around: typeof Around }>(() => ({ around: blank }));
 
-/** What stands around the picture of a run. It is loaded when the first picture has been drawn: until then its places are kept free. */
+/**
+ * What stands around the picture of a run. It is loaded when the first picture has been drawn: until then its places
+ * are kept free.
+ */
 export function useAround({ player, store }: Session): typeof Around {
   const around = useStore(parts, (state) => state.around);
   const isThere = around !== blank;

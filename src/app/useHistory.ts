@@ -30,7 +30,10 @@ export function useHistory(session: Session): { readonly undo: Way; readonly red
   };
   const undoes = pair ? pair.lastDone()[0] : session;
   const redoes = pair?.lastUndone()[0] ?? session;
-  return { undo: way('undo', undoes ?? session, undoes?.store.getState().branch ?? null), redo: way('redo', redoes, redoes.store.getState().undone?.at(-1) ?? null) };
+  return {
+    undo: way('undo', undoes ?? session, undoes?.store.getState().branch ?? null),
+    redo: way('redo', redoes, redoes.store.getState().undone?.at(-1) ?? null),
+  };
 }
 
 /** Changes with whatever can be undone or done again. */

@@ -30,7 +30,10 @@ export type Comparing = {
 };
 
 /** Opens a run for as long as the component is there, with a second one beside it where its scenario has one. */
-export function useSession(client: SimulatorClient, source: Source): Opened & Comparing & { readonly stop: () => void } {
+export function useSession(
+  client: SimulatorClient,
+  source: Source,
+): Opened & Comparing & { readonly stop: () => void } {
   const [opened, setOpened] = useState<Opened>({ kind: 'opening' });
   /** What is to be closed: with it goes the run beside it. */
   const current = useRef<Session | null>(null);
@@ -85,8 +88,14 @@ export function useSession(client: SimulatorClient, source: Source): Opened & Co
     },
     [opened],
   );
-  const compare = useCallback((set: JsonObject, runs?: Runs) => stand((session, { openBeside }) => openBeside(session, set, runs)), [stand]);
-  const compareBranch = useCallback((branch: BranchId) => stand((session, { openBranchBeside }) => openBranchBeside(session, branch)), [stand]);
+  const compare = useCallback(
+    (set: JsonObject, runs?: Runs) => stand((session, { openBeside }) => openBeside(session, set, runs)),
+    [stand],
+  );
+  const compareBranch = useCallback(
+    (branch: BranchId) => stand((session, { openBranchBeside }) => openBranchBeside(session, branch)),
+    [stand],
+  );
   const separate = useCallback((): void => {
     if (opened.kind !== 'open' || !opened.pair) return;
     const { focused } = opened.pair.store.getState();
@@ -98,9 +107,15 @@ export function useSession(client: SimulatorClient, source: Source): Opened & Co
   return { ...opened, compare, compareBranch, separate, stop };
 }
 
-/** The run that belongs beside one that has just been opened: what was recorded with it, or what its scenario compares it with. */
+/**
+ * The run that belongs beside one that has just been opened: what was recorded with it, or what its scenario compares
+ * it with.
+ */
 async function besideFrom(session: OpenSession, source: Source): Promise<Pair | null> {
-  const { scenario: { opening }, recorded } = session.store.getState().info;
+  const {
+    scenario: { opening },
+    recorded,
+  } = session.store.getState().info;
   const second = recorded && secondOf(recorded, source);
   if (second) return beside(session, ({ openRecordedBeside }) => openRecordedBeside(session, second));
   const set = recorded ? undefined : opening.beside;
@@ -109,7 +124,9 @@ async function besideFrom(session: OpenSession, source: Source): Promise<Pair | 
 
 function secondOf(recorded: Recorded, source: Source): Source | null {
   if (recorded.beside) return { kind: 'recording', recording: recorded.beside };
-  return source.kind === 'link' && source.beside !== undefined ? { kind: 'link', link: source.beside, scenario: source.scenario } : null;
+  return source.kind === 'link' && source.beside !== undefined
+    ? { kind: 'link', link: source.beside, scenario: source.scenario }
+    : null;
 }
 
 /** What the protocols of a run say and how they look. */
@@ -117,15 +134,23 @@ function bringWordsOf({ processes }: Scenario): Promise<void> {
   return bringProtocols(processes.map(({ protocol }) => protocol));
 }
 
-/** Opens a second run beside a session. What is needed for it is loaded when it is wanted. The session says what is wrong with it. */
-async function beside(session: OpenSession, open: (module: typeof Beside) => Promise<Answer<Pair>>): Promise<Pair | null> {
+/**
+ * Opens a second run beside a session. What is needed for it is loaded when it is wanted. The session says what is
+ * wrong with it.
+ */
+async function beside(
+  session: OpenSession,
+  open: (module: typeof Beside) => Promise<Answer<Pair>>,
+): Promise<Pair | null> {
   const module = await insist(() => import('../beside/beside.ts'));
   try {
     const answer = await open(module);
     if (answer.ok) {
       // What somebody has drawn looks the same in both.
       const { info, positions } = session.store.getState();
-      if (info.scenario.runs) answer.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
+      if (info.scenario.runs) {
+        answer.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
+      }
       // It may run other protocols than the first.
       await Promise.all(answer.value.runs.map(({ store }) => bringWordsOf(store.getState().info.scenario)));
       return answer.value;
@@ -137,12 +162,17 @@ async function beside(session: OpenSession, open: (module: typeof Beside) => Pro
   }
   return null;
 }
-/** The drawer comes back as it was left in the last scenario of the same family. Where none was, charts are there to be read. */
+/**
+ * The drawer comes back as it was left in the last scenario of the same family. Where none was, charts are there to be
+ * read.
+ */
 function rememberDrawer(session: Session): void {
   const { store } = session;
   const { charts = false, activity = false, scenario } = store.getState().info;
   const { family } = scenario;
-  const before = preferences.getState().drawers[family] ?? ((charts || activity || scenario.opening.beside) && matchMedia(ROOMY).matches ? firstPage(session) : undefined);
+  const before =
+    preferences.getState().drawers[family] ??
+    ((charts || activity || scenario.opening.beside) && matchMedia(ROOMY).matches ? firstPage(session) : undefined);
   // A story is told by the stage alone.
   if (before && !store.getState().story) store.setState({ drawer: before });
   store.subscribe(({ drawer }, last) => {

@@ -44,7 +44,8 @@ export function useSource(simulator: Simulator): Ways & Found {
   const hash = useHash();
   const file = useRef<OpenedFile | null>(null);
   const [place, setPlace] = useState(() => firstPlace(hash));
-  const go = (to: string, source: Source | null): void => setPlace((before) => ({ hash: to, source, number: before.number + 1 }));
+  const go = (to: string, source: Source | null): void =>
+    setPlace((before) => ({ hash: to, source, number: before.number + 1 }));
   const source = place.hash === hash ? place.source : undefined;
   const known = source !== undefined;
   const wanted = place.hash === hash ? place.wanted : undefined;
@@ -85,7 +86,9 @@ export function useSource(simulator: Simulator): Ways & Found {
 /** The first picture of a built-in scenario or a link does not wait for IndexedDB. */
 function firstPlace(hash: string): Place {
   const kept = keptRun();
-  if (kept?.hash === hash) return { hash, source: kept.scenarioKeys ? undefined : sourceFrom(kept, null), wanted: kept, number: 0 };
+  if (kept?.hash === hash) {
+    return { hash, source: kept.scenarioKeys ? undefined : sourceFrom(kept, null), wanted: kept, number: 0 };
+  }
   const route = parseRoute(hash);
   const isOnlyKept = route.kind === 'file' || (route.kind === 'scenario' && isSheet(route.id));
   return { hash, source: isOnlyKept || isReturn() ? undefined : sourceOf(hash, null), number: 0 };
@@ -94,7 +97,8 @@ function firstPlace(hash: string): Place {
 /** The newest run that is kept at an address. */
 async function keptAt(hash: string, simulator: Simulator): Promise<KeptRun | null> {
   if (parseRoute(hash).kind === 'gallery') return null;
-  const isThere = (run: KeptRun): boolean => (hash === FILE_HASH ? parseRoute(run.hash).kind === 'file' : run.hash === hash);
+  const isThere = (run: KeptRun): boolean =>
+    hash === FILE_HASH ? parseRoute(run.hash).kind === 'file' : run.hash === hash;
   const run = (await recentRuns(simulator)).find(isThere);
   return run ? completedRun(run) : null;
 }
@@ -110,9 +114,18 @@ function sourceOf(hash: string, file: OpenedFile | null): Source | null {
     case 'gallery':
       return null;
     case 'scenario':
-      return { kind: 'scenario', request: { scenario: isSheet(route.id) ? blankSheet(route.id) : route.id }, ...(route.story !== undefined && { story: route.story }) };
+      return {
+        kind: 'scenario',
+        request: { scenario: isSheet(route.id) ? blankSheet(route.id) : route.id },
+        ...(route.story !== undefined && { story: route.story }),
+      };
     case 'link':
-      return { kind: 'link', link: route.link, scenario: route.id, ...(route.beside !== undefined && { beside: route.beside }) };
+      return {
+        kind: 'link',
+        link: route.link,
+        scenario: route.id,
+        ...(route.beside !== undefined && { beside: route.beside }),
+      };
     case 'file':
       return file?.hash === hash ? { kind: 'file', request: file.request } : null;
   }

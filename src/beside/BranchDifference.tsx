@@ -14,7 +14,12 @@ import type { Session } from '../simulation/types.ts';
 type Side = { readonly reel: Reel; readonly event: TapeEvent | null; readonly measures: Measures | null };
 type Found = { readonly sides: readonly [Side, Side] };
 
-type Props = { readonly session: Session; /** The branch that is looked at, and the other one. */ readonly branches: readonly [BranchId, BranchId]; readonly names: readonly [string, string] };
+type Props = {
+  readonly session: Session;
+  /** The branch that is looked at, and the other one. */
+  readonly branches: readonly [BranchId, BranchId];
+  readonly names: readonly [string, string];
+};
 
 /** Where two branches part, in words, and what has become of each by now. */
 export function BranchDifference({ session, branches: [own, other], names }: Props): ReactNode {
@@ -24,7 +29,10 @@ export function BranchDifference({ session, branches: [own, other], names }: Pro
   useEffect(() => {
     let left = false;
     // A worker that died is told of elsewhere.
-    void differenceOf(session, own, other).then((difference) => (left ? undefined : setFound(difference)), () => undefined);
+    void differenceOf(session, own, other).then(
+      (difference) => (left ? undefined : setFound(difference)),
+      () => undefined,
+    );
     return () => {
       left = true;
     };
@@ -35,7 +43,11 @@ export function BranchDifference({ session, branches: [own, other], names }: Pro
   const metrics = metricsOf(sides);
   return (
     <section className="branchdifference" aria-label={text('drawer.branches.difference')}>
-      <p>{Number.isFinite(time) ? text('drawer.branches.until', { time: formatInstant(time) }) : text('drawer.branches.alike')}</p>
+      <p>
+        {Number.isFinite(time)
+          ? text('drawer.branches.until', { time: formatInstant(time) })
+          : text('drawer.branches.alike')}
+      </p>
       <dl>
         {sides.map(({ reel, event }, at) => {
           const line = event && describe(event, sceneOf(session, reel, null)).sentence;
@@ -52,27 +64,42 @@ export function BranchDifference({ session, branches: [own, other], names }: Pro
           <thead>
             <tr>
               <th scope="col">{text('drawer.branches.by', { time: formatInstant(sides[0].measures?.time ?? 0) })}</th>
-              {names.map((name, at) => <th key={sides[at]!.reel.branch} scope="col" className="n">{name}</th>)}
+              {names.map((name, at) => (
+                <th key={sides[at]!.reel.branch} scope="col" className="n">
+                  {name}
+                </th>
+              ))}
             </tr>
           </thead>
           <tbody>
             {metrics.map(({ name, values }) => (
               <tr key={name}>
                 <th scope="row">{hasText(`metric.${name}`) ? text(`metric.${name}`) : name}</th>
-                {values.map((value, at) => <td key={sides[at]!.reel.branch} className="n">{value === null ? '–' : formatNumber(value, 3)}</td>)}
+                {values.map((value, at) => (
+                  <td key={sides[at]!.reel.branch} className="n">
+                    {value === null ? '–' : formatNumber(value, 3)}
+                  </td>
+                ))}
               </tr>
             ))}
           </tbody>
         </table>
       )}
-      {pair ? null : <button type="button" className="btn ghost small" onClick={() => void compareBranch(other)}>{text('drawer.branches.beside')}</button>}
+      {pair ? null : (
+        <button type="button" className="btn ghost small" onClick={() => void compareBranch(other)}>
+          {text('drawer.branches.beside')}
+        </button>
+      )}
     </section>
   );
 }
 
 async function differenceOf(session: Session, own: BranchId, other: BranchId): Promise<Found> {
   const { simulator, player, store, reelLength } = session;
-  const { info: { run }, branches } = store.getState();
+  const {
+    info: { run },
+    branches,
+  } = store.getState();
   const fork = divergence(branches, own, other).event;
   const first = Math.floor(fork / reelLength) * reelLength;
   const sides: Side[] = [];
@@ -81,7 +108,11 @@ async function differenceOf(session: Session, own: BranchId, other: BranchId): P
     const reel = await simulator.reel({ run, branch, first, length: reelLength, watch: null }, 'window');
     if (!reel) throw new Error('The work was called off');
     const event = branch === own ? player.playhead.event : await simulator.locate(run, branch, time);
-    sides.push({ reel, event: reel.events.find((each) => each.event === fork) ?? null, measures: await simulator.measure(run, branch, event) });
+    sides.push({
+      reel,
+      event: reel.events.find((each) => each.event === fork) ?? null,
+      measures: await simulator.measure(run, branch, event),
+    });
   }
   return { sides: [sides[0]!, sides[1]!] };
 }

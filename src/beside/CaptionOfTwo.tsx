@@ -26,8 +26,20 @@ export function CaptionOfTwo({ session, runs }: Props): ReactNode {
   return (
     <>
       <Say>
-        <p>{said.sentences.map((part, at) => <Sentence key={at} part={part} />)}</p>
-        {said.whys.length > 0 ? <div className="why">{said.whys.map((part, at) => <span key={at}><Sentence part={part} /></span>)}</div> : null}
+        <p>
+          {said.sentences.map((part, at) => (
+            <Sentence key={at} part={part} />
+          ))}
+        </p>
+        {said.whys.length > 0 ? (
+          <div className="why">
+            {said.whys.map((part, at) => (
+              <span key={at}>
+                <Sentence part={part} />
+              </span>
+            ))}
+          </div>
+        ) : null}
       </Say>
       <NextOfTwo spoken={spoken} session={session} playing={playing} />
       <LiveRegion session={session} said={spokenLines(said)} names={sessionNames(session)} urgent={false} />
@@ -48,14 +60,21 @@ function useSpoken(runs: readonly RunOnPage[]): readonly Spoken[] {
   // There are two as long as this is on the page.
   const first = useTopic(runs[0]!.session);
   const second = useTopic(runs[1]!.session);
-  return useMemo(() => [first, second].flatMap((topic, at) => (topic && runs[at] ? [{ run: runs[at], topic }] : [])), [first, second, runs]);
+  return useMemo(
+    () => [first, second].flatMap((topic, at) => (topic && runs[at] ? [{ run: runs[at], topic }] : [])),
+    [first, second, runs],
+  );
 }
 
 /** The focused run, or the other one where only that still goes on. */
 function leadOf(spoken: readonly Spoken[], session: Session): Spoken | undefined {
   const focused = spoken.find(({ run }) => run.session === session);
   const other = spoken.find((each) => each !== focused);
-  const goesOn = focused?.topic.next === null && other && other.topic.next !== null && (other.topic.event?.time ?? 0) > (focused.topic.event?.time ?? 0);
+  const goesOn =
+    focused?.topic.next === null &&
+    other &&
+    other.topic.next !== null &&
+    (other.topic.event?.time ?? 0) > (focused.topic.event?.time ?? 0);
   return goesOn ? other : focused;
 }
 
@@ -66,7 +85,15 @@ function say(spoken: readonly Spoken[], session: Session): SaidOfTwo {
   if (!event) return { sentences: [{ run: null, line: { key: 'caption.before', args: {} } }], whys: [], weight: 0 };
   const told = spoken.flatMap(({ run, topic }): Told[] => {
     const twin = run === lead.run ? event : twinOf(event, topic.reel, run.session.player.playhead.event);
-    return twin ? [{ run: run.letter ?? '', event: twin, scene: sceneOf(run.session, topic.reel, run === lead.run ? topic.frame : null) }] : [];
+    return twin
+      ? [
+          {
+            run: run.letter ?? '',
+            event: twin,
+            scene: sceneOf(run.session, topic.reel, run === lead.run ? topic.frame : null),
+          },
+        ]
+      : [];
   });
   return describeBoth(told);
 }
@@ -77,7 +104,15 @@ function spokenLines({ sentences, whys, weight }: SaidOfTwo): SaidLines {
 }
 
 /** The next event of the run that the caption speaks of. */
-function NextOfTwo({ spoken, session, playing }: { readonly spoken: readonly Spoken[]; readonly session: Session; readonly playing: boolean }): ReactNode {
+function NextOfTwo({
+  spoken,
+  session,
+  playing,
+}: {
+  readonly spoken: readonly Spoken[];
+  readonly session: Session;
+  readonly playing: boolean;
+}): ReactNode {
   const text = useText();
   const lead = leadOf(spoken, session);
   const next = lead?.topic.next;

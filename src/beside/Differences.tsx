@@ -35,11 +35,18 @@ function OwnActions({ session, other }: Props): ReactNode {
   return own
     .filter(({ at, do: action }) => action.kind !== 'configure' && !known.has(JSON.stringify([at, action])))
     .slice(0, ACTIONS)
-    .map(({ id, do: action }) => <small key={id} className="differs">{actionText(action, sessionNames(session))}</small>);
+    .map(({ id, do: action }) => (
+      <small key={id} className="differs">
+        {actionText(action, sessionNames(session))}
+      </small>
+    ));
 }
 
 function useInterventions(session: Session): readonly AddressedIntervention[] {
-  return useStore(session.store, ({ branches, branch }) => branches.find((each) => each.branch === branch)?.interventions) ?? [];
+  return (
+    useStore(session.store, ({ branches, branch }) => branches.find((each) => each.branch === branch)?.interventions) ??
+    []
+  );
 }
 
 function DifferingSettings({ session, other }: Props): ReactNode {
@@ -48,7 +55,11 @@ function DifferingSettings({ session, other }: Props): ReactNode {
   const text = useText();
   if (!own || !others) return <DifferingParameters session={session} other={other} />;
   return differencesOf(session.store.getState().info.scenario, [own.settings, others.settings]).map((setting) => (
-    <Difference key={setting} name={text(`setting.${setting}`)} value={valueText(own.protocol, setting, own.settings[setting] ?? null)} />
+    <Difference
+      key={setting}
+      name={text(`setting.${setting}`)}
+      value={valueText(own.protocol, setting, own.settings[setting] ?? null)}
+    />
   ));
 }
 
@@ -59,10 +70,19 @@ function DifferingParameters({ session, other }: Props): ReactNode {
   useSettings(session);
   useSettings(other);
   const { scenario } = session.store.getState().info;
-  const [own, others] = [session, other].map((run) => ({ ...valuesOf(run.store.getState().info.scenario), ...setByHand(run) }));
+  const [own, others] = [session, other].map((run) => ({
+    ...valuesOf(run.store.getState().info.scenario),
+    ...setByHand(run),
+  }));
   return differingParameters(scenario, [own ?? {}, others ?? {}]).map((parameter) => {
     const shown = shownOf(scenario, parameter);
-    return <Difference key={parameter.name} name={shortly(nameOf(shown, text))} value={shortly(valueName(shown, own?.[parameter.name] ?? null, text))} />;
+    return (
+      <Difference
+        key={parameter.name}
+        name={shortly(nameOf(shown, text))}
+        value={shortly(valueName(shown, own?.[parameter.name] ?? null, text))}
+      />
+    );
   });
 }
 

@@ -18,7 +18,11 @@ export function RunHead({ session }: { readonly session: Session }): ReactNode {
   return (
     <>
       <div className={other && isNetwork(session) ? 'runhead abreast' : 'runhead'}>
-        {letter ? <b className="letter" aria-hidden="true">{letter}</b> : null}
+        {letter ? (
+          <b className="letter" aria-hidden="true">
+            {letter}
+          </b>
+        ) : null}
         <PolicyButton session={session} />
         {other ? <Differences session={session} other={other} /> : null}
       </div>
@@ -27,16 +31,24 @@ export function RunHead({ session }: { readonly session: Session }): ReactNode {
           <Figures session={session} />
         </div>
       ) : null}
-      {letter === 'B' && figures ? <p className="arrivals">{text(asksOnAnswers(session) ? 'beside.closed' : 'beside.same')}</p> : null}
+      {letter === 'B' && figures ? (
+        <p className="arrivals">{text(asksOnAnswers(session) ? 'beside.closed' : 'beside.same')}</p>
+      ) : null}
     </>
   );
 }
 
-/** Whether its nodes spread in both directions: not in lanes, and not in a chain. One that is drawn counts as such, or each node and link could turn the page around. */
+/**
+ * Whether its nodes spread in both directions: not in lanes, and not in a chain. One that is drawn counts as such, or
+ * each node and link could turn the page around.
+ */
 function isNetwork(session: Session): boolean {
   const { scenario } = session.store.getState().info;
   const { nodes, links } = scenario.topology;
-  return (scenario.runs !== undefined || links.length >= nodes.length) && [...kindsIn(scenario).values()].every(({ column }) => column === undefined);
+  return (
+    (scenario.runs !== undefined || links.length >= nodes.length) &&
+    [...kindsIn(scenario).values()].every(({ column }) => column === undefined)
+  );
 }
 
 /** Whether clients ask again only when they are answered. */

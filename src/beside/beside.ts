@@ -31,7 +31,10 @@ export async function openBranchBeside(session: OpenSession, branch: BranchId): 
   return openRecordedBeside(session, { kind: 'recording', recording, own: true });
 }
 
-/** What is opened when a run is to run anew with other settings. Of two runs side by side both do; a run that is alone stays alone. */
+/**
+ * What is opened when a run is to run anew with other settings. Of two runs side by side both do; a run that is alone
+ * stays alone.
+ */
 export function anew(pair: Pair | null, run: Session, request: OpenRequest): OpenRequest {
   const { scenario } = run.store.getState().info;
   if (!pair) {
@@ -40,22 +43,44 @@ export function anew(pair: Pair | null, run: Session, request: OpenRequest): Ope
   }
   const [first, second] = pair.runs;
   const runs = [first, second].map((each) => each.store.getState().info.scenario);
-  return anewOfTwo([runs[0] ?? scenario, runs[1] ?? scenario], run === first ? 0 : 1, request, setByHand(run === first ? second : first));
+  return anewOfTwo(
+    [runs[0] ?? scenario, runs[1] ?? scenario],
+    run === first ? 0 : 1,
+    request,
+    setByHand(run === first ? second : first),
+  );
 }
 
 /**
- * The same for the scenarios of two runs, of which one is asked to run anew: what is compared changes in that run alone, all
- * else in both.
+ * The same for the scenarios of two runs, of which one is asked to run anew: what is compared changes in that run
+ * alone, all else in both.
  * @param byHand what was set in the other run while it played: of that it keeps what is compared
  */
-export function anewOfTwo([first, second]: readonly [Scenario, Scenario], asked: 0 | 1, request: OpenRequest, byHand: JsonObject): OpenRequest {
+export function anewOfTwo(
+  [first, second]: readonly [Scenario, Scenario],
+  asked: 0 | 1,
+  request: OpenRequest,
+  byHand: JsonObject,
+): OpenRequest {
   const compared = new Set(comparedParameters(first));
-  const only = (values: JsonObject, which: boolean): JsonObject => Object.fromEntries(Object.entries(values).filter(([name]) => compared.has(name) === which));
+  const only = (values: JsonObject, which: boolean): JsonObject =>
+    Object.fromEntries(Object.entries(values).filter(([name]) => compared.has(name) === which));
   const set = request.set ?? {};
   const common = only(set, false);
-  const own = [valuesOf(first), valuesOf(second)].map((values, at) => ({ ...only(values, true), ...only(at === asked ? set : byHand, true) }));
+  const own = [valuesOf(first), valuesOf(second)].map((values, at) => ({
+    ...only(values, true),
+    ...only(at === asked ? set : byHand, true),
+  }));
   const [ofFirst = {}, ofSecond = {}] = own;
-  const beside = Object.fromEntries(Object.entries(ofSecond).filter(([name, value]) => JSON.stringify(ofFirst[name]) !== JSON.stringify(value)));
-  const changed = Object.fromEntries(Object.entries(ofFirst).filter(([name, value]) => JSON.stringify(valuesOf(first)[name]) !== JSON.stringify(value)));
-  return { ...request, scenario: { ...first, bugs: [], opening: { ...first.opening, beside } }, set: { ...common, ...changed } };
+  const beside = Object.fromEntries(
+    Object.entries(ofSecond).filter(([name, value]) => JSON.stringify(ofFirst[name]) !== JSON.stringify(value)),
+  );
+  const changed = Object.fromEntries(
+    Object.entries(ofFirst).filter(([name, value]) => JSON.stringify(valuesOf(first)[name]) !== JSON.stringify(value)),
+  );
+  return {
+    ...request,
+    scenario: { ...first, bugs: [], opening: { ...first.opening, beside } },
+    set: { ...common, ...changed },
+  };
 }

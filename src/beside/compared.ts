@@ -14,7 +14,9 @@ function toldOf({ at, to }: Control): string | null {
 function comparedIn(scenario: Scenario, process: string): readonly string[] {
   const naming = namingControl(scenario);
   if (naming?.protocol !== process) return [];
-  return controlsOf(scenario, process).flatMap((control) => (toldOf(control) === toldOf(naming.control) && !control.members ? [control.setting] : []));
+  return controlsOf(scenario, process).flatMap((control) =>
+    toldOf(control) === toldOf(naming.control) && !control.members ? [control.setting] : [],
+  );
 }
 
 /** Whether an action sets nothing but what is compared. */
@@ -33,12 +35,23 @@ export function differencesOf(scenario: Scenario, [own, other]: readonly [JsonOb
   const naming = namingControl(scenario);
   if (!naming) return [];
   const { protocol, control } = naming;
-  const said = new Set([control.setting, ...controlsOf(scenario, protocol).flatMap(({ setting, beside }) => (beside ? [setting] : []))]);
-  return [...new Set(comparedIn(scenario, protocol))].filter((setting) => !said.has(setting) && JSON.stringify(own[setting]) !== JSON.stringify(other[setting]));
+  const said = new Set([
+    control.setting,
+    ...controlsOf(scenario, protocol).flatMap(({ setting, beside }) => (beside ? [setting] : [])),
+  ]);
+  return [...new Set(comparedIn(scenario, protocol))].filter(
+    (setting) => !said.has(setting) && JSON.stringify(own[setting]) !== JSON.stringify(other[setting]),
+  );
 }
 
-/** Where nothing names two runs: the parameters that both have, and in which they differ. @param values of a run's parameters, and of the other one's */
-export function differingParameters({ parameters }: Pick<Scenario, 'parameters'>, [own, other]: readonly [JsonObject, JsonObject]): readonly Parameter[] {
+/**
+ * Where nothing names two runs: the parameters that both have, and in which they differ.
+ * @param values of a run's parameters, and of the other one's
+ */
+export function differingParameters(
+  { parameters }: Pick<Scenario, 'parameters'>,
+  [own, other]: readonly [JsonObject, JsonObject],
+): readonly Parameter[] {
   return parameters.filter(({ name }) => name in other && JSON.stringify(own[name]) !== JSON.stringify(other[name]));
 }
 
@@ -47,7 +60,9 @@ export function comparedParameters(scenario: Scenario): readonly string[] {
   const naming = namingControl(scenario);
   if (!naming) return scenario.parameters.map(({ name }) => name);
   const compared = comparedIn(scenario, naming.protocol);
-  return scenario.parameters.flatMap(({ name, sets }) => (sets.some(({ protocol, config }) => protocol === naming.protocol && compared.includes(config)) ? [name] : []));
+  return scenario.parameters.flatMap(({ name, sets }) =>
+    sets.some(({ protocol, config }) => protocol === naming.protocol && compared.includes(config)) ? [name] : [],
+  );
 }
 
 /** The values of a scenario's parameters. */

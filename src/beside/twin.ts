@@ -19,10 +19,18 @@ function isAboutTheSame(a: Note, b: Note): boolean {
 
 /** Whether two events are the same action: done to both runs at once. */
 function isSameAction(a: TapeEvent, b: TapeEvent): boolean {
-  return a.input.kind === 'intervention' && b.input.kind === 'intervention' && a.time === b.time && JSON.stringify(a.input.intervention.do) === JSON.stringify(b.input.intervention.do);
+  return (
+    a.input.kind === 'intervention' &&
+    b.input.kind === 'intervention' &&
+    a.time === b.time &&
+    JSON.stringify(a.input.intervention.do) === JSON.stringify(b.input.intervention.do)
+  );
 }
 
-/** The event of another run, the latest up to `last`, that is the same action or tells of the same; null where there is none. */
+/**
+ * The event of another run, the latest up to `last`, that is the same action or tells of the same; null where there is
+ * none.
+ */
 export function twinOf(event: TapeEvent, reel: Reel, last: number): TapeEvent | null {
   const own = heaviestNote(event)?.note;
   const from = last - reel.opening.event - 1;
@@ -41,21 +49,35 @@ export type Told = { readonly run: string; readonly event: TapeEvent; readonly s
 /** What is said, and of which run; of both where none is named. */
 export type Part = { readonly run: string | null; readonly line: Line };
 
-export type SaidOfTwo = { readonly sentences: readonly Part[]; readonly whys: readonly Part[]; readonly weight: number };
+export type SaidOfTwo = {
+  readonly sentences: readonly Part[];
+  readonly whys: readonly Part[];
+  readonly weight: number;
+};
 
-/** The sentences about what happened in one run, or about the same in two: what it is about once, then what each makes of it. */
+/**
+ * The sentences about what happened in one run, or about the same in two: what it is about once, then what each makes
+ * of it.
+ */
 export function describeBoth(told: readonly Told[]): SaidOfTwo {
   const spoken = told.map(({ run, event, scene }) => ({ run, event, ...describe(event, scene) }));
   const [first] = spoken;
   const weight = Math.max(0, ...spoken.map((each) => each.weight));
-  const whys = (run: boolean): readonly Part[] => spoken.flatMap((each) => (each.why ? [{ run: run ? each.run : null, line: each.why }] : []));
+  const whys = (run: boolean): readonly Part[] =>
+    spoken.flatMap((each) => (each.why ? [{ run: run ? each.run : null, line: each.why }] : []));
   if (!first) return { sentences: [], whys: [], weight };
   if (spoken.length > 1 && spoken.every((each) => saysTheSame(each.sentence, first.sentence))) {
     const same = spoken.every((each) => each.why !== null && first.why !== null && saysTheSame(each.why, first.why));
-    return { sentences: [{ run: null, line: first.sentence }], whys: same ? whys(false).slice(0, 1) : whys(true), weight };
+    return {
+      sentences: [{ run: null, line: first.sentence }],
+      whys: same ? whys(false).slice(0, 1) : whys(true),
+      weight,
+    };
   }
   const phrases = spoken.length > 1 ? spoken.flatMap(({ run, event }) => phraseOf(run, event) ?? []) : [];
-  if (phrases.length < spoken.length || phrases.length === 0) return { sentences: spoken.map(({ run, sentence }) => ({ run, line: sentence })), whys: whys(true), weight };
+  if (phrases.length < spoken.length || phrases.length === 0) {
+    return { sentences: spoken.map(({ run, sentence }) => ({ run, line: sentence })), whys: whys(true), weight };
+  }
   const about: Line = { key: `${heaviestNote(first.event)?.note.key}.both`, args: first.sentence.args };
   return { sentences: [about, ...phrases].map((line) => ({ run: null, line })), whys: whys(true), weight };
 }
@@ -64,7 +86,10 @@ function saysTheSame(a: Line, b: Line): boolean {
   return a.key === b.key && JSON.stringify(a.args) === JSON.stringify(b.args);
 }
 
-/** What a run makes of what both were asked, where its protocol has written that. Where nothing else was looked at, it may have written so. */
+/**
+ * What a run makes of what both were asked, where its protocol has written that. Where nothing else was looked at, it
+ * may have written so.
+ */
 function phraseOf(run: string, event: TapeEvent): Line | null {
   const note = heaviestNote(event)?.note;
   const each = note && noteKindOf(note.key)?.each;
@@ -72,5 +97,7 @@ function phraseOf(run: string, event: TapeEvent): Line | null {
   const others = event.view?.choice?.among ?? [];
   const named = `${note.key}.each.${String(note.args[each])}`;
   const key = others.length === 0 && hasText(`${named}.alone`) ? `${named}.alone` : named;
-  return hasText(key) && hasText(`${note.key}.both`) ? { key, args: { node: event.node, ...note.args, run, others } } : null;
+  return hasText(key) && hasText(`${note.key}.both`)
+    ? { key, args: { node: event.node, ...note.args, run, others } }
+    : null;
 }

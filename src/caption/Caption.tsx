@@ -27,8 +27,14 @@ import { brokenLine, invariantText } from './violations.ts';
 import './caption.css';
 
 // Few runs are told as a story, and few scenarios show two runs.
-const StoryCaption = part(() => import('../stories/StoryCaption.tsx'), (module) => module.StoryCaption);
-const CaptionOfTwo = part(() => import('../beside/CaptionOfTwo.tsx'), (module) => module.CaptionOfTwo);
+const StoryCaption = part(
+  () => import('../stories/StoryCaption.tsx'),
+  (module) => module.StoryCaption,
+);
+const CaptionOfTwo = part(
+  () => import('../beside/CaptionOfTwo.tsx'),
+  (module) => module.CaptionOfTwo,
+);
 
 /** One sentence about the event under the playhead, one line of arithmetic, and what comes next. */
 export function Caption({ session }: { readonly session: Session }): ReactNode {
@@ -68,13 +74,18 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   return (
     <NamesContext value={names}>
       <Trouble session={session} />
-      <div ref={opening ? keepHeight : null} className={classes('caption', { wrong: violation !== null, running: !violation && !opening })}>
+      <div
+        ref={opening ? keepHeight : null}
+        className={classes('caption', { wrong: violation !== null, running: !violation && !opening })}
+      >
         {drawn ? (
           <Said said={drawn} broken={null} />
         ) : opening ? (
           <div className="say">
             <p>{words.try}</p>
-            <div className="why"><span>{words.watch}</span></div>
+            <div className="why">
+              <span>{words.watch}</span>
+            </div>
           </div>
         ) : two ? (
           <Suspense fallback={<div className="say" />}>
@@ -84,13 +95,28 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
           <Said said={said} broken={violation} />
         )}
         <WrongStep session={session} violations={violations} event={event} />
-        {violation ? <PlayOn session={session} violation={violation} /> : two || opening ? null : <Next session={session} topic={topic} scene={scene} lost={lost} />}
+        {violation ? (
+          <PlayOn session={session} violation={violation} />
+        ) : two || opening ? null : (
+          <Next session={session} topic={topic} scene={scene} lost={lost} />
+        )}
         {/* What is always there stands at the edge, and what changes its width farthest from it: nothing moves under the pointer. */}
         {challenges.button}
-        <IconButton className="about only-desk" icon="about" name={text('caption.about')} aria-pressed={opening} onClick={toggle} />
+        <IconButton
+          className="about only-desk"
+          icon="about"
+          name={text('caption.about')}
+          aria-pressed={opening}
+          onClick={toggle}
+        />
       </div>
       {challenges.list}
-      <LiveRegion session={session} said={opening || two ? null : linesOf(said)} names={names} urgent={violation !== null} />
+      <LiveRegion
+        session={session}
+        said={opening || two ? null : linesOf(said)}
+        names={names}
+        urgent={violation !== null}
+      />
     </NamesContext>
   );
 }
@@ -109,7 +135,12 @@ function speakOf(wrong: readonly (Violation | null)[], spoken: Spoken | null): S
 }
 
 function linesOf(said: Spoken | null): SaidLines | null {
-  return said && { lines: [said.sentence, ...(said.why ? [said.why] : [])].map((line) => ({ run: null, line })), weight: said.weight };
+  return (
+    said && {
+      lines: [said.sentence, ...(said.why ? [said.why] : [])].map((line) => ({ run: null, line })),
+      weight: said.weight,
+    }
+  );
 }
 
 /** @param broken the violation that the sentence is about: its invariant is named first. */
@@ -119,10 +150,20 @@ function Said({ said, broken }: { readonly said: Spoken | null; readonly broken:
   return (
     <Say>
       <p>
-        {broken ? <><Text id="caption.broken" args={{ name: invariantText(broken.invariant, text) }} />{' '}</> : null}
+        {broken ? (
+          <>
+            <Text id="caption.broken" args={{ name: invariantText(broken.invariant, text) }} />{' '}
+          </>
+        ) : null}
         <Text id={said.sentence.key} args={said.sentence.args} />
       </p>
-      {said.why ? <div className="why"><span><Text id={said.why.key} args={said.why.args} /></span></div> : null}
+      {said.why ? (
+        <div className="why">
+          <span>
+            <Text id={said.why.key} args={said.why.args} />
+          </span>
+        </div>
+      ) : null}
     </Say>
   );
 }
@@ -134,7 +175,12 @@ function speak(topic: Topic | null, scene: Scene | null): Spoken | null {
   return { sentence: { key: 'caption.before', args: {} }, why: null, weight: 0 };
 }
 
-type NextProps = { readonly session: Session; readonly topic: Topic | null; readonly scene: Scene | null; readonly lost: Violation | null };
+type NextProps = {
+  readonly session: Session;
+  readonly topic: Topic | null;
+  readonly scene: Scene | null;
+  readonly lost: Violation | null;
+};
 
 function Next({ session, topic, scene, lost }: NextProps): ReactNode {
   const text = useText();
@@ -160,7 +206,15 @@ function Next({ session, topic, scene, lost }: NextProps): ReactNode {
 }
 
 /** Where one stands, one may ask for the reason. @param withheld only its room is kept */
-function Why({ session, violation, withheld = false }: { readonly session: Session; readonly violation: Violation | null; readonly withheld?: boolean }): ReactNode {
+function Why({
+  session,
+  violation,
+  withheld = false,
+}: {
+  readonly session: Session;
+  readonly violation: Violation | null;
+  readonly withheld?: boolean;
+}): ReactNode {
   const text = useText();
   return (
     <button type="button" className={classes('btn ghost askwhy', { withheld })} onClick={() => ask(session, violation)}>
@@ -169,7 +223,11 @@ function Why({ session, violation, withheld = false }: { readonly session: Sessi
   );
 }
 
-type WrongStepProps = { readonly session: Session; readonly violations: readonly Violation[]; readonly event: number | undefined };
+type WrongStepProps = {
+  readonly session: Session;
+  readonly violations: readonly Violation[];
+  readonly event: number | undefined;
+};
 
 /** Once something has gone wrong, the first wrong step is one click away. */
 function WrongStep({ session, violations, event }: WrongStepProps): ReactNode {

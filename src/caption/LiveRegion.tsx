@@ -5,9 +5,17 @@ import type { Session } from '../simulation/types.ts';
 import type { Line } from '../interventions/sentences.ts';
 
 /** What is said, line after line, of which run where there are two, and how much it matters (0 to 100). */
-export type SaidLines = { readonly lines: readonly { readonly run: string | null; readonly line: Line }[]; readonly weight: number };
+export type SaidLines = {
+  readonly lines: readonly { readonly run: string | null; readonly line: Line }[];
+  readonly weight: number;
+};
 
-type Props = { readonly session: Session; readonly said: SaidLines | null; readonly names: Names; readonly urgent: boolean };
+type Props = {
+  readonly session: Session;
+  readonly said: SaidLines | null;
+  readonly names: Names;
+  readonly urgent: boolean;
+};
 
 /** While playing, a screen reader is told at most this often (ms), and only of what weighs at least this much. */
 const PAUSE = 2000;
@@ -23,7 +31,14 @@ export function LiveRegion({ session, said, names, urgent }: Props): ReactNode {
     const now = performance.now();
     if (playing && (said.weight < WEIGHTY || now - last.current < PAUSE)) return;
     last.current = now;
-    setSpoken(said.lines.map(({ run, line }) => (run === null ? '' : translate('caption.of', { run })) + translate(line.key, line.args, names)).join(' '));
+    setSpoken(
+      said.lines
+        .map(
+          ({ run, line }) =>
+            (run === null ? '' : translate('caption.of', { run })) + translate(line.key, line.args, names),
+        )
+        .join(' '),
+    );
   }, [session, said, names]);
   return (
     <div className="unseen">

@@ -60,7 +60,11 @@ function Failure({ session }: { readonly session: Session }): ReactNode {
       <Icon name="warning" />
       <p>{sentences.map((sentence) => sentenceOf(sentence, text)).join(' ')}</p>
       {told?.save ? (
-        <button type="button" className="btn primary" onClick={() => void session.waitFor('digest', () => save(session, runs))}>
+        <button
+          type="button"
+          className="btn primary"
+          onClick={() => void session.waitFor('digest', () => save(session, runs))}
+        >
           {text('share.save')}
         </button>
       ) : null}
@@ -71,7 +75,10 @@ function Failure({ session }: { readonly session: Session }): ReactNode {
 
 function sentenceOf({ key, args }: Problem, text: Translate): string {
   const { invariant } = args;
-  return text(key, typeof invariant === 'string' ? { ...args, invariant: `“${invariantText(invariant, text)}”` } : args);
+  return text(
+    key,
+    typeof invariant === 'string' ? { ...args, invariant: `“${invariantText(invariant, text)}”` } : args,
+  );
 }
 
 async function save(session: Session, runs: readonly RunOnPage[]): Promise<void> {

@@ -4,9 +4,20 @@ import type { Challenge } from '../../workers/model/looks.ts';
 import type { Frame } from '../simulation/types.ts';
 
 /** Whether a task is done at the playhead; violations and interventions are those of the whole branch. */
-export function isMet(challenge: Challenge, { playhead, nodes }: Frame, violations: readonly Violation[], interventions: readonly AddressedIntervention[]): boolean {
-  if ('violates' in challenge) return violations.some(({ invariant, event }) => invariant === challenge.violates && event <= playhead.event);
-  const faults = interventions.filter(({ at, do: action }) => at.time <= playhead.time && action.kind !== 'request' && action.kind !== 'configure');
+export function isMet(
+  challenge: Challenge,
+  { playhead, nodes }: Frame,
+  violations: readonly Violation[],
+  interventions: readonly AddressedIntervention[],
+): boolean {
+  if ('violates' in challenge) {
+    return violations.some(({ invariant, event }) => invariant === challenge.violates && event <= playhead.event);
+  }
+  const faults = interventions.filter(
+    ({ at, do: action }) => at.time <= playhead.time && action.kind !== 'request' && action.kind !== 'configure',
+  );
   if (faults.length !== 1 || faults[0]?.do.kind !== 'crash') return false;
-  return nodes.some(({ up, processes }) => up && processes.some(({ view }) => view.role === challenge.roleAfterOneCrash));
+  return nodes.some(
+    ({ up, processes }) => up && processes.some(({ view }) => view.role === challenge.roleAfterOneCrash),
+  );
 }

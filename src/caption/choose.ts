@@ -7,13 +7,19 @@ import { heaviestNote } from './notes.ts';
 /** At most so many events are weighed; at high speed the newest of them stand for the rest. */
 const WEIGHED_MAX = 2000;
 
-/** Where a run is about the messages that connections carry, the connections weigh this share: a retransmission timeout is still told, an ACK is not. */
+/**
+ * Where a run is about the messages that connections carry, the connections weigh this share: a retransmission timeout
+ * is still told, an ACK is not.
+ */
 const CARRIER_SHARE = 1 / 4;
 
 /** Up to this weight a connection does what it always does: it sends, acknowledges and delivers. */
 const ROUTINE_MAX = 64;
 
-/** Whether a run is about the messages that its connections carry. The scenario tells: the first reel opens before any process has started. */
+/**
+ * Whether a run is about the messages that its connections carry. The scenario tells: the first reel opens before any
+ * process has started.
+ */
 export function isCarried({ processes }: Pick<Scenario, 'processes'>): boolean {
   return processes.some(({ protocol }) => viewOf(protocol)?.seenThrough);
 }
@@ -27,7 +33,9 @@ export function isRoutine(event: TapeEvent): boolean {
   return isCarrier(event) && weigh(event) <= ROUTINE_MAX;
 }
 
-/** The weightiest of the events `first` to `last` of a reel, the latest of equals; null where the reel has none of them. */
+/**
+ * The weightiest of the events `first` to `last` of a reel, the latest of equals; null where the reel has none of them.
+ */
 export function chooseWeightiest(reel: Reel, first: number, last: number, carried = false): TapeEvent | null {
   const start = reel.opening.event + 1;
   let best: TapeEvent | null = null;

@@ -14,7 +14,10 @@ import { inputWeight } from './choose.ts';
 import { heaviestNote } from './notes.ts';
 import { packetsOf } from './packets.ts';
 
-/** What is said about an event: who did what and because of what, the same in numbers, and how much it matters (0 to 100). */
+/**
+ * What is said about an event: who did what and because of what, the same in numbers, and how much it matters (0 to
+ * 100).
+ */
 export type Spoken = { readonly sentence: Line; readonly why: Line | null; readonly weight: number };
 
 /** Where the event stands. */
@@ -24,7 +27,10 @@ export type Scene = {
   readonly frame: Frame | null;
   /** Hops that a packet may make. */
   readonly ttl: number;
-  /** Who made an intervention, in the reader's language: "You", "The scenario", or "Someone" for what came with a link or a file. */
+  /**
+   * Who made an intervention, in the reader's language: "You", "The scenario", or "Someone" for what came with a link
+   * or a file.
+   */
   readonly who: (intervention: AddressedIntervention) => string;
   /** An intervention in a few words. */
   readonly label: (line: Line) => string;
@@ -36,7 +42,11 @@ export function describe(event: TapeEvent, scene: Scene): Spoken {
   if (!heaviest || !hasText(`${heaviest.note.key}.sentence`)) return plain;
   const { note, weight } = heaviest;
   const { packet } = note.args;
-  const args: NoteArgs = { node: event.node, ...(typeof packet === 'string' && { message: nameOf(packet, scene) }), ...note.args };
+  const args: NoteArgs = {
+    node: event.node,
+    ...(typeof packet === 'string' && { message: nameOf(packet, scene) }),
+    ...note.args,
+  };
   const why = hasText(`${note.key}.why`) ? { key: `${note.key}.why`, args } : plain.why;
   return { sentence: { key: `${note.key}.sentence`, args }, why, weight };
 }
@@ -51,7 +61,9 @@ export function describeNext(next: TapeEvent, scene: Scene): Line {
   if (timer) return timer;
   const soon = heaviestNote(next)?.note;
   if (soon && hasText(`${soon.key}.soon`)) return { key: `${soon.key}.soon`, args: { node: next.node, ...soon.args } };
-  if (input.kind === 'intervention') return { key: 'caption.next.intervention', args: { action: scene.label(actionLabel(input.intervention.do)) } };
+  if (input.kind === 'intervention') {
+    return { key: 'caption.next.intervention', args: { action: scene.label(actionLabel(input.intervention.do)) } };
+  }
   const kind = input.kind === 'told' && input.layer === 'config' ? 'told.config' : input.kind;
   return { key: `caption.next.${kind}`, args: { node: next.node, ...inputArgs(next, scene) } };
 }
@@ -59,17 +71,26 @@ export function describeNext(next: TapeEvent, scene: Scene): Line {
 type Said = Omit<Spoken, 'weight'>;
 
 /** What a protocol has written about one of its timers: `hello`, or `dead:LINK` for the one that watches a link. */
-export function timerLine({ node, process, timer }: { readonly node: NodeId | null; readonly process: string | null; readonly timer: string }, part: 'sentence' | 'next'): Line | null {
+export function timerLine(
+  { node, process, timer }: { readonly node: NodeId | null; readonly process: string | null; readonly timer: string },
+  part: 'sentence' | 'next',
+): Line | null {
   const [name = '', ...rest] = timer.split(':');
   const link = rest.join(':');
   const key = `${process ?? ''}.timer.${name}.${part}`;
   return hasText(key) ? { key, args: { node, link } } : null;
 }
 
-/** Without a sentence of its own, a timer is told by its purpose; but only where it has sent something, since it may have found nothing to do. */
+/**
+ * Without a sentence of its own, a timer is told by its purpose; but only where it has sent something, since it may
+ * have found nothing to do.
+ */
 function timerSentence(event: TapeEvent, timer: string, scene: Scene): Line | null {
   const purpose = event.effects.some(({ kind }) => kind === 'send') ? timerLine({ ...event, timer }, 'next') : null;
-  return timerLine({ ...event, timer }, 'sentence') ?? (purpose && { key: 'caption.timer.purpose', args: { purpose: scene.label(purpose) } });
+  return (
+    timerLine({ ...event, timer }, 'sentence') ??
+    (purpose && { key: 'caption.timer.purpose', args: { purpose: scene.label(purpose) } })
+  );
 }
 
 function describeInput(event: TapeEvent, scene: Scene): Said {
@@ -79,9 +100,15 @@ function describeInput(event: TapeEvent, scene: Scene): Said {
     case 'start':
       return { sentence: { key: `caption.start.${input.reason}`, args }, why: null };
     case 'receive':
-      return { sentence: { key: input.from === event.node ? 'caption.receive.self' : 'caption.receive', args }, why: delays(input, event.node, scene) };
+      return {
+        sentence: { key: input.from === event.node ? 'caption.receive.self' : 'caption.receive', args },
+        why: delays(input, event.node, scene),
+      };
     case 'timer':
-      return { sentence: timerSentence(event, input.timer, scene) ?? { key: 'caption.timer', args }, why: waited(event, scene) };
+      return {
+        sentence: timerSentence(event, input.timer, scene) ?? { key: 'caption.timer', args },
+        why: waited(event, scene),
+      };
     case 'request':
       return { sentence: { key: 'caption.request', args }, why: null };
     case 'told':
@@ -146,12 +173,24 @@ function nameOf(packet: string, { reel }: Scene): string {
   return facts ? messageName(facts.message, facts.process) : packet;
 }
 
-/** The delay in its parts. Where the message took one link, its size and the link's bandwidth say how long it was transmitted. */
-function delays(input: Extract<TapeEvent['input'], { kind: 'receive' }>, node: NodeId | null, { frame }: Scene): Line | null {
+/**
+ * The delay in its parts. Where the message took one link, its size and the link's bandwidth say how long it was
+ * transmitted.
+ */
+function delays(
+  input: Extract<TapeEvent['input'], { kind: 'receive' }>,
+  node: NodeId | null,
+  { frame }: Scene,
+): Line | null {
   if (input.link === null) return null;
   const { queueing, transmission, propagation, bytes, from } = input;
   const link = frame?.links.find(({ spec }) => spec.id === input.link);
-  const direction = link?.spec.ends[0] === from && link.spec.ends[1] === node ? 0 : link?.spec.ends[1] === from && link.spec.ends[0] === node ? 1 : null;
+  const direction =
+    link?.spec.ends[0] === from && link.spec.ends[1] === node
+      ? 0
+      : link?.spec.ends[1] === from && link.spec.ends[0] === node
+        ? 1
+        : null;
   const bandwidth = link && direction !== null ? link.state.directions[direction].bandwidth : 0;
   const args = {
     queueing: formatDuration(queueing),
@@ -161,7 +200,12 @@ function delays(input: Extract<TapeEvent['input'], { kind: 'receive' }>, node: N
   };
   // What was set on the link while it was under way would make another quotient.
   const isSized = bandwidth > 0 && Math.abs(transmission - (bytes * 8e9) / bandwidth) <= 1;
-  return isSized ? { key: 'caption.receive.why.sized', args: { ...args, bytes: formatBytes(bytes), bandwidth: formatBandwidth(bandwidth) } } : { key: 'caption.receive.why', args };
+  return isSized
+    ? {
+        key: 'caption.receive.why.sized',
+        args: { ...args, bytes: formatBytes(bytes), bandwidth: formatBandwidth(bandwidth) },
+      }
+    : { key: 'caption.receive.why', args };
 }
 
 function eventAt(event: number | null, { reel }: Scene): TapeEvent | undefined {
@@ -174,7 +218,12 @@ function waited(event: TapeEvent, scene: Scene): Line | null {
   const timer = event.input.kind === 'timer' ? event.input.timer : null;
   return {
     key: 'caption.timer.why',
-    args: { timer, set: formatInstant(cause.time), wait: formatDuration(event.time - cause.time), now: formatInstant(event.time) },
+    args: {
+      timer,
+      set: formatInstant(cause.time),
+      wait: formatDuration(event.time - cause.time),
+      now: formatInstant(event.time),
+    },
   };
 }
 
@@ -183,26 +232,41 @@ function carrier(event: TapeEvent, args: NoteArgs, scene: Scene): Said {
   const set = cause?.input.kind === 'intervention' && cause.input.intervention.do.kind === 'set-link';
   if (set) return { sentence: { key: 'caption.link.cost', args }, why: null };
   const up = event.input.kind === 'link' && event.input.up;
-  const why = cause && cause.time < event.time ? { key: 'caption.link.why', args: { delay: formatDuration(event.time - cause.time) } } : null;
+  const why =
+    cause && cause.time < event.time
+      ? { key: 'caption.link.why', args: { delay: formatDuration(event.time - cause.time) } }
+      : null;
   return { sentence: { key: up ? 'caption.link.up' : 'caption.link.down', args }, why };
 }
 
 function dropped(event: TapeEvent, args: NoteArgs, scene: Scene): Said {
   const { input } = event;
   if (input.kind !== 'drop') throw new Error('Only a drop is told as a drop');
-  const sentence = { key: `caption.drop.${input.reason}${input.reason === 'receiver-down' && endsAt(input.link, input.to, scene) ? '.itself' : ''}`, args };
+  const sentence = {
+    key: `caption.drop.${input.reason}${input.reason === 'receiver-down' && endsAt(input.link, input.to, scene) ? '.itself' : ''}`,
+    args,
+  };
   const facts = packetsOf(scene.reel).get(input.packet);
   const position = input.position === undefined ? null : formatPercent(Math.round(input.position * 100) / 100);
   switch (input.reason) {
     case 'loss': {
       const loss = lossOn(input.link, facts?.from ?? null, scene);
-      return { sentence, why: { key: 'caption.drop.loss.why', args: { loss: loss === null ? null : formatPercent(loss), position } } };
+      return {
+        sentence,
+        why: { key: 'caption.drop.loss.why', args: { loss: loss === null ? null : formatPercent(loss), position } },
+      };
     }
     case 'cut':
     case 'hand':
-      return { sentence, why: position === null ? null : { key: `caption.drop.${input.reason}.why`, args: { position } } };
+      return {
+        sentence,
+        why: position === null ? null : { key: `caption.drop.${input.reason}.why`, args: { position } },
+      };
     case 'queue':
-      return { sentence, why: facts ? { key: 'caption.drop.queue.why', args: { bytes: formatBytes(facts.bytes) } } : null };
+      return {
+        sentence,
+        why: facts ? { key: 'caption.drop.queue.why', args: { bytes: formatBytes(facts.bytes) } } : null,
+      };
     case 'ttl':
       return { sentence, why: { key: 'caption.drop.ttl.why', args: { ttl: scene.ttl } } };
     case 'no-route':
@@ -224,7 +288,9 @@ function lossOn(link: LinkId | undefined, from: string | null, { frame }: Scene)
 
 function done(input: Extract<TapeEvent['input'], { kind: 'intervention' }>, event: TapeEvent, scene: Scene): Said {
   const action = input.intervention.do;
-  if (!input.applied) return { sentence: { key: 'caption.no-effect', args: { action: scene.label(actionLabel(action)) } }, why: null };
+  if (!input.applied) {
+    return { sentence: { key: 'caption.no-effect', args: { action: scene.label(actionLabel(action)) } }, why: null };
+  }
   const { key, args } = actionSentence(action, scene.who(input.intervention));
   const named = 'packet' in action ? { ...args, message: nameOf(action.packet, scene) } : args;
   return { sentence: { key, args: named }, why: doneWhy(action, event, scene) };
@@ -238,11 +304,21 @@ function doneWhy(action: Intervention, event: TapeEvent, { frame }: Scene): Line
   }
   if (action.kind === 'delay') {
     const flight = event.effects.find((effect) => effect.kind === 'flight');
-    return flight ? { key: 'caption.did.delay.why', args: { by: formatDuration(action.by), arrive: formatInstant(flight.flight.arrive) } } : null;
+    return flight
+      ? {
+          key: 'caption.did.delay.why',
+          args: { by: formatDuration(action.by), arrive: formatInstant(flight.flight.arrive) },
+        }
+      : null;
   }
   if (action.kind === 'release') {
     const flight = event.effects.find((effect) => effect.kind === 'flight')?.flight;
-    return flight ? { key: 'caption.did.release.why', args: { by: formatDuration(flight.held?.for ?? 0), arrive: formatInstant(flight.arrive) } } : null;
+    return flight
+      ? {
+          key: 'caption.did.release.why',
+          args: { by: formatDuration(flight.held?.for ?? 0), arrive: formatInstant(flight.arrive) },
+        }
+      : null;
   }
   return null;
 }

@@ -4,7 +4,13 @@ import type { PacketId } from '../../workers/model/packet.ts';
 import type { NodeId } from '../../workers/model/topology.ts';
 
 /** What a reel knows of a packet from where it was sent, or from its opening. */
-export type PacketFacts = { readonly message: Json; readonly process: string; readonly from: NodeId | null; readonly to: NodeId; readonly bytes: number };
+export type PacketFacts = {
+  readonly message: Json;
+  readonly process: string;
+  readonly from: NodeId | null;
+  readonly to: NodeId;
+  readonly bytes: number;
+};
 
 const indexes = new WeakMap<Reel, ReadonlyMap<PacketId, PacketFacts>>();
 

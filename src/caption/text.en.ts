@@ -10,7 +10,8 @@ export const texts = {
   'caption.first-wrong-step': 'Go to the first wrong step',
   'caption.stopped': 'The run stopped at step {step}.',
   'caption.restart-from-there': 'Restart from there',
-  'caption.interrupted': 'You stopped computing at step {step}. The run is shown as far as it has got, and nothing of it is lost.',
+  'caption.interrupted':
+    'You stopped computing at step {step}. The run is shown as far as it has got, and nothing of it is lost.',
   'caption.resume': 'Continue',
   'caption.who.you': 'You',
   'caption.who.scenario': 'The scenario',
@@ -20,8 +21,10 @@ export const texts = {
   'caption.start.restart': '<n>{node}</n> restarts {process}, with only the state that it had saved on disk.',
   'caption.receive': '<n>{node}</n> receives {message} from <n>{from}</n>.',
   'caption.receive.self': '<n>{node}</n> receives {message} from itself.',
-  'caption.receive.why.sized': '<v>delay</v>= queueing {queueing} + transmission {transmission} ({bytes} ÷ {bandwidth}) + propagation {propagation} = <b>{delay}</b>',
-  'caption.receive.why': '<v>delay</v>= queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay}</b>',
+  'caption.receive.why.sized':
+    '<v>delay</v>= queueing {queueing} + transmission {transmission} ({bytes} ÷ {bandwidth}) + propagation {propagation} = <b>{delay}</b>',
+  'caption.receive.why':
+    '<v>delay</v>= queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay}</b>',
   'caption.timer': 'The timer “{timer}” of <n>{node}</n> expires.',
   'caption.timer.why': '<v>{timer}</v>= set at {set} + {wait} = <b>{now}</b>',
   'caption.timer.purpose': 'A timer expires: {purpose}.',

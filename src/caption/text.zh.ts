@@ -20,7 +20,8 @@ export const texts = {
   'caption.start.restart': '<n>{node}</n> 重新启动 {process}，只恢复磁盘上保存的状态。',
   'caption.receive': '<n>{node}</n> 收到 <n>{from}</n> 发来的 {message}。',
   'caption.receive.self': '<n>{node}</n> 收到自己发给自己的 {message}。',
-  'caption.receive.why.sized': '<v>时延</v>= 排队 {queueing} + 发送 {transmission}（{bytes} ÷ {bandwidth}）+ 传播 {propagation} = <b>{delay}</b>',
+  'caption.receive.why.sized':
+    '<v>时延</v>= 排队 {queueing} + 发送 {transmission}（{bytes} ÷ {bandwidth}）+ 传播 {propagation} = <b>{delay}</b>',
   'caption.receive.why': '<v>时延</v>= 排队 {queueing} + 发送 {transmission} + 传播 {propagation} = <b>{delay}</b>',
   'caption.timer': '<n>{node}</n> 的定时器 {timer} 到期。',
   'caption.timer.why': '<v>{timer}</v>= 设定于 {set} + {wait} = <b>{now}</b>',

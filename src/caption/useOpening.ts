@@ -5,17 +5,23 @@ import { chooseWeightiest, isCarried, weigh } from './choose.ts';
 
 /** The first thing to try stays for so long while a scenario plays from its opening (ms). */
 const STAY = 12_000;
-/** It gives way to what weighs so much once it could be read, in so many ms: some 25 words, and a first look at the stage. */
+/**
+ * It gives way to what weighs so much once it could be read, in so many ms: some 25 words, and a first look at the
+ * stage.
+ */
 const WEIGHTY = 65;
 const READ = 8_000;
 
 /**
- * Whether the scenario has just been opened, and nobody has done anything yet. Who pauses to read it keeps it until the next
- * step. It comes back at the very beginning. A recording shows what its maker looked at. Of two runs the first one counts.
- * Who asks for it again keeps it while it plays.
+ * Whether the scenario has just been opened, and nobody has done anything yet. Who pauses to read it keeps it until the
+ * next step. It comes back at the very beginning. A recording shows what its maker looked at. Of two runs the first one
+ * counts. Who asks for it again keeps it while it plays.
  * @param wrong Something is wrong at the playhead, which is said before anything that nobody has asked for.
  */
-export function useOpening([first, second]: readonly RunOnPage[], wrong: boolean): { readonly shown: boolean; /** Puts it away, or brings it back. */ readonly toggle: () => void } {
+export function useOpening(
+  [first, second]: readonly RunOnPage[],
+  wrong: boolean,
+): { readonly shown: boolean; /** Puts it away, or brings it back. */ readonly toggle: () => void } {
   const session = first!.session;
   const beside = second?.session ?? null;
   const [over, setOver] = useState(false);
@@ -33,7 +39,10 @@ export function useOpening([first, second]: readonly RunOnPage[], wrong: boolean
     };
     const passed = (event: number): boolean => {
       const reel = session.player.reel();
-      const weightiest = reel && event > last ? chooseWeightiest(reel, last + 1, event, isCarried(session.store.getState().info.scenario)) : null;
+      const weightiest =
+        reel && event > last
+          ? chooseWeightiest(reel, last + 1, event, isCarried(session.store.getState().info.scenario))
+          : null;
       last = event;
       return weightiest !== null && weigh(weightiest) >= WEIGHTY;
     };

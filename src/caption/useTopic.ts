@@ -20,7 +20,10 @@ const READING = 1200;
 /** A moment that matters is a sentence that somebody wants to finish. */
 const READING_MOMENT = 3000;
 
-/** Follows the playhead: every step while paused; while playing, the weightiest event of each 1.2 s, and longer where it is a moment of the run. */
+/**
+ * Follows the playhead: every step while paused; while playing, the weightiest event of each 1.2 s, and longer where it
+ * is a moment of the run.
+ */
 export function useTopic(session: Session): Topic | null {
   const [topic, setTopic] = useState<Topic | null>(() => topicAtPlayhead(session));
   useEffect(() => {
@@ -40,7 +43,8 @@ export function useTopic(session: Session): Topic | null {
       const { playhead } = session.player;
       const reel = session.player.reel();
       const carried = isCarried(session.store.getState().info.scenario);
-      const event = reel && playhead.event > spoken ? chooseWeightiest(reel, spoken + 1, playhead.event, carried) : null;
+      const event =
+        reel && playhead.event > spoken ? chooseWeightiest(reel, spoken + 1, playhead.event, carried) : null;
       if (carried && event && isRoutine(event)) {
         // The last sentence stays until there is something to say.
         timer = undefined;

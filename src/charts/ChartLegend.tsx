@@ -13,12 +13,17 @@ export function ChartLegend({ session }: { readonly session: Session }): ReactNo
   const differ = policies[0] !== policies[1];
   return (
     <div className="legend">
-      {runs.map(({ letter }, at) => <Key key={letter} letter={letter} policy={differ ? policies[at] : null} />)}
+      {runs.map(({ letter }, at) => (
+        <Key key={letter} letter={letter} policy={differ ? policies[at] : null} />
+      ))}
     </div>
   );
 }
 
-function Key({ letter, policy }: Pick<RunOnPage, 'letter'> & { readonly policy: string | null | undefined }): ReactNode {
+function Key({
+  letter,
+  policy,
+}: Pick<RunOnPage, 'letter'> & { readonly policy: string | null | undefined }): ReactNode {
   return (
     <span>
       <svg className="ig" width={30} height={12} viewBox="0 0 30 12" aria-hidden="true">

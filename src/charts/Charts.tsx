@@ -44,9 +44,25 @@ export function Charts({ session, shown = all }: { readonly session: Session; re
   const height = fills ? Math.min(TALLEST, Math.max(LOWEST, room - AROUND)) : low ? 138 : 184;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
-    <section ref={page} className="drawerpage scrolls charts" data-charts={groups.length} aria-label={text(runs.length > 1 ? 'drawer.compare' : 'drawer.charts')} tabIndex={0}>
+    <section
+      ref={page}
+      className="drawerpage scrolls charts"
+      data-charts={groups.length}
+      aria-label={text(runs.length > 1 ? 'drawer.compare' : 'drawer.charts')}
+      tabIndex={0}
+    >
       {groups.map((group) => (
-        <Figure key={group.id} group={group} height={height} looked={looked} heading={phone && ofKind(group, 'lines').some(({ chart }) => chart.warned) ? <Worst runs={runs} measures={measures} /> : null} />
+        <Figure
+          key={group.id}
+          group={group}
+          height={height}
+          looked={looked}
+          heading={
+            phone && ofKind(group, 'lines').some(({ chart }) => chart.warned) ? (
+              <Worst runs={runs} measures={measures} />
+            ) : null
+          }
+        />
       ))}
       {shown.kind === 'one' ? null : <Tracks session={session} />}
     </section>
@@ -54,15 +70,21 @@ export function Charts({ session, shown = all }: { readonly session: Session; re
 }
 
 /**
- * Where the drawer is low, drawings are. On a phone the only one fills its page, between these heights, with so much around
- * it (px); unless the phone is so low that everything scrolls, and the page is as high as its drawing.
+ * Where the drawer is low, drawings are. On a phone the only one fills its page, between these heights, with so much
+ * around it (px); unless the phone is so low that everything scrolls, and the page is as high as its drawing.
  */
 const LOW = '(min-width: 720px) and (max-width: 1359px)';
 const FILLS = '(max-width: 719px) and (min-height: 641px)';
 const [LOWEST, TALLEST] = [120, 260];
 const AROUND = 46;
 
-type FigureProps = { readonly group: Group; readonly height: number; readonly looked: NodeId | null; /** Stands in the place of the title. */ readonly heading: ReactNode };
+type FigureProps = {
+  readonly group: Group;
+  readonly height: number;
+  readonly looked: NodeId | null;
+  /** Stands in the place of the title. */
+  readonly heading: ReactNode;
+};
 
 function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
   const text = useText();
@@ -78,10 +100,20 @@ function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
         {heading ?? <span>{title}</span>}
         <Aside group={group} />
         {asTable ? null : <span className="unseen">{summary}</span>}
-        <IconButton icon="table" name={text('charts.table', { title })} size={14} aria-pressed={asTable} onClick={() => setAsTable(!asTable)} />
+        <IconButton
+          icon="table"
+          name={text('charts.table', { title })}
+          size={14}
+          aria-pressed={asTable}
+          onClick={() => setAsTable(!asTable)}
+        />
       </figcaption>
       <div ref={box} className="paper" style={{ minHeight: height }}>
-        {!inView ? null : asTable ? <FigureTable group={group} summary={summary} /> : <Drawing group={group} size={{ width, height }} looked={looked} />}
+        {!inView ? null : asTable ? (
+          <FigureTable group={group} summary={summary} />
+        ) : (
+          <Drawing group={group} size={{ width, height }} looked={looked} />
+        )}
       </div>
       <Findings group={group} />
     </figure>
@@ -96,7 +128,12 @@ function Findings({ group }: { readonly group: Group }): ReactNode {
     <div className="findings">
       {runs.map(({ letter, names, chart }) => (
         <NamesContext key={letter} value={names}>
-          {chart.findings?.map(({ key, args }, at) => <p key={key} className={at === 0 ? 'first' : undefined}>{at === 0 && letter ? `${letter} · ` : null}<Text id={key} args={args ?? {}} /></p>)}
+          {chart.findings?.map(({ key, args }, at) => (
+            <p key={key} className={at === 0 ? 'first' : undefined}>
+              {at === 0 && letter ? `${letter} · ` : null}
+              <Text id={key} args={args ?? {}} />
+            </p>
+          ))}
         </NamesContext>
       ))}
     </div>
@@ -120,15 +157,26 @@ function Drawing({ group, size, looked }: DrawingProps): ReactNode {
   }
 }
 
-/** On a phone the stage has no room for warnings: the worst stands over the lines that it is about, whose name their tab has. */
-function Worst({ runs, measures }: { readonly runs: readonly RunOnPage[]; readonly measures: readonly (Measures | null)[] }): ReactNode {
+/**
+ * On a phone the stage has no room for warnings: the worst stands over the lines that it is about, whose name their tab
+ * has.
+ */
+function Worst({
+  runs,
+  measures,
+}: {
+  readonly runs: readonly RunOnPage[];
+  readonly measures: readonly (Measures | null)[];
+}): ReactNode {
   const place = measures.findIndex((measured) => (measured?.warnings.length ?? 0) > 0);
   const worst = measures[place]?.warnings[0];
   const run = runs[place];
   if (!worst || !run) return null;
   return (
     <NamesContext value={sessionNames(run.session)}>
-      <span className="worst"><Icon name="warning" size={13} /> {run.letter} <Text id={worst.key} args={worst.args ?? {}} /></span>
+      <span className="worst">
+        <Icon name="warning" size={13} /> {run.letter} <Text id={worst.key} args={worst.args ?? {}} />
+      </span>
     </NamesContext>
   );
 }
@@ -139,12 +187,26 @@ function Aside({ group }: { readonly group: Group }): ReactNode {
   const [one, other] = ofKind(group, 'percentiles').map(({ chart }) => chart);
   if (one) {
     const isOne = !other || other.count === one.count;
-    return <em className="counts">{isOne ? countText(one, text) : text(`${one.counted}.both`, { a: formatCount(one.count), b: formatCount(other.count) })}</em>;
+    return (
+      <em className="counts">
+        {isOne
+          ? countText(one, text)
+          : text(`${one.counted}.both`, { a: formatCount(one.count), b: formatCount(other.count) })}
+      </em>
+    );
   }
-  const marks = ofKind(group, 'lines').find(({ chart }) => chart.marks?.points.some(({ refused }) => refused))?.chart.marks;
+  const marks = ofKind(group, 'lines').find(({ chart }) => chart.marks?.points.some(({ refused }) => refused))?.chart
+    .marks;
   if (marks) return <em>{text(marks.title.key, marks.title.args)}</em>;
   const capacity = ofKind(group, 'shares').some(({ chart }) => chart.bars.some((bar) => bar.capacity !== undefined));
-  return capacity ? <em><i className="capacitykey" />{text('charts.capacity')}</em> : <em />;
+  return capacity ? (
+    <em>
+      <i className="capacitykey" />
+      {text('charts.capacity')}
+    </em>
+  ) : (
+    <em />
+  );
 }
 
 function FigureTable({ group, summary }: { readonly group: Group; readonly summary: string }): ReactNode {
@@ -154,13 +216,23 @@ function FigureTable({ group, summary }: { readonly group: Group; readonly summa
     <table className="tbl wide">
       <caption>{summary}</caption>
       <thead>
-        <tr>{columns.map((column, index) => <th key={column} scope="col" className={index > 0 ? 'n' : undefined}>{column}</th>)}</tr>
+        <tr>
+          {columns.map((column, index) => (
+            <th key={column} scope="col" className={index > 0 ? 'n' : undefined}>
+              {column}
+            </th>
+          ))}
+        </tr>
       </thead>
       <tbody>
         {rows.map(({ name, cells }) => (
           <tr key={name}>
             <th scope="row">{name}</th>
-            {cells.map((cell, index) => <td key={columns[index + 1]} className="n">{cell}</td>)}
+            {cells.map((cell, index) => (
+              <td key={columns[index + 1]} className="n">
+                {cell}
+              </td>
+            ))}
           </tr>
         ))}
       </tbody>

@@ -19,9 +19,26 @@ export function Figures({ session }: { readonly session: Session }): ReactNode {
   const failed = failedPercent(measures);
   return (
     <dl className="figures">
-      <Figure long={text('charts.p99.long', { seconds: windowOf(measures) })} short={text('charts.p99')} amount={amountOf(percentileOf(measures, 99))} className="large" />
-      <Figure long={text('charts.median')} short={text('charts.median')} amount={amountOf(percentileOf(measures, 50))} className="small" />
-      {failed > 0 ? <Figure long={text('charts.failed')} short={text('charts.failed')} amount={{ number: `${formatNumber(failed, 2)}%`, unit: '' }} className="small failed" /> : null}
+      <Figure
+        long={text('charts.p99.long', { seconds: windowOf(measures) })}
+        short={text('charts.p99')}
+        amount={amountOf(percentileOf(measures, 99))}
+        className="large"
+      />
+      <Figure
+        long={text('charts.median')}
+        short={text('charts.median')}
+        amount={amountOf(percentileOf(measures, 50))}
+        className="small"
+      />
+      {failed > 0 ? (
+        <Figure
+          long={text('charts.failed')}
+          short={text('charts.failed')}
+          amount={{ number: `${formatNumber(failed, 2)}%`, unit: '' }}
+          className="small failed"
+        />
+      ) : null}
     </dl>
   );
 }
@@ -30,7 +47,12 @@ function amountOf(time: number | null): Amount | null {
   return time === null ? null : latency(time);
 }
 
-type FigureProps = { readonly long: string; readonly short: string; readonly amount: Amount | null; readonly className: string };
+type FigureProps = {
+  readonly long: string;
+  readonly short: string;
+  readonly amount: Amount | null;
+  readonly className: string;
+};
 
 function Figure({ long, short, amount, className }: FigureProps): ReactNode {
   return (

@@ -11,7 +11,10 @@ const TWO_LINES = 22;
 /** In one line they stand so far apart (px). */
 const ASIDE = 48;
 
-/** Which part each node got, beside what it could carry: A's bars are outlines, B's, or those of the only run, are filled. */
+/**
+ * Which part each node got, beside what it could carry: A's bars are outlines, B's, or those of the only run, are
+ * filled.
+ */
 export function SharesChart({ group, size }: { readonly group: Group; readonly size: Size }): ReactNode {
   const text = useText();
   const runs = ofKind(group, 'shares');
@@ -24,11 +27,35 @@ export function SharesChart({ group, size }: { readonly group: Group; readonly s
   const row = Math.max(LINE, Math.min(42.5, (size.height - 10) / Math.max(1, shown.length + Math.sign(hidden))));
   const isTight = runs.length > 1 && row < TWO_LINES;
   const left = Math.max(26, ...nodes.map((node) => widthOf(nameOf(runs, node)) + 8)) + 4;
-  const x = valueScale(Math.max(0, ...bars.flatMap(({ part, capacity = 0 }) => [part, capacity])), 'part', [left, size.width - (isTight ? 116 : 62)]);
+  const x = valueScale(Math.max(0, ...bars.flatMap(({ part, capacity = 0 }) => [part, capacity])), 'part', [
+    left,
+    size.width - (isTight ? 116 : 62),
+  ]);
   return (
-    <svg className="chart" viewBox={`0 0 ${size.width} ${size.height}`} width={size.width} height={size.height} aria-hidden="true">
-      {shown.map((node, index) => <Row key={node} runs={runs} node={node} top={6 + index * row} height={row} isTight={isTight} x={x} end={size.width - 12} />)}
-      {hidden > 0 ? <text className="tick start" x={4} y={size.height - 5}>{text('charts.more-in-table', { count: hidden })}</text> : null}
+    <svg
+      className="chart"
+      viewBox={`0 0 ${size.width} ${size.height}`}
+      width={size.width}
+      height={size.height}
+      aria-hidden="true"
+    >
+      {shown.map((node, index) => (
+        <Row
+          key={node}
+          runs={runs}
+          node={node}
+          top={6 + index * row}
+          height={row}
+          isTight={isTight}
+          x={x}
+          end={size.width - 12}
+        />
+      ))}
+      {hidden > 0 ? (
+        <text className="tick start" x={4} y={size.height - 5}>
+          {text('charts.more-in-table', { count: hidden })}
+        </text>
+      ) : null}
     </svg>
   );
 }
@@ -58,7 +85,9 @@ function Row({ runs, node, top, height, isTight, x, end }: RowProps): ReactNode 
   };
   return (
     <g onPointerEnter={() => light(node)} onPointerLeave={() => light(null)}>
-      <text className="rowname" x={4} y={middle + 4}>{nameOf(runs, node)}</text>
+      <text className="rowname" x={4} y={middle + 4}>
+        {nameOf(runs, node)}
+      </text>
       {runs.map(({ letter, chart }, index) => {
         const { part = 0, capacity } = chart.bars.find((bar) => bar.node === node) ?? {};
         const center = first + pitch * (index + 0.5);
@@ -66,18 +95,39 @@ function Row({ runs, node, top, height, isTight, x, end }: RowProps): ReactNode 
         return (
           <g key={letter}>
             {letter === 'A' ? (
-              <rect className="ba" x={x(0) + 0.6} y={center - thick / 2 + 0.6} width={Math.max(0, width - 1.2)} height={thick - 1.2} rx={2} />
+              <rect
+                className="ba"
+                x={x(0) + 0.6}
+                y={center - thick / 2 + 0.6}
+                width={Math.max(0, width - 1.2)}
+                height={thick - 1.2}
+                rx={2}
+              />
             ) : (
               <rect className="bb" x={x(0)} y={center - thick / 2} width={width} height={thick} rx={2} />
             )}
-            <text className="tick end" x={isTight ? end - (runs.length - 1 - index) * ASIDE : end} y={(isTight ? middle : center) + 4}>{withLetter(letter, formatAmount(part, 'part'))}</text>
-            {capacity !== undefined && capacities.size > 1 ? <path className="capacity" d={`M${x(capacity)} ${center - pitch / 2}v${pitch}`} /> : null}
+            <text
+              className="tick end"
+              x={isTight ? end - (runs.length - 1 - index) * ASIDE : end}
+              y={(isTight ? middle : center) + 4}
+            >
+              {withLetter(letter, formatAmount(part, 'part'))}
+            </text>
+            {capacity !== undefined && capacities.size > 1 ? (
+              <path className="capacity" d={`M${x(capacity)} ${center - pitch / 2}v${pitch}`} />
+            ) : null}
           </g>
         );
       })}
-      {[...capacities].filter((capacity) => capacity !== undefined && capacities.size === 1).map((capacity) => (
-        <path key="capacity" className="capacity" d={`M${x(capacity!)} ${middle - (pitch * runs.length) / 2 - over}v${pitch * runs.length + 2 * over}`} />
-      ))}
+      {[...capacities]
+        .filter((capacity) => capacity !== undefined && capacities.size === 1)
+        .map((capacity) => (
+          <path
+            key="capacity"
+            className="capacity"
+            d={`M${x(capacity!)} ${middle - (pitch * runs.length) / 2 - over}v${pitch * runs.length + 2 * over}`}
+          />
+        ))}
     </g>
   );
 }

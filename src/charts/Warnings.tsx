@@ -6,7 +6,10 @@ import { Icon } from '../kit/icons.tsx';
 import type { Session } from '../simulation/types.ts';
 import { useMeasures } from './measures.ts';
 
-/** What most deserves a look in this run now, as a chip that leads to its node. The run's name stands close by: there is room for one. */
+/**
+ * What most deserves a look in this run now, as a chip that leads to its node. The run's name stands close by: there is
+ * room for one.
+ */
 export function Warnings({ session }: { readonly session: Session }): ReactNode {
   const measures = useMeasures(session);
   const worst = measures?.warnings[0];
@@ -15,9 +18,15 @@ export function Warnings({ session }: { readonly session: Session }): ReactNode 
   const { node } = args;
   return (
     <NamesContext value={sessionNames(session)}>
-      <button type="button" className="chip warn" onClick={typeof node === 'string' ? () => session.select({ kind: 'node', id: node }) : undefined}>
+      <button
+        type="button"
+        className="chip warn"
+        onClick={typeof node === 'string' ? () => session.select({ kind: 'node', id: node }) : undefined}
+      >
         <Icon name="warning" size={13} />
-        <span><Text id={key} args={args} /></span>
+        <span>
+          <Text id={key} args={args} />
+        </span>
       </button>
     </NamesContext>
   );

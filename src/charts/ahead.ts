@@ -1,4 +1,7 @@
-/** What a run measures at the end of the stretch on the page: what is past there holds all that is drawn, and the future of the playhead. */
+/**
+ * What a run measures at the end of the stretch on the page: what is past there holds all that is drawn, and the future
+ * of the playhead.
+ */
 import { useSyncExternalStore } from 'react';
 import type { Measures } from '../../workers/contract.ts';
 import type { Session } from '../simulation/types.ts';

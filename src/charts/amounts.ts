@@ -4,14 +4,19 @@ import { formatCount, formatInstant, formatNumber } from '../i18n/format.ts';
 
 // Numbers and units are written the same way in both languages.
 
-const units: readonly (readonly [unit: string, size: Nanoseconds])[] = [['s', 1e9], ['ms', 1e6], ['µs', 1e3], ['ns', 1]];
+const units: readonly (readonly [unit: string, size: Nanoseconds])[] = [
+  ['s', 1e9],
+  ['ms', 1e6],
+  ['µs', 1e3],
+  ['ns', 1],
+];
 
 /** A number and its unit apart, so that they can be drawn in two sizes. */
 export type Amount = { readonly number: string; readonly unit: string };
 
 /**
- * A span of time with three digits, all of which mean something (percentiles are right to within 1 %), and always three: a
- * number that loses its last digit when it is 0 moves while it is read.
+ * A span of time with three digits, all of which mean something (percentiles are right to within 1 %), and always
+ * three: a number that loses its last digit when it is 0 moves while it is read.
  */
 export function latency(time: Nanoseconds): Amount {
   // What would be rounded to 1000 ms is 1.00 s.

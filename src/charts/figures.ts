@@ -5,7 +5,9 @@ import type { Nanoseconds } from '../../workers/model/time.ts';
 
 /** The chart that counts the last seconds only: of all, what is set while it plays would hardly be seen. */
 function lately(measures: Measures | null): Extract<Chart, { readonly kind: 'percentiles' }> | null {
-  for (const chart of measures?.charts ?? []) if (chart.kind === 'percentiles' && chart.seconds !== undefined) return chart;
+  for (const chart of measures?.charts ?? []) {
+    if (chart.kind === 'percentiles' && chart.seconds !== undefined) return chart;
+  }
   return null;
 }
 

@@ -13,7 +13,11 @@ export type ChartKind = Chart['kind'];
 export type ChartOf<Kind extends ChartKind> = Extract<Chart, { readonly kind: Kind }>;
 
 /** A chart, and the run of which it is. */
-export type RunChart<Kind extends ChartKind = ChartKind> = { readonly letter: Letter; readonly names: Names; readonly chart: ChartOf<Kind> };
+export type RunChart<Kind extends ChartKind = ChartKind> = {
+  readonly letter: Letter;
+  readonly names: Names;
+  readonly chart: ChartOf<Kind>;
+};
 
 /** A drawing: a chart of each run, all of one kind. */
 export type Group = {
@@ -29,13 +33,17 @@ export type Group = {
 export function groupsOf(runs: readonly RunOnPage[], measures: readonly (Measures | null)[]): readonly Group[] {
   const known = runs.flatMap(({ session, letter }, index) => {
     const measured = measures[index];
-    return measured ? [{ letter, names: sessionNames(session), horizon: session.store.getState().info.scenario.horizon, measured }] : [];
+    return measured
+      ? [{ letter, names: sessionNames(session), horizon: session.store.getState().info.scenario.horizon, measured }]
+      : [];
   });
   const now = Math.max(0, ...known.map(({ measured }) => measured.time));
   const horizon = Math.max(0, ...known.map((each) => each.horizon));
   const ids = [...new Set(known.flatMap(({ measured }) => measured.charts.map(({ id }) => id)))];
   return ids.map((id) => {
-    const of = known.flatMap(({ letter, names, measured }) => measured.charts.filter((chart) => chart.id === id).map((chart) => ({ letter, names, chart })));
+    const of = known.flatMap(({ letter, names, measured }) =>
+      measured.charts.filter((chart) => chart.id === id).map((chart) => ({ letter, names, chart })),
+    );
     return { id, title: of[0]!.chart.title, now, horizon, of };
   });
 }

@@ -8,13 +8,20 @@ function line(name: string, ...values: readonly number[]): Line {
 }
 
 function run(letter: Letter, ...lines: readonly Line[]): RunChart<'lines'> {
-  return { letter, names: plainNames, chart: { kind: 'lines', id: 'waiting', title: { key: 'title' }, unit: 'count', lines } };
+  return {
+    letter,
+    names: plainNames,
+    chart: { kind: 'lines', id: 'waiting', title: { key: 'title' }, unit: 'count', lines },
+  };
 }
 
-const four = (most: number): readonly Line[] => ['s1', 's2', 's3', 's4'].map((name, index) => line(name, 0, (most * (index + 1)) / 4, 0));
+const four = (most: number): readonly Line[] =>
+  ['s1', 's2', 's3', 's4'].map((name, index) => line(name, 0, (most * (index + 1)) / 4, 0));
 
 function told(runs: readonly RunChart<'lines'>[], looked: string | null = null): readonly string[] {
-  return drawnLines(runs, looked).flatMap(({ letter, line: { name }, isHeavy, label }) => (label === null ? [] : [`${letter ?? ''} ${name} ${isHeavy ? 'heavy' : 'thin'} ${label}`]));
+  return drawnLines(runs, looked).flatMap(({ letter, line: { name }, isHeavy, label }) =>
+    label === null ? [] : [`${letter ?? ''} ${name} ${isHeavy ? 'heavy' : 'thin'} ${label}`],
+  );
 }
 
 describe('of many lines', () => {
@@ -45,10 +52,32 @@ test('no line is the highest of none', () => {
 });
 
 test('a value holds until the next one', () => {
-  const steps: Line = { name: 's1', points: [[10, 1], [20, 3]] };
+  const steps: Line = {
+    name: 's1',
+    points: [
+      [10, 1],
+      [20, 3],
+    ],
+  };
   expect([5, 10, 19, 20, 99].map((time) => valueAt(steps, time))).toEqual([null, 1, 1, 3, 3]);
 });
 
 test('a line in a period begins with the value that held when the period began', () => {
-  expect(within({ name: 's1', points: [[1, 2], [5, 3], [9, 4]] }, 3, 7).points).toEqual([[3, 2], [5, 3]]);
+  expect(
+    within(
+      {
+        name: 's1',
+        points: [
+          [1, 2],
+          [5, 3],
+          [9, 4],
+        ],
+      },
+      3,
+      7,
+    ).points,
+  ).toEqual([
+    [3, 2],
+    [5, 3],
+  ]);
 });

@@ -1,9 +1,21 @@
 /** What a run measures at the playhead: asked for while somebody looks, and not more often than can be read. */
 import { useEffect, useReducer, useSyncExternalStore } from 'react';
-import type { BranchId, BranchInfo, MeasuredAt, Measures, Reel, RunId, RunInfo, Simulator } from '../../workers/contract.ts';
+import type {
+  BranchId,
+  BranchInfo,
+  MeasuredAt,
+  Measures,
+  Reel,
+  RunId,
+  RunInfo,
+  Simulator,
+} from '../../workers/contract.ts';
 import type { Playhead, Session } from '../simulation/types.ts';
 
-/** At most so often (ms) while the run plays, and while the playhead is moved by hand. The first of several steps is measured at once. */
+/**
+ * At most so often (ms) while the run plays, and while the playhead is moved by hand. The first of several steps is
+ * measured at once.
+ */
 const INTERVAL_PLAYING = 200;
 const INTERVAL_STEPPING = 50;
 
@@ -17,9 +29,18 @@ export interface MeasuresStore {
 /** What has to be known of a run to measure it. */
 export type Measurable = {
   readonly simulator: Pick<Simulator, 'measure'>;
-  readonly player: { readonly playhead: Playhead; reel(): Pick<Reel, 'run' | 'branch'> | null; onFrame(draw: () => void): () => void };
+  readonly player: {
+    readonly playhead: Playhead;
+    reel(): Pick<Reel, 'run' | 'branch'> | null;
+    onFrame(draw: () => void): () => void;
+  };
   readonly store: {
-    getState(): { readonly info: Pick<RunInfo, 'run'>; readonly branches: readonly Pick<BranchInfo, 'branch'>[]; readonly playing: boolean; readonly stoppedAt: number | null };
+    getState(): {
+      readonly info: Pick<RunInfo, 'run'>;
+      readonly branches: readonly Pick<BranchInfo, 'branch'>[];
+      readonly playing: boolean;
+      readonly stoppedAt: number | null;
+    };
   };
 };
 
@@ -63,7 +84,14 @@ class RunMeasures implements MeasuresStore {
   private place(): Place | null {
     const reel = this.session.player.reel();
     const { info, branches, stoppedAt } = this.session.store.getState();
-    if (!reel || stoppedAt !== null || reel.run !== info.run || !branches.some(({ branch }) => branch === reel.branch)) return null;
+    if (
+      !reel ||
+      stoppedAt !== null ||
+      reel.run !== info.run ||
+      !branches.some(({ branch }) => branch === reel.branch)
+    ) {
+      return null;
+    }
     return { run: reel.run, branch: reel.branch, event: this.eventNow() };
   }
 
@@ -88,7 +116,9 @@ class RunMeasures implements MeasuresStore {
     this.askedAt = performance.now();
     this.answers++;
     // That the worker died is told elsewhere.
-    const answer = await this.session.simulator.measure(place.run, place.branch, place.event, this.where).catch(() => null);
+    const answer = await this.session.simulator
+      .measure(place.run, place.branch, place.event, this.where)
+      .catch(() => null);
     this.answers--;
     if (answer && this.asked === place) {
       this.measures = answer;
@@ -124,7 +154,10 @@ export function useMeasures(session: Session): Measures | null {
   return useSyncExternalStore(subscribe, current);
 }
 
-/** What is known of two runs comes one after the other: so long (ms) the second is waited for, so that both are drawn once. */
+/**
+ * What is known of two runs comes one after the other: so long (ms) the second is waited for, so that both are drawn
+ * once.
+ */
 const TOGETHER = 40;
 
 /** The same for the runs that stand side by side, at most two. */

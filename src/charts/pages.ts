@@ -2,7 +2,10 @@
 import type { RunInfo } from '../../workers/contract.ts';
 
 /** Which charts are wanted: all, one by its id, or those without a tab of their own. */
-export type Shown = { readonly kind: 'all' } | { readonly kind: 'one'; readonly id: string } | { readonly kind: 'others' };
+export type Shown =
+  | { readonly kind: 'all' }
+  | { readonly kind: 'one'; readonly id: string }
+  | { readonly kind: 'others' };
 
 export function isShown(id: string, shown: Shown, { chartTabs = [] }: Pick<RunInfo, 'chartTabs'>): boolean {
   if (shown.kind === 'one') return id === shown.id;

@@ -14,7 +14,8 @@ test('the first moments of a run are shown on a sixtieth of it', () => {
 
 test('an axis holds what is shown, and only grows with it', () => {
   const value = fc.double({ min: 0, max: 1e12, noNaN: true });
-  const ends = (highest: number): readonly number[] => [timeScale(highest, SECOND, [0, 1]), valueScale(highest, 'count', [0, 1])].map((scale) => scale.domain()[1]!);
+  const ends = (highest: number): readonly number[] =>
+    [timeScale(highest, SECOND, [0, 1]), valueScale(highest, 'count', [0, 1])].map((scale) => scale.domain()[1]!);
   fc.assert(
     fc.property(value, value, (a, b) => {
       const [less, more] = [Math.min(a, b), Math.max(a, b)];

@@ -26,20 +26,29 @@ export function timeScale(now: Nanoseconds, horizon: Nanoseconds, [left, right]:
 }
 
 /** An axis that holds all these periods, with a margin on both sides for the labels of their first and last marks. */
-export function periodScale(periods: readonly { readonly from: Nanoseconds; readonly until: Nanoseconds }[], range: readonly [number, number]): Scale {
+export function periodScale(
+  periods: readonly { readonly from: Nanoseconds; readonly until: Nanoseconds }[],
+  range: readonly [number, number],
+): Scale {
   const start = Math.min(...periods.map(({ from }) => from));
   const length = roundUp(Math.max(1, ...periods.map(({ until }) => until - start)), linearEnds);
   return scaleLinear([Math.max(0, start - length / 8), start + length + length / 8], range);
 }
 
-/** From 0 to the highest; a whole is never more than 1, and of things there are at least five. The range may be upwards or to the right. */
+/**
+ * From 0 to the highest; a whole is never more than 1, and of things there are at least five. The range may be upwards
+ * or to the right.
+ */
 export function valueScale(highest: number, unit: ChartUnit, range: readonly [number, number]): Scale {
   const least = { count: 5, rate: 5, part: 0.1, time: 1_000_000 }[unit];
   const end = roundUp(Math.max(highest, least), linearEnds);
   return scaleLinear([0, unit === 'part' ? Math.min(1, end) : end], range);
 }
 
-/** Powers of ten, from the one below the lowest; at least two of them, so that a factor of ten has the same length from run to run. */
+/**
+ * Powers of ten, from the one below the lowest; at least two of them, so that a factor of ten has the same length from
+ * run to run.
+ */
 export function logScale(lowest: number, highest: number, [bottom, top]: readonly [number, number]): Scale {
   const from = 10 ** Math.floor(Math.log10(lowest * (1 + 1e-9)));
   return scaleLog([from, Math.max(100 * from, roundUp(highest, latencyEnds))], [bottom, top]);
@@ -56,7 +65,10 @@ export function percentScale([left, right]: readonly [number, number]): (percent
   return (percent) => scale(100 - percent);
 }
 
-/** Moves labels apart that would lie on one another, as little as can be; they keep their order. @returns where each goes. */
+/**
+ * Moves labels apart that would lie on one another, as little as can be; they keep their order.
+ * @returns where each goes.
+ */
 export function apart(places: readonly number[], distance: number, end: number): readonly number[] {
   const order = places.map((_place, index) => index).sort((a, b) => places[a]! - places[b]!);
   const moved = [...places];

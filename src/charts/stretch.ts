@@ -1,4 +1,7 @@
-/** Which stretch of time is on the page. It is the same for the same playhead, whichever way one got there, and moves in quarters. */
+/**
+ * Which stretch of time is on the page. It is the same for the same playhead, whichever way one got there, and moves in
+ * quarters.
+ */
 import { useCallback, useSyncExternalStore } from 'react';
 import type { Nanoseconds } from '../../workers/model/time.ts';
 import type { Session } from '../simulation/types.ts';

@@ -18,36 +18,87 @@ const title = { key: 'title' };
 const shares: RunChart = {
   letter: null,
   names: plainNames,
-  chart: { kind: 'shares', id: 'shares', title, count: 100, bars: [{ node: 's1', part: 0.25, capacity: 0.41 }, { node: 's2', part: 0.75 }] },
+  chart: {
+    kind: 'shares',
+    id: 'shares',
+    title,
+    count: 100,
+    bars: [
+      { node: 's1', part: 0.25, capacity: 0.41 },
+      { node: 's2', part: 0.75 },
+    ],
+  },
 };
 const percentiles = (letter: 'A' | 'B', median: number): RunChart => ({
   letter,
   names: plainNames,
-  chart: { kind: 'percentiles', id: 'latency', title, unit: 'time', count: 548, counted: 'things', points: [{ percent: 50, value: median }, { percent: 99, value: 1.27 * SECOND }] },
+  chart: {
+    kind: 'percentiles',
+    id: 'latency',
+    title,
+    unit: 'time',
+    count: 548,
+    counted: 'things',
+    points: [
+      { percent: 50, value: median },
+      { percent: 99, value: 1.27 * SECOND },
+    ],
+  },
 });
 const lines: RunChart = {
   letter: 'A',
   names: plainNames,
-  chart: { kind: 'lines', id: 'waiting', title, unit: 'count', lines: [{ name: 's1', points: [[0, 0], [SECOND, 4], [1.5 * SECOND, 2]] }, { name: 's2', points: [] }] },
+  chart: {
+    kind: 'lines',
+    id: 'waiting',
+    title,
+    unit: 'count',
+    lines: [
+      {
+        name: 's1',
+        points: [
+          [0, 0],
+          [SECOND, 4],
+          [1.5 * SECOND, 2],
+        ],
+      },
+      { name: 's2', points: [] },
+    ],
+  },
 };
 
 describe('a table holds all that a drawing shows', () => {
   test('shares beside capacities', () => {
     expect(tableOf(group(shares), text)).toEqual({
       columns: ['charts.column.node', 'charts.column.share', 'charts.capacity'],
-      rows: [{ name: 's1', cells: ['25%', '41%'] }, { name: 's2', cells: ['75%', '–'] }],
+      rows: [
+        { name: 's1', cells: ['25%', '41%'] },
+        { name: 's2', cells: ['75%', '–'] },
+      ],
     });
   });
 
   test('percentiles of two runs', () => {
     const table = tableOf(group(percentiles('A', 59_000_000), percentiles('B', 33_000_000)), text);
     expect(table.columns).toEqual(['charts.column.percentile', 'A charts.column.most', 'B charts.column.most']);
-    expect(table.rows).toEqual([{ name: 'p50', cells: ['59.0 ms', '33.0 ms'] }, { name: 'p99', cells: ['1.27 s', '1.27 s'] }]);
+    expect(table.rows).toEqual([
+      { name: 'p50', cells: ['59.0 ms', '33.0 ms'] },
+      { name: 'p99', cells: ['1.27 s', '1.27 s'] },
+    ]);
   });
 
   test('lines at the ticks of their axis, now, and at their highest', () => {
     const table = tableOf(group(lines), text);
-    expect(table.columns).toEqual(['charts.column.line', '0 s', '0.5 s', '1 s', '1.5 s', '2 s', 'charts.column.now', 'charts.column.most']);
+    expect(table.columns).toEqual([
+      'charts.column.line',
+      '0 s',
+      '0.5 s',
+      '1 s',
+      '1.5 s',
+      '2 s',
+      'charts.column.now',
+      'charts.column.most',
+    ]);
     expect(table.rows).toEqual([
       { name: 'A s1', cells: ['0', '0', '4', '2', '2', '2', '4'] },
       { name: 'A s2', cells: ['–', '–', '–', '–', '–', '–', '–'] },
@@ -67,7 +118,11 @@ describe('a summary', () => {
   });
 
   test('is empty where nothing has been measured', () => {
-    const none: RunChart = { letter: null, names: plainNames, chart: { kind: 'percentiles', id: 'latency', title, unit: 'time', count: 0, counted: 'things', points: [] } };
+    const none: RunChart = {
+      letter: null,
+      names: plainNames,
+      chart: { kind: 'percentiles', id: 'latency', title, unit: 'time', count: 0, counted: 'things', points: [] },
+    };
     expect(summaryOf(group(none), text)).toBe('');
   });
 });
@@ -85,7 +140,12 @@ describe('amounts', () => {
   });
 
   test('are in the unit of their chart', () => {
-    expect([formatAmount(0, 'time'), formatAmount(35.26, 'rate'), formatAmount(0.254, 'part'), formatAmount(1284, 'count')]).toEqual(['0', '35.3/s', '25%', '1,284']);
+    expect([
+      formatAmount(0, 'time'),
+      formatAmount(35.26, 'rate'),
+      formatAmount(0.254, 'part'),
+      formatAmount(1284, 'count'),
+    ]).toEqual(['0', '35.3/s', '25%', '1,284']);
   });
 
   test('on one axis are in one unit', () => {

@@ -8,7 +8,10 @@ import { highest, topLine, valueAt } from './lines.ts';
 import { timeScale } from './scales.ts';
 
 /** The first cell of each row names it. */
-export type Table = { readonly columns: readonly string[]; readonly rows: readonly { readonly name: string; readonly cells: readonly string[] }[] };
+export type Table = {
+  readonly columns: readonly string[];
+  readonly rows: readonly { readonly name: string; readonly cells: readonly string[] }[];
+};
 
 /** What is not known, in a table. */
 const NOTHING = '–';
@@ -18,7 +21,11 @@ export function summaryOf(group: Group, text: Translate): string {
   const sentences = group.of.flatMap((run) => {
     const said = sentenceOf(run, group, text);
     if (!said) return [];
-    return [run.letter === null ? text(said.key, said.args) : text('charts.summary.run', { run: run.letter, sentence: text(said.key, said.args) })];
+    return [
+      run.letter === null
+        ? text(said.key, said.args)
+        : text('charts.summary.run', { run: run.letter, sentence: text(said.key, said.args) }),
+    ];
   });
   const [one, other] = sentences;
   return other === undefined ? (one ?? '') : text('charts.summary.both', { one: one!, other });
@@ -29,12 +36,20 @@ export function countText({ count, counted }: ChartOf<'percentiles'>, text: Tran
   return text(counted, { count, shown: formatCount(count) });
 }
 
-function sentenceOf({ chart, names }: RunChart, { now }: Group, text: Translate): { readonly key: string; readonly args: NoteArgs } | null {
+function sentenceOf(
+  { chart, names }: RunChart,
+  { now }: Group,
+  text: Translate,
+): { readonly key: string; readonly args: NoteArgs } | null {
   switch (chart.kind) {
     case 'lines': {
       const top = topLine(chart.lines);
       if (!top || top.points.length === 0) return null;
-      const args = { top: lineName(top, names, text), now: formatAmount(valueAt(top, now) ?? 0, chart.unit), most: formatAmount(highest(top), chart.unit) };
+      const args = {
+        top: lineName(top, names, text),
+        now: formatAmount(valueAt(top, now) ?? 0, chart.unit),
+        most: formatAmount(highest(top), chart.unit),
+      };
       return { key: 'charts.summary.lines', args };
     }
     case 'percentiles': {
@@ -43,25 +58,42 @@ function sentenceOf({ chart, names }: RunChart, { now }: Group, text: Translate)
         return point ? formatAmount(point.value, chart.unit) : null;
       };
       const [median, p99] = [at(50), at(99)];
-      return median === null || p99 === null ? null : { key: 'charts.summary.percentiles', args: { counted: countText(chart, text), median, p99 } };
+      return median === null || p99 === null
+        ? null
+        : { key: 'charts.summary.percentiles', args: { counted: countText(chart, text), median, p99 } };
     }
     case 'readers': {
       const most = farthestBehind(chart);
       return most && { key: 'charts.summary.readers', args: { ...most, count: formatCount(most.count) } };
     }
     case 'shares': {
-      const top = chart.bars.reduce<(typeof chart.bars)[number] | null>((most, bar) => (most === null || bar.part > most.part ? bar : most), null);
+      const top = chart.bars.reduce<(typeof chart.bars)[number] | null>(
+        (most, bar) => (most === null || bar.part > most.part ? bar : most),
+        null,
+      );
       if (!top || chart.count === 0) return null;
       const args = { top: names.node(top.node), part: formatAmount(top.part, 'part') };
-      return top.capacity === undefined ? { key: 'charts.summary.shares', args } : { key: 'charts.summary.shares.capacity', args: { ...args, capacity: formatAmount(top.capacity, 'part') } };
+      return top.capacity === undefined
+        ? { key: 'charts.summary.shares', args }
+        : { key: 'charts.summary.shares.capacity', args: { ...args, capacity: formatAmount(top.capacity, 'part') } };
     }
   }
 }
 
 /** Who has left most unread, and where. */
-function farthestBehind({ readers, logs }: ChartOf<'readers'>): { readonly reader: string; readonly log: string; readonly count: number } | null {
-  const behind = logs.flatMap(({ name, end, read }) => read.flatMap((at, place) => (at === null ? [] : [{ reader: readers[place]!, log: name, count: Math.max(0, end - at) }])));
-  return behind.reduce<(typeof behind)[number] | null>((most, each) => (most === null || each.count > most.count ? each : most), null);
+function farthestBehind({
+  readers,
+  logs,
+}: ChartOf<'readers'>): { readonly reader: string; readonly log: string; readonly count: number } | null {
+  const behind = logs.flatMap(({ name, end, read }) =>
+    read.flatMap((at, place) =>
+      at === null ? [] : [{ reader: readers[place]!, log: name, count: Math.max(0, end - at) }],
+    ),
+  );
+  return behind.reduce<(typeof behind)[number] | null>(
+    (most, each) => (most === null || each.count > most.count ? each : most),
+    null,
+  );
 }
 
 /** All that a drawing shows, in cells. */
@@ -89,16 +121,23 @@ function linesTable(group: Group, text: Translate): Table {
       const cells = [...ticks, group.now].map((time) => valueAt(line, time));
       return {
         name: withLetter(letter, lineName(line, names, text)),
-        cells: [...cells, line.points.length === 0 ? null : highest(line)].map((value) => (value === null ? NOTHING : formatAmount(value, chart.unit))),
+        cells: [...cells, line.points.length === 0 ? null : highest(line)].map((value) =>
+          value === null ? NOTHING : formatAmount(value, chart.unit),
+        ),
       };
     }),
   );
   const times = ticks.map((tick) => formatTick(tick, scale.domain()[1]!));
-  return { columns: [text('charts.column.line'), ...times, text('charts.column.now'), text('charts.column.most')], rows };
+  return {
+    columns: [text('charts.column.line'), ...times, text('charts.column.now'), text('charts.column.most')],
+    rows,
+  };
 }
 
 function percentilesTable(runs: readonly RunChart<'percentiles'>[], text: Translate): Table {
-  const percents = [...new Set(runs.flatMap(({ chart }) => chart.points.map(({ percent }) => percent)))].sort((a, b) => a - b);
+  const percents = [...new Set(runs.flatMap(({ chart }) => chart.points.map(({ percent }) => percent)))].sort(
+    (a, b) => a - b,
+  );
   const rows = percents.map((percent) => ({
     name: `p${percent}`,
     cells: runs.map(({ chart }) => {
@@ -106,7 +145,13 @@ function percentilesTable(runs: readonly RunChart<'percentiles'>[], text: Transl
       return point ? formatAmount(point.value, chart.unit) : NOTHING;
     }),
   }));
-  return { columns: [text('charts.column.percentile'), ...runs.map(({ letter }) => withLetter(letter, text('charts.column.most')))], rows };
+  return {
+    columns: [
+      text('charts.column.percentile'),
+      ...runs.map(({ letter }) => withLetter(letter, text('charts.column.most'))),
+    ],
+    rows,
+  };
 }
 
 function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): Table {
@@ -118,7 +163,8 @@ function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): Tabl
       return [bar?.part, bar?.capacity].map((part) => (part === undefined ? NOTHING : formatAmount(part, 'part')));
     }),
   }));
-  const columns = (letter: Letter): readonly string[] => ['charts.column.share', 'charts.capacity'].map((key) => withLetter(letter, text(key)));
+  const columns = (letter: Letter): readonly string[] =>
+    ['charts.column.share', 'charts.capacity'].map((key) => withLetter(letter, text(key)));
   return { columns: [text('charts.column.node'), ...runs.flatMap(({ letter }) => columns(letter))], rows };
 }
 
@@ -128,8 +174,14 @@ function readersTable(runs: readonly RunChart<'readers'>[], text: Translate): Ta
   const rows = runs.flatMap(({ letter, chart }) =>
     chart.logs.map(({ name, start, end, read }) => {
       const at = readers.map((reader) => read[chart.readers.indexOf(reader)] ?? null);
-      return { name: withLetter(letter, name), cells: [start, end, ...at].map((offset) => (offset === null ? NOTHING : formatCount(offset))) };
+      return {
+        name: withLetter(letter, name),
+        cells: [start, end, ...at].map((offset) => (offset === null ? NOTHING : formatCount(offset))),
+      };
     }),
   );
-  return { columns: [text('charts.column.log'), text('charts.column.begins'), text('charts.column.ends'), ...readers], rows };
+  return {
+    columns: [text('charts.column.log'), text('charts.column.begins'), text('charts.column.ends'), ...readers],
+    rows,
+  };
 }

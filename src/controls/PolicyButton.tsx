@@ -13,7 +13,10 @@ import './controls.css';
 
 type Props = { readonly session: Session };
 
-/** The name of the policy that holds at the playhead; it opens the list of the others. Nothing where the scenario has none. */
+/**
+ * The name of the policy that holds at the playhead; it opens the list of the others. Nothing where the scenario has
+ * none.
+ */
 export function PolicyButton({ session }: Props): ReactNode {
   const { scenario } = useStore(session.store, ({ info }) => info);
   const policy = usePolicy(session);
@@ -24,7 +27,12 @@ export function PolicyButton({ session }: Props): ReactNode {
   return <ChoiceButton control={control} settings={settings} aside={aside} choose={choose} />;
 }
 
-type ChoiceProps = { readonly control: Control; readonly settings: JsonObject; readonly aside: readonly Control[]; readonly choose: (value: string) => void };
+type ChoiceProps = {
+  readonly control: Control;
+  readonly settings: JsonObject;
+  readonly aside: readonly Control[];
+  readonly choose: (value: string) => void;
+};
 
 /** A choice with many values, in groups, each with a line on it. */
 export function ChoiceButton({ control, settings, aside, choose }: ChoiceProps): ReactNode {
@@ -47,10 +55,16 @@ export function ChoiceButton({ control, settings, aside, choose }: ChoiceProps):
         }}
       >
         <span className="t">{name}</span>
-        {aside.map(({ setting }) => <small key={setting}>{text(`setting.${setting}.beside`, { value: JSON.stringify(settings[setting] ?? null) })}</small>)}
+        {aside.map(({ setting }) => (
+          <small key={setting}>
+            {text(`setting.${setting}.beside`, { value: JSON.stringify(settings[setting] ?? null) })}
+          </small>
+        ))}
         <Icon name="down" size={14} />
       </button>
-      {at ? <Menu title={title} items={choiceItems(control, value, choose, text)} at={at} close={() => setAt(null)} /> : null}
+      {at ? (
+        <Menu title={title} items={choiceItems(control, value, choose, text)} at={at} close={() => setAt(null)} />
+      ) : null}
     </>
   );
 }
@@ -60,7 +74,12 @@ function choiceName({ setting }: Control, value: Json | undefined, text: Transla
 }
 
 /** The choices of a control as the items of a menu. */
-export function choiceItems(control: Control, now: Json | undefined, choose: (value: string) => void, text: Translate): readonly MenuItem[] {
+export function choiceItems(
+  control: Control,
+  now: Json | undefined,
+  choose: (value: string) => void,
+  text: Translate,
+): readonly MenuItem[] {
   const { setting, groups = [] } = control;
   return groups.flatMap(({ id, choices }) =>
     choices.map((choice, place) => ({

@@ -12,7 +12,17 @@ import { readSetting, showSetting, singly } from './values.ts';
 type SwitchProps = { readonly name: string; readonly holds: boolean; readonly change: (holds: boolean) => void };
 
 export function Switch({ name, holds, change }: SwitchProps): ReactNode {
-  return <input type="checkbox" role="switch" className="switch" aria-label={name} aria-checked={holds} checked={holds} onChange={() => change(!holds)} />;
+  return (
+    <input
+      type="checkbox"
+      role="switch"
+      className="switch"
+      aria-label={name}
+      aria-checked={holds}
+      checked={holds}
+      onChange={() => change(!holds)}
+    />
+  );
 }
 
 type SettingProps = {
@@ -25,14 +35,27 @@ type SettingProps = {
   readonly change: (value: Json) => void;
 };
 
-/** One setting, by its type: a switch, a choice of a few, or a field, with buttons for less and more where that is useful. */
+/**
+ * One setting, by its type: a switch, a choice of a few, or a field, with buttons for less and more where that is
+ * useful.
+ */
 export function SettingField({ parameter, setting, step, value, name, change }: SettingProps): ReactNode {
   const text = useText();
   if (parameter.type === 'boolean') return <Switch name={name} holds={value === true} change={change} />;
   if (parameter.choices) {
     return (
-      <select className="field" aria-label={name} value={typeof value === 'string' ? value : ''} onChange={(event) => change(event.target.value)} onKeyDown={(event) => event.stopPropagation()}>
-        {parameter.choices.map((choice) => <option key={choice} value={choice}>{hasText(`setting.${setting}.${choice}`) ? text(`setting.${setting}.${choice}`) : choice}</option>)}
+      <select
+        className="field"
+        aria-label={name}
+        value={typeof value === 'string' ? value : ''}
+        onChange={(event) => change(event.target.value)}
+        onKeyDown={(event) => event.stopPropagation()}
+      >
+        {parameter.choices.map((choice) => (
+          <option key={choice} value={choice}>
+            {hasText(`setting.${setting}.${choice}`) ? text(`setting.${setting}.${choice}`) : choice}
+          </option>
+        ))}
       </select>
     );
   }
@@ -48,7 +71,11 @@ export function SettingField({ parameter, setting, step, value, name, change }: 
     />
   );
   if (step === undefined || typeof value !== 'number') return field;
-  return <Stepper step={step} value={value} range={parameter} name={name} change={change}>{field}</Stepper>;
+  return (
+    <Stepper step={step} value={value} range={parameter} name={name} change={change}>
+      {field}
+    </Stepper>
+  );
 }
 
 type StepperProps = {
@@ -63,7 +90,8 @@ type StepperProps = {
 /** A field between buttons for less and more. */
 function Stepper({ step, value, range, name, change, children }: StepperProps): ReactNode {
   const text = useText();
-  // A press goes on from the last one, whose change may still be under way: values that were asked for and did not come yet.
+  // A press goes on from the last one, whose change may still be under way: values that were asked for and did not come
+  // yet.
   const asked = useRef<readonly number[]>([]);
   useEffect(() => {
     if (!asked.current.includes(value) || asked.current.at(-1) === value) asked.current = [];
@@ -85,17 +113,36 @@ function Stepper({ step, value, range, name, change, children }: StepperProps): 
 }
 
 /** The value of one node in a list of all of them. */
-export function OneField({ nodes, node, value, change, parameter, ...rest }: SettingProps & { readonly nodes: readonly NodeId[]; readonly node: NodeId }): ReactNode {
+export function OneField({
+  nodes,
+  node,
+  value,
+  change,
+  parameter,
+  ...rest
+}: SettingProps & { readonly nodes: readonly NodeId[]; readonly node: NodeId }): ReactNode {
   const place = nodes.indexOf(node);
   const own = (Array.isArray(value) ? (value as readonly Json[])[place] : undefined) ?? USUAL;
-  return <SettingField {...rest} parameter={singly(parameter)} value={own} change={(next) => change(withOne(value, nodes.length, place, next, USUAL))} />;
+  return (
+    <SettingField
+      {...rest}
+      parameter={singly(parameter)}
+      value={own}
+      change={(next) => change(withOne(value, nodes.length, place, next, USUAL))}
+    />
+  );
 }
 
 /** With more nodes than this, their values are typed as a list. */
 export const FIELDS_MAX = 16;
 
 /** A field a node. */
-export function EachField({ nodes, name, step: _step, ...rest }: SettingProps & { readonly nodes: readonly NodeId[] }): ReactNode {
+export function EachField({
+  nodes,
+  name,
+  step: _step,
+  ...rest
+}: SettingProps & { readonly nodes: readonly NodeId[] }): ReactNode {
   const text = useText();
   return (
     <fieldset className="each">
@@ -103,7 +150,13 @@ export function EachField({ nodes, name, step: _step, ...rest }: SettingProps & 
       {nodes.map((node) => (
         <label key={node}>
           <span aria-hidden="true">{node}</span>
-          <OneField {...rest} nodes={nodes} node={node} step={undefined} name={text('setting.of', { setting: name, node })} />
+          <OneField
+            {...rest}
+            nodes={nodes}
+            node={node}
+            step={undefined}
+            name={text('setting.of', { setting: name, node })}
+          />
         </label>
       ))}
     </fieldset>

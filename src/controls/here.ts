@@ -12,6 +12,10 @@ export function offersAt(scenario: Scenario, node: NodeId): readonly Offer[] {
   return [...new Set(scenario.processes.map(({ protocol }) => protocol))].flatMap((process) =>
     controlsOf(scenario, process)
       .filter(({ here }) => here)
-      .map(({ setting }) => ({ id: setting, name: translate(`setting.${setting}.here`), action: { kind: 'configure', process, set: { [setting]: node } } })),
+      .map(({ setting }) => ({
+        id: setting,
+        name: translate(`setting.${setting}.here`),
+        action: { kind: 'configure', process, set: { [setting]: node } },
+      })),
   );
 }

@@ -5,15 +5,40 @@ import type { Control } from '../../workers/model/control.ts';
 import type { AddressedIntervention, Intervention } from '../../workers/model/intervention.ts';
 import type { JsonObject } from '../../workers/model/json.ts';
 import type { Parameter, Scenario } from '../../workers/model/scenario.ts';
-import { applies, controlsAt, actionOf, doneAt, holderOf, settingsOf, stepped, withMember, withOne } from './settings.ts';
+import {
+  applies,
+  controlsAt,
+  actionOf,
+  doneAt,
+  holderOf,
+  settingsOf,
+  stepped,
+  withMember,
+  withOne,
+} from './settings.ts';
 
 const rate: Parameter = { name: 'rate', type: 'number', default: 100, sets: [{ protocol: 'balance', config: 'rate' }] };
 const scenario: Pick<Scenario, 'processes' | 'parameters'> = {
   parameters: [rate],
-  processes: [{ protocol: 'balance', nodes: 'all', config: { policy: 'random', balancers: ['LB'], servers: ['S1', 'S2', 'S3'], weights: [1, 1, 1] } }],
+  processes: [
+    {
+      protocol: 'balance',
+      nodes: 'all',
+      config: { policy: 'random', balancers: ['LB'], servers: ['S1', 'S2', 'S3'], weights: [1, 1, 1] },
+    },
+  ],
 };
-const at = (time: number, what: Intervention, order = 0): AddressedIntervention => ({ id: `i${time}.${order}`, at: { time, done: 0, order }, do: what });
-const configure = (set: JsonObject, node?: string): Intervention => ({ kind: 'configure', ...(node !== undefined && { node }), process: 'balance', set });
+const at = (time: number, what: Intervention, order = 0): AddressedIntervention => ({
+  id: `i${time}.${order}`,
+  at: { time, done: 0, order },
+  do: what,
+});
+const configure = (set: JsonObject, node?: string): Intervention => ({
+  kind: 'configure',
+  ...(node !== undefined && { node }),
+  process: 'balance',
+  set,
+});
 const policy: Control = { setting: 'policy', at: 'balancers' };
 const weights: Control = { setting: 'weights', at: 'servers', to: 'balancers', each: 'servers' };
 const speeds: Control = { setting: 'speeds', at: 'servers', each: 'servers' };
@@ -27,7 +52,12 @@ describe('what is set', () => {
   });
 
   test('is laid over by what was done, the last one last, on all nodes or on this one', () => {
-    const done = [at(1, configure({ policy: 'maglev', rate: 5 })), at(2, configure({ policy: 'wrr' }, 'LB')), at(3, configure({ rate: 7 }, 'C1')), at(4, { kind: 'crash', node: 'S1' })];
+    const done = [
+      at(1, configure({ policy: 'maglev', rate: 5 })),
+      at(2, configure({ policy: 'wrr' }, 'LB')),
+      at(3, configure({ rate: 7 }, 'C1')),
+      at(4, { kind: 'crash', node: 'S1' }),
+    ];
     expect(settingsOf(scenario, done, 'balance', 'LB')).toMatchObject({ policy: 'wrr', rate: 5 });
     expect(settingsOf(scenario, done, 'balance', 'C1')).toMatchObject({ policy: 'maglev', rate: 7 });
     expect(settingsOf(scenario, done, 'balance', null)).toMatchObject({ policy: 'maglev', rate: 5 });
@@ -39,8 +69,24 @@ describe('what was done at the playhead', () => {
   const first = at(10, configure({ rate: 1 }));
   const second = at(10, configure({ rate: 2 }), 1);
   const third = at(30, configure({ rate: 3 }));
-  const events = [first, second].map((intervention, number) => ({ event: 4 + number, time: 10, cause: null, node: null, process: null, effects: [], input: { kind: 'intervention' as const, intervention, applied: true } }));
-  const reel: Reel = { run: 'r', branch: 0, watch: null, nextTime: 30, panels: [], opening: { event: 3, time: 5, nodes: [], links: [], flights: [], panels: [] }, events };
+  const events = [first, second].map((intervention, number) => ({
+    event: 4 + number,
+    time: 10,
+    cause: null,
+    node: null,
+    process: null,
+    effects: [],
+    input: { kind: 'intervention' as const, intervention, applied: true },
+  }));
+  const reel: Reel = {
+    run: 'r',
+    branch: 0,
+    watch: null,
+    nextTime: 30,
+    panels: [],
+    opening: { event: 3, time: 5, nodes: [], links: [], flights: [], panels: [] },
+    events,
+  };
 
   test.each([
     [3, 9, 0],
@@ -65,18 +111,38 @@ describe('whose a control is', () => {
   });
 
   test('and whose configuration holds its value: that of those who are told', () => {
-    expect([policy, weights, speeds, failing, draining].map((control) => holderOf(control, settings, 'S2'))).toEqual(['LB', 'LB', 'S2', 'S2', 'LB']);
+    expect([policy, weights, speeds, failing, draining].map((control) => holderOf(control, settings, 'S2'))).toEqual([
+      'LB',
+      'LB',
+      'S2',
+      'S2',
+      'LB',
+    ]);
     expect(holderOf(clients, settings, 'C1')).toBe('C1');
   });
 
   test('an action tells one node where only that one is concerned, otherwise all', () => {
     expect(actionOf(policy, settings, 'balance', 'LB', 'wrr')).toEqual(configure({ policy: 'wrr' }, 'LB'));
-    expect(actionOf(policy, { balancers: ['LB1', 'LB2'] }, 'balance', 'LB1', 'wrr')).toEqual(configure({ policy: 'wrr' }));
-    expect(actionOf(speeds, settings, 'balance', 'S2', [1, 2, 1])).toEqual({ ...configure({ speeds: [1, 2, 1] }, 'S2'), of: { node: 'S2', place: 1 } });
-    expect(actionOf(weights, settings, 'balance', 'LB', [1, 1, 5])).toEqual({ ...configure({ weights: [1, 1, 5] }, 'LB'), of: { node: 'S3', place: 2 } });
+    expect(actionOf(policy, { balancers: ['LB1', 'LB2'] }, 'balance', 'LB1', 'wrr')).toEqual(
+      configure({ policy: 'wrr' }),
+    );
+    expect(actionOf(speeds, settings, 'balance', 'S2', [1, 2, 1])).toEqual({
+      ...configure({ speeds: [1, 2, 1] }, 'S2'),
+      of: { node: 'S2', place: 1 },
+    });
+    expect(actionOf(weights, settings, 'balance', 'LB', [1, 1, 5])).toEqual({
+      ...configure({ weights: [1, 1, 5] }, 'LB'),
+      of: { node: 'S3', place: 2 },
+    });
     expect(actionOf(weights, settings, 'balance', 'LB', [1, 5, 5])).toEqual(configure({ weights: [1, 5, 5] }, 'LB'));
-    expect(actionOf(failing, settings, 'balance', 'S2', ['S2'])).toEqual({ ...configure({ failing: ['S2'] }, 'S2'), of: { node: 'S2' } });
-    expect(actionOf(draining, settings, 'balance', 'S2', ['S2'])).toEqual({ ...configure({ draining: ['S2'] }, 'LB'), of: { node: 'S2' } });
+    expect(actionOf(failing, settings, 'balance', 'S2', ['S2'])).toEqual({
+      ...configure({ failing: ['S2'] }, 'S2'),
+      of: { node: 'S2' },
+    });
+    expect(actionOf(draining, settings, 'balance', 'S2', ['S2'])).toEqual({
+      ...configure({ draining: ['S2'] }, 'LB'),
+      of: { node: 'S2' },
+    });
     expect(actionOf(clients, settings, 'balance', 'C1', 9)).toEqual(configure({ rate: 9 }));
   });
 

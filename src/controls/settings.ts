@@ -7,29 +7,60 @@ import type { NodeId } from '../../workers/model/topology.ts';
 import type { Reel } from '../../workers/contract.ts';
 import type { Playhead } from '../simulation/types.ts';
 
-/** So many settings of a node are shown at once; the others when they are asked for. What a scenario is about is among the first. */
+/**
+ * So many settings of a node are shown at once; the others when they are asked for. What a scenario is about is among
+ * the first.
+ */
 export const OPEN_MAX = 9;
 
 /**
  * How many of a branch's interventions have been done at the playhead. They are in the order of the tape.
  * @param reel the one under the playhead: at an instant with several events it says which of them are ahead
  */
-export function doneAt(interventions: readonly AddressedIntervention[], { event, time }: Playhead, reel: Reel | null): number {
+export function doneAt(
+  interventions: readonly AddressedIntervention[],
+  { event, time }: Playhead,
+  reel: Reel | null,
+): number {
   const ahead = (id: string): boolean =>
-    reel?.events.some((other) => other.event > event && other.time === time && other.input.kind === 'intervention' && other.input.intervention.id === id) ?? false;
+    reel?.events.some(
+      (other) =>
+        other.event > event &&
+        other.time === time &&
+        other.input.kind === 'intervention' &&
+        other.input.intervention.id === id,
+    ) ?? false;
   const next = interventions.findIndex(({ id, at }) => at.time > time || (at.time === time && ahead(id)));
   return next < 0 ? interventions.length : next;
 }
 
-/** What a protocol is set to on a node: the scenario's configuration, and what was laid over it since. Without a node: what was set on all. */
-export function settingsOf({ processes, parameters }: Pick<Scenario, 'processes' | 'parameters'>, done: readonly AddressedIntervention[], protocol: string, node: NodeId | null): JsonObject {
+/**
+ * What a protocol is set to on a node: the scenario's configuration, and what was laid over it since. Without a node:
+ * what was set on all.
+ */
+export function settingsOf(
+  { processes, parameters }: Pick<Scenario, 'processes' | 'parameters'>,
+  done: readonly AddressedIntervention[],
+  protocol: string,
+  node: NodeId | null,
+): JsonObject {
   const runs = processes.filter((spec) => spec.protocol === protocol);
   const spec = runs.find(({ nodes }) => node !== null && nodes !== 'all' && nodes.includes(node)) ?? runs[0];
   const settings: { [name: string]: Json } = {};
-  for (const parameter of parameters) for (const { config } of parameter.sets.filter((set) => set.protocol === protocol)) settings[config] = parameter.default;
+  for (const parameter of parameters) {
+    for (const { config } of parameter.sets.filter((set) => set.protocol === protocol)) {
+      settings[config] = parameter.default;
+    }
+  }
   Object.assign(settings, spec?.config);
   for (const { do: action } of done) {
-    if (action.kind === 'configure' && action.process === protocol && (action.node === undefined || action.node === node)) Object.assign(settings, action.set);
+    if (
+      action.kind === 'configure' &&
+      action.process === protocol &&
+      (action.node === undefined || action.node === node)
+    ) {
+      Object.assign(settings, action.set);
+    }
   }
   return settings;
 }
@@ -51,7 +82,11 @@ export function spelledOut({ setting, each, repeats }: Control, settings: JsonOb
 }
 
 /** The parameter that says what a setting may be. */
-export function parameterOf({ parameters }: Pick<Scenario, 'parameters'>, protocol: string, { setting }: Pick<Control, 'setting'>): Parameter | undefined {
+export function parameterOf(
+  { parameters }: Pick<Scenario, 'parameters'>,
+  protocol: string,
+  { setting }: Pick<Control, 'setting'>,
+): Parameter | undefined {
   return parameters.find(({ sets }) => sets.some((set) => set.protocol === protocol && set.config === setting));
 }
 
@@ -79,26 +114,53 @@ export function holderOf(control: Control, settings: JsonObject, node: NodeId): 
   return toldOf(control, settings, node)?.[0] ?? node;
 }
 
-/** The action that gives a control another value: told to one node where only that one is concerned, otherwise to all. */
-export function actionOf(control: Control, settings: JsonObject, process: string, node: NodeId, value: Json): Intervention {
+/**
+ * The action that gives a control another value: told to one node where only that one is concerned, otherwise to all.
+ */
+export function actionOf(
+  control: Control,
+  settings: JsonObject,
+  process: string,
+  node: NodeId,
+  value: Json,
+): Intervention {
   const [only, ...others] = toldOf(control, settings, node) ?? [];
   const of = changedOf(control, settings, node, value);
-  return { kind: 'configure', ...(only !== undefined && others.length === 0 && { node: only }), process, set: { [control.setting]: value }, ...(of && { of }) };
+  return {
+    kind: 'configure',
+    ...(only !== undefined && others.length === 0 && { node: only }),
+    process,
+    set: { [control.setting]: value },
+    ...(of && { of }),
+  };
 }
 
 /** Whose part of a list alone becomes another one; null where it is no such list, or several change. */
-function changedOf({ setting, each, members }: Control, settings: JsonObject, node: NodeId, value: Json): { readonly node: NodeId; readonly place?: number } | null {
+function changedOf(
+  { setting, each, members }: Control,
+  settings: JsonObject,
+  node: NodeId,
+  value: Json,
+): { readonly node: NodeId; readonly place?: number } | null {
   if (members) return { node };
   if (each === undefined || !Array.isArray(value)) return null;
   const before = settings[setting];
   const nodes = named(settings, each);
-  const changed = nodes.flatMap((_node, place) => (value[place] === ((Array.isArray(before) ? (before as readonly Json[])[place] : undefined) ?? USUAL) ? [] : [place]));
+  const changed = nodes.flatMap((_node, place) =>
+    value[place] === ((Array.isArray(before) ? (before as readonly Json[])[place] : undefined) ?? USUAL) ? [] : [place],
+  );
   const [place, ...more] = changed;
   return place === undefined || more.length > 0 ? null : { node: nodes[place]!, place };
 }
 
 /** A list of one value a node with another one at a place; who had none had `usual`. */
-export function withOne(list: Json | undefined, count: number, place: number, value: Json, usual: Json): readonly Json[] {
+export function withOne(
+  list: Json | undefined,
+  count: number,
+  place: number,
+  value: Json,
+  usual: Json,
+): readonly Json[] {
   const before: readonly Json[] = Array.isArray(list) ? list : [];
   return Array.from({ length: count }, (_item, at) => (at === place ? value : (before[at] ?? usual)));
 }
@@ -110,9 +172,17 @@ export function withMember(settings: JsonObject, setting: string, node: NodeId, 
 }
 
 /** A number made more (1) or less (−1), within what the parameter allows. */
-export function stepped(step: NonNullable<Control['step']>, value: number, direction: 1 | -1, { type, minimum = -Infinity, maximum = Infinity }: Partial<Parameter>): number {
+export function stepped(
+  step: NonNullable<Control['step']>,
+  value: number,
+  direction: 1 | -1,
+  { type, minimum = -Infinity, maximum = Infinity }: Partial<Parameter>,
+): number {
   const unit = step === 'one' ? 1 : 10 ** Math.floor(Math.log10(Math.max(value, 1e-3) / 5));
   const next = step === 'double' ? (direction > 0 ? value * 2 : value / 2) : value + direction * unit;
   const whole = direction > 0 ? Math.max(1, Math.ceil(next)) : Math.floor(next);
-  return Math.min(maximum, Math.max(minimum, type === 'integer' || type === 'duration' ? whole : Number(next.toPrecision(12))));
+  return Math.min(
+    maximum,
+    Math.max(minimum, type === 'integer' || type === 'duration' ? whole : Number(next.toPrecision(12))),
+  );
 }

@@ -9,7 +9,12 @@ import { named } from './settings.ts';
 import { useSettings } from './useSettings.ts';
 
 /** The setting that names a run, and what is set at the playhead where it is. */
-export type Policy = { readonly protocol: string; readonly control: Control; readonly holder: NodeId; readonly settings: JsonObject };
+export type Policy = {
+  readonly protocol: string;
+  readonly control: Control;
+  readonly holder: NodeId;
+  readonly settings: JsonObject;
+};
 
 /** The policy of a run; null where its scenario has none. */
 export function usePolicy(session: Session): Policy | null {

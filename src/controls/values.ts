@@ -13,7 +13,9 @@ export function singly({ list: _list, counts: _counts, ...rest }: Parameter): Pa
 /** A value as it stands in its field: what is shown can be typed back. */
 export function showSetting(parameter: Parameter, value: Json): string {
   if (Array.isArray(value)) return value.map((item: Json) => showSetting(parameter, item)).join(', ');
-  return parameter.type === 'duration' && typeof value === 'number' ? formatDuration(value) : showValue(parameter, value);
+  return parameter.type === 'duration' && typeof value === 'number'
+    ? formatDuration(value)
+    : showValue(parameter, value);
 }
 
 /**
@@ -25,11 +27,18 @@ export function misfit(parameter: Parameter, value: Json, name: string): Line | 
   if (!wrong) return null;
   // What is no value of the type stands in the field as it was typed, without quotes.
   const typed = Array.isArray(value) ? (value as readonly Json[]).find((item) => typeof item === 'string') : value;
-  return { key: wrong.key, args: { ...saidWith(wrong, formatDuration), name, ...(typeof typed === 'string' && { found: typed }) } };
+  return {
+    key: wrong.key,
+    args: { ...saidWith(wrong, formatDuration), name, ...(typeof typed === 'string' && { found: typed }) },
+  };
 }
 
 /** Reads what was typed for a setting. @returns the value, or what is wrong with it */
-export function readSetting(parameter: Parameter, typed: string, name: string): { readonly value: Json } | { readonly wrong: Line } {
+export function readSetting(
+  parameter: Parameter,
+  typed: string,
+  name: string,
+): { readonly value: Json } | { readonly wrong: Line } {
   const value = readValue(parameter, typed);
   const wrong = misfit(parameter, value, name);
   return wrong ? { wrong } : { value };

@@ -13,7 +13,12 @@ import { DelayParts, sumOf } from './DelayParts.tsx';
 /** A mean, in whole nanoseconds. */
 const timeText = (mean: number): string => formatDuration(Math.round(mean));
 
-type Props = { readonly session: Session; readonly link: LinkId; /** Without the sums: a line each way. */ readonly isShort?: boolean };
+type Props = {
+  readonly session: Session;
+  readonly link: LinkId;
+  /** Without the sums: a line each way. */
+  readonly isShort?: boolean;
+};
 
 /** What a packet took over a link on average so far, each way. */
 export function LinkDelays({ session, link, isShort = false }: Props): ReactNode {
@@ -26,9 +31,28 @@ export function LinkDelays({ session, link, isShort = false }: Props): ReactNode
       <ul className={isShort ? 'linkdelays short k-blue' : 'linkdelays k-blue'}>
         {ways.map((way) => (
           <li key={way.from}>
-            <p>{names.node(way.from)} → {names.node(way.to)} {isShort ? null : <span>{text('delays.mean', { count: way.packets })}</span>}</p>
-            <svg width="100%" height="16" aria-hidden="true"><DelayParts delay={way} longest={longest} /></svg>
-            {isShort ? <b>{timeText(sumOf(way))}</b> : <p><Text id="caption.receive.why" args={{ queueing: timeText(way.queueing), transmission: timeText(way.transmission), propagation: timeText(way.propagation), delay: timeText(sumOf(way)) }} /></p>}
+            <p>
+              {names.node(way.from)} → {names.node(way.to)}{' '}
+              {isShort ? null : <span>{text('delays.mean', { count: way.packets })}</span>}
+            </p>
+            <svg width="100%" height="16" aria-hidden="true">
+              <DelayParts delay={way} longest={longest} />
+            </svg>
+            {isShort ? (
+              <b>{timeText(sumOf(way))}</b>
+            ) : (
+              <p>
+                <Text
+                  id="caption.receive.why"
+                  args={{
+                    queueing: timeText(way.queueing),
+                    transmission: timeText(way.transmission),
+                    propagation: timeText(way.propagation),
+                    delay: timeText(sumOf(way)),
+                  }}
+                />
+              </p>
+            )}
           </li>
         ))}
       </ul>
@@ -48,8 +72,19 @@ function LinkSums({ session, link }: Pick<Props, 'session' | 'link'>): ReactNode
   const sent = ways.reduce((sum, way) => sum + way.packets, 0);
   return (
     <div className="linkdelays detours">
-      <p><Text id="delays.throughput" args={{ bytes: formatCount(bytes), time: formatDuration(time), rate: formatBandwidth((8 * bytes * SECOND) / time) }} /></p>
-      <p><Text id="delays.reliability" args={{ sent, lost, part: formatPercent(Math.max(0, sent - lost) / sent) }} /></p>
+      <p>
+        <Text
+          id="delays.throughput"
+          args={{
+            bytes: formatCount(bytes),
+            time: formatDuration(time),
+            rate: formatBandwidth((8 * bytes * SECOND) / time),
+          }}
+        />
+      </p>
+      <p>
+        <Text id="delays.reliability" args={{ sent, lost, part: formatPercent(Math.max(0, sent - lost) / sent) }} />
+      </p>
     </div>
   );
 }

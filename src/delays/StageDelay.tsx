@@ -17,15 +17,31 @@ export function StageDelay({ session }: { readonly session: Session }): ReactNod
   const readsPackets = useStore(session.store, (state) => state.drawer === 'packets');
   const frame = useFrame(session);
   if (!frame || !selection || selection.kind === 'node') return null;
-  if (selection.kind === 'link') return <div className="stagedelay"><LinkDelays session={session} link={selection.id} isShort /></div>;
+  if (selection.kind === 'link') {
+    return (
+      <div className="stagedelay">
+        <LinkDelays session={session} link={selection.id} isShort />
+      </div>
+    );
+  }
   const flying = frame.flights.find(({ packet }) => packet === selection.id);
   return flying && !readsPackets && !isInHand(flying.flight) ? <MessageDelay frame={frame} flying={flying} /> : null;
 }
 
 /** From when the message joined the line until its last bit arrives, with the numbers of this hop. */
-function MessageDelay({ frame, flying: { flight, message, process, bytes } }: { readonly frame: Frame; readonly flying: PacketInFlight }): ReactNode {
+function MessageDelay({
+  frame,
+  flying: { flight, message, process, bytes },
+}: {
+  readonly frame: Frame;
+  readonly flying: PacketInFlight;
+}): ReactNode {
   const { queuedAt, transmitStart, transmitEnd, arrive } = flight;
-  const delay = { queueing: transmitStart - queuedAt, transmission: transmitEnd - transmitStart, propagation: propagation(flight) };
+  const delay = {
+    queueing: transmitStart - queuedAt,
+    transmission: transmitEnd - transmitStart,
+    propagation: propagation(flight),
+  };
   const link = frame.links.find(({ spec }) => spec.id === flight.link);
   const bandwidth = link?.state.directions[link.spec.ends[0] === flight.from ? 0 : 1].bandwidth ?? 0;
   const whole = Math.max(1, arrive - queuedAt);
@@ -36,13 +52,22 @@ function MessageDelay({ frame, flying: { flight, message, process, bytes } }: { 
         <h3>{messageName(message, process)}</h3>
         <svg width="100%" height="22" aria-hidden="true">
           <DelayParts delay={delay} longest={whole} y={7} height={12} />
-          <svg x={`${100 * now}%`} overflow="visible"><path className="now" d="M-4 0H4L0 6zM0 6V21" /></svg>
+          <svg x={`${100 * now}%`} overflow="visible">
+            <path className="now" d="M-4 0H4L0 6zM0 6V21" />
+          </svg>
         </svg>
       </div>
       <p>
         <Text
           id={bandwidth === 0 ? 'caption.receive.why' : 'caption.receive.why.sized'}
-          args={{ queueing: formatDuration(delay.queueing), transmission: formatDuration(delay.transmission), propagation: formatDuration(delay.propagation), delay: formatDuration(sumOf(delay)), bytes: formatBytes(bytes), bandwidth: formatBandwidth(bandwidth) }}
+          args={{
+            queueing: formatDuration(delay.queueing),
+            transmission: formatDuration(delay.transmission),
+            propagation: formatDuration(delay.propagation),
+            delay: formatDuration(sumOf(delay)),
+            bytes: formatBytes(bytes),
+            bandwidth: formatBandwidth(bandwidth),
+          }}
         />
       </p>
     </div>

@@ -12,7 +12,8 @@ export function Hints({ session }: { readonly session: Session }): ReactNode {
   const frame = useFrame(session);
   if (!frame || frame.playhead.event !== -1) return null;
   const { nodes, links } = frame;
-  const written = nodes.some(({ spec }) => spec.label !== spec.id) || links.some(({ state }) => state.directions[0].cost !== 1);
+  const written =
+    nodes.some(({ spec }) => spec.label !== spec.id) || links.some(({ state }) => state.directions[0].cost !== 1);
   const hints = [
     ...(nodes.length === 1 ? ['node'] : []),
     ...(nodes.length > 0 && links.length === 0 ? ['link'] : []),

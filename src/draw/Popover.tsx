@@ -1,6 +1,12 @@
 import { useEffect, useEffectEvent, useRef, type ReactNode, type RefObject } from 'react';
 
-type Props = { readonly name: string; /** It hangs below this, as far as there is room. */ readonly anchor: RefObject<HTMLElement | null>; readonly close: () => void; readonly children: ReactNode };
+type Props = {
+  readonly name: string;
+  /** It hangs below this, as far as there is room. */
+  readonly anchor: RefObject<HTMLElement | null>;
+  readonly close: () => void;
+  readonly children: ReactNode;
+};
 
 /** Something to choose from, over the sheet; on a phone it comes from below. Esc and a press elsewhere close it. */
 export function Popover({ name, anchor, close, children }: Props): ReactNode {
@@ -18,15 +24,26 @@ export function Popover({ name, anchor, close, children }: Props): ReactNode {
     const { width, height } = element.getBoundingClientRect();
     element.style.left = `${Math.max(8, Math.min(from.left, innerWidth - width - 8))}px`;
     element.style.top = `${Math.max(8, Math.min(from.bottom + 6, innerHeight - height - 8))}px`;
-    (element.querySelector<HTMLElement>('[aria-pressed=true]') ?? element.querySelector<HTMLElement>('button, select, input'))?.focus();
+    (
+      element.querySelector<HTMLElement>('[aria-pressed=true]') ??
+      element.querySelector<HTMLElement>('button, select, input')
+    )?.focus();
     const listening = new AbortController();
-    document.addEventListener('pointerdown', ({ target }) => {
-      if (target instanceof Node && !element.contains(target) && !opener.contains(target)) leave();
-    }, { signal: listening.signal, capture: true });
-    element.addEventListener('keydown', (event) => {
-      event.stopPropagation();
-      if (event.key === 'Escape') leave();
-    }, { signal: listening.signal });
+    document.addEventListener(
+      'pointerdown',
+      ({ target }) => {
+        if (target instanceof Node && !element.contains(target) && !opener.contains(target)) leave();
+      },
+      { signal: listening.signal, capture: true },
+    );
+    element.addEventListener(
+      'keydown',
+      (event) => {
+        event.stopPropagation();
+        if (event.key === 'Escape') leave();
+      },
+      { signal: listening.signal },
+    );
     return () => {
       listening.abort();
       const inside = element.contains(document.activeElement);
@@ -34,5 +51,9 @@ export function Popover({ name, anchor, close, children }: Props): ReactNode {
       if (inside) opener.focus();
     };
   }, [anchor]);
-  return <dialog ref={panel} popover="manual" aria-label={name} className="drawpopover">{children}</dialog>;
+  return (
+    <dialog ref={panel} popover="manual" aria-label={name} className="drawpopover">
+      {children}
+    </dialog>
+  );
 }

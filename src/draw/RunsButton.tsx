@@ -21,16 +21,31 @@ export function RunsButton({ session }: { readonly session: Session }): ReactNod
   const offers = useOffers(session);
   const [open, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
-  const { runs, topology: { nodes } } = scenario;
+  const {
+    runs,
+    topology: { nodes },
+  } = scenario;
   const now = offers.find(({ what }) => what === runs?.what) ?? (runs ? offers[0] : undefined);
   const first = nodes.find(({ id }) => id === runs?.first) ?? nodes[0];
   const whole = now?.roles[language].includes('{first}') ?? false;
   return (
     <>
-      <button ref={button} type="button" className="runsbutton" aria-haspopup="dialog" aria-expanded={open} onClick={() => setOpen(!open)}>
+      <button
+        ref={button}
+        type="button"
+        className="runsbutton"
+        aria-haspopup="dialog"
+        aria-expanded={open}
+        onClick={() => setOpen(!open)}
+      >
         <span className="only-desk">{text('draw.runs')}</span>
         <b>{now ? now.title[language] : text('draw.runs.own')}</b>
-        {now && whole && first ? <span className="roles">{now.roles[language].startsWith('{') ? '· ' : ''}<Roles offer={now} language={language} nodes={nodes} first={first} /></span> : null}
+        {now && whole && first ? (
+          <span className="roles">
+            {now.roles[language].startsWith('{') ? '· ' : ''}
+            <Roles offer={now} language={language} nodes={nodes} first={first} />
+          </span>
+        ) : null}
         <Icon name="down" size={14} />
       </button>
       {open ? (
@@ -48,7 +63,10 @@ function useOffers({ simulator }: Session): readonly Offer[] {
   useEffect(() => {
     let left = false;
     // A worker that died has been told of.
-    simulator.offers().then((found) => left || setOffers(found), () => {});
+    simulator.offers().then(
+      (found) => left || setOffers(found),
+      () => {},
+    );
     return () => {
       left = true;
     };
@@ -56,7 +74,12 @@ function useOffers({ simulator }: Session): readonly Offer[] {
   return offers;
 }
 
-type ChoicesProps = { readonly session: Session; readonly offers: readonly Offer[]; readonly now: Offer | undefined; readonly close: () => void };
+type ChoicesProps = {
+  readonly session: Session;
+  readonly offers: readonly Offer[];
+  readonly now: Offer | undefined;
+  readonly close: () => void;
+};
 
 function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
   const text = useText();
@@ -67,7 +90,10 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
   const frame = session.player.frame();
   const nodes = frame ? frame.nodes.map(({ spec }) => spec) : scenario.topology.nodes;
   const first = nodes.find(({ id }) => id === scenario.runs?.first) ?? nodes[0];
-  const runsOf = ({ what }: Offer, node = scenario.runs?.first): Runs => ({ what, ...(node !== undefined && { first: node }) });
+  const runsOf = ({ what }: Offer, node = scenario.runs?.first): Runs => ({
+    what,
+    ...(node !== undefined && { first: node }),
+  });
   const choose = (offer: Offer, node?: NodeId): void => {
     // What was added while it ran is part of the network that the next one finds.
     const changes = frame ? changesBetween(scenario.topology, networkOf(frame)) : [];
@@ -80,17 +106,32 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
   return (
     <ul className="choices">
       {offers.map((offer, at) => (
-        <li key={offer.what} className={`${offer === now ? 'now' : ''} ${offers[at - 1]?.family === offer.family ? '' : 'family'}`}>
+        <li
+          key={offer.what}
+          className={`${offer === now ? 'now' : ''} ${offers[at - 1]?.family === offer.family ? '' : 'family'}`}
+        >
           <button type="button" aria-pressed={offer === now} onClick={closing(() => choose(offer))}>
             {offer === now ? <Icon name="check" size={14} /> : null}
             <b>{offer.title[language]}</b>
             {offer === now && first && offer.roles[language].includes('{first}') ? null : (
-              <span>{nodes.length < offer.least ? text('draw.runs.least', { count: offer.least }) : first ? <Roles offer={offer} language={language} nodes={nodes} first={first} /> : null}</span>
+              <span>
+                {nodes.length < offer.least ? (
+                  text('draw.runs.least', { count: offer.least })
+                ) : first ? (
+                  <Roles offer={offer} language={language} nodes={nodes} first={first} />
+                ) : null}
+              </span>
             )}
           </button>
           {offer === now && first && offer.roles[language].includes('{first}') ? (
             <span className="roles">
-              <Roles offer={offer} language={language} nodes={nodes} first={first} choose={(node) => choose(offer, node)} />
+              <Roles
+                offer={offer}
+                language={language}
+                nodes={nodes}
+                first={first}
+                choose={(node) => choose(offer, node)}
+              />
             </span>
           ) : null}
           {pair || offer === now || !now ? null : (
@@ -135,8 +176,17 @@ function Roles({ offer, language, nodes, first, choose }: RolesProps): ReactNode
     switch (piece) {
       case '{first}':
         return choose ? (
-          <select key={piece} aria-label={text('draw.runs.first')} value={first.id} onChange={(event) => choose(event.target.value)}>
-            {nodes.map(({ id, label }) => <option key={id} value={id}>{label}</option>)}
+          <select
+            key={piece}
+            aria-label={text('draw.runs.first')}
+            value={first.id}
+            onChange={(event) => choose(event.target.value)}
+          >
+            {nodes.map(({ id, label }) => (
+              <option key={id} value={id}>
+                {label}
+              </option>
+            ))}
           </select>
         ) : (
           <b key={piece}>{first.label}</b>

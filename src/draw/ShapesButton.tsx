@@ -24,7 +24,16 @@ export function ShapesButton(props: Props): ReactNode {
   const button = useRef<HTMLButtonElement>(null);
   return (
     <>
-      <button ref={button} type="button" className="shapesbutton" aria-haspopup="dialog" aria-expanded={open} aria-label={text('draw.shapes')} title={text('draw.shapes')} onClick={() => setOpen(!open)}>
+      <button
+        ref={button}
+        type="button"
+        className="shapesbutton"
+        aria-haspopup="dialog"
+        aria-expanded={open}
+        aria-label={text('draw.shapes')}
+        title={text('draw.shapes')}
+        onClick={() => setOpen(!open)}
+      >
         <Icon name="network" />
         <span className="only-desk">{text('draw.shapes')}</span>
       </button>
@@ -42,8 +51,18 @@ function Panels(props: Props): ReactNode {
   const text = useText();
   const phone = useMedia(PHONE);
   const [selected, select] = useState<'shapes' | 'list'>('shapes');
-  if (!phone) return <><Shapes {...props} /><List {...props} /></>;
-  const tabs = [{ id: 'shapes', name: text('draw.tab.shapes') }, { id: 'list', name: text('draw.tab.list') }] as const;
+  if (!phone) {
+    return (
+      <>
+        <Shapes {...props} />
+        <List {...props} />
+      </>
+    );
+  }
+  const tabs = [
+    { id: 'shapes', name: text('draw.tab.shapes') },
+    { id: 'list', name: text('draw.tab.list') },
+  ] as const;
   return (
     <Tabs label={text('draw.shapes')} tabs={tabs} selected={selected} select={select} className="drawtabs">
       {selected === 'shapes' ? <Shapes {...props} /> : <List {...props} />}
@@ -67,9 +86,19 @@ function Shapes({ session, fit }: Props): ReactNode {
     <section className="shapes">
       <p className="startwith">
         <label htmlFor={id}>{text('draw.shapes.count')}</label>
-        <button type="button" aria-label={text('draw.shapes.fewer')} onClick={() => setCount(clamp(count - 1))}><Icon name="minus" /></button>
-        <input id={id} inputMode="numeric" value={count} onChange={(event) => setCount(Number(event.target.value.replace(/\D/g, '')))} onBlur={() => setCount(clamp(count))} />
-        <button type="button" aria-label={text('draw.shapes.more')} onClick={() => setCount(clamp(count + 1))}><Icon name="plus" /></button>
+        <button type="button" aria-label={text('draw.shapes.fewer')} onClick={() => setCount(clamp(count - 1))}>
+          <Icon name="minus" />
+        </button>
+        <input
+          id={id}
+          inputMode="numeric"
+          value={count}
+          onChange={(event) => setCount(Number(event.target.value.replace(/\D/g, '')))}
+          onBlur={() => setCount(clamp(count))}
+        />
+        <button type="button" aria-label={text('draw.shapes.more')} onClick={() => setCount(clamp(count + 1))}>
+          <Icon name="plus" />
+        </button>
         <span>{text('draw.shapes.nodes')}</span>
       </p>
       <div className="shapegrid">
@@ -101,17 +130,32 @@ const pictures = new Map<Shape, string>();
 function ShapePicture({ shape }: { readonly shape: Shape }): ReactNode {
   const path = pictures.get(shape) ?? pictureOf(shaped(shape, shape === 'fat-tree' ? 20 : shape === 'tree' ? 7 : 6));
   pictures.set(shape, path);
-  return <svg width="56" height="36" viewBox="-4 -4 64 44" aria-hidden="true"><path d={path} /></svg>;
+  return (
+    <svg width="56" height="36" viewBox="-4 -4 64 44" aria-hidden="true">
+      <path d={path} />
+    </svg>
+  );
 }
 
 function pictureOf({ nodes, links }: Topology): string {
   const places = nodes.map(({ drawn }) => drawn ?? { x: 0, y: 0 });
-  const span = (values: readonly number[]): readonly [number, number] => [Math.min(...values), Math.max(...values) - Math.min(...values) || 1];
+  const span = (values: readonly number[]): readonly [number, number] => [
+    Math.min(...values),
+    Math.max(...values) - Math.min(...values) || 1,
+  ];
   const [[left, width], [top, height]] = [span(places.map(({ x }) => x)), span(places.map(({ y }) => y))];
   const scale = Math.min(56 / width, 36 / height);
-  const at = new Map(nodes.map(({ id }, index) => [id, `${((places[index]!.x - left - width / 2) * scale + 28).toFixed(1)} ${((places[index]!.y - top - height / 2) * scale + 18).toFixed(1)}`]));
+  const at = new Map(
+    nodes.map(({ id }, index) => [
+      id,
+      `${((places[index]!.x - left - width / 2) * scale + 28).toFixed(1)} ${((places[index]!.y - top - height / 2) * scale + 18).toFixed(1)}`,
+    ]),
+  );
   // A line without length is a dot where its ends are round.
-  return links.map(({ ends: [a, b] }) => `M${at.get(a)}L${at.get(b)}`).join('') + [...at.values()].map((place) => `M${place}m-2.5-2.5h5v5h-5z`).join('');
+  return (
+    links.map(({ ends: [a, b] }) => `M${at.get(a)}L${at.get(b)}`).join('') +
+    [...at.values()].map((place) => `M${place}m-2.5-2.5h5v5h-5z`).join('')
+  );
 }
 
 /** The links as text: whatever is changed there or on the sheet is changed in both. */
@@ -147,7 +191,9 @@ function List({ session, fit }: Props): ReactNode {
   };
   return (
     <section className="list">
-      <p><label htmlFor={id}>{text('draw.list')}</label> <small>{text('draw.list.how')}</small></p>
+      <p>
+        <label htmlFor={id}>{text('draw.list')}</label> <small>{text('draw.list.how')}</small>
+      </p>
       <textarea
         ref={area}
         id={id}
@@ -160,13 +206,23 @@ function List({ session, fit }: Props): ReactNode {
           const { inputType } = event.nativeEvent as InputEvent;
           setTyped(value);
           // A line that is done, or a whole list; what is still being typed waits.
-          if (inputType === 'insertFromPaste' || inputType === 'insertLineBreak' || inputType === 'insertFromDrop') void take(value);
+          if (inputType === 'insertFromPaste' || inputType === 'insertLineBreak' || inputType === 'insertFromDrop') {
+            void take(value);
+          }
         }}
         onBlur={() => {
           if (typed !== null) void take(typed).then(() => setTyped(null));
         }}
       />
-      {wrong ? <p className="wrong" role="alert">{text(`draw.list.${wrong.why}`, { line: wrong.line })}</p> : <p><small>{text('draw.list.one')}</small></p>}
+      {wrong ? (
+        <p className="wrong" role="alert">
+          {text(`draw.list.${wrong.why}`, { line: wrong.line })}
+        </p>
+      ) : (
+        <p>
+          <small>{text('draw.list.one')}</small>
+        </p>
+      )}
     </section>
   );
 }

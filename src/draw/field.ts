@@ -15,8 +15,14 @@ const NAME_LENGTH_MAX = 60;
 /** So long after a tap its mouse events may come (ms). */
 const AFTER_TAP = 400;
 
-/** Opens it in the place of what it changes. Enter and a click elsewhere take what was typed, Esc leaves it as it was. */
-export function openField(context: StageContext, target: Selection, coming: Coming | null = writtenAt(context, target)): void {
+/**
+ * Opens it in the place of what it changes. Enter and a click elsewhere take what was typed, Esc leaves it as it was.
+ */
+export function openField(
+  context: StageContext,
+  target: Selection,
+  coming: Coming | null = writtenAt(context, target),
+): void {
   if (!coming) return;
   const { at, value, there } = coming;
   const field = document.createElement('input');
@@ -59,15 +65,22 @@ export function openField(context: StageContext, target: Selection, coming: Comi
   });
   // After a tap browsers press a mouse as well, which would take the keyboard away again.
   const opened = performance.now();
-  context.root.addEventListener('mousedown', (event) => {
-    if (event.target !== field && performance.now() - opened < AFTER_TAP) event.preventDefault();
-  }, { capture: true, once: true, signal: context.closed });
+  context.root.addEventListener(
+    'mousedown',
+    (event) => {
+      if (event.target !== field && performance.now() - opened < AFTER_TAP) event.preventDefault();
+    },
+    { capture: true, once: true, signal: context.closed },
+  );
   context.root.append(field);
   field.focus({ preventScroll: true });
   field.select();
 }
 
-/** A name or a cost can be typed before its node or link is in the picture. By then the next field may have the keyboard. */
+/**
+ * A name or a cost can be typed before its node or link is in the picture. By then the next field may have the
+ * keyboard.
+ */
 function focusWhenDrawn({ session, scene, focusOn }: StageContext, target: Selection): void {
   const give = (): void => {
     if (!(target.kind === 'node' ? scene().node(target.id) : scene().link(target.id))) return;

@@ -12,7 +12,11 @@ export function beginLink(context: StageContext, from: NodeId): void {
   const start = context.scene().node(from);
   if (!start || context.closed.aborted) return;
   context.closed.addEventListener('abort', () => listening.abort(), { signal: listening.signal });
-  over.tip({ x: start.box.x, y: start.box.y + start.box.halfHeight }, translate('stage.join', { node: start.spec.label }), translate('stage.join.how'));
+  over.tip(
+    { x: start.box.x, y: start.box.y + start.box.halfHeight },
+    translate('stage.join', { node: start.spec.label }),
+    translate('stage.join.how'),
+  );
   const end = (to: NodeId | null): void => {
     listening.abort();
     over.tip(null);
@@ -22,30 +26,51 @@ export function beginLink(context: StageContext, from: NodeId): void {
     event.preventDefault();
     event.stopPropagation();
   };
-  root.addEventListener('pointerdown', (event) => {
-    if (!isControl(event.target)) mine(event);
-  }, options);
-  root.addEventListener('pointerup', (event) => {
-    if (isControl(event.target)) return;
-    mine(event);
-    const frame = root.getBoundingClientRect();
-    const thing = under(context, document.elementFromPoint(event.clientX, event.clientY), { x: event.clientX - frame.left, y: event.clientY - frame.top }, true);
-    end(thing?.kind === 'node' ? thing.id : null);
-  }, options);
-  root.addEventListener('keydown', (event) => {
-    const frame = context.frame();
-    if (event.key !== 'Tab' || !frame) return;
-    // Until the link has its other end, Tab goes round the nodes instead of leaving the stage.
-    mine(event);
-    const order = readingOrder(context.scene(), frame);
-    const at = order.findIndex(({ spec }) => spec.id === context.focus()?.id);
-    const next = order.at((at + (event.shiftKey ? -1 : 1)) % order.length);
-    if (next) context.focusOn({ kind: 'node', id: next.spec.id });
-  }, options);
-  document.addEventListener('keydown', (event) => {
-    if (event.key !== 'Enter' && event.key !== 'Escape') return;
-    mine(event);
-    const focus = context.focus();
-    end(event.key === 'Enter' && focus?.kind === 'node' ? focus.id : null);
-  }, options);
+  root.addEventListener(
+    'pointerdown',
+    (event) => {
+      if (!isControl(event.target)) mine(event);
+    },
+    options,
+  );
+  root.addEventListener(
+    'pointerup',
+    (event) => {
+      if (isControl(event.target)) return;
+      mine(event);
+      const frame = root.getBoundingClientRect();
+      const thing = under(
+        context,
+        document.elementFromPoint(event.clientX, event.clientY),
+        { x: event.clientX - frame.left, y: event.clientY - frame.top },
+        true,
+      );
+      end(thing?.kind === 'node' ? thing.id : null);
+    },
+    options,
+  );
+  root.addEventListener(
+    'keydown',
+    (event) => {
+      const frame = context.frame();
+      if (event.key !== 'Tab' || !frame) return;
+      // Until the link has its other end, Tab goes round the nodes instead of leaving the stage.
+      mine(event);
+      const order = readingOrder(context.scene(), frame);
+      const at = order.findIndex(({ spec }) => spec.id === context.focus()?.id);
+      const next = order.at((at + (event.shiftKey ? -1 : 1)) % order.length);
+      if (next) context.focusOn({ kind: 'node', id: next.spec.id });
+    },
+    options,
+  );
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key !== 'Enter' && event.key !== 'Escape') return;
+      mine(event);
+      const focus = context.focus();
+      end(event.key === 'Enter' && focus?.kind === 'node' ? focus.id : null);
+    },
+    options,
+  );
 }

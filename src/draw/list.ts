@@ -5,12 +5,16 @@ import type { Plan } from './network.ts';
 /** What cannot be read, and in which line. */
 export type Unread = { readonly line: number; readonly why: 'cost' | 'words' | 'row' };
 
-/** `Home Café 4`; what costs otherwise on the way back has a second number, and a node without links a line of its own. */
+/**
+ * `Home Café 4`; what costs otherwise on the way back has a second number, and a node without links a line of its own.
+ */
 export function listOf({ nodes, links }: Topology): string {
   const labels = new Map(nodes.map(({ id, label }) => [id, written(label)]));
   const linked = new Set(links.flatMap(({ ends }) => ends));
   return [
-    ...links.map(({ ends: [a, b], directions: [there, back] }) => [labels.get(a), labels.get(b), there.cost, ...(back.cost === there.cost ? [] : [back.cost])].join(' ')),
+    ...links.map(({ ends: [a, b], directions: [there, back] }) =>
+      [labels.get(a), labels.get(b), there.cost, ...(back.cost === there.cost ? [] : [back.cost])].join(' '),
+    ),
     ...nodes.flatMap(({ id }) => (linked.has(id) ? [] : [labels.get(id)])),
   ].join('\n');
 }
@@ -23,7 +27,9 @@ function written(label: string): string {
 type Word = { readonly text: string; readonly quoted: boolean };
 
 function wordsOf(line: string): readonly Word[] {
-  return [...line.matchAll(/"([^"]*)"|[^\s,;"]+/g)].map(([text, quoted]) => (quoted === undefined ? { text, quoted: false } : { text: quoted, quoted: true }));
+  return [...line.matchAll(/"([^"]*)"|[^\s,;"]+/g)].map(([text, quoted]) =>
+    quoted === undefined ? { text, quoted: false } : { text: quoted, quoted: true },
+  );
 }
 
 function isCost(text: string): boolean {
@@ -32,7 +38,11 @@ function isCost(text: string): boolean {
 
 /** @returns the network that is written there, or the first line that cannot be read */
 export function readList(text: string): Plan | Unread {
-  const lines = text.normalize('NFC').split('\n').map((line, at) => ({ line: at + 1, words: wordsOf(line) })).filter(({ words }) => words.length > 0);
+  const lines = text
+    .normalize('NFC')
+    .split('\n')
+    .map((line, at) => ({ line: at + 1, words: wordsOf(line) }))
+    .filter(({ words }) => words.length > 0);
   return isMatrix(lines.map(({ words }) => words)) ? readMatrix(lines) : readLinks(lines);
 }
 
@@ -66,7 +76,12 @@ function isMatrix(rows: readonly (readonly Word[])[]): boolean {
   const body = header ? rows.slice(1) : rows;
   // Links between numbered nodes look like a small matrix, but for its diagonal.
   if (second.length <= 4 && !body.every((row, at) => NONE.test(row.at(at - body.length)?.text ?? ''))) return false;
-  return body.length >= 2 && body.every((row) => row.slice(-body.length).length === body.length && row.slice(-body.length).every(isEntry)) && (header ? first.length >= body.length : true) && second.length <= body.length + 1;
+  return (
+    body.length >= 2 &&
+    body.every((row) => row.slice(-body.length).length === body.length && row.slice(-body.length).every(isEntry)) &&
+    (header ? first.length >= body.length : true) &&
+    second.length <= body.length + 1
+  );
 }
 
 function readMatrix(lines: readonly Line[]): Plan | Unread {
@@ -75,7 +90,9 @@ function readMatrix(lines: readonly Line[]): Plan | Unread {
   const size = body.length;
   const wrong = body.find(({ words }) => words.length !== size && words.length !== size + 1);
   if (wrong) return { line: wrong.line, why: 'row' };
-  const nodes = body.map(({ words }, at) => (words.length > size ? words[0]!.text : (header?.words.slice(-size)[at]?.text ?? `n${at + 1}`)));
+  const nodes = body.map(({ words }, at) =>
+    words.length > size ? words[0]!.text : (header?.words.slice(-size)[at]?.text ?? `n${at + 1}`),
+  );
   const costs = body.map(({ words }) => words.slice(-size).map(({ text }) => (NONE.test(text) ? null : Number(text))));
   const links = nodes.flatMap((a, from) =>
     nodes.slice(from + 1).flatMap((b, offset): Plan['links'] => {

@@ -1,5 +1,12 @@
 /** A network as somebody writes it down, and how the one on the sheet becomes it. Pure. */
-import { DEFAULT_DETECTION, defaultDirection, type LinkSpec, type NodeId, type NodeSpec, type Topology } from '../../workers/model/topology.ts';
+import {
+  DEFAULT_DETECTION,
+  defaultDirection,
+  type LinkSpec,
+  type NodeId,
+  type NodeSpec,
+  type Topology,
+} from '../../workers/model/topology.ts';
 import type { NetworkChange } from '../../workers/model/intervention.ts';
 import { freshLink, freshNode } from '../acts/fresh.ts';
 import type { Frame } from '../simulation/types.ts';
@@ -12,16 +19,27 @@ export type Plan = {
 
 /** The network as it stands in a picture. What is cut is not gone. */
 export function networkOf({ nodes, links }: Pick<Frame, 'nodes' | 'links'>): Topology {
-  return { nodes: nodes.map(({ spec }) => spec), links: links.map(({ spec, state: { directions } }) => ({ ...spec, directions })) };
+  return {
+    nodes: nodes.map(({ spec }) => spec),
+    links: links.map(({ spec, state: { directions } }) => ({ ...spec, directions })),
+  };
 }
 
 /** What makes one network of another: what goes, what comes, what is set. */
 export function changesBetween(before: Topology, after: Topology): readonly NetworkChange[] {
-  const [nodes, links] = [new Map(after.nodes.map((node) => [node.id, node])), new Map(after.links.map((link) => [link.id, link]))];
-  const [known, joined] = [new Set(before.nodes.map(({ id }) => id)), new Map(before.links.map((link) => [link.id, link]))];
+  const [nodes, links] = [
+    new Map(after.nodes.map((node) => [node.id, node])),
+    new Map(after.links.map((link) => [link.id, link])),
+  ];
+  const [known, joined] = [
+    new Set(before.nodes.map(({ id }) => id)),
+    new Map(before.links.map((link) => [link.id, link])),
+  ];
   const stays = ({ id, ends }: LinkSpec): boolean => links.has(id) && ends.every((end) => nodes.has(end));
   return [
-    ...before.links.flatMap((link): NetworkChange[] => (stays(link) || !link.ends.every((end) => nodes.has(end)) ? [] : [{ kind: 'remove-link', link: link.id }])),
+    ...before.links.flatMap((link): NetworkChange[] =>
+      stays(link) || !link.ends.every((end) => nodes.has(end)) ? [] : [{ kind: 'remove-link', link: link.id }],
+    ),
     ...before.nodes.flatMap(({ id }): NetworkChange[] => (nodes.has(id) ? [] : [{ kind: 'remove-node', node: id }])),
     ...after.nodes.flatMap((node): NetworkChange[] => (known.has(node.id) ? [] : [{ kind: 'add-node', node }])),
     ...after.links.flatMap((link): NetworkChange[] => {
@@ -53,15 +71,26 @@ export function planned({ nodes, links }: Topology, plan: Plan): Topology {
     nodes: named,
     links: plan.links.map(({ ends: [a, b], costs }): LinkSpec => {
       const [from, to] = [idOf.get(a) ?? a, idOf.get(b) ?? b];
-      const at = left.findIndex(({ ends }) => (ends[0] === from && ends[1] === to) || (ends[0] === to && ends[1] === from));
+      const at = left.findIndex(
+        ({ ends }) => (ends[0] === from && ends[1] === to) || (ends[0] === to && ends[1] === from),
+      );
       const [old] = at < 0 ? [] : left.splice(at, 1);
       if (!old) {
-        const link = freshLink((id) => names.has(id), from, to, [{ ...defaultDirection, cost: costs[0] }, { ...defaultDirection, cost: costs[1] }]);
+        const link = freshLink((id) => names.has(id), from, to, [
+          { ...defaultDirection, cost: costs[0] },
+          { ...defaultDirection, cost: costs[1] },
+        ]);
         names.add(link.id);
         return { ...link, detection: DEFAULT_DETECTION };
       }
       const [there, back] = old.ends[0] === from ? costs : [costs[1], costs[0]];
-      return { ...old, directions: [{ ...old.directions[0], cost: there }, { ...old.directions[1], cost: back }] };
+      return {
+        ...old,
+        directions: [
+          { ...old.directions[0], cost: there },
+          { ...old.directions[1], cost: back },
+        ],
+      };
     }),
   };
 }

@@ -46,7 +46,10 @@ function grid(count: number): Drawn {
   const columns = Math.ceil(Math.sqrt(count * 1.4));
   return {
     places: range(count).map((at) => [(at % columns) * STEP, Math.floor(at / columns) * STEP]),
-    links: range(count).flatMap((at): Joined[] => [...(at % columns > 0 ? [[at - 1, at] as const] : []), ...(at >= columns ? [[at - columns, at] as const] : [])]),
+    links: range(count).flatMap((at): Joined[] => [
+      ...(at % columns > 0 ? [[at - 1, at] as const] : []),
+      ...(at >= columns ? [[at - columns, at] as const] : []),
+    ]),
   };
 }
 
@@ -54,7 +57,10 @@ function mesh(count: number): Drawn {
   return { places: around(count), links: range(count).flatMap((a) => range(a).map((b): Joined => [b, a])) };
 }
 
-/** Nodes anywhere on the sheet, joined to whoever is near (Gilbert 1961), and each part to the nearest other one, so that all hang together. */
+/**
+ * Nodes anywhere on the sheet, joined to whoever is near (Gilbert 1961), and each part to the nearest other one, so
+ * that all hang together.
+ */
 function geometric(count: number): Drawn {
   const side = Math.sqrt(count) * STEP;
   const places: Place[] = [];
@@ -64,7 +70,9 @@ function geometric(count: number): Drawn {
     const room = (place: Place): number => Math.min(Infinity, ...places.map((other) => distance(place, other)));
     places.push(tried.reduce((best, place) => (room(place) > room(best) ? place : best)));
   }
-  const pairs = range(count).flatMap((a) => range(a).map((b) => ({ link: [b, a] as const, length: distance(places[a]!, places[b]!) }))).sort((a, b) => a.length - b.length);
+  const pairs = range(count)
+    .flatMap((a) => range(a).map((b) => ({ link: [b, a] as const, length: distance(places[a]!, places[b]!) })))
+    .sort((a, b) => a.length - b.length);
   const parts = range(count).slice();
   const links = pairs.flatMap(({ link, length }): Joined[] => {
     const [a, b] = [parts[link[0]]!, parts[link[1]]!];
@@ -91,14 +99,19 @@ function preferential(count: number): Drawn {
   const degrees = range(count).map((at) => links.flat().filter((end) => end === at).length);
   // Hubs in the middle.
   const places: Place[] = [];
-  for (const [rank, at] of range(count).toSorted((a, b) => degrees[b]! - degrees[a]!).entries()) {
+  for (const [rank, at] of range(count)
+    .toSorted((a, b) => degrees[b]! - degrees[a]!)
+    .entries()) {
     const [angle, radius] = [rank * Math.PI * (3 - Math.sqrt(5)), STEP * 0.85 * Math.sqrt(rank)];
     places[at] = [radius * 1.3 * Math.cos(angle), radius * Math.sin(angle)];
   }
   return { places, links };
 }
 
-/** The switches of a k-ary fat tree (Al-Fares, Loukissas, Vahdat 2008): (k/2)² cores, and k pods of k/2 aggregation and k/2 edge switches. */
+/**
+ * The switches of a k-ary fat tree (Al-Fares, Loukissas, Vahdat 2008): (k/2)² cores, and k pods of k/2 aggregation and
+ * k/2 edge switches.
+ */
 function fatTree(count: number): Drawn {
   // With two ports it would be a plain tree.
   let ports = 4;
@@ -128,12 +141,21 @@ export type Shape = keyof typeof shapes;
 /** A network of a shape with about so many nodes, n1 to nN; every link costs 1. */
 export function shaped(shape: Shape, count: number): Topology {
   const { places, links } = shapes[shape](count);
-  const nodes = places.map(([x, y], at): NodeSpec => ({ id: `n${at + 1}`, label: `n${at + 1}`, drawn: { x: Math.round(x), y: Math.round(y) } }));
+  const nodes = places.map(([x, y], at): NodeSpec => ({
+    id: `n${at + 1}`,
+    label: `n${at + 1}`,
+    drawn: { x: Math.round(x), y: Math.round(y) },
+  }));
   return {
     nodes,
     links: links.map(([a, b]) => {
       const [from, to] = [nodes[a]!.id, nodes[b]!.id];
-      return { id: `${from}-${to}`, ends: [from, to], directions: [defaultDirection, defaultDirection], detection: DEFAULT_DETECTION };
+      return {
+        id: `${from}-${to}`,
+        ends: [from, to],
+        directions: [defaultDirection, defaultDirection],
+        detection: DEFAULT_DETECTION,
+      };
     }),
   };
 }

@@ -13,7 +13,10 @@ export function newSheet(): string {
   return `sheet-${Date.now().toString(36)}`;
 }
 
-/** A sheet with nothing on it. The first algorithm that can run on any network runs on whatever is drawn, until another one is chosen. */
+/**
+ * A sheet with nothing on it. The first algorithm that can run on any network runs on whatever is drawn, until another
+ * one is chosen.
+ */
 export function blankSheet(id: string): Scenario {
   return sheetOf(id, { en: 'My network', zh: '我的网络' });
 }

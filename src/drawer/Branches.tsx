@@ -9,7 +9,10 @@ import { part } from '../kit/part.tsx';
 import type { Session } from '../simulation/types.ts';
 import { Page } from './Page.tsx';
 
-const BranchDifference = part(() => import('../beside/BranchDifference.tsx'), (module) => module.BranchDifference);
+const BranchDifference = part(
+  () => import('../beside/BranchDifference.tsx'),
+  (module) => module.BranchDifference,
+);
 
 /** What was changed to get into this branch: its name. */
 function branchName(branch: BranchInfo, branches: readonly BranchInfo[], session: Session): string {
@@ -17,15 +20,17 @@ function branchName(branch: BranchInfo, branches: readonly BranchInfo[], session
   const { edit } = branch;
   if (!edit) return translate('drawer.branches.first');
   if (edit.kind !== 'remove') return actionText(edit.do, names);
-  const removed = branches.find(({ branch: id }) => id === branch.parent)?.interventions.find(({ id }) => id === edit.id);
+  const removed = branches
+    .find(({ branch: id }) => id === branch.parent)
+    ?.interventions.find(({ id }) => id === edit.id);
   return translate('drawer.branches.without', { action: removed ? actionText(removed.do, names) : edit.id });
 }
 
 type Digests = { readonly [branch: BranchId]: string };
 
 /**
- * The tree of branches. A click goes on in that branch; any other can be compared with the one that is looked at. The digests of whole runs
- * tell whether two end alike.
+ * The tree of branches. A click goes on in that branch; any other can be compared with the one that is looked at. The
+ * digests of whole runs tell whether two end alike.
  */
 export function Branches({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
@@ -45,18 +50,37 @@ export function Branches({ session }: { readonly session: Session }): ReactNode 
     // After Stop some digests are missing, and those branches would seem to end unlike all others.
     setDigests(found.some((each) => each.length === 0) ? {} : Object.fromEntries(found.flat()));
   };
-  const nameOf = (id: BranchId): string => branchName(branches.find(({ branch }) => branch === id) ?? branches[0]!, branches, session);
+  const nameOf = (id: BranchId): string =>
+    branchName(branches.find(({ branch }) => branch === id) ?? branches[0]!, branches, session);
   const root = branches.filter(({ parent }) => parent === null);
   return (
     <Page name={text('drawer.branches')}>
-      <Level session={session} level={root} branches={branches} current={current} compared={compared} compare={setCompared} digests={digests === 'asked' ? {} : digests} />
+      <Level
+        session={session}
+        level={root}
+        branches={branches}
+        current={current}
+        compared={compared}
+        compare={setCompared}
+        digests={digests === 'asked' ? {} : digests}
+      />
       {compared === null || compared === current ? null : (
         <Suspense>
-          <BranchDifference key={`${current} ${compared}`} session={session} branches={[current, compared]} names={[nameOf(current), nameOf(compared)]} />
+          <BranchDifference
+            key={`${current} ${compared}`}
+            session={session}
+            branches={[current, compared]}
+            names={[nameOf(current), nameOf(compared)]}
+          />
         </Suspense>
       )}
       <div className="comparison">
-        <button type="button" className="btn ghost small" disabled={digests === 'asked'} onClick={() => void compareEnds()}>
+        <button
+          type="button"
+          className="btn ghost small"
+          disabled={digests === 'asked'}
+          onClick={() => void compareEnds()}
+        >
           {text('drawer.branches.compare-ends')}
         </button>
         {digests === 'asked' ? <output className="muted">{text('drawer.branches.computing')}</output> : null}
@@ -92,16 +116,33 @@ function Level({ session, level, branches, current, compared, compare, digests }
               onClick={() => session.switchBranch(branch.branch)}
             >
               <span className="name">{branchName(branch, branches, session)}</span>
-              {branch.edit ? <span className="muted">{text('drawer.branches.from', { time: formatInstant(branch.forkTime) })}</span> : null}
+              {branch.edit ? (
+                <span className="muted">{text('drawer.branches.from', { time: formatInstant(branch.forkTime) })}</span>
+              ) : null}
               {digest === undefined ? null : <span className="mono digest">{digest.slice(0, 12)}</span>}
               {same ? <span className="muted">{text('drawer.branches.same')}</span> : null}
             </button>
             {branch.branch === current ? null : (
-              <button type="button" className="btn ghost small" aria-pressed={branch.branch === compared} onClick={() => compare(branch.branch)}>
+              <button
+                type="button"
+                className="btn ghost small"
+                aria-pressed={branch.branch === compared}
+                onClick={() => compare(branch.branch)}
+              >
                 {text('drawer.branches.compare')}
               </button>
             )}
-            {children.length > 0 ? <Level session={session} level={children} branches={branches} current={current} compared={compared} compare={compare} digests={digests} /> : null}
+            {children.length > 0 ? (
+              <Level
+                session={session}
+                level={children}
+                branches={branches}
+                current={current}
+                compared={compared}
+                compare={compare}
+                digests={digests}
+              />
+            ) : null}
           </li>
         );
       })}

@@ -9,9 +9,14 @@ import { part } from '../kit/part.tsx';
 import type { Session } from '../simulation/types.ts';
 import { Page } from './Page.tsx';
 
-const HuntDialog = part(() => import('../hunt/HuntDialog.tsx'), (module) => module.HuntDialog);
+const HuntDialog = part(
+  () => import('../hunt/HuntDialog.tsx'),
+  (module) => module.HuntDialog,
+);
 
-/** What must hold in this run, where that is written, and whether it has held so far. A click goes to where it did not. */
+/**
+ * What must hold in this run, where that is written, and whether it has held so far. A click goes to where it did not.
+ */
 export function Checks({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
@@ -27,24 +32,49 @@ export function Checks({ session }: { readonly session: Session }): ReactNode {
           const line = invariantLine(name);
           const violations = index?.violations.filter(({ invariant }) => invariant === name) ?? [];
           const lapsed = lapsedAt !== null;
-          const state = broken ? 'broken' : lapsed ? 'lapsed' : !atRest ? 'holds' : rested ? 'holds-at-rest' : 'at-rest';
+          const state = broken
+            ? 'broken'
+            : lapsed
+              ? 'lapsed'
+              : !atRest
+                ? 'holds'
+                : rested
+                  ? 'holds-at-rest'
+                  : 'at-rest';
           return (
             <li key={name} className={broken ? 'bad' : undefined}>
               <Icon name={broken ? 'close' : lapsed ? 'pause' : 'check'} size={14} />
               <div>
-                <p><b><Text id={line.key} args={line.args} /></b> <span className="muted">{source}</span></p>
-                {lapsed ? <p className="muted">{text('drawer.checks.lapsed.why', { step: formatCount(lapsedAt) })}</p> : null}
+                <p>
+                  <b>
+                    <Text id={line.key} args={line.args} />
+                  </b>{' '}
+                  <span className="muted">{source}</span>
+                </p>
+                {lapsed ? (
+                  <p className="muted">{text('drawer.checks.lapsed.why', { step: formatCount(lapsedAt) })}</p>
+                ) : null}
                 {violations.slice(0, SHOWN).map((violation) => {
                   const broke = brokenLine(violation);
                   return (
-                    <button key={violation.event} type="button" className="inlineb" onClick={() => session.player.seekEvent(violation.event)}>
+                    <button
+                      key={violation.event}
+                      type="button"
+                      className="inlineb"
+                      onClick={() => session.player.seekEvent(violation.event)}
+                    >
                       <span>
-                        <span className="mono">{formatInstant(violation.time)}</span> <Text id={broke.key} args={broke.args} />
+                        <span className="mono">{formatInstant(violation.time)}</span>{' '}
+                        <Text id={broke.key} args={broke.args} />
                       </span>
                     </button>
                   );
                 })}
-                {violations.length > SHOWN ? <p className="muted">{text('drawer.checks.more', { count: formatCount(violations.length - SHOWN) })}</p> : null}
+                {violations.length > SHOWN ? (
+                  <p className="muted">
+                    {text('drawer.checks.more', { count: formatCount(violations.length - SHOWN) })}
+                  </p>
+                ) : null}
               </div>
               <span className="state">{text(`drawer.checks.${state}`)}</span>
             </li>

@@ -14,7 +14,10 @@ const panels = async () => (await Promise.all([import('./DrawerPanels.tsx'), bri
 const DesktopDrawer = part(panels, (module) => module.DesktopDrawer);
 const PhonePanel = part(panels, (module) => module.PhonePanel);
 
-/** Lists below the caption: events, packets, branches, checks, numbers. On a phone always there, with the inspector as a tab. */
+/**
+ * Lists below the caption: events, packets, branches, checks, numbers. On a phone always there, with the inspector as a
+ * tab.
+ */
 export function Drawer({ session }: { readonly session: Session }): ReactNode {
   const phone = useMedia(PHONE);
   const open = useStore(session.store, (state) => state.drawer);
@@ -35,7 +38,12 @@ export function DrawerOpener({ session }: { readonly session: Session }): ReactN
   const page = firstPage(session);
   const name = text(page === 'charts' && runs.length > 1 ? 'drawer.compare' : `drawer.${page}`);
   return (
-    <button type="button" className="opener only-desk" title={`${name} (S)`} onClick={() => session.store.setState({ drawer: page })}>
+    <button
+      type="button"
+      className="opener only-desk"
+      title={`${name} (S)`}
+      onClick={() => session.store.setState({ drawer: page })}
+    >
       {name}
       <Icon name="up" size={14} />
     </button>

@@ -26,15 +26,42 @@ import { firstPage, hasStreams, isStacked } from './pages.ts';
 import './drawer.css';
 
 // Charts bring scales of their own.
-const ChartLegend = part(() => import('../charts/ChartLegend.tsx'), (module) => module.ChartLegend);
-const RunName = part(() => import('../charts/RunName.tsx'), (module) => module.RunName);
-const SearchStrip = part(() => import('../search/SearchStrip.tsx'), (module) => module.SearchStrip);
-const Logs = part(() => import('../logs/Logs.tsx'), (module) => module.Logs);
-const Activity = part(() => import('../activity/Activity.tsx'), (module) => module.Activity);
-const Layers = part(() => import('../why/Layers.tsx'), (module) => module.Layers);
-const Streams = part(() => import('../streams/Streams.tsx'), (module) => module.Streams);
-const Traffic = part(() => import('../packets/Traffic.tsx'), (module) => module.Traffic);
-const LazyCharts = part(() => import('../charts/Charts.tsx'), (module) => module.Charts);
+const ChartLegend = part(
+  () => import('../charts/ChartLegend.tsx'),
+  (module) => module.ChartLegend,
+);
+const RunName = part(
+  () => import('../charts/RunName.tsx'),
+  (module) => module.RunName,
+);
+const SearchStrip = part(
+  () => import('../search/SearchStrip.tsx'),
+  (module) => module.SearchStrip,
+);
+const Logs = part(
+  () => import('../logs/Logs.tsx'),
+  (module) => module.Logs,
+);
+const Activity = part(
+  () => import('../activity/Activity.tsx'),
+  (module) => module.Activity,
+);
+const Layers = part(
+  () => import('../why/Layers.tsx'),
+  (module) => module.Layers,
+);
+const Streams = part(
+  () => import('../streams/Streams.tsx'),
+  (module) => module.Streams,
+);
+const Traffic = part(
+  () => import('../packets/Traffic.tsx'),
+  (module) => module.Traffic,
+);
+const LazyCharts = part(
+  () => import('../charts/Charts.tsx'),
+  (module) => module.Charts,
+);
 
 function Charts(props: ComponentProps<typeof LazyCharts>): ReactNode {
   return (
@@ -95,7 +122,22 @@ function LogsPage({ session }: { readonly session: Session }): ReactNode {
 
 type Page = Exclude<SessionState['drawer'], 'closed'>;
 
-const pages: readonly Page[] = ['search', 'activity', 'streams', 'charts', 'layers', 'spacetime', 'logs', 'moments', 'operations', 'events', 'packets', 'branches', 'checks', 'metrics'];
+const pages: readonly Page[] = [
+  'search',
+  'activity',
+  'streams',
+  'charts',
+  'layers',
+  'spacetime',
+  'logs',
+  'moments',
+  'operations',
+  'events',
+  'packets',
+  'branches',
+  'checks',
+  'metrics',
+];
 
 const bodies: { readonly [Id in Page]: (props: { readonly session: Session }) => ReactNode } = {
   search: SearchPage,
@@ -128,10 +170,21 @@ function usePages(session: Session): readonly Page[] {
     return frame !== null && searchIn(frame) !== null;
   });
   const { charts = false, scenario, logs = false, activity = false } = session.store.getState().info;
-  const absent: { readonly [Id in Page]?: boolean } = { search: !phone || !searches, operations: !hasClients(session), activity: !activity, streams: !hasStreams(session), layers: !isStacked(session), logs: !logs };
+  const absent: { readonly [Id in Page]?: boolean } = {
+    search: !phone || !searches,
+    operations: !hasClients(session),
+    activity: !activity,
+    streams: !hasStreams(session),
+    layers: !isStacked(session),
+    logs: !logs,
+  };
   const present = pages.filter((page) => absent[page] !== true);
   // What every run has does not come first, unless the scenario is about comparing it.
-  return charts || scenario.opening.beside ? present : present.flatMap((page): readonly Page[] => (page === 'charts' ? [] : page === 'packets' ? [page, 'charts'] : [page]));
+  return charts || scenario.opening.beside
+    ? present
+    : present.flatMap((page): readonly Page[] =>
+        page === 'charts' ? [] : page === 'packets' ? [page, 'charts'] : [page],
+      );
 }
 
 /** Whether a protocol of the run has clients whose operations can be looked at. */
@@ -146,7 +199,11 @@ function useTabs(session: Session, shown: readonly Page[]): readonly Tab<Page>[]
   const branches = useStore(session.store, (state) => state.branches.length);
   const counts: { readonly [Id in Page]?: number } = { checks: broken, branches: branches > 1 ? branches : 0 };
   const compared = useRuns(session).length > 1;
-  return shown.map((id) => ({ id, name: text(id === 'charts' && compared ? 'drawer.compare' : `drawer.${id}`), count: counts[id] ?? 0 }));
+  return shown.map((id) => ({
+    id,
+    name: text(id === 'charts' && compared ? 'drawer.compare' : `drawer.${id}`),
+    count: counts[id] ?? 0,
+  }));
 }
 
 /** Of which of two runs the page is, where it is of one. */
@@ -159,7 +216,10 @@ function OfRun({ session, page }: { readonly session: Session; readonly page: Pa
 export function DesktopDrawer({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const shown = usePages(session);
-  const page = pageOf(useStore(session.store, (state) => state.drawer), shown);
+  const page = pageOf(
+    useStore(session.store, (state) => state.drawer),
+    shown,
+  );
   const tabs = useTabs(session, shown);
   const Body = bodies[page];
   return (
@@ -174,8 +234,15 @@ export function DesktopDrawer({ session }: { readonly session: Session }): React
         aside={
           <>
             {page === 'spacetime' ? <Legend session={session} /> : null}
-            <Suspense>{page === 'charts' ? <ChartLegend session={session} /> : <OfRun session={session} page={page} />}</Suspense>
-            <IconButton icon="down" name={text('drawer.close')} shortcut="S" onClick={() => session.store.setState({ drawer: 'closed' })} />
+            <Suspense>
+              {page === 'charts' ? <ChartLegend session={session} /> : <OfRun session={session} page={page} />}
+            </Suspense>
+            <IconButton
+              icon="down"
+              name={text('drawer.close')}
+              shortcut="S"
+              onClick={() => session.store.setState({ drawer: 'closed' })}
+            />
           </>
         }
       >
@@ -200,8 +267,16 @@ function useChartTabs(session: Session): readonly (Tab<ChartPage> & { readonly s
   const { chartTabs = [] } = session.store.getState().info;
   const whole = useRuns(session).length > 1 ? 'drawer.compare' : 'drawer.charts';
   return [
-    ...chartTabs.map(({ chart, name }) => ({ id: `chart ${chart}` as const, name: text(name), shown: { kind: 'one', id: chart } as const })),
-    { id: 'chart others', name: text(chartTabs.length === 0 ? whole : 'charts.others'), shown: { kind: 'others' } as const },
+    ...chartTabs.map(({ chart, name }) => ({
+      id: `chart ${chart}` as const,
+      name: text(name),
+      shown: { kind: 'one', id: chart } as const,
+    })),
+    {
+      id: 'chart others',
+      name: text(chartTabs.length === 0 ? whole : 'charts.others'),
+      shown: { kind: 'others' } as const,
+    },
   ];
 }
 
@@ -210,7 +285,10 @@ export function PhonePanel({ session }: { readonly session: Session }): ReactNod
   const text = useText();
   const shown = usePages(session);
   const tabs = useTabs(session, shown);
-  const page = pageOf(useStore(session.store, (state) => state.drawer), shown);
+  const page = pageOf(
+    useStore(session.store, (state) => state.drawer),
+    shown,
+  );
   const looked = useStore(session.store, (state) => state.asked ?? state.selection);
   // What has just been selected is what one wants to read about, until one turns to another tab.
   // A run that has charts is read in them, whatever its opening has selected.
@@ -236,7 +314,13 @@ export function PhonePanel({ session }: { readonly session: Session }): ReactNod
           session.store.setState({ drawer: isChartPage(id) ? 'charts' : id });
         }}
         className="seg"
-        aside={<IconButton icon={tall ? 'down' : 'up'} name={text(tall ? 'drawer.lower' : 'drawer.taller')} onClick={() => setTall(!tall)} />}
+        aside={
+          <IconButton
+            icon={tall ? 'down' : 'up'}
+            name={text(tall ? 'drawer.lower' : 'drawer.taller')}
+            onClick={() => setTall(!tall)}
+          />
+        }
       >
         <NamesContext value={sessionNames(session)}>
           {selected === 'inspector' ? (
@@ -247,7 +331,9 @@ export function PhonePanel({ session }: { readonly session: Session }): ReactNod
             <Charts session={session} {...(chart && { shown: chart.shown })} />
           ) : (
             <>
-              <Suspense><OfRun session={session} page={page} /></Suspense>
+              <Suspense>
+                <OfRun session={session} page={page} />
+              </Suspense>
               <Body session={session} />
             </>
           )}

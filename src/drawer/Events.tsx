@@ -22,7 +22,10 @@ export function Events({ session }: { readonly session: Session }): ReactNode {
   const reel = session.player.reel();
   // Empty: all nodes, as the value of its option.
   const [only, setOnly] = useState<NodeId>('');
-  const events = useMemo(() => (reel ? reel.events.filter((event) => only === '' || event.node === only) : []), [reel, only]);
+  const events = useMemo(
+    () => (reel ? reel.events.filter((event) => only === '' || event.node === only) : []),
+    [reel, only],
+  );
   // Hundreds of nodes, and a new picture ten times a second: the choices change with the network only.
   const topology = frame?.topology;
   const options = useMemo(() => nodeOptions(session, topology), [session, topology]);
@@ -32,14 +35,23 @@ export function Events({ session }: { readonly session: Session }): ReactNode {
       <div className="eventbar">
         <label>
           {text('drawer.events.of')}
-          <select value={only} onChange={(event) => setOnly(event.target.value)} onKeyDown={(event) => event.stopPropagation()}>
+          <select
+            value={only}
+            onChange={(event) => setOnly(event.target.value)}
+            onKeyDown={(event) => event.stopPropagation()}
+          >
             <option value="">{text('drawer.events.all-nodes')}</option>
             {options}
           </select>
         </label>
         <span className="muted">{range(reel, text)}</span>
         <span className="grow" />
-        <button type="button" className="btn ghost small" disabled={reel.opening.event < 0} onClick={() => session.player.seekEvent(reel.opening.event)}>
+        <button
+          type="button"
+          className="btn ghost small"
+          disabled={reel.opening.event < 0}
+          onClick={() => session.player.seekEvent(reel.opening.event)}
+        >
           {text('drawer.events.earlier')}
         </button>
         <button
@@ -51,7 +63,13 @@ export function Events({ session }: { readonly session: Session }): ReactNode {
           {text('drawer.events.later')}
         </button>
       </div>
-      <EventList key={`${only} ${reel.opening.event}`} session={session} reel={reel} events={events} now={frame.playhead.event} />
+      <EventList
+        key={`${only} ${reel.opening.event}`}
+        session={session}
+        reel={reel}
+        events={events}
+        now={frame.playhead.event}
+      />
     </section>
   );
 }
@@ -59,15 +77,27 @@ export function Events({ session }: { readonly session: Session }): ReactNode {
 function nodeOptions(session: Session, topology: number | undefined): ReactNode {
   if (topology === undefined) return null;
   const names = sessionNames(session);
-  return session.player.frame()?.nodes.map(({ spec }) => <option key={spec.id} value={spec.id}>{names.long(spec.id)}</option>);
+  return session.player.frame()?.nodes.map(({ spec }) => (
+    <option key={spec.id} value={spec.id}>
+      {names.long(spec.id)}
+    </option>
+  ));
 }
 
 function range(reel: Reel, text: ReturnType<typeof useText>): string {
   const first = reel.opening.event + 1;
-  return text('drawer.events.range', { first: formatCount(first), last: formatCount(first + Math.max(0, reel.events.length - 1)) });
+  return text('drawer.events.range', {
+    first: formatCount(first),
+    last: formatCount(first + Math.max(0, reel.events.length - 1)),
+  });
 }
 
-type ListProps = { readonly session: Session; readonly reel: Reel; readonly events: readonly TapeEvent[]; readonly now: number };
+type ListProps = {
+  readonly session: Session;
+  readonly reel: Reel;
+  readonly events: readonly TapeEvent[];
+  readonly now: number;
+};
 
 function EventList({ session, reel, events, now }: ListProps): ReactNode {
   const text = useText();
@@ -78,7 +108,9 @@ function EventList({ session, reel, events, now }: ListProps): ReactNode {
   // The focus follows the playhead too, once it is in the list.
   useEffect(() => {
     const element = box.current;
-    if (element?.contains(document.activeElement)) element.querySelector<HTMLElement>(`[data-step="${now}"]`)?.focus({ preventScroll: true });
+    if (element?.contains(document.activeElement)) {
+      element.querySelector<HTMLElement>(`[data-step="${now}"]`)?.focus({ preventScroll: true });
+    }
   }, [now, box]);
 
   const go = (index: number): void => {
@@ -150,7 +182,9 @@ function EventRow({ event, scene, position, size, now, reachable, node, go, onKe
         <span className="number">{formatCount(event.event)}</span>
         <span className="time">{formatInstant(event.time)}</span>
         <span className="who">{node}</span>
-        <span className="what"><Text id={said.sentence.key} args={said.sentence.args} /></span>
+        <span className="what">
+          <Text id={said.sentence.key} args={said.sentence.args} />
+        </span>
       </button>
     </li>
   );

@@ -17,7 +17,10 @@ type Line = { readonly name: string; readonly read: (measures: Measures) => stri
 /** Room for a name and two numbers (px). */
 const COLUMN = 340;
 
-/** Numbers of the run up to the playhead, with their units, and what was lost for which reason; of both runs where two stand side by side. */
+/**
+ * Numbers of the run up to the playhead, with their units, and what was lost for which reason; of both runs where two
+ * stand side by side.
+ */
 export function Metrics({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
@@ -35,12 +38,20 @@ export function Metrics({ session }: { readonly session: Session }): ReactNode {
     <Page name={text('drawer.metrics')} className="metrics">
       <h2>{text('drawer.metrics.numbers')}</h2>
       <div ref={box} className="numbers">
-        {Array.from({ length: columns }, (_column, index) => numbers.slice(index * high, (index + 1) * high)).filter((lines) => lines.length > 0).map((lines) => (
-          <Numbers key={lines[0]!.name} lines={lines} measured={measured} />
-        ))}
+        {Array.from({ length: columns }, (_column, index) => numbers.slice(index * high, (index + 1) * high))
+          .filter((lines) => lines.length > 0)
+          .map((lines) => (
+            <Numbers key={lines[0]!.name} lines={lines} measured={measured} />
+          ))}
       </div>
       <h2>{text('drawer.metrics.drops')}</h2>
-      {drops.length === 0 ? <p className="muted">{text('drawer.metrics.no-drops')}</p> : <div className="numbers"><Numbers lines={drops} measured={measured} /></div>}
+      {drops.length === 0 ? (
+        <p className="muted">{text('drawer.metrics.no-drops')}</p>
+      ) : (
+        <div className="numbers">
+          <Numbers lines={drops} measured={measured} />
+        </div>
+      )}
     </Page>
   );
 }
@@ -58,8 +69,17 @@ function numbersOf(measured: readonly Measured[], text: Translate): readonly Lin
 }
 
 function dropsOf(measured: readonly Measured[], text: Translate): readonly Line[] {
-  const reasons = [...new Set(measured.flatMap(({ measures }) => Object.entries(measures.drops).flatMap(([reason, count]) => (count > 0 ? [reason] : []))))];
-  return reasons.map((reason) => ({ name: text(`drop.${reason}`), read: ({ drops }) => formatCount(drops[reason] ?? 0) }));
+  const reasons = [
+    ...new Set(
+      measured.flatMap(({ measures }) =>
+        Object.entries(measures.drops).flatMap(([reason, count]) => (count > 0 ? [reason] : [])),
+      ),
+    ),
+  ];
+  return reasons.map((reason) => ({
+    name: text(`drop.${reason}`),
+    read: ({ drops }) => formatCount(drops[reason] ?? 0),
+  }));
 }
 
 /** Three figures, as charts tell them too. */
@@ -67,7 +87,13 @@ function formatMetric(value: number | null): string {
   return value === null ? '–' : formatNumber(value, 3);
 }
 
-function Numbers({ lines, measured }: { readonly lines: readonly Line[]; readonly measured: readonly Measured[] }): ReactNode {
+function Numbers({
+  lines,
+  measured,
+}: {
+  readonly lines: readonly Line[];
+  readonly measured: readonly Measured[];
+}): ReactNode {
   const text = useText();
   const isPair = measured.length > 1;
   return (
@@ -75,8 +101,14 @@ function Numbers({ lines, measured }: { readonly lines: readonly Line[]; readonl
       {isPair ? (
         <thead>
           <tr>
-            <th scope="col"><span className="unseen">{text('drawer.metrics')}</span></th>
-            {measured.map(({ letter }) => <th key={letter} scope="col" className="n">{letter}</th>)}
+            <th scope="col">
+              <span className="unseen">{text('drawer.metrics')}</span>
+            </th>
+            {measured.map(({ letter }) => (
+              <th key={letter} scope="col" className="n">
+                {letter}
+              </th>
+            ))}
           </tr>
         </thead>
       ) : null}
@@ -84,7 +116,11 @@ function Numbers({ lines, measured }: { readonly lines: readonly Line[]; readonl
         {lines.map(({ name, read }) => (
           <tr key={name}>
             <th scope="row">{name}</th>
-            {measured.map(({ letter, measures }) => <td key={letter} className="n value">{read(measures)}</td>)}
+            {measured.map(({ letter, measures }) => (
+              <td key={letter} className="n value">
+                {read(measures)}
+              </td>
+            ))}
           </tr>
         ))}
       </tbody>

@@ -13,7 +13,13 @@ import type { Session } from '../simulation/types.ts';
 import { Page } from './Page.tsx';
 
 /** Something to come back to: a note that matters, what somebody did, or what broke. */
-type Item = { readonly event: number; readonly time: Nanoseconds; readonly kind: 'note' | 'hand' | 'wrong'; readonly line: Line | null; readonly action: string };
+type Item = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly kind: 'note' | 'hand' | 'wrong';
+  readonly line: Line | null;
+  readonly action: string;
+};
 
 /** The story of a run so far, in its most important sentences. A click goes there. */
 export function Moments({ session }: { readonly session: Session }): ReactNode {
@@ -34,7 +40,12 @@ export function Moments({ session }: { readonly session: Session }): ReactNode {
       <ol className="moments">
         {items.map(({ event, time, kind, line, action }, at) => (
           <li key={`${kind} ${event}`} ref={at === current ? shown : null}>
-            <button type="button" className={event > now ? 'future' : ''} aria-current={at === current ? 'step' : undefined} onClick={() => session.player.seekEvent(event)}>
+            <button
+              type="button"
+              className={event > now ? 'future' : ''}
+              aria-current={at === current ? 'step' : undefined}
+              onClick={() => session.player.seekEvent(event)}
+            >
               <span className="time">{(time / 1e9).toFixed(3)}</span>
               <i className={kind}>{kind === 'wrong' ? <Icon name="close" size={11} /> : null}</i>
               <span className="what">{line ? <Text id={line.key} args={line.args} /> : action}</span>
@@ -48,8 +59,22 @@ export function Moments({ session }: { readonly session: Session }): ReactNode {
 
 function itemsOf({ moments, marks, violations }: TapeIndex, session: Session): readonly Item[] {
   const names = sessionNames(session);
-  const notes = moments.map(({ event, time, node, key, args }): Item => ({ event, time, kind: 'note', line: { key: `${key}.sentence`, args: { node, ...args } }, action: '' }));
-  const actions = marks.flatMap(({ event, time, do: action }): Item[] => (action ? [{ event, time, kind: 'hand', line: null, action: actionText(action, names) }] : []));
-  const broken = violations.map((violation): Item => ({ event: violation.event, time: violation.time, kind: 'wrong', line: brokenLine(violation), action: '' }));
+  const notes = moments.map(({ event, time, node, key, args }): Item => ({
+    event,
+    time,
+    kind: 'note',
+    line: { key: `${key}.sentence`, args: { node, ...args } },
+    action: '',
+  }));
+  const actions = marks.flatMap(({ event, time, do: action }): Item[] =>
+    action ? [{ event, time, kind: 'hand', line: null, action: actionText(action, names) }] : [],
+  );
+  const broken = violations.map((violation): Item => ({
+    event: violation.event,
+    time: violation.time,
+    kind: 'wrong',
+    line: brokenLine(violation),
+    action: '',
+  }));
   return [...notes, ...actions, ...broken].toSorted((a, b) => a.event - b.event);
 }

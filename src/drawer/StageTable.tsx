@@ -2,9 +2,15 @@ import { Suspense, type ReactNode } from 'react';
 import { part } from '../kit/part.tsx';
 import type { Session } from '../simulation/types.ts';
 
-const StageTables = part(() => import('./StageTables.tsx'), (module) => module.StageTables);
+const StageTables = part(
+  () => import('./StageTables.tsx'),
+  (module) => module.StageTables,
+);
 
-/** The stage as tables, with the same commands: for whoever does not see it, or would rather read (key T). Loaded when it is wanted. */
+/**
+ * The stage as tables, with the same commands: for whoever does not see it, or would rather read (key T). Loaded when
+ * it is wanted.
+ */
 export function StageTable({ session }: { readonly session: Session }): ReactNode {
   return (
     <Suspense>

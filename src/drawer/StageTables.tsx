@@ -28,7 +28,14 @@ export function StageTables({ session }: { readonly session: Session }): ReactNo
   ] as const;
   return (
     <section className="stagetable" aria-label={text('stage-table.title')}>
-      <Tabs label={text('stage-table.title')} tabs={tabs} selected={page} select={setPage} className="tabs" tabClassName="tab">
+      <Tabs
+        label={text('stage-table.title')}
+        tabs={tabs}
+        selected={page}
+        select={setPage}
+        className="tabs"
+        tabClassName="tab"
+      >
         <div className="drawerpage scrolls">
           {page === 'nodes' ? <Nodes session={session} frame={frame} /> : null}
           {page === 'links' ? <Links session={session} frame={frame} /> : null}
@@ -53,11 +60,21 @@ function Table<Row>({ rows, words, numbers, children }: TableProps<Row>): ReactN
     <table className="tbl wide">
       <thead>
         <tr>
-          {words.map((key) => <th key={key} scope="col">{text(key)}</th>)}
-          {numbers.map((key) => <th key={key} scope="col" className="n">{text(key)}</th>)}
+          {words.map((key) => (
+            <th key={key} scope="col">
+              {text(key)}
+            </th>
+          ))}
+          {numbers.map((key) => (
+            <th key={key} scope="col" className="n">
+              {text(key)}
+            </th>
+          ))}
         </tr>
       </thead>
-      <Pages rows={rows} columns={words.length + numbers.length}>{children}</Pages>
+      <Pages rows={rows} columns={words.length + numbers.length}>
+        {children}
+      </Pages>
     </table>
   );
 }
@@ -68,18 +85,31 @@ function Nodes({ session, frame }: Props): ReactNode {
   const text = useText();
   const names = sessionNames(session);
   return (
-    <Table rows={frame.nodes} words={['stage-table.node', 'inspector.links.state', 'stage-table.shows']} numbers={['stage-table.commands']}>
+    <Table
+      rows={frame.nodes}
+      words={['stage-table.node', 'inspector.links.state', 'stage-table.shows']}
+      numbers={['stage-table.commands']}
+    >
       {(node) => (
         <tr key={node.spec.id}>
           <td>
-            <button type="button" className="inlineb" onClick={() => session.select({ kind: 'node', id: node.spec.id })}>
+            <button
+              type="button"
+              className="inlineb"
+              onClick={() => session.select({ kind: 'node', id: node.spec.id })}
+            >
               {names.long(node.spec.id)}
             </button>
           </td>
           <td>{text(node.up ? 'node.up' : 'node.crashed')}</td>
           <td>{shows(node)}</td>
           <td className="n">
-            <Commands session={session} acts={actsOnNode(node)} only={['crash', 'restart-node']} of={names.long(node.spec.id)} />
+            <Commands
+              session={session}
+              acts={actsOnNode(node)}
+              only={['crash', 'restart-node']}
+              of={names.long(node.spec.id)}
+            />
           </td>
         </tr>
       )}
@@ -101,7 +131,11 @@ function Links({ session, frame }: Props): ReactNode {
   const text = useText();
   const names = sessionNames(session);
   return (
-    <Table rows={frame.links} words={['stage-table.link', 'inspector.links.state']} numbers={['quantity.cost', 'quantity.latency', 'stage-table.commands']}>
+    <Table
+      rows={frame.links}
+      words={['stage-table.link', 'inspector.links.state']}
+      numbers={['quantity.cost', 'quantity.latency', 'stage-table.commands']}
+    >
       {(link) => {
         const { spec, state } = link;
         const key = linkStateKey(link);
@@ -109,11 +143,15 @@ function Links({ session, frame }: Props): ReactNode {
         return (
           <tr key={spec.id}>
             <td>
-              <button type="button" className="inlineb" onClick={() => session.select({ kind: 'link', id: spec.id })}>{name}</button>
+              <button type="button" className="inlineb" onClick={() => session.select({ kind: 'link', id: spec.id })}>
+                {name}
+              </button>
             </td>
             <td className={key === 'link.up' ? undefined : 'handtext'}>{text(key)}</td>
             <td className="n">{both(String(state.directions[0].cost), String(state.directions[1].cost))}</td>
-            <td className="n">{both(formatDuration(state.directions[0].latency), formatDuration(state.directions[1].latency))}</td>
+            <td className="n">
+              {both(formatDuration(state.directions[0].latency), formatDuration(state.directions[1].latency))}
+            </td>
             <td className="n">
               <Commands session={session} acts={actsOnLink(link)} only={['cut', 'restore']} of={name} />
             </td>
@@ -134,7 +172,11 @@ function Messages({ session, frame }: Props): ReactNode {
   if (frame.flights.length === 0) return <p className="empty">{text('drawer.packets.none')}</p>;
   const names = sessionNames(session);
   return (
-    <Table rows={frame.flights} words={['drawer.packets.message', 'drawer.packets.hop', 'drawer.packets.to']} numbers={['drawer.packets.size', 'drawer.packets.arrives', 'drawer.packets.packet']}>
+    <Table
+      rows={frame.flights}
+      words={['drawer.packets.message', 'drawer.packets.hop', 'drawer.packets.to']}
+      numbers={['drawer.packets.size', 'drawer.packets.arrives', 'drawer.packets.packet']}
+    >
       {({ packet, process, message, flight, to, bytes }) => (
         <tr key={packet}>
           <td>
@@ -154,15 +196,28 @@ function Messages({ session, frame }: Props): ReactNode {
   );
 }
 
-type CommandsProps = { readonly session: Session; readonly acts: readonly Act[]; readonly only: readonly string[]; readonly of: string };
+type CommandsProps = {
+  readonly session: Session;
+  readonly acts: readonly Act[];
+  readonly only: readonly string[];
+  readonly of: string;
+};
 
 /** Verbs beside their object: the object is said to whoever does not see the row. */
 function Commands({ session, acts, only, of }: CommandsProps): ReactNode {
   const text = useText();
   if (session.store.getState().info.fixed) return null;
-  return acts.filter(({ id }) => only.includes(id)).map(({ id, action }) => (
-    <button key={id} type="button" className="command" aria-label={`${text(`act.${id}`)} ${of}`} onClick={() => void session.act(action)}>
-      {text(`act.${id}`)}
-    </button>
-  ));
+  return acts
+    .filter(({ id }) => only.includes(id))
+    .map(({ id, action }) => (
+      <button
+        key={id}
+        type="button"
+        className="command"
+        aria-label={`${text(`act.${id}`)} ${of}`}
+        onClick={() => void session.act(action)}
+      >
+        {text(`act.${id}`)}
+      </button>
+    ));
 }

@@ -12,7 +12,10 @@ export function isStacked({ store }: Session): boolean {
   return new Set(store.getState().info.scenario.processes.map(({ protocol }) => protocol)).size > 2;
 }
 
-/** At which page the drawer opens: a run that tells what its nodes do, or has charts, is read there; so are two runs that a scenario compares. */
+/**
+ * At which page the drawer opens: a run that tells what its nodes do, or has charts, is read there; so are two runs
+ * that a scenario compares.
+ */
 export function firstPage(session: Session): 'activity' | 'streams' | 'charts' | 'spacetime' {
   const { activity = false, charts = false, scenario } = session.store.getState().info;
   if (activity && !scenario.processes.some(({ protocol }) => viewOf(protocol)?.opensAtCharts)) return 'activity';

@@ -18,7 +18,10 @@ type Props = {
   readonly recent: readonly RecentRun[];
 };
 
-/** Each family asks its question; its scenarios come when it is chosen, or when somebody looks for words. Below stands every title. */
+/**
+ * Each family asks its question; its scenarios come when it is chosen, or when somebody looks for words. Below stands
+ * every title.
+ */
 export function Families({ families, chosen, choose, posters, recent }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
@@ -29,7 +32,14 @@ export function Families({ families, chosen, choose, posters, recent }: Props): 
   }, [chosen]);
   const all = families.flatMap((family) => family.scenarios.map((scenario) => ({ family, scenario })));
   const seeking = sought.trim() !== '';
-  const shown = seeking ? matching(sought, all, ({ family, scenario }) => [scenario.text[language].title, family.name[language], scenario.text[language].watch, scenario.id]) : all.filter(({ family }) => family === chosen);
+  const shown = seeking
+    ? matching(sought, all, ({ family, scenario }) => [
+        scenario.text[language].title,
+        family.name[language],
+        scenario.text[language].watch,
+        scenario.id,
+      ])
+    : all.filter(({ family }) => family === chosen);
   const cards = seeking || chosen !== null;
   return (
     <>
@@ -37,20 +47,42 @@ export function Families({ families, chosen, choose, posters, recent }: Props): 
         <h2>{text('gallery.begin')}</h2>
         <label>
           <Icon name="search" />
-          <input type="search" value={sought} placeholder={text('gallery.search', { count: all.length })} aria-label={text('gallery.search', { count: all.length })} onChange={(event) => seek(event.target.value)} />
+          <input
+            type="search"
+            value={sought}
+            placeholder={text('gallery.search', { count: all.length })}
+            aria-label={text('gallery.search', { count: all.length })}
+            onChange={(event) => seek(event.target.value)}
+          />
         </label>
       </div>
       {/* What is found stands right below the field. */}
       <nav className="families" aria-label={text('gallery.filter')} hidden={seeking}>
         {families.map((family) => (
-          <FamilyCard key={family.id} family={family} pressed={family === chosen} choose={() => choose(family === chosen ? null : family)} poster={posters} />
+          <FamilyCard
+            key={family.id}
+            family={family}
+            pressed={family === chosen}
+            choose={() => choose(family === chosen ? null : family)}
+            poster={posters}
+          />
         ))}
       </nav>
-      {chosen && !seeking ? <h2 ref={heading} className="chosen">{chosen.name[language]} <span>{chosen.question[language]}</span></h2> : null}
+      {chosen && !seeking ? (
+        <h2 ref={heading} className="chosen">
+          {chosen.name[language]} <span>{chosen.question[language]}</span>
+        </h2>
+      ) : null}
       {cards ? (
         <ul className="cards">
           {shown.map(({ family, scenario }) => (
-            <ScenarioCard key={scenario.id} family={family} scenario={scenario} poster={posters.get(scenario.id) ?? undefined} left={recent.find(({ hash }) => hash === scenarioHash(scenario.id))} />
+            <ScenarioCard
+              key={scenario.id}
+              family={family}
+              scenario={scenario}
+              poster={posters.get(scenario.id) ?? undefined}
+              left={recent.find(({ hash }) => hash === scenarioHash(scenario.id))}
+            />
           ))}
         </ul>
       ) : (
@@ -61,7 +93,12 @@ export function Families({ families, chosen, choose, posters, recent }: Props): 
   );
 }
 
-type FamilyCardProps = { readonly family: Family; readonly pressed: boolean; readonly choose: () => void; readonly poster: ReadonlyMap<string, Opening | null> };
+type FamilyCardProps = {
+  readonly family: Family;
+  readonly pressed: boolean;
+  readonly choose: () => void;
+  readonly poster: ReadonlyMap<string, Opening | null>;
+};
 
 function FamilyCard({ family, pressed, choose, poster }: FamilyCardProps): ReactNode {
   const text = useText();
@@ -72,7 +109,9 @@ function FamilyCard({ family, pressed, choose, poster }: FamilyCardProps): React
       <strong>{family.name[language]}</strong>
       <span className="question">{family.question[language]}</span>
       <span className="count">{text('gallery.count', { count: family.scenarios.length })}</span>
-      <span className="cover thumb"><Thumbnail scenario={cover} poster={poster.get(cover.id) ?? undefined} /></span>
+      <span className="cover thumb">
+        <Thumbnail scenario={cover} poster={poster.get(cover.id) ?? undefined} />
+      </span>
     </button>
   );
 }
@@ -88,7 +127,9 @@ function Index({ families }: { readonly families: readonly Family[] }): ReactNod
           <h3>{family.name[language]}</h3>
           <ul>
             {family.scenarios.map(({ id, text: words }) => (
-              <li key={id}><a href={scenarioHash(id)}>{words[language].title}</a></li>
+              <li key={id}>
+                <a href={scenarioHash(id)}>{words[language].title}</a>
+              </li>
             ))}
           </ul>
         </div>

@@ -4,7 +4,10 @@ import { bringSoon } from '../i18n/text.ts';
 import { part } from '../kit/part.tsx';
 
 // Whoever opens a scenario's own address does not need the gallery.
-const GalleryPage = part(async () => (await Promise.all([import('./GalleryPage.tsx'), bringSoon()]))[0], (module) => module.GalleryPage);
+const GalleryPage = part(
+  async () => (await Promise.all([import('./GalleryPage.tsx'), bringSoon()]))[0],
+  (module) => module.GalleryPage,
+);
 
 /** All scenarios, to choose from. */
 export function Gallery({ simulator }: { readonly simulator: Simulator }): ReactNode {

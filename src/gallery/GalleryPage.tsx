@@ -60,7 +60,11 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
       <header className="bar">
         <a className="brand" href="#/" aria-label={text('app.brand')}>
           <BrandMark />
-          <span className="wordmark" aria-hidden="true">Net<i />split</span>
+          <span className="wordmark" aria-hidden="true">
+            Net
+            <i />
+            split
+          </span>
         </a>
         <span className="grow" />
         <span className="grp">
@@ -89,7 +93,13 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
   );
 }
 
-function HeroButtons({ scenarios, last }: { readonly scenarios: readonly Scenario[]; readonly last: RecentRun | undefined }): ReactNode {
+function HeroButtons({
+  scenarios,
+  last,
+}: {
+  readonly scenarios: readonly Scenario[];
+  readonly last: RecentRun | undefined;
+}): ReactNode {
   const text = useText();
   const openFile = use(OpenFileContext);
   const { goOn } = use(WaysContext);
@@ -106,7 +116,11 @@ function HeroButtons({ scenarios, last }: { readonly scenarios: readonly Scenari
           {text('gallery.continue', { step: formatCount(last.recording.playhead) })}
         </a>
       ) : null}
-      {!last && first ? <a className="btn" href={scenarioHash(first.id)}>{text('gallery.start')}</a> : null}
+      {!last && first ? (
+        <a className="btn" href={scenarioHash(first.id)}>
+          {text('gallery.start')}
+        </a>
+      ) : null}
       <button type="button" className="btn ghost" onClick={openFile}>
         <Icon name="open" />
         {text('open.file')}

@@ -36,7 +36,10 @@ export function Hero(): ReactNode {
   return (
     <svg className="heropicture" viewBox="748 0 610 262" aria-hidden="true">
       <path className="net" d={links} />
-      <path className="crack" d="M945-60 906 52 935.5 108 895 168 925.5 226 901 286H914L938 226 907 168 948 108 918.5 52 957.5-60z" />
+      <path
+        className="crack"
+        d="M945-60 906 52 935.5 108 895 168 925.5 226 901 286H914L938 226 907 168 948 108 918.5 52 957.5-60z"
+      />
       <path className="crackedge" d="M945-60 906 52 935.5 108 895 168 925.5 226 901 286" />
       <path className="crackline" d="M951-60 911.5 52 942.5 108 900 168 932.5 226 907 286" strokeDasharray="1 5" />
       {messages.map(({ hue, at: [x, y], angle, shape }) => (

@@ -17,7 +17,17 @@ import { placeOfHop } from '../stage/packets.ts';
 import { Scene, type NodeMark } from '../stage/scene.ts';
 
 /** Columns of the picture on a card (px). */
-const ground: Ground = { narrow: true, first: 34, firstBow: 0, second: 92, right: 26, boxWidth: 34, reach: 44, top: 34, bottom: 34 };
+const ground: Ground = {
+  narrow: true,
+  first: 34,
+  firstBow: 0,
+  second: 92,
+  right: 26,
+  boxWidth: 34,
+  reach: 44,
+  top: 34,
+  bottom: 34,
+};
 
 /** A scenario's lanes; null where it has none. */
 export function lanesOfScenario(scenario: Pick<Scenario, 'topology' | 'processes'>, size: Size): Scene | null {
@@ -36,7 +46,13 @@ export function lanesOfScenario(scenario: Pick<Scenario, 'topology' | 'processes
 const roles: readonly (LaneRole | null)[] = [null, 'out', 'cand', 'pick'];
 
 /** Columns as on the stage, without words; the lines as they are when the picture is taken. */
-export function LaneThumbnail({ scene, poster }: { readonly scene: Scene; readonly poster: Opening | undefined }): ReactNode {
+export function LaneThumbnail({
+  scene,
+  poster,
+}: {
+  readonly scene: Scene;
+  readonly poster: Opening | undefined;
+}): ReactNode {
   const nodes = poster?.nodes ?? [];
   const choices = choicesOf(nodes);
   const waiting = putLines(scene, { nodes, links: poster?.links ?? [] }, () => '');
@@ -44,7 +60,13 @@ export function LaneThumbnail({ scene, poster }: { readonly scene: Scene; readon
     <svg viewBox="0 0 320 180" aria-hidden="true">
       {roles.map((role) => (
         <g key={role} className={`ln ${role ?? ''}`}>
-          <path className="net" d={scene.links.filter(({ spec }) => laneRole(choices, spec.ends) === role).map(({ curve, line }) => pathOf(line ? piece(curve, 0, line.until) : curve)).join('')} />
+          <path
+            className="net"
+            d={scene.links
+              .filter(({ spec }) => laneRole(choices, spec.ends) === role)
+              .map(({ curve, line }) => pathOf(line ? piece(curve, 0, line.until) : curve))
+              .join('')}
+          />
         </g>
       ))}
       {nodes.map((at) => {
@@ -52,17 +74,39 @@ export function LaneThumbnail({ scene, poster }: { readonly scene: Scene; readon
         const box = scene.node(at.spec.id)?.box;
         const line = at.up ? lineOf(at) : null;
         if (!own || !box || !line) return null;
-        return line.waiting.slice(0, own.shown).map((since, place) => (
-          <rect key={`${at.spec.id} ${since} ${place}`} className={`pill o${shadeOf((poster?.time ?? 0) - since)}`} x={box.x + own.first - place * own.pitch} y={box.y - own.height / 2} width={own.width} height={own.height} rx="1.2" />
-        ));
+        return line.waiting
+          .slice(0, own.shown)
+          .map((since, place) => (
+            <rect
+              key={`${at.spec.id} ${since} ${place}`}
+              className={`pill o${shadeOf((poster?.time ?? 0) - since)}`}
+              x={box.x + own.first - place * own.pitch}
+              y={box.y - own.height / 2}
+              width={own.width}
+              height={own.height}
+              rx="1.2"
+            />
+          ));
       })}
-      {poster?.flights.map((packet) => <Packet key={packet.packet} packet={packet} time={poster.time} scene={scene} />)}
-      {scene.nodes.map((mark) => <Mark key={mark.spec.id} mark={mark} down={nodes.find(({ spec }) => spec.id === mark.spec.id)?.up === false} />)}
+      {poster?.flights.map((packet) => (
+        <Packet key={packet.packet} packet={packet} time={poster.time} scene={scene} />
+      ))}
+      {scene.nodes.map((mark) => (
+        <Mark key={mark.spec.id} mark={mark} down={nodes.find(({ spec }) => spec.id === mark.spec.id)?.up === false} />
+      ))}
     </svg>
   );
 }
 
-function Packet({ packet: { flight, message, process }, time, scene }: { readonly packet: PacketInFlight; readonly time: number; readonly scene: Scene }): ReactNode {
+function Packet({
+  packet: { flight, message, process },
+  time,
+  scene,
+}: {
+  readonly packet: PacketInFlight;
+  readonly time: number;
+  readonly scene: Scene;
+}): ReactNode {
   const link = scene.link(flight.link);
   const { head } = positionAt(flight, time);
   if (!link || isWaiting(flight, time) || head >= 1) return null;
@@ -78,6 +122,22 @@ function Mark({ mark: { outline, box }, down }: { readonly mark: NodeMark; reado
   const { x, y, halfWidth, halfHeight } = box;
   const className = down ? 'rb down' : 'rb';
   if (outline === 'circle') return <circle className={className} cx={x} cy={y} r={halfWidth} />;
-  if (outline === 'diamond') return <path className={className} d={`M${x} ${y - halfHeight}L${x + halfWidth} ${y} ${x} ${y + halfHeight} ${x - halfWidth} ${y}z`} />;
-  return <rect className={className} x={x - halfWidth} y={y - halfHeight} width={2 * halfWidth} height={2 * halfHeight} rx={Math.min(5, halfHeight / 2)} />;
+  if (outline === 'diamond') {
+    return (
+      <path
+        className={className}
+        d={`M${x} ${y - halfHeight}L${x + halfWidth} ${y} ${x} ${y + halfHeight} ${x - halfWidth} ${y}z`}
+      />
+    );
+  }
+  return (
+    <rect
+      className={className}
+      x={x - halfWidth}
+      y={y - halfHeight}
+      width={2 * halfWidth}
+      height={2 * halfHeight}
+      rx={Math.min(5, halfHeight / 2)}
+    />
+  );
 }

@@ -35,16 +35,25 @@ export function Recent({ kept, posters }: { readonly kept: KeptRuns; readonly po
             <Icon name={expanded ? 'up' : 'down'} size={12} />
           </button>
         ) : null}
-        <button type="button" className="btn ghost" onClick={kept.exportAll}>{text('gallery.export')}</button>
+        <button type="button" className="btn ghost" onClick={kept.exportAll}>
+          {text('gallery.export')}
+        </button>
       </header>
       <ul>
-        {runs.map((run, at) => <RunCard key={run.id} run={run} kept={kept} posters={at < PICTURED_MAX ? posters : null} />)}
+        {runs.map((run, at) => (
+          <RunCard key={run.id} run={run} kept={kept} posters={at < PICTURED_MAX ? posters : null} />
+        ))}
       </ul>
     </section>
   );
 }
 
-type CardProps = { readonly run: RecentRun; readonly kept: KeptRuns; /** Null: it has no picture. */ readonly posters: Posters | null };
+type CardProps = {
+  readonly run: RecentRun;
+  readonly kept: KeptRuns;
+  /** Null: it has no picture. */
+  readonly posters: Posters | null;
+};
 
 function RunCard({ run, kept, posters }: CardProps): ReactNode {
   const text = useText();
@@ -59,34 +68,57 @@ function RunCard({ run, kept, posters }: CardProps): ReactNode {
     <li>
       <a href={run.hash} onClick={followed(() => goOn(run))}>
         <div className={classes('thumb', { plain: !isPictured })}>
-          {isPictured ? <Thumbnail scenario={scenario} poster={posters.get(posterName(run)) ?? undefined} /> : <Icon name="network" size={32} />}
+          {isPictured ? (
+            <Thumbnail scenario={scenario} poster={posters.get(posterName(run)) ?? undefined} />
+          ) : (
+            <Icon name="network" size={32} />
+          )}
         </div>
         <strong>{title}</strong>
         <span>{run.outdated ? text('gallery.outdated') : doneIn(run.recording, text)}</span>
-        <time dateTime={when.toISOString()}>{when.toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}</time>
+        <time dateTime={when.toISOString()}>
+          {when.toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}
+        </time>
       </a>
       <span className="runacts">
         <IconButton icon="pen" name={text('gallery.rename', { title })} onClick={() => setRenaming(true)} />
         <IconButton icon="bin" name={text('gallery.forget', { title })} onClick={() => kept.remove(run)} />
       </span>
-      {renaming ? <RenameDialog title={title} rename={(name) => kept.rename(run, name)} close={() => setRenaming(false)} /> : null}
+      {renaming ? (
+        <RenameDialog title={title} rename={(name) => kept.rename(run, name)} close={() => setRenaming(false)} />
+      ) : null}
     </li>
   );
 }
 
 /** What has failed, and what was removed last. Undo takes the focus from the button that went with the run. */
-export function KeptNotice({ kept: { deleted: [last], failure, restore } }: { readonly kept: KeptRuns }): ReactNode {
+export function KeptNotice({
+  kept: {
+    deleted: [last],
+    failure,
+    restore,
+  },
+}: {
+  readonly kept: KeptRuns;
+}): ReactNode {
   const text = useText();
   const language = useLanguage();
   const undo = useRef<HTMLButtonElement>(null);
   useEffect(() => undo.current?.focus(), [last]);
   return (
     <>
-      {failure ? <p className="keptnotice" role="alert"><Icon name="warning" />{text(failure)}</p> : null}
+      {failure ? (
+        <p className="keptnotice" role="alert">
+          <Icon name="warning" />
+          {text(failure)}
+        </p>
+      ) : null}
       {last ? (
         <output className="keptnotice">
           <span>{text('gallery.deleted', { title: last.recording.scenario.text[language].title })}</span>
-          <button ref={undo} type="button" className="btn primary" onClick={() => restore(last)}>{text('gallery.undo')}</button>
+          <button ref={undo} type="button" className="btn primary" onClick={() => restore(last)}>
+            {text('gallery.undo')}
+          </button>
         </output>
       ) : null}
     </>
@@ -103,13 +135,25 @@ export function followed(follow: () => void): (event: MouseEvent) => void {
 }
 
 /** What was done last in the branch in view, and how much besides; where nothing was, the step at which it was left. */
-function doneIn({ branches, branch, playhead, scenario: { topology } }: Recording, text: ReturnType<typeof useText>): string {
+function doneIn(
+  { branches, branch, playhead, scenario: { topology } }: Recording,
+  text: ReturnType<typeof useText>,
+): string {
   const actions = [];
-  for (let at = branches[branch - 1]; at; at = branches[at.parent - 1]) if (at.edit.kind !== 'remove') actions.push(at.edit.do);
+  for (let at = branches[branch - 1]; at; at = branches[at.parent - 1]) {
+    if (at.edit.kind !== 'remove') actions.push(at.edit.do);
+  }
   const [last, ...others] = actions;
   if (!last) return text('gallery.at-step', { step: formatCount(playhead) });
   const node = (id: string): string => topology.nodes.find((each) => each.id === id)?.label ?? id;
-  const names: Names = { node, link: (id) => topology.links.find((each) => each.id === id)?.ends.map(node).join('–') ?? id };
+  const names: Names = {
+    node,
+    link: (id) =>
+      topology.links
+        .find((each) => each.id === id)
+        ?.ends.map(node)
+        .join('–') ?? id,
+  };
   const action = actionText(last, names);
   return others.length === 0 ? action : text('gallery.done', { action, count: formatCount(others.length) });
 }

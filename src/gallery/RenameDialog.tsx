@@ -22,10 +22,20 @@ export function RenameDialog({ title, rename, close }: Props): ReactNode {
       >
         <label>
           {text('gallery.name')}
-          <input ref={input} type="text" autoComplete="off" maxLength={NAME_MAX} value={name} onFocus={(event) => event.target.select()} onChange={(event) => setName(event.target.value)} />
+          <input
+            ref={input}
+            type="text"
+            autoComplete="off"
+            maxLength={NAME_MAX}
+            value={name}
+            onFocus={(event) => event.target.select()}
+            onChange={(event) => setName(event.target.value)}
+          />
         </label>
         <div className="dialogacts">
-          <button type="submit" className="btn primary" disabled={name.trim() === ''}>{text('gallery.rename.do')}</button>
+          <button type="submit" className="btn primary" disabled={name.trim() === ''}>
+            {text('gallery.rename.do')}
+          </button>
         </div>
       </form>
     </Dialog>

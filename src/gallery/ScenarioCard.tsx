@@ -10,7 +10,13 @@ import { viewOf } from '../kit/views.ts';
 import type { RecentRun } from '../stores/types.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 
-type Props = { readonly family: Family; readonly scenario: Scenario; readonly poster: Opening | undefined; /** Where it was left. */ readonly left: RecentRun | undefined };
+type Props = {
+  readonly family: Family;
+  readonly scenario: Scenario;
+  readonly poster: Opening | undefined;
+  /** Where it was left. */
+  readonly left: RecentRun | undefined;
+};
 
 /** A scenario with its picture and what to watch in it. */
 export function ScenarioCard({ family, scenario, poster, left }: Props): ReactNode {
@@ -34,6 +40,8 @@ export function ScenarioCard({ family, scenario, poster, left }: Props): ReactNo
 
 /** What the scenario is about: its protocols that have a title (a stream of probes has none), else its family. */
 function titlesOf({ processes }: Scenario, family: Family): readonly InEachLanguage[] {
-  const titles = [...new Set(processes.map(({ protocol }) => viewOf(protocol)?.title))].filter((title) => title !== undefined);
+  const titles = [...new Set(processes.map(({ protocol }) => viewOf(protocol)?.title))].filter(
+    (title) => title !== undefined,
+  );
   return titles.length > 0 ? titles : [family.name];
 }

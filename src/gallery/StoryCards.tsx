@@ -6,7 +6,11 @@ import { storyHash } from '../app/route.ts';
 import { useLanguage, useText } from '../i18n/text.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 
-type Props = { readonly stories: readonly Story[]; readonly scenarios: readonly Scenario[]; readonly posters: ReadonlyMap<string, Opening | null> };
+type Props = {
+  readonly stories: readonly Story[];
+  readonly scenarios: readonly Scenario[];
+  readonly posters: ReadonlyMap<string, Opening | null>;
+};
 
 /** A sentence with its picture takes about so long (s). */
 const SENTENCE = 15;
@@ -18,7 +22,9 @@ export function StoryCards({ stories, scenarios, posters }: Props): ReactNode {
   if (stories.length === 0) return null;
   return (
     <section className="starts" aria-labelledby="stories">
-      <h2 id="stories">{text('gallery.stories')} <span>{text('gallery.stories.lead')}</span></h2>
+      <h2 id="stories">
+        {text('gallery.stories')} <span>{text('gallery.stories.lead')}</span>
+      </h2>
       <ul>
         {stories.map((story) => {
           const scenario = scenarios.find(({ id }) => id === story.scenario);

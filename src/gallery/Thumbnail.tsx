@@ -26,8 +26,15 @@ type Props = { readonly scenario: Scenario; readonly poster: Opening | undefined
 /** A scenario's network, laid out as on the stage, and what happens in it as soon as that is known. */
 export function Thumbnail({ scenario, poster }: Props): ReactNode {
   const { topology, processes } = scenario;
-  const scene = useMemo(() => lanesOfScenario({ topology, processes }, { width: WIDTH, height: HEIGHT }), [topology, processes]);
-  return scene ? <LaneThumbnail scene={scene} poster={poster} /> : <NetworkThumbnail scenario={scenario} poster={poster} />;
+  const scene = useMemo(
+    () => lanesOfScenario({ topology, processes }, { width: WIDTH, height: HEIGHT }),
+    [topology, processes],
+  );
+  return scene ? (
+    <LaneThumbnail scene={scene} poster={poster} />
+  ) : (
+    <NetworkThumbnail scenario={scenario} poster={poster} />
+  );
 }
 
 function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
@@ -48,9 +55,22 @@ function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
   return (
     <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
       {land === '' ? null : <path className="land" d={land} transform={`translate(${x} ${y}) scale(${scale})`} />}
-      <path className="net" d={links.map(({ id, ends }) => line(at(ends[0]), at(ends[1]), cutAt(states.get(id)))).join('')} />
-      {poster?.flights.map((packet) => <Packet key={packet.packet} packet={packet} time={poster.time} at={at} />)}
-      {nodes.map((spec) => <Node key={spec.id} spec={spec} frame={frames.get(spec.id)} at={at(spec.id)} as={nodes.length >= DOTS_FROM ? 'dot' : discs ? 'disc' : 'box'} />)}
+      <path
+        className="net"
+        d={links.map(({ id, ends }) => line(at(ends[0]), at(ends[1]), cutAt(states.get(id)))).join('')}
+      />
+      {poster?.flights.map((packet) => (
+        <Packet key={packet.packet} packet={packet} time={poster.time} at={at} />
+      ))}
+      {nodes.map((spec) => (
+        <Node
+          key={spec.id}
+          spec={spec}
+          frame={frames.get(spec.id)}
+          at={at(spec.id)}
+          as={nodes.length >= DOTS_FROM ? 'dot' : discs ? 'disc' : 'box'}
+        />
+      ))}
     </svg>
   );
 }
@@ -64,23 +84,40 @@ function cutAt(link: LinkFrame | undefined): number | null {
 /** A link; one that is cut has a gap there. */
 function line(a: Point, b: Point, cut: number | null): string {
   const along = (part: number): string => `${round(a.x + (b.x - a.x) * part)} ${round(a.y + (b.y - a.y) * part)}`;
-  return cut === null ? `M${along(0)}L${along(1)}` : `M${along(0)}L${along(Math.max(0, cut - 0.06))}M${along(Math.min(1, cut + 0.06))}L${along(1)}`;
+  return cut === null
+    ? `M${along(0)}L${along(1)}`
+    : `M${along(0)}L${along(Math.max(0, cut - 0.06))}M${along(Math.min(1, cut + 0.06))}L${along(1)}`;
 }
 
-function Packet({ packet: { flight, message, process }, time, at }: { readonly packet: PacketInFlight; readonly time: number; readonly at: Place }): ReactNode {
+function Packet({
+  packet: { flight, message, process },
+  time,
+  at,
+}: {
+  readonly packet: PacketInFlight;
+  readonly time: number;
+  readonly at: Place;
+}): ReactNode {
   const { head } = positionAt(flight, time);
   if (isWaiting(flight, time) || head >= 1) return null;
   const [from, to] = [at(flight.from), at(flight.to)];
   const glyph = glyphOf(message, process);
   const angle = glyph.shape === 'triangle' ? (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI : 0;
   return (
-    <g transform={`translate(${round(from.x + (to.x - from.x) * head)} ${round(from.y + (to.y - from.y) * head)}) rotate(${round(angle)}) scale(.85)`}>
+    <g
+      transform={`translate(${round(from.x + (to.x - from.x) * head)} ${round(from.y + (to.y - from.y) * head)}) rotate(${round(angle)}) scale(.85)`}
+    >
       <GlyphShape glyph={glyph} marks={marksOf(message, process)} />
     </g>
   );
 }
 
-type NodeProps = { readonly spec: NodeSpec; readonly frame: NodeFrame | undefined; readonly at: Point; readonly as: 'dot' | 'box' | 'disc' };
+type NodeProps = {
+  readonly spec: NodeSpec;
+  readonly frame: NodeFrame | undefined;
+  readonly at: Point;
+  readonly as: 'dot' | 'box' | 'disc';
+};
 
 /** As on the stage, smaller: routers and large networks are marks without words. */
 function Node({ spec, frame, at, as }: NodeProps): ReactNode {
@@ -89,7 +126,9 @@ function Node({ spec, frame, at, as }: NodeProps): ReactNode {
   const shown = frame && discOf(frame.processes);
   if (as === 'dot') return <circle className="rb" cx={x} cy={y} r="2.5" />;
   // What is down shows nothing of itself: it stands as the others do.
-  if (as === 'box' || (!shown && !down)) return <rect className={down ? 'rb down' : 'rb'} x={x - 5} y={y - 5} width="10" height="10" rx="3" />;
+  if (as === 'box' || (!shown && !down)) {
+    return <rect className={down ? 'rb down' : 'rb'} x={x - 5} y={y - 5} width="10" height="10" rx="3" />;
+  }
   return (
     <g className={`disc ${down ? 'down' : roleOf(shown)}`} transform={`translate(${x} ${y})`}>
       <circle r={shown && kindOf(shown)?.end ? 10 : 13} />
@@ -118,6 +157,9 @@ function fit({ positions }: Layout): Fit {
   const xs = points.map((point) => point.x);
   const ys = points.map((point) => point.y);
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
-  const scale = Math.min((WIDTH - 2 * MARGIN) / Math.max(1, right - left), (HEIGHT - 2 * MARGIN) / Math.max(1, bottom - top));
+  const scale = Math.min(
+    (WIDTH - 2 * MARGIN) / Math.max(1, right - left),
+    (HEIGHT - 2 * MARGIN) / Math.max(1, bottom - top),
+  );
   return { scale, x: WIDTH / 2 - ((left + right) / 2) * scale, y: HEIGHT / 2 - ((top + bottom) / 2) * scale };
 }

@@ -1,4 +1,7 @@
-/** The pictures of the gallery: a scenario's own run, a moment after the one at which it opens; of a recent run, where it was left. */
+/**
+ * The pictures of the gallery: a scenario's own run, a moment after the one at which it opens; of a recent run, where
+ * it was left.
+ */
 import { useEffect, useState } from 'react';
 import type { Answer, BranchId, Opening, RunInfo, Simulator } from '../../workers/contract.ts';
 import { BRANCHES_MAX, HORIZONS_MAX } from '../../workers/model/recording-limits.ts';
@@ -6,7 +9,9 @@ import type { Scenario } from '../../workers/model/scenario.ts';
 import { SECOND } from '../../workers/model/time.ts';
 import type { RecentRun } from '../stores/types.ts';
 
-/** What a person has watched of a scenario when its picture is taken (s); steps, where every event takes the same time. */
+/**
+ * What a person has watched of a scenario when its picture is taken (s); steps, where every event takes the same time.
+ */
 const WATCHED = 0.7;
 const STEPS = 40;
 /** One picture needs hardly any of the tape behind it (bytes). */
@@ -26,7 +31,11 @@ type Poster = { readonly name: string; readonly take: (simulator: Simulator) => 
 const taken = new Map<string, Opening | null>();
 
 /** The picture after an event of a run that is opened for it alone. */
-async function pictureOf(simulator: Simulator, opened: Answer<RunInfo>, where: (run: RunInfo) => Promise<{ readonly branch: BranchId; readonly event: number }>): Promise<Opening | null> {
+async function pictureOf(
+  simulator: Simulator,
+  opened: Answer<RunInfo>,
+  where: (run: RunInfo) => Promise<{ readonly branch: BranchId; readonly event: number }>,
+): Promise<Opening | null> {
   if (!opened.ok) return null;
   const { run } = opened.value;
   const { branch, event } = await where(opened.value);
@@ -42,7 +51,10 @@ function posterOfScenario({ id, opening, horizon }: Scenario): Poster {
     name: id,
     async take(simulator) {
       const opened = await simulator.open({ scenario: id, keyframeBudget: KEYFRAME_BUDGET });
-      const picture = await pictureOf(simulator, opened, async ({ run }) => ({ branch: 0, event: (await simulator.locate(run, 0, Math.min(horizon, time))) + (isEven ? STEPS : 0) }));
+      const picture = await pictureOf(simulator, opened, async ({ run }) => ({
+        branch: 0,
+        event: (await simulator.locate(run, 0, Math.min(horizon, time))) + (isEven ? STEPS : 0),
+      }));
       return picture && { ...picture, time: isEven ? picture.time : Math.max(picture.time, time) };
     },
   };
@@ -60,7 +72,10 @@ function posterOfRun(run: RecentRun): Poster {
   const isSlow = run.scenarioKeys !== undefined || playhead > EVENTS_MAX || branches.length > BRANCHES_MAX || isLate;
   return {
     name: posterName(run),
-    take: async (simulator) => (isSlow ? null : pictureOf(simulator, await simulator.openRecording(recording), async () => ({ branch, event: playhead }))),
+    take: async (simulator) =>
+      isSlow
+        ? null
+        : pictureOf(simulator, await simulator.openRecording(recording), async () => ({ branch, event: playhead })),
   };
 }
 
@@ -70,12 +85,22 @@ function forgetOldest(wanted: ReadonlySet<string>): void {
   for (const name of others.slice(0, Math.max(0, others.length - KEPT))) taken.delete(name);
 }
 
-/** The pictures taken so far, by scenario and by run; they come one after the other, and are kept for the next visit. */
-export function usePosters(simulator: Simulator, scenarios: readonly Scenario[], runs: readonly RecentRun[]): ReadonlyMap<string, Opening | null> {
+/**
+ * The pictures taken so far, by scenario and by run; they come one after the other, and are kept for the next visit.
+ */
+export function usePosters(
+  simulator: Simulator,
+  scenarios: readonly Scenario[],
+  runs: readonly RecentRun[],
+): ReadonlyMap<string, Opening | null> {
   const [posters, setPosters] = useState<ReadonlyMap<string, Opening | null>>(() => new Map(taken));
   useEffect(() => {
     let left = false;
-    const all = [...runs.slice(0, IN_VIEW).map(posterOfRun), ...scenarios.map(posterOfScenario), ...runs.slice(IN_VIEW, PICTURED_MAX).map(posterOfRun)];
+    const all = [
+      ...runs.slice(0, IN_VIEW).map(posterOfRun),
+      ...scenarios.map(posterOfScenario),
+      ...runs.slice(IN_VIEW, PICTURED_MAX).map(posterOfRun),
+    ];
     forgetOldest(new Set(all.map(({ name }) => name)));
     const takeAll = async (): Promise<void> => {
       for (const { name, take } of all) {

@@ -7,7 +7,10 @@ const modules = import.meta.glob<{ readonly family: Family }>('../../workers/pro
 /** The families that have built-in scenarios, in the order in which they are learnt. */
 export async function loadFamilies(): Promise<readonly Family[]> {
   const loaded = await Promise.all(Object.values(modules).map(insist));
-  return loaded.map(({ family }) => family).filter(({ scenarios }) => scenarios.length > 0).toSorted((a, b) => a.order - b.order);
+  return loaded
+    .map(({ family }) => family)
+    .filter(({ scenarios }) => scenarios.length > 0)
+    .toSorted((a, b) => a.order - b.order);
 }
 
 /** The built-in scenarios, family by family. */

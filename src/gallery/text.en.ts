@@ -2,7 +2,8 @@
 export const texts = {
   'gallery.draw': 'Draw your own',
   'gallery.title': 'Take a network apart.',
-  'gallery.lead': 'Cut links, crash machines, drop any message. Then step back and see exactly why the system survived, or why it failed.',
+  'gallery.lead':
+    'Cut links, crash machines, drop any message. Then step back and see exactly why the system survived, or why it failed.',
   'gallery.continue': 'Continue at step {step}',
   'gallery.go-on': 'Go on',
   'gallery.forget': 'Remove {title} from the list',

@@ -29,9 +29,15 @@ export function useKeptRuns(simulator: Simulator): KeptRuns {
     return onRunsChanged(load);
   }, [simulator]);
   const attempt = (work: Promise<void>, key = 'gallery.not-stored'): void => {
-    work.then(() => setFailure(null), () => setFailure(key)).finally(announceRuns);
+    work
+      .then(
+        () => setFailure(null),
+        () => setFailure(key),
+      )
+      .finally(announceRuns);
   };
-  const others = (list: readonly RecentRun[], run: RecentRun): readonly RecentRun[] => list.filter(({ id }) => id !== run.id);
+  const others = (list: readonly RecentRun[], run: RecentRun): readonly RecentRun[] =>
+    list.filter(({ id }) => id !== run.id);
   return {
     runs,
     deleted,
@@ -40,15 +46,25 @@ export function useKeptRuns(simulator: Simulator): KeptRuns {
       askForPersistence();
       attempt(withRecent((recent) => recent.renameRun(run.id, name)));
     },
-    remove: (run) => attempt(withRecent(async (recent) => {
-      const whole = await recent.completed(run);
-      await recent.deleteRun(run.id);
-      if (whole) setDeleted((before) => [whole, ...others(before, run)]);
-    })),
-    restore: (run) => attempt(withRecent(async (recent) => {
-      await recent.restoreRun(run);
-      setDeleted((before) => others(before, run));
-    })),
-    exportAll: () => attempt(exportRuns(runs ?? []).then((file) => download(file, 'netsplit-runs.jsonl')), 'gallery.not-exported'),
+    remove: (run) =>
+      attempt(
+        withRecent(async (recent) => {
+          const whole = await recent.completed(run);
+          await recent.deleteRun(run.id);
+          if (whole) setDeleted((before) => [whole, ...others(before, run)]);
+        }),
+      ),
+    restore: (run) =>
+      attempt(
+        withRecent(async (recent) => {
+          await recent.restoreRun(run);
+          setDeleted((before) => others(before, run));
+        }),
+      ),
+    exportAll: () =>
+      attempt(
+        exportRuns(runs ?? []).then((file) => download(file, 'netsplit-runs.jsonl')),
+        'gallery.not-exported',
+      ),
   };
 }

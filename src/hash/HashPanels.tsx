@@ -13,7 +13,10 @@ type HashPanelProps = { readonly panel: Extract<Panel, { kind: 'hash-ring' | 'ha
 /** Shades of `hash.css`. */
 const SHADES = 6;
 
-/** Where keys lie on a hash ring or in a lookup table, and which of them have moved: as a drawing, server by server, and as a table. */
+/**
+ * Where keys lie on a hash ring or in a lookup table, and which of them have moved: as a drawing, server by server, and
+ * as a table.
+ */
 export const HashPanel = memo(DrawnPanel);
 
 function DrawnPanel({ panel }: HashPanelProps): ReactNode {
@@ -32,7 +35,14 @@ function DrawnPanel({ panel }: HashPanelProps): ReactNode {
   return (
     <>
       {panel.kind === 'hash-ring' ? <HashRing panel={panel} look={look} /> : <HashTable panel={panel} look={look} />}
-      {keys.some(({ was }) => was !== undefined) ? <p className="hashkey"><i className="moved" />{text('hash.moved')}<i />{text('hash.stayed')}</p> : null}
+      {keys.some(({ was }) => was !== undefined) ? (
+        <p className="hashkey">
+          <i className="moved" />
+          {text('hash.moved')}
+          <i />
+          {text('hash.stayed')}
+        </p>
+      ) : null}
       <ul className="hashservers">
         {servers.map((node) => (
           <li key={node}>
@@ -62,25 +72,43 @@ function DrawnPanel({ panel }: HashPanelProps): ReactNode {
 
 /** Those that have or had a part of it, in the order of their ids: `S2` before `S10`. */
 function serversOf(panel: HashPanelProps['panel']): readonly NodeId[] {
-  const drawn = panel.kind === 'hash-ring' ? panel.points.map(({ node }) => node) : [...panel.owners, ...(panel.ownersBefore ?? [])];
+  const drawn =
+    panel.kind === 'hash-ring'
+      ? panel.points.map(({ node }) => node)
+      : [...panel.owners, ...(panel.ownersBefore ?? [])];
   const all = new Set([...drawn, ...panel.keys.flatMap(({ node, was }) => (was === undefined ? [node] : [node, was]))]);
   return [...all].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }
 
 /** How many keys a server has, and had. */
 function countOf(keys: readonly PlacedKey[], node: NodeId): { readonly has: number; readonly had: number } {
-  return { has: keys.filter((key) => key.node === node).length, had: keys.filter((key) => (key.was ?? key.node) === node).length };
+  return {
+    has: keys.filter((key) => key.node === node).length,
+    had: keys.filter((key) => (key.was ?? key.node) === node).length,
+  };
 }
 
 /** The same in words: that a number is struck through is not heard. */
 function keysOf(keys: readonly PlacedKey[], node: NodeId, server: string, text: Translate): string {
   const { has, had } = countOf(keys, node);
-  return has === had ? text('hash.keys', { server, count: has }) : text('hash.keys-before', { server, before: had, now: has });
+  return has === had
+    ? text('hash.keys', { server, count: has })
+    : text('hash.keys-before', { server, before: had, now: has });
 }
 
 function KeyCount({ keys, node }: { readonly keys: readonly PlacedKey[]; readonly node: NodeId }): ReactNode {
   const { has, had } = countOf(keys, node);
-  return <span>{has === had ? has : <><s>{had}</s> {has}</>}</span>;
+  return (
+    <span>
+      {has === had ? (
+        has
+      ) : (
+        <>
+          <s>{had}</s> {has}
+        </>
+      )}
+    </span>
+  );
 }
 
 function KeysTable({ keys }: { readonly keys: readonly PlacedKey[] }): ReactNode {
@@ -89,7 +117,11 @@ function KeysTable({ keys }: { readonly keys: readonly PlacedKey[] }): ReactNode
   return (
     <table className="tbl">
       <thead>
-        <tr><th scope="col">{text('hash.column.key')}</th><th scope="col">{text('hash.column.was')}</th><th scope="col">{text('hash.column.now')}</th></tr>
+        <tr>
+          <th scope="col">{text('hash.column.key')}</th>
+          <th scope="col">{text('hash.column.was')}</th>
+          <th scope="col">{text('hash.column.now')}</th>
+        </tr>
       </thead>
       <tbody>
         {keys.map((key) => (

@@ -30,8 +30,12 @@ export function HashRing({ panel, look }: { readonly panel: RingPanel; readonly 
     <figure aria-label={text('hash.ring', { points: points.length, keys: keys.length })}>
       <svg className="hashring" viewBox={`${-HALF} ${-HALF} ${2 * HALF} ${2 * HALF}`} aria-hidden="true">
         <circle className="rail" r={RING} />
-        {servers.map((node) => <path key={node} className={`arc ${shadeOf(look, node)}`} d={arcsOf(points, node)} />)}
-        {points.length > NAMED_MAX ? null : points.map(({ at, node }) => <NamedPoint key={at} at={at} name={names.node(node)} />)}
+        {servers.map((node) => (
+          <path key={node} className={`arc ${shadeOf(look, node)}`} d={arcsOf(points, node)} />
+        ))}
+        {points.length > NAMED_MAX
+          ? null
+          : points.map(({ at, node }) => <NamedPoint key={at} at={at} name={names.node(node)} />)}
         {levelsOf(keys).map(({ key, level }) => {
           const [x, y] = placeAt(key.at, KEYS + level * ROW);
           return <KeyMark key={key.key} placed={key} look={look} x={x} y={y} radius={3} />;
@@ -45,12 +49,14 @@ export function HashRing({ panel, look }: { readonly panel: RingPanel; readonly 
 /** Keys that would cover each other lie in rows, the first nearest to the ring. */
 function levelsOf(keys: readonly PlacedKey[]): readonly { readonly key: PlacedKey; readonly level: number }[] {
   const ends: number[] = [];
-  return [...keys].sort((a, b) => a.at - b.at).map((key) => {
-    const free = ends.findIndex((end) => key.at - end > APART);
-    const level = Math.min(LEVELS - 1, free < 0 ? ends.length : free);
-    ends[level] = key.at;
-    return { key, level };
-  });
+  return [...keys]
+    .sort((a, b) => a.at - b.at)
+    .map((key) => {
+      const free = ends.findIndex((end) => key.at - end > APART);
+      const level = Math.min(LEVELS - 1, free < 0 ? ends.length : free);
+      ends[level] = key.at;
+      return { key, level };
+    });
 }
 
 /** A place on a circle, for a turn from the top clockwise. */
@@ -82,7 +88,9 @@ function NamedPoint({ at, name }: { readonly at: number; readonly name: string }
   return (
     <>
       <path className="point" d={`M${placeAt(at, RING - 9).join(' ')}L${placeAt(at, RING + 9).join(' ')}`} />
-      <text className="pointname" x={x} y={y + 4}>{name}</text>
+      <text className="pointname" x={x} y={y + 4}>
+        {name}
+      </text>
     </>
   );
 }

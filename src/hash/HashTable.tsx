@@ -21,7 +21,11 @@ export function HashTable({ panel, look }: { readonly panel: TablePanel; readonl
   const text = useText();
   return (
     <figure aria-label={text('hash.cells', { size: panel.size, keys: panel.keys.length })}>
-      {panel.owners.length <= NAMED_MAX ? <FewCells panel={panel} look={look} /> : <ManyCells panel={panel} look={look} />}
+      {panel.owners.length <= NAMED_MAX ? (
+        <FewCells panel={panel} look={look} />
+      ) : (
+        <ManyCells panel={panel} look={look} />
+      )}
     </figure>
   );
 }
@@ -30,12 +34,23 @@ type CellsProps = { readonly panel: TablePanel; readonly look: Look };
 
 function ManyCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): ReactNode {
   const side = WIDTH / COLUMNS;
-  const place = (cell: number): readonly [x: number, y: number] => [(cell % COLUMNS) * side, Math.floor(cell / COLUMNS) * side];
-  const paths = [...new Set(owners)].map((node) => ({ node, d: owners.map((owner, cell) => (owner === node ? cellPath(place(cell), side) : '')).join('') }));
-  const changed = ownersBefore === null ? '' : owners.map((owner, cell) => (owner === ownersBefore[cell] ? '' : cornerPath(place(cell), side))).join('');
+  const place = (cell: number): readonly [x: number, y: number] => [
+    (cell % COLUMNS) * side,
+    Math.floor(cell / COLUMNS) * side,
+  ];
+  const paths = [...new Set(owners)].map((node) => ({
+    node,
+    d: owners.map((owner, cell) => (owner === node ? cellPath(place(cell), side) : '')).join(''),
+  }));
+  const changed =
+    ownersBefore === null
+      ? ''
+      : owners.map((owner, cell) => (owner === ownersBefore[cell] ? '' : cornerPath(place(cell), side))).join('');
   return (
     <svg className="hashtable" viewBox={`0 0 ${WIDTH} ${Math.ceil(owners.length / COLUMNS) * side}`} aria-hidden="true">
-      {paths.map(({ node, d }) => <path key={node} className={`cell ${shadeOf(look, node)}`} d={d} />)}
+      {paths.map(({ node, d }) => (
+        <path key={node} className={`cell ${shadeOf(look, node)}`} d={d} />
+      ))}
       <path className="changed" d={changed} />
       {keys.map((key) => {
         const [x, y] = place(cellOf(key, owners.length));
@@ -48,7 +63,10 @@ function ManyCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps):
 /** A line of cells for now, and one for before; keys hang below theirs. */
 function FewCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): ReactNode {
   const text = useText();
-  const lines = [...(ownersBefore === null ? [] : [{ name: 'hash.column.was', cells: ownersBefore }]), { name: 'hash.column.now', cells: owners }];
+  const lines = [
+    ...(ownersBefore === null ? [] : [{ name: 'hash.column.was', cells: ownersBefore }]),
+    { name: 'hash.column.now', cells: owners },
+  ];
   const columns = cellsWithKeys(keys, owners.length);
   const top = lines.length * 34 + 6;
   const deepest = Math.max(0, ...columns.map((column) => Math.ceil(column.length / 4)));
@@ -57,24 +75,54 @@ function FewCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): 
       {lines.map(({ name, cells }, line) => (
         <g key={name} className={line < lines.length - 1 ? 'before' : undefined}>
           <title>{text(name)}</title>
-          {cells.map((node, cell) => <NamedCell key={cell} node={node} x={(cell * WIDTH) / cells.length} y={line * 34} width={WIDTH / cells.length - 2} look={look} />)}
+          {cells.map((node, cell) => (
+            <NamedCell
+              key={cell}
+              node={node}
+              x={(cell * WIDTH) / cells.length}
+              y={line * 34}
+              width={WIDTH / cells.length - 2}
+              look={look}
+            />
+          ))}
         </g>
       ))}
       {columns.flatMap((column, cell) =>
         column.map((key, at) => (
-          <KeyMark key={key.key} placed={key} look={look} x={(cell * WIDTH) / owners.length + 8 + (at % 4) * 10} y={top + 4 + Math.floor(at / 4) * 10} radius={3} />
+          <KeyMark
+            key={key.key}
+            placed={key}
+            look={look}
+            x={(cell * WIDTH) / owners.length + 8 + (at % 4) * 10}
+            y={top + 4 + Math.floor(at / 4) * 10}
+            radius={3}
+          />
         )),
       )}
     </svg>
   );
 }
 
-function NamedCell({ node, x, y, width, look }: { readonly node: NodeId; readonly x: number; readonly y: number; readonly width: number; readonly look: Look }): ReactNode {
+function NamedCell({
+  node,
+  x,
+  y,
+  width,
+  look,
+}: {
+  readonly node: NodeId;
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly look: Look;
+}): ReactNode {
   const names = useContext(NamesContext);
   return (
     <g className={shadeOf(look, node)}>
       <rect className="cell" x={x} y={y} width={width} height={28} rx={3} />
-      <text x={x + width / 2} y={y + 18.5}>{names.node(node)}</text>
+      <text x={x + width / 2} y={y + 18.5}>
+        {names.node(node)}
+      </text>
     </g>
   );
 }

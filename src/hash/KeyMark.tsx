@@ -14,7 +14,13 @@ export function hasMoved({ node, was }: PlacedKey): boolean {
   return was !== undefined && was !== node;
 }
 
-type Props = { readonly placed: PlacedKey; readonly look: Look; readonly x: number; readonly y: number; readonly radius: number };
+type Props = {
+  readonly placed: PlacedKey;
+  readonly look: Look;
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+};
 
 /** A key at its place: filled where it has moved. */
 export function KeyMark({ placed, look: { lit }, x, y, radius }: Props): ReactNode {
@@ -22,7 +28,12 @@ export function KeyMark({ placed, look: { lit }, x, y, radius }: Props): ReactNo
   const moved = hasMoved(placed);
   const dim = lit !== null && lit !== node && lit !== was;
   return (
-    <circle className={`keymark ${moved ? 'moved' : ''} ${dim ? 'dim' : ''}`} cx={x} cy={y} r={moved ? radius + 1 : radius}>
+    <circle
+      className={`keymark ${moved ? 'moved' : ''} ${dim ? 'dim' : ''}`}
+      cx={x}
+      cy={y}
+      r={moved ? radius + 1 : radius}
+    >
       <title>{moved ? `${key}: ${was!} → ${node}` : `${key}: ${node}`}</title>
     </circle>
   );

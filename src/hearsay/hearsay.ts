@@ -1,4 +1,7 @@
-/** What nodes have from each other: an arrow from whoever told the news, and around a node how many of the others doubt it or hold it for gone. */
+/**
+ * What nodes have from each other: an arrow from whoever told the news, and around a node how many of the others doubt
+ * it or hold it for gone.
+ */
 import { select } from 'd3';
 import type { NodeId } from '../../workers/model/topology.ts';
 import type { Hearsay } from '../../workers/model/view.ts';
@@ -14,7 +17,14 @@ const HEAD = 7;
 const CORNER = 7;
 
 type Told = { readonly node: NodeId; readonly path: string };
-type Ring = { readonly key: string; readonly look: 'doubted' | 'gone'; readonly x: number; readonly y: number; readonly radius: number; readonly part: number };
+type Ring = {
+  readonly key: string;
+  readonly look: 'doubted' | 'gone';
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+  readonly part: number;
+};
 
 type Holder = { readonly node: NodeId; readonly hearsay: Hearsay };
 
@@ -34,7 +44,8 @@ function arrowOf(scene: Scene, from: NodeId, to: NodeId): string | null {
   const length = Math.hypot(end.x - start.x, end.y - start.y);
   if (length < HEAD) return null;
   const [x, y] = [(end.x - start.x) / length, (end.y - start.y) / length];
-  const corner = (side: 1 | -1): string => `${(end.x - HEAD * x - side * HEAD * 0.5 * y).toFixed(1)} ${(end.y - HEAD * y + side * HEAD * 0.5 * x).toFixed(1)}`;
+  const corner = (side: 1 | -1): string =>
+    `${(end.x - HEAD * x - side * HEAD * 0.5 * y).toFixed(1)} ${(end.y - HEAD * y + side * HEAD * 0.5 * x).toFixed(1)}`;
   return `M${start.x.toFixed(1)} ${start.y.toFixed(1)}L${end.x.toFixed(1)} ${end.y.toFixed(1)}M${corner(1)}L${end.x.toFixed(1)} ${end.y.toFixed(1)}L${corner(-1)}`;
 }
 
@@ -45,7 +56,9 @@ function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
       if (!mark) return [];
       const { x, y, halfWidth, halfHeight } = mark.box;
       // Around a box there is no room for a ring: a small one stands at its corner.
-      const place = mark.round ? { x, y, radius: halfWidth + GAP } : { x: x + halfWidth, y: y - halfHeight, radius: CORNER };
+      const place = mark.round
+        ? { x, y, radius: halfWidth + GAP }
+        : { x: x + halfWidth, y: y - halfHeight, radius: CORNER };
       return [{ key: `${look} ${node}`, look, ...place, part }];
     }),
   );
@@ -59,7 +72,11 @@ export function mountHearsay(svg: SVGSVGElement): DrawnLayer {
   let written = '';
   return {
     draw(scene, frame) {
-      const holders = frame.nodes.flatMap(({ spec, up, processes }) => processes.flatMap(({ view: { hearsay } }): readonly Holder[] => (up && hearsay ? [{ node: spec.id, hearsay }] : [])));
+      const holders = frame.nodes.flatMap(({ spec, up, processes }) =>
+        processes.flatMap(({ view: { hearsay } }): readonly Holder[] =>
+          up && hearsay ? [{ node: spec.id, hearsay }] : [],
+        ),
+      );
       const told = holders.flatMap(({ node, hearsay: { from } }): readonly Told[] => {
         const path = from === null ? null : arrowOf(scene, from, node);
         return path === null ? [] : [{ node, path }];
@@ -68,7 +85,11 @@ export function mountHearsay(svg: SVGSVGElement): DrawnLayer {
       const next = JSON.stringify([told, around]);
       if (next === written) return;
       written = next;
-      arrows.selectAll<SVGPathElement, Told>('path').data(told, ({ node }) => node).join('path').attr('d', ({ path }) => path);
+      arrows
+        .selectAll<SVGPathElement, Told>('path')
+        .data(told, ({ node }) => node)
+        .join('path')
+        .attr('d', ({ path }) => path);
       rings
         .selectAll<SVGCircleElement, Ring>('circle')
         .data(around, ({ key }) => key)

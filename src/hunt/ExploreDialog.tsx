@@ -22,10 +22,20 @@ const faults = ['losses', 'duplicates', 'crashes'] as const;
 const counts = [0, 1, 2, 3] as const;
 
 /** Visits every state that the scenario can reach, and opens the shortest run that violates a check. */
-export function ExploreDialog({ session, close }: { readonly session: Session; readonly close: () => void }): ReactNode {
+export function ExploreDialog({
+  session,
+  close,
+}: {
+  readonly session: Session;
+  readonly close: () => void;
+}): ReactNode {
   const text = useText();
   const { scenario } = useStore(session.store, (state) => state.info);
-  const [asked, setAsked] = useState<Asked>({ most: '200000', allowance: { losses: 0, duplicates: 0, crashes: 0, ...scenario.allows }, off: scenario.bugs });
+  const [asked, setAsked] = useState<Asked>({
+    most: '200000',
+    allowance: { losses: 0, duplicates: 0, crashes: 0, ...scenario.allows },
+    off: scenario.bugs,
+  });
   const { state, start, stop } = useSearch<ExploreState>();
   const most = whole(asked.most);
   const protocols = [...new Set(scenario.processes.map(({ protocol }) => protocol))];
@@ -34,7 +44,9 @@ export function ExploreDialog({ session, close }: { readonly session: Session; r
 
   const begin = (): void => {
     const request = { scenario: { ...scenario, bugs: [] }, bugs: asked.off, allowance: asked.allowance };
-    start(unexplored, (simulator, tell) => explore({ simulator, request, most: most ?? 1, now: () => performance.now(), tell }));
+    start(unexplored, (simulator, tell) =>
+      explore({ simulator, request, most: most ?? 1, now: () => performance.now(), tell }),
+    );
   };
   return (
     <Dialog title={text('explore.title')} close={close}>
@@ -65,15 +77,28 @@ function Form({ asked, change }: { readonly asked: Asked; readonly change: (aske
       {faults.map((fault) => (
         <label key={fault} className="pick">
           {text(`explore.${fault}`)}
-          <select value={asked.allowance[fault]} onChange={({ target: { value } }) => change({ ...asked, allowance: { ...asked.allowance, [fault]: value === 'any' ? value : Number(value) } })}>
-            {counts.map((count) => <option key={count} value={count}>{count}</option>)}
+          <select
+            value={asked.allowance[fault]}
+            onChange={({ target: { value } }) =>
+              change({ ...asked, allowance: { ...asked.allowance, [fault]: value === 'any' ? value : Number(value) } })
+            }
+          >
+            {counts.map((count) => (
+              <option key={count} value={count}>
+                {count}
+              </option>
+            ))}
             {fault === 'duplicates' ? <option value="any">{text('explore.any')}</option> : null}
           </select>
         </label>
       ))}
       <label className="pick">
         {text('explore.most', { most: formatCount(STATES_MAX) })}
-        <input inputMode="numeric" value={asked.most} onChange={(event) => change({ ...asked, most: event.target.value })} />
+        <input
+          inputMode="numeric"
+          value={asked.most}
+          onChange={(event) => change({ ...asked, most: event.target.value })}
+        />
       </label>
     </div>
   );
@@ -90,7 +115,13 @@ function Progress({ state, most }: { readonly state: ExploreState; readonly most
       <div className="huntprogress">
         <progress max={most} value={isDone ? most : states} aria-label={text('explore.progress')} />
         <output>
-          {text('explore.done', { states: formatCount(states), transitions: formatCount(transitions), depth, rate: formatCount(Math.round(statesPerSecond)) })} <Verdict state={state} />
+          {text('explore.done', {
+            states: formatCount(states),
+            transitions: formatCount(transitions),
+            depth,
+            rate: formatCount(Math.round(statesPerSecond)),
+          })}{' '}
+          <Verdict state={state} />
         </output>
       </div>
       <Properties state={state} />
@@ -108,16 +139,34 @@ function Verdict({ state: { phase, explored } }: { readonly state: ExploreState 
   return explored.complete ? text('explore.complete') : text('explore.more', { depth: explored.depth - 1 });
 }
 
-/** Which checks were judged, since those that need a run's past are not; and what can happen, of the notes that have a text `KEY.reached`. */
+/**
+ * Which checks were judged, since those that need a run's past are not; and what can happen, of the notes that have a
+ * text `KEY.reached`.
+ */
 function Properties({ state: { phase, explored } }: { readonly state: ExploreState }): ReactNode {
   const text = useText();
   if (phase !== 'over' || !explored || explored.violations.length > 0) return null;
   const reached = Object.entries(explored.first).filter(([note]) => hasText(`${note}.reached`));
   return (
     <ul className="huntproperties">
-      {explored.always.map((name) => <li key={name}><b>{text('explore.always')}</b>{invariantText(name, text)}</li>)}
-      {explored.eventually.map((name) => <li key={name}><b>{text('explore.eventually')}</b>{invariantText(name, text)}</li>)}
-      {reached.map(([note, depth]) => <li key={note}><b>{text('explore.sometimes')}</b>{text('explore.first', { what: text(`${note}.reached`), depth })}</li>)}
+      {explored.always.map((name) => (
+        <li key={name}>
+          <b>{text('explore.always')}</b>
+          {invariantText(name, text)}
+        </li>
+      ))}
+      {explored.eventually.map((name) => (
+        <li key={name}>
+          <b>{text('explore.eventually')}</b>
+          {invariantText(name, text)}
+        </li>
+      ))}
+      {reached.map(([note, depth]) => (
+        <li key={note}>
+          <b>{text('explore.sometimes')}</b>
+          {text('explore.first', { what: text(`${note}.reached`), depth })}
+        </li>
+      ))}
     </ul>
   );
 }
@@ -129,8 +178,12 @@ function Found({ state: { phase, explored, found } }: { readonly state: ExploreS
   const line = invariantLine(violation.invariant);
   return (
     <div className="huntfound">
-      <p><b>{text('explore.found', { count: violation.depth })}</b></p>
-      <p><Text id={line.key} args={line.args} /></p>
+      <p>
+        <b>{text('explore.found', { count: violation.depth })}</b>
+      </p>
+      <p>
+        <Text id={line.key} args={line.args} />
+      </p>
       {phase === 'over' ? <p className="muted">{text(found ? 'explore.told' : 'explore.untold')}</p> : null}
     </div>
   );

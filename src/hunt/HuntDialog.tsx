@@ -14,7 +14,12 @@ import { useSearch, whole } from './search.ts';
 import { SearchForm } from './SearchForm.tsx';
 
 /** What is asked for before a hunt. */
-type Asked = { readonly first: string; readonly count: string; readonly faults: readonly FaultKind[]; readonly off: readonly string[] };
+type Asked = {
+  readonly first: string;
+  readonly count: string;
+  readonly faults: readonly FaultKind[];
+  readonly off: readonly string[];
+};
 
 const COUNT_MAX = 100_000;
 
@@ -63,17 +68,26 @@ function isValid({ first, count }: Asked): boolean {
 function Form({ asked, change }: { readonly asked: Asked; readonly change: (asked: Asked) => void }): ReactNode {
   const text = useText();
   const { faults } = asked;
-  const turn = (kind: FaultKind): void => change({ ...asked, faults: faultKinds.filter((other) => faults.includes(other) !== (other === kind)) });
+  const turn = (kind: FaultKind): void =>
+    change({ ...asked, faults: faultKinds.filter((other) => faults.includes(other) !== (other === kind)) });
   return (
     <>
       <div className="huntseeds">
         <label className="pick">
           {text('hunt.seeds')}
-          <input inputMode="numeric" value={asked.count} onChange={(event) => change({ ...asked, count: event.target.value })} />
+          <input
+            inputMode="numeric"
+            value={asked.count}
+            onChange={(event) => change({ ...asked, count: event.target.value })}
+          />
         </label>
         <label className="pick">
           {text('hunt.first')}
-          <input inputMode="numeric" value={asked.first} onChange={(event) => change({ ...asked, first: event.target.value })} />
+          <input
+            inputMode="numeric"
+            value={asked.first}
+            onChange={(event) => change({ ...asked, first: event.target.value })}
+          />
         </label>
       </div>
       <fieldset className="plain faults">
@@ -92,7 +106,11 @@ function Form({ asked, change }: { readonly asked: Asked; readonly change: (aske
 function Progress({ state, total }: { readonly state: HuntState; readonly total: number }): ReactNode {
   const text = useText();
   const { phase, done, seedsPerSecond, failure, unknown, halted, problem } = state;
-  const args = { done: formatCount(done), total: formatCount(total), rate: seedsPerSecond < 10 ? seedsPerSecond.toFixed(1) : formatCount(Math.round(seedsPerSecond)) };
+  const args = {
+    done: formatCount(done),
+    total: formatCount(total),
+    rate: seedsPerSecond < 10 ? seedsPerSecond.toFixed(1) : formatCount(Math.round(seedsPerSecond)),
+  };
   return (
     <div className="huntprogress">
       <progress max={total} value={failure ? total : done} aria-label={text('hunt.progress')} />
@@ -116,10 +134,15 @@ function Found({ state, found }: { readonly state: HuntState; readonly found: Co
   const own = scenario.interventions.length;
   return (
     <div className="huntfound">
-      <p><b>{text('hunt.found', { seed: failure.seed, time: formatInstant(found.time) })}</b></p>
-      <p><Text id={line.key} args={line.args} /></p>
+      <p>
+        <b>{text('hunt.found', { seed: failure.seed, time: formatInstant(found.time) })}</b>
+      </p>
+      <p>
+        <Text id={line.key} args={line.args} />
+      </p>
       <output className="muted">
-        {text('hunt.size', { count: interventions.length - own, events: formatCount(events) })} {phase === 'shrinking' ? text('hunt.shrinking') : ''}
+        {text('hunt.size', { count: interventions.length - own, events: formatCount(events) })}{' '}
+        {phase === 'shrinking' ? text('hunt.shrinking') : ''}
       </output>
     </div>
   );

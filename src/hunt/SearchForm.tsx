@@ -26,7 +26,18 @@ type Props = {
 };
 
 /** Starts and stops a search for violations, and opens what it found. */
-export function SearchForm({ session, close, fields, off, setOff, state, canStart, start, stop, children }: Props): ReactNode {
+export function SearchForm({
+  session,
+  close,
+  fields,
+  off,
+  setOff,
+  state,
+  canStart,
+  start,
+  stop,
+  children,
+}: Props): ReactNode {
   const text = useText();
   const { bugs: rules = [] } = useStore(session.store, ({ info }) => info);
   const open = useOpener(close);
@@ -53,11 +64,19 @@ export function SearchForm({ session, close, fields, off, setOff, state, canStar
       <div className="huntfoot">
         {children}
         <div className="dialogacts">
-          {running ? <button type="button" className="btn ghost" onClick={halt}>{text('hunt.stop')}</button> : null}
+          {running ? (
+            <button type="button" className="btn ghost" onClick={halt}>
+              {text('hunt.stop')}
+            </button>
+          ) : null}
           {state?.found ? (
-            <button ref={main} type="button" className="btn primary" onClick={() => open(state.found)}>{text('hunt.open')}</button>
+            <button ref={main} type="button" className="btn primary" onClick={() => open(state.found)}>
+              {text('hunt.open')}
+            </button>
           ) : (
-            <button ref={main} type="submit" className="btn primary" disabled={!canStart} aria-disabled={running}>{text('hunt.start')}</button>
+            <button ref={main} type="submit" className="btn primary" disabled={!canStart} aria-disabled={running}>
+              {text('hunt.start')}
+            </button>
           )}
         </div>
       </div>

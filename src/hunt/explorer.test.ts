@@ -7,16 +7,37 @@ import { explore, type ExploreState } from './explorer.ts';
 
 const nothing: ExploreRequest['allowance'] = { losses: 0, duplicates: 0, crashes: 0 };
 
-async function explored(request: ExploreRequest, most: number, tickMilliseconds = 100): Promise<readonly ExploreState[]> {
+async function explored(
+  request: ExploreRequest,
+  most: number,
+  tickMilliseconds = 100,
+): Promise<readonly ExploreState[]> {
   const states: ExploreState[] = [];
   let time = 0;
-  await explore({ simulator: createSimulator(registry, builtinScenarios), request, most, now: () => (time += tickMilliseconds), tell: (state) => states.push(state) });
+  await explore({
+    simulator: createSimulator(registry, builtinScenarios),
+    request,
+    most,
+    now: () => (time += tickMilliseconds),
+    tell: (state) => states.push(state),
+  });
   return states;
 }
 
 test('all 288 states of two-phase commit (Gray and Lamport) are found, and every check holds', async () => {
   const states = await explored({ scenario: 'commit-count', allowance: { ...nothing, duplicates: 'any' } }, 10_000);
-  expect(states.at(-1)).toMatchObject({ phase: 'over', explored: { states: 288, always: ['commit.atomic', 'commit.all-voted'], first: { 'commit.commit': 7 }, complete: true, violations: [] }, found: null, problem: null });
+  expect(states.at(-1)).toMatchObject({
+    phase: 'over',
+    explored: {
+      states: 288,
+      always: ['commit.atomic', 'commit.all-voted'],
+      first: { 'commit.commit': 7 },
+      complete: true,
+      violations: [],
+    },
+    found: null,
+    problem: null,
+  });
 });
 
 test('it ends where enough states are known, and says that there are more', async () => {
@@ -28,7 +49,9 @@ test('it ends where enough states are known, and says that there are more', asyn
 });
 
 test('with a rule off, the shortest way to a violation is a run that ends there', async () => {
-  const last = (await explored({ scenario: 'paxos-count', bugs: ['majority-floor-half'], allowance: nothing }, 100_000)).at(-1);
+  const last = (
+    await explored({ scenario: 'paxos-count', bugs: ['majority-floor-half'], allowance: nothing }, 100_000)
+  ).at(-1);
   const [violation] = last?.explored?.violations ?? [];
   expect(last?.phase).toBe('over');
   expect(last?.found?.link).toMatch(/^#\/paxos-count\?r=/);

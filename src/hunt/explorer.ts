@@ -1,5 +1,15 @@
-/** Exploring in a worker of its own: further and further, until a check is violated, nothing is left, or enough states are known. */
-import { CONTRACT_VERSION, type Counterexample, type Explored, type ExploreRequest, type Problem, type Simulator } from '../../workers/contract.ts';
+/**
+ * Exploring in a worker of its own: further and further, until a check is violated, nothing is left, or enough states
+ * are known.
+ */
+import {
+  CONTRACT_VERSION,
+  type Counterexample,
+  type Explored,
+  type ExploreRequest,
+  type Problem,
+  type Simulator,
+} from '../../workers/contract.ts';
 
 export type ExploreState = {
   /** `over`: nothing is computed any more. */
@@ -11,7 +21,13 @@ export type ExploreState = {
   readonly problem: Problem | null;
 };
 
-export const unexplored: ExploreState = { phase: 'exploring', explored: null, statesPerSecond: 0, found: null, problem: null };
+export const unexplored: ExploreState = {
+  phase: 'exploring',
+  explored: null,
+  statesPerSecond: 0,
+  found: null,
+  problem: null,
+};
 
 /** The worker is asked for as many states as it finds in about this time (ms). */
 const PIECE_MILLISECONDS = 250;

@@ -12,9 +12,13 @@ async function play(ends: { readonly [seed: number]: HuntOutcome['result'] }, co
   let time = 0;
   const outcome = (seed: number): HuntOutcome => {
     const result = ends[seed] ?? 'fine';
-    if (result === 'violation') return { seed, events: 9, result, invariant: 'raft.election-safety', event: 8, time: 7 };
+    if (result === 'violation') {
+      return { seed, events: 9, result, invariant: 'raft.election-safety', event: 8, time: 7 };
+    }
     if (result === 'unknown') return { seed, events: 9, result, invariant: 'kv.linearizable' };
-    return result === 'halted' ? { seed, events: 9, result, problem: { key: 'kernel.storm', args: {} } } : { seed, events: 9, result };
+    return result === 'halted'
+      ? { seed, events: 9, result, problem: { key: 'kernel.storm', args: {} } }
+      : { seed, events: 9, result };
   };
   await hunt({
     simulator: {
@@ -49,14 +53,30 @@ test('fast seeds come in large pieces, slow ones alone', async () => {
 
 test('it stops at the first failure, shows it at once and then small', async () => {
   const { states, last } = await play({ 7: 'violation', 8: 'violation' }, 50, 1);
-  expect(last).toMatchObject({ phase: 'over', done: 7, failure: { seed: 7, invariant: 'raft.election-safety' }, found: { link: '#/x?r=7-small' } });
-  expect(states.filter(({ phase }) => phase === 'shrinking').map(({ found }) => found?.link)).toEqual([undefined, '#/x?r=7', '#/x?r=7-small']);
+  expect(last).toMatchObject({
+    phase: 'over',
+    done: 7,
+    failure: { seed: 7, invariant: 'raft.election-safety' },
+    found: { link: '#/x?r=7-small' },
+  });
+  expect(states.filter(({ phase }) => phase === 'shrinking').map(({ found }) => found?.link)).toEqual([
+    undefined,
+    '#/x?r=7',
+    '#/x?r=7-small',
+  ]);
 });
 
 test('what the worker refuses ends it', async () => {
   const states: HuntState[] = [];
   const problem = { key: 'settings.bug', args: {} };
   const refuse = async () => ({ ok: false, problem }) as const;
-  await hunt({ simulator: { hunt: refuse, counterexample: refuse }, request, first: 1, count: 5, now: () => 0, tell: (state) => states.push(state) });
+  await hunt({
+    simulator: { hunt: refuse, counterexample: refuse },
+    request,
+    first: 1,
+    count: 5,
+    now: () => 0,
+    tell: (state) => states.push(state),
+  });
   expect(states).toEqual([{ ...atStart, phase: 'over', problem }]);
 });

@@ -17,7 +17,16 @@ export type HuntState = {
   readonly problem: Problem | null;
 };
 
-export const atStart: HuntState = { phase: 'hunting', done: 0, unknown: 0, halted: 0, seedsPerSecond: 0, failure: null, found: null, problem: null };
+export const atStart: HuntState = {
+  phase: 'hunting',
+  done: 0,
+  unknown: 0,
+  halted: 0,
+  seedsPerSecond: 0,
+  failure: null,
+  found: null,
+  problem: null,
+};
 
 /** The worker is asked for as many seeds as it does in about this time (ms). */
 const PIECE_MILLISECONDS = 250;
@@ -41,14 +50,19 @@ export async function hunt({ simulator, request, first, count, now, tell }: Hunt
   };
   const start = now();
   let piece = 1;
-  for (let next = first; next < first + count && !state.failure; ) {
+  for (let next = first; next < first + count && !state.failure;) {
     const seeds = Array.from({ length: Math.min(piece, first + count - next) }, (_, index) => next + index);
     const before = now();
     const answer = await simulator.hunt(request, seeds);
     if (!answer.ok) return become({ phase: 'over', problem: answer.problem });
     const took = now() - before;
     next += seeds.length;
-    piece = took < PIECE_MILLISECONDS / 2 ? Math.min(PIECE_MAX, 2 * piece) : took > PIECE_MILLISECONDS ? Math.max(1, Math.floor(piece / 2)) : piece;
+    piece =
+      took < PIECE_MILLISECONDS / 2
+        ? Math.min(PIECE_MAX, 2 * piece)
+        : took > PIECE_MILLISECONDS
+          ? Math.max(1, Math.floor(piece / 2))
+          : piece;
     become(added(state, answer.value, now() - start));
   }
   if (!state.failure) return become({ phase: 'over' });

@@ -52,7 +52,12 @@ export function useOpener(close: () => void): (found: Counterexample | null) => 
     if (!found) return;
     close();
     if (found.link !== null) location.hash = found.link;
-    else openRequest({ name: `${found.recording.scenario.id}.recording.json`, bytes: new TextEncoder().encode(JSON.stringify(found.recording)) });
+    else {
+      openRequest({
+        name: `${found.recording.scenario.id}.recording.json`,
+        bytes: new TextEncoder().encode(JSON.stringify(found.recording)),
+      });
+    }
   };
 }
 

@@ -1,7 +1,8 @@
 /** "Find a bug": many seeds with random faults; "Try every order": every state that can be reached. */
 export const texts = {
   'hunt.title': 'Find a bug',
-  'hunt.what': 'Runs the scenario with one seed after another, each with its own random faults, until a run breaks one of the checks.',
+  'hunt.what':
+    'Runs the scenario with one seed after another, each with its own random faults, until a run breaks one of the checks.',
   'hunt.seeds': 'Seeds',
   'hunt.first': 'First seed',
   'hunt.faults': 'Faults',
@@ -31,9 +32,12 @@ export const texts = {
   'hunt.shrinking': 'Reducing the faults …',
   'hunt.open': 'Open the tape',
   'explore.title': 'Try every order',
-  'explore.what': 'Delivers messages in every order, lets timers expire at any moment, and checks each resulting state. The search is breadth first, so the first violation found has the shortest run.',
-  'explore.limits': 'For small clusters: each extra message multiplies the number of states. Only the order of events counts here, not time, and what you did in this run is left out.',
-  'explore.several': 'This search needs a scenario with one protocol, but this one runs {protocols}. Use “Find a bug” instead.',
+  'explore.what':
+    'Delivers messages in every order, lets timers expire at any moment, and checks each resulting state. The search is breadth first, so the first violation found has the shortest run.',
+  'explore.limits':
+    'For small clusters: each extra message multiplies the number of states. Only the order of events counts here, not time, and what you did in this run is left out.',
+  'explore.several':
+    'This search needs a scenario with one protocol, but this one runs {protocols}. Use “Find a bug” instead.',
   'explore.losses': 'Lost messages',
   'explore.duplicates': 'Messages that come twice',
   'explore.crashes': 'Crashes',
@@ -46,7 +50,8 @@ export const texts = {
   'explore.unchecked': 'This protocol has no check that can be applied to a single state.',
   'explore.found_one': 'A check fails after {count} step. There is no shorter counterexample.',
   'explore.found_other': 'A check fails after {count} steps. There is no shorter counterexample.',
-  'explore.told': 'The tape opens where this check fails. It counts more steps, because holding each message and letting it go are steps too. Other checks, which the search cannot judge, may fail earlier.',
+  'explore.told':
+    'The tape opens where this check fails. It counts more steps, because holding each message and letting it go are steps too. Other checks, which the search cannot judge, may fail earlier.',
   'explore.untold': 'The counterexample cannot be played as a run, because another timer would expire first.',
   'explore.always': 'Always',
   'explore.eventually': 'Eventually',

@@ -4,7 +4,10 @@ import { parseTemplate, type Piece } from './markup.ts';
 import { NamesContext, pluralText, slotText, type Names } from './names.ts';
 import { template, useText } from './text.ts';
 
-/** A text with its marks drawn: nodes, your hand, variables, numbers. Its node names light up on the stage when pointed at. */
+/**
+ * A text with its marks drawn: nodes, your hand, variables, numbers. Its node names light up on the stage when pointed
+ * at.
+ */
 export function Text({ id, args = {} }: { readonly id: string; readonly args?: NoteArgs }): ReactNode {
   useText();
   const names = use(NamesContext);
@@ -28,7 +31,15 @@ function draw(pieces: readonly Piece[], args: NoteArgs, names: Names): ReactNode
 
 type MarkPiece = Extract<Piece, { kind: 'mark' }>;
 
-function Marked({ piece, args, names }: { readonly piece: MarkPiece; readonly args: NoteArgs; readonly names: Names }): ReactNode {
+function Marked({
+  piece,
+  args,
+  names,
+}: {
+  readonly piece: MarkPiece;
+  readonly args: NoteArgs;
+  readonly names: Names;
+}): ReactNode {
   switch (piece.mark) {
     case 'n':
       return <NodeName piece={piece} args={args} names={names} />;
@@ -41,11 +52,21 @@ function Marked({ piece, args, names }: { readonly piece: MarkPiece; readonly ar
   }
 }
 
-function NodeName({ piece, args, names }: { readonly piece: MarkPiece; readonly args: NoteArgs; readonly names: Names }): ReactNode {
+function NodeName({
+  piece,
+  args,
+  names,
+}: {
+  readonly piece: MarkPiece;
+  readonly args: NoteArgs;
+  readonly names: Names;
+}): ReactNode {
   const slot = piece.pieces.find((inner) => inner.kind === 'slot')?.slot;
   const value = slot === undefined ? undefined : args[slot];
   const light = typeof value === 'string' ? names.light : undefined;
-  const text = piece.pieces.map((inner) => (inner.kind === 'slot' ? slotText(inner.slot, args, names, true) : inner.kind === 'text' ? inner.text : ''));
+  const text = piece.pieces.map((inner) =>
+    inner.kind === 'slot' ? slotText(inner.slot, args, names, true) : inner.kind === 'text' ? inner.text : '',
+  );
   return (
     <span
       className="ent"

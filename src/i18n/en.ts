@@ -2,7 +2,8 @@
 export const en = {
   'kit.close': 'Close',
   'kit.missing': 'A part of the page could not be loaded: the server does not answer.',
-  'kit.missing.answers': 'A part of the page could not be loaded. The server may have a newer version; your run is kept while you load the page again.',
+  'kit.missing.answers':
+    'A part of the page could not be loaded. The server may have a newer version; your run is kept while you load the page again.',
   'kit.failed': 'A part of the page ran into an error: {reason}.',
   'kit.try-again': 'Try again',
   'kit.load-page': 'Load the page again',

@@ -13,7 +13,10 @@ export function formatCount(value: number): string {
 export function formatNumber(value: number, digits = 4): string {
   if (Number.isInteger(value)) return grouped.format(value);
   const whole = Math.floor(Math.abs(value));
-  const decimals = whole === 0 ? Math.min(9, digits + Math.max(0, -Math.floor(Math.log10(Math.abs(value))) - 1)) : digits - String(whole).length;
+  const decimals =
+    whole === 0
+      ? Math.min(9, digits + Math.max(0, -Math.floor(Math.log10(Math.abs(value))) - 1))
+      : digits - String(whole).length;
   return String(Number(value.toFixed(Math.max(0, decimals))));
 }
 
@@ -43,7 +46,14 @@ export function formatBytes(bytes: number): string {
 
 /** Bits a second; 0 is unlimited and is written by the caller in words. */
 export function formatBandwidth(bandwidth: number): string {
-  const [unit, size] = bandwidth >= 1e9 ? ['Gb/s', 1e9] as const : bandwidth >= 1e6 ? ['Mb/s', 1e6] as const : bandwidth >= 1e3 ? ['kb/s', 1e3] as const : ['b/s', 1] as const;
+  const [unit, size] =
+    bandwidth >= 1e9
+      ? (['Gb/s', 1e9] as const)
+      : bandwidth >= 1e6
+        ? (['Mb/s', 1e6] as const)
+        : bandwidth >= 1e3
+          ? (['kb/s', 1e3] as const)
+          : (['b/s', 1] as const);
   return `${formatNumber(bandwidth / size)} ${unit}`;
 }
 

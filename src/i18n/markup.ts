@@ -38,8 +38,9 @@ function parse(template: string): readonly Piece[] {
     if (match.index > end) top().pieces.push({ kind: 'text', text: template.slice(end, match.index) });
     end = match.index + match[0].length;
     const [, closing, tag, slot, one, other] = match;
-    if (slot !== undefined) top().pieces.push(one && other ? { kind: 'plural', slot, one, other } : { kind: 'slot', slot });
-    else if (closing === '') open.push({ mark: tag as Mark, pieces: [] });
+    if (slot !== undefined) {
+      top().pieces.push(one && other ? { kind: 'plural', slot, one, other } : { kind: 'slot', slot });
+    } else if (closing === '') open.push({ mark: tag as Mark, pieces: [] });
     else close(tag as Mark);
   }
   if (end < template.length) top().pieces.push({ kind: 'text', text: template.slice(end) });

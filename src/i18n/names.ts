@@ -23,13 +23,33 @@ export const NamesContext = createContext<Names>(plainNames);
 
 /** Slots that hold the id of a node, or ids of nodes. Inside `<n>` every slot does. */
 const nodeSlots: ReadonlySet<string> = new Set([
-  'node', 'nodes', 'to', 'via', 'from', 'origin', 'neighbour', 'neighbours', 'source', 'destination', 'path', 'a', 'b', 'peer', 'client', 'helpers', 'voters', 'votersOld',
+  'node',
+  'nodes',
+  'to',
+  'via',
+  'from',
+  'origin',
+  'neighbour',
+  'neighbours',
+  'source',
+  'destination',
+  'path',
+  'a',
+  'b',
+  'peer',
+  'client',
+  'helpers',
+  'voters',
+  'votersOld',
 ]);
 
 /** Slots that hold the id of a link. */
 const linkSlots: ReadonlySet<string> = new Set(['link', 'links']);
 
-/** What stands in a slot: ids become names, lists are joined by commas, nothing is a dash. An unknown slot shows itself, so that it is found. */
+/**
+ * What stands in a slot: ids become names, lists are joined by commas, nothing is a dash. An unknown slot shows itself,
+ * so that it is found.
+ */
 export function slotText(slot: string, args: NoteArgs, names: Names, insideNode = false): string {
   const value = args[slot];
   if (value === undefined) return `{${slot}}`;
@@ -43,7 +63,10 @@ export function slotText(slot: string, args: NoteArgs, names: Names, insideNode 
   return Array.isArray(value) ? value.map((item) => (item === null ? '–' : called(item))).join(', ') : String(value);
 }
 
-/** The word that agrees with a slot: with its number, which may have been written out already, or with the length of its list. */
+/**
+ * The word that agrees with a slot: with its number, which may have been written out already, or with the length of its
+ * list.
+ */
 export function pluralText({ slot, one, other }: Extract<Piece, { kind: 'plural' }>, args: NoteArgs): string {
   const value = args[slot];
   return Number(Array.isArray(value) ? value.length : value) === 1 ? one : other;

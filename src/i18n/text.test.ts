@@ -16,15 +16,21 @@ beforeEach(async () => {
 
 describe('a text', () => {
   test('has its slots filled, its marks taken out, and ids told by their names', () => {
-    expect(translate('caption.receive', { node: 'n1', from: 'n2', message: 'LSA' }, names)).toBe('DNVR receives LSA from KSCY.');
+    expect(translate('caption.receive', { node: 'n1', from: 'n2', message: 'LSA' }, names)).toBe(
+      'DNVR receives LSA from KSCY.',
+    );
   });
 
   test('never makes markup of what stands in a slot', () => {
-    expect(translate('caption.request', { node: '<b>x</b>', request: '<h>{node}</h>' })).toBe('<b>x</b> receives a client request: <h>{node}</h>.');
+    expect(translate('caption.request', { node: '<b>x</b>', request: '<h>{node}</h>' })).toBe(
+      '<b>x</b> receives a client request: <h>{node}</h>.',
+    );
   });
 
   test('has words that agree with a number or with the length of a list', () => {
-    const sizes = [0, 1, 2, '1', '1,000'].map((bytes) => plainOf('<b>{bytes}</b> {bytes:byte|bytes}', { bytes }, names));
+    const sizes = [0, 1, 2, '1', '1,000'].map((bytes) =>
+      plainOf('<b>{bytes}</b> {bytes:byte|bytes}', { bytes }, names),
+    );
     expect(sizes).toEqual(['0 bytes', '1 byte', '2 bytes', '1 byte', '1,000 bytes']);
     const lists = [[], ['n1'], ['n1', 'n2']].map((nodes) => plainOf('{nodes:voter|voters}: {nodes}', { nodes }, names));
     expect(lists).toEqual(['voters: –', 'voter: DNVR', 'voters: DNVR, KSCY']);
@@ -70,7 +76,10 @@ describe('what stands in a slot', () => {
   });
 
   test('is a number with as many digits as a person reads', () => {
-    expect(['took', 'count'].map((slot) => slotText(slot, { took: 178.49939, count: 65_535 }, names))).toEqual(['178.5', '65535']);
+    expect(['took', 'count'].map((slot) => slotText(slot, { took: 178.49939, count: 65_535 }, names))).toEqual([
+      '178.5',
+      '65535',
+    ]);
   });
 
   test('is a link by the places that it joins', () => {

@@ -11,13 +11,19 @@ import { plainNames, pluralText, slotText, type Names } from './names.ts';
 /** A template with its slots filled, marks taken out. */
 export type Translate = (key: string, args?: NoteArgs, names?: Names) => string;
 
-/** The texts that are there, and the language that is read. English comes with the page, and stands where another language has no text. */
+/**
+ * The texts that are there, and the language that is read. English comes with the page, and stands where another
+ * language has no text.
+ */
 type Catalogue = { readonly language: Language; readonly en: Texts; readonly zh: Texts | null };
 
 /** The one of the page; made at once, so that code outside React can use it from the first line on. */
 const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: english, zh: null }));
 
-/** Keeps the texts in the preferred language, without a reload, and has the document say in which they are. @returns when the first language is there. */
+/**
+ * Keeps the texts in the preferred language, without a reload, and has the document say in which they are.
+ * @returns when the first language is there.
+ */
 export async function followLanguage(root: Pick<HTMLElement, 'lang'>): Promise<void> {
   // Another language has the whole page laid out anew: once, when its texts have come.
   onLanguage(() => {
@@ -41,7 +47,10 @@ export async function setLanguage(language: Language): Promise<void> {
 
 let wanted: Language = 'en';
 
-/** For drawings outside React: called after every change of the language, and when more texts have come. @returns unsubscribes. */
+/**
+ * For drawings outside React: called after every change of the language, and when more texts have come.
+ * @returns unsubscribes.
+ */
 export function onLanguage(changed: () => void): () => void {
   return catalogue.subscribe(changed);
 }
@@ -63,7 +72,10 @@ export async function bringSoon(): Promise<void> {
 
 let problems: Promise<void> | null = null;
 
-/** Brings the texts that the first screen does without. A drawing outside React waits for them; what React draws is drawn again when they have come. */
+/**
+ * Brings the texts that the first screen does without. A drawing outside React waits for them; what React draws is
+ * drawn again when they have come.
+ */
 export function bringProblems(): Promise<void> {
   problems ??= loadProblems().then(addEnglish);
   return problems;
@@ -92,13 +104,15 @@ const parsed = new Map<string, readonly Piece[]>();
 onLanguage(() => parsed.clear());
 
 /**
- * The parsed template of a key. With an argument `count` the plural form `key_one` or `key_other` serves, and with an argument `form`
- * the text `key_FORM`, where there is one.
+ * The parsed template of a key. With an argument `count` the plural form `key_one` or `key_other` serves, and with an
+ * argument `form` the text `key_FORM`, where there is one.
  */
 export function template(key: string, args: NoteArgs = {}): readonly Piece[] {
   const { count, form } = args;
   const plurals = typeof count !== 'number' ? [''] : count === 1 ? ['_one', '_other', ''] : ['_other', ''];
-  const names = (typeof form === 'string' ? [`${key}_${form}`, key] : [key]).flatMap((name) => plurals.map((plural) => name + plural));
+  const names = (typeof form === 'string' ? [`${key}_${form}`, key] : [key]).flatMap((name) =>
+    plurals.map((plural) => name + plural),
+  );
   const [first = key] = names;
   const known = parsed.get(first);
   if (known) return known;
@@ -113,7 +127,8 @@ export function template(key: string, args: NoteArgs = {}): readonly Piece[] {
   return pieces;
 }
 
-export const translate: Translate = (key, args = {}, names = plainNames) => plain(template(key, args), args, names, false);
+export const translate: Translate = (key, args = {}, names = plainNames) =>
+  plain(template(key, args), args, names, false);
 
 /** A template that stands with what it is about, as plain text. */
 export function plainOf(text: string, args: NoteArgs, names: Names): string {

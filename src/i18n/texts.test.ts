@@ -8,7 +8,9 @@ import { parseTemplate, slotsOf, type Piece } from './markup.ts';
 import type { Texts } from './merged.ts';
 
 const chinese = await loadChinese();
-const protocols = Object.keys(import.meta.glob('../../workers/protocols/**/text.en.ts')).map((path) => path.split('/').at(-2)!);
+const protocols = Object.keys(import.meta.glob('../../workers/protocols/**/text.en.ts')).map((path) =>
+  path.split('/').at(-2)!,
+);
 const english: Texts = { ...firstTexts, ...(await loadProblems()), ...(await loadProtocols(protocols)) };
 
 /** A plural's forms are one text: Chinese has no singular of its own. */
@@ -31,7 +33,9 @@ describe('every text', () => {
   });
 
   test('has its marks closed', () => {
-    for (const texts of [english, chinese]) for (const template of Object.values(texts)) expect(() => parseTemplate(template)).not.toThrow();
+    for (const texts of [english, chinese]) {
+      for (const template of Object.values(texts)) expect(() => parseTemplate(template)).not.toThrow();
+    }
   });
 
   test('fills the same slots in both languages', () => {
@@ -46,7 +50,10 @@ describe('every text', () => {
   test('marks the same things in both languages', () => {
     const differing = Object.entries(chinese).flatMap(([key, template]) => {
       const original = english[key] ?? english[`${oneText(key)}_other`] ?? '';
-      const [zh, en] = [marksOf(parseTemplate(template)).toSorted().join(''), marksOf(parseTemplate(original)).toSorted().join('')];
+      const [zh, en] = [
+        marksOf(parseTemplate(template)).toSorted().join(''),
+        marksOf(parseTemplate(original)).toSorted().join(''),
+      ];
       return zh === en ? [] : [{ key, zh, en }];
     });
     expect(differing).toEqual([]);
@@ -55,7 +62,11 @@ describe('every text', () => {
   test('with words in it is written in Chinese, not copied', () => {
     const copied = Object.entries(chinese).filter(([key, template]) => {
       const original = english[key];
-      return original !== undefined && /[A-Za-z]{2}/.test(words(original)) && (template === original || !/\p{Script=Han}/u.test(template));
+      return (
+        original !== undefined &&
+        /[A-Za-z]{2}/.test(words(original)) &&
+        (template === original || !/\p{Script=Han}/u.test(template))
+      );
     });
     expect(copied.map(([key]) => key)).toEqual([]);
   });
@@ -64,7 +75,9 @@ describe('every text', () => {
     const files = filesUnder('.', /(\/text|src\/i18n)(\/|\.)(en|zh)\.ts$/);
     expect(files.length).toBeGreaterThan(8);
     for (const language of ['en', 'zh']) {
-      const keys = files.filter(({ path }) => path.endsWith(`${language}.ts`)).flatMap(({ text }) => [...text.matchAll(/^ {2}'([^']+)':/gm)].map(([, key]) => key));
+      const keys = files
+        .filter(({ path }) => path.endsWith(`${language}.ts`))
+        .flatMap(({ text }) => [...text.matchAll(/^ {2}'([^']+)':/gm)].map(([, key]) => key));
       expect(keys.filter((key, index) => keys.indexOf(key) !== index)).toEqual([]);
     }
   });
@@ -83,36 +96,60 @@ describe('every note of a protocol', () => {
       ['sentence', 'why', 'soon'].flatMap((part) => {
         const template = english[`${key}.${part}`];
         // The node of the event is known to every sentence.
-        return template === undefined ? [] : slotsOf(template).filter((slot) => slot !== 'node' && !slots.includes(slot)).map((slot) => `${key}.${part}: ${slot}`);
+        return template === undefined
+          ? []
+          : slotsOf(template)
+              .filter((slot) => slot !== 'node' && !slots.includes(slot))
+              .map((slot) => `${key}.${part}: ${slot}`);
       }),
     );
     expect(unfilled).toEqual([]);
   });
 
   test('fits into the caption: its sentence has at most 110 characters, slots counted as a short name', () => {
-    const length = (template: string): number => template.replaceAll(/<\/?[nhvb]>/g, '').replaceAll(/\{\w+\}/g, 'DNVR').length;
-    const said = Object.keys(english).filter((key) => notes.some(([note]) => key === `${note}.sentence` || key.startsWith(`${note}.sentence_`)));
+    const length = (template: string): number =>
+      template.replaceAll(/<\/?[nhvb]>/g, '').replaceAll(/\{\w+\}/g, 'DNVR').length;
+    const said = Object.keys(english).filter((key) =>
+      notes.some(([note]) => key === `${note}.sentence` || key.startsWith(`${note}.sentence_`)),
+    );
     const long = said.filter((key) => length(english[key] ?? '') > 110);
     expect(long).toEqual([]);
   });
 });
 
 describe('every key', () => {
-  const code = [...filesUnder('src', /\.tsx?$/), ...filesUnder('workers', /\.ts$/)].filter(({ path }) => !isTest(path) && !/\b(en|zh)\.ts$/.test(path));
+  const code = [...filesUnder('src', /\.tsx?$/), ...filesUnder('workers', /\.ts$/)].filter(
+    ({ path }) => !isTest(path) && !/\b(en|zh)\.ts$/.test(path),
+  );
   const page = code.filter(({ path }) => path.startsWith('src/'));
-  const literals = (text: string): string[] => [...text.matchAll(/(['"])([a-z][\w.-]*)\1/g)].map((match) => match[2] ?? '');
+  const literals = (text: string): string[] =>
+    [...text.matchAll(/(['"])([a-z][\w.-]*)\1/g)].map((match) => match[2] ?? '');
   const patterns = code.flatMap(({ text }) =>
     [...text.matchAll(/`([a-z][\w-]*\.[^`]*\$\{[^`]*)`|`(\$\{[^`]*\}\.[a-z][\w.-]*)`/g)].map(
-      (match) => new RegExp(`^${(match[1] ?? match[2] ?? '').split(/\$\{[^}]*\}/).map((part) => part.replaceAll('.', '\\.')).join('[\\w.-]+')}$`),
+      (match) =>
+        new RegExp(
+          `^${(match[1] ?? match[2] ?? '')
+            .split(/\$\{[^}]*\}/)
+            .map((part) => part.replaceAll('.', '\\.'))
+            .join('[\\w.-]+')}$`,
+        ),
     ),
   );
   // Texts of the page itself: those of file formats are used by the worker, with a place before them.
-  const ours = filesUnder('src', /(text\.en|i18n\/en)\.ts$/).flatMap(({ text }) => [...text.matchAll(/^ {2}'([^']+)':/gm)].map((match) => match[1] ?? ''));
+  const ours = filesUnder('src', /(text\.en|i18n\/en)\.ts$/).flatMap(({ text }) =>
+    [...text.matchAll(/^ {2}'([^']+)':/gm)].map((match) => match[1] ?? ''),
+  );
 
   test('that the page names exists', () => {
     const families = new Set(ours.map((key) => `${key.split('.')[0] ?? ''}.`));
     const exists = (key: string): boolean => key in english || `${key}_other` in english;
-    const missing = page.flatMap(({ path, text }) => literals(text).filter((literal) => families.has(`${literal.split('.')[0] ?? ''}.`) && literal.includes('.') && !exists(literal)).map((literal) => `${path}: ${literal}`));
+    const missing = page.flatMap(({ path, text }) =>
+      literals(text)
+        .filter(
+          (literal) => families.has(`${literal.split('.')[0] ?? ''}.`) && literal.includes('.') && !exists(literal),
+        )
+        .map((literal) => `${path}: ${literal}`),
+    );
     expect(missing).toEqual([]);
   });
 

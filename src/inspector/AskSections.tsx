@@ -12,7 +12,9 @@ type Props = { readonly session: Session; readonly frame: Frame; readonly node: 
 export function AskSections({ session, frame, node }: Props): ReactNode {
   return node.processes.map(({ process, view }) => {
     const asks = viewOf(process)?.asks?.filter((ask) => ask.offered(view)) ?? [];
-    return asks.length === 0 ? null : <AskSection key={process} session={session} frame={frame} node={node} process={process} asks={asks} />;
+    return asks.length === 0 ? null : (
+      <AskSection key={process} session={session} frame={frame} node={node} process={process} asks={asks} />
+    );
   });
 }
 
@@ -21,13 +23,23 @@ function keep(press: KeyboardEvent): void {
   press.stopPropagation();
 }
 
-function AskSection({ session, frame, node, process, asks }: Props & { readonly process: string; readonly asks: readonly Ask[] }): ReactNode {
+function AskSection({
+  session,
+  frame,
+  node,
+  process,
+  asks,
+}: Props & { readonly process: string; readonly asks: readonly Ask[] }): ReactNode {
   const text = useText();
   const [chosen, setChosen] = useState('');
   const [typed, setTyped] = useState<{ readonly [name: string]: string }>({});
   const ask = asks.find(({ id }) => id === chosen) ?? asks[0]!;
-  const others = frame.nodes.filter(({ spec, processes }) => spec.id !== node.spec.id && processes.some((other) => other.process === process)).map(({ spec }) => spec);
-  const values = Object.fromEntries(ask.fields.map(({ name, kind }) => [name, typed[name] ?? (kind === 'node' ? (others[0]?.id ?? '') : '')]));
+  const others = frame.nodes
+    .filter(({ spec, processes }) => spec.id !== node.spec.id && processes.some((other) => other.process === process))
+    .map(({ spec }) => spec);
+  const values = Object.fromEntries(
+    ask.fields.map(({ name, kind }) => [name, typed[name] ?? (kind === 'node' ? (others[0]?.id ?? '') : '')]),
+  );
   const change = (name: string, value: string): void => setTyped({ ...typed, [name]: value });
   return (
     <Section title={text('inspector.ask')} aside={protocolName(process)}>
@@ -38,22 +50,44 @@ function AskSection({ session, frame, node, process, asks }: Props & { readonly 
           void session.act({ kind: 'request', node: node.spec.id, process, request: ask.request(values) });
         }}
       >
-        <select aria-label={text('inspector.ask.what')} value={ask.id} onChange={(event) => setChosen(event.target.value)} onKeyDown={keep}>
-          {asks.map(({ id }) => <option key={id} value={id}>{text(`ask.${id}`)}</option>)}
+        <select
+          aria-label={text('inspector.ask.what')}
+          value={ask.id}
+          onChange={(event) => setChosen(event.target.value)}
+          onKeyDown={keep}
+        >
+          {asks.map(({ id }) => (
+            <option key={id} value={id}>
+              {text(`ask.${id}`)}
+            </option>
+          ))}
         </select>
         {ask.fields.map(({ name, kind }) => (
           <label key={name}>
             <span>{text(`ask.field.${name}`)}</span>
             {kind === 'node' ? (
               <select value={values[name]} onChange={(event) => change(name, event.target.value)} onKeyDown={keep}>
-                {others.map(({ id, label }) => <option key={id} value={id}>{label}</option>)}
+                {others.map(({ id, label }) => (
+                  <option key={id} value={id}>
+                    {label}
+                  </option>
+                ))}
               </select>
             ) : (
-              <input className="field" value={values[name]} autoComplete="off" spellCheck={false} onChange={(event) => change(name, event.target.value)} onKeyDown={keep} />
+              <input
+                className="field"
+                value={values[name]}
+                autoComplete="off"
+                spellCheck={false}
+                onChange={(event) => change(name, event.target.value)}
+                onKeyDown={keep}
+              />
             )}
           </label>
         ))}
-        <div className="acts"><Act icon="right" name={text('inspector.ask.do')} submits /></div>
+        <div className="acts">
+          <Act icon="right" name={text('inspector.ask.do')} submits />
+        </div>
       </form>
     </Section>
   );

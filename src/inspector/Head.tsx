@@ -52,10 +52,22 @@ export function Act({ icon, name, act, disabled = false, submits = false }: ActP
 }
 
 /** Buttons for some of what can be done to a thing, in their order. */
-export function Acts({ session, acts, only }: { readonly session: Session; readonly acts: readonly ActOn[]; readonly only: readonly string[] }): ReactNode {
+export function Acts({
+  session,
+  acts,
+  only,
+}: {
+  readonly session: Session;
+  readonly acts: readonly ActOn[];
+  readonly only: readonly string[];
+}): ReactNode {
   const text = useText();
   if (session.store.getState().info.fixed) return null;
-  return acts.filter(({ id }) => only.includes(id)).map(({ id, icon, action }) => <Act key={id} icon={icon} name={text(`act.${id}`)} act={() => void session.act(action)} />);
+  return acts
+    .filter(({ id }) => only.includes(id))
+    .map(({ id, icon, action }) => (
+      <Act key={id} icon={icon} name={text(`act.${id}`)} act={() => void session.act(action)} />
+    ));
 }
 
 type SectionProps = { readonly title: ReactNode; readonly aside?: ReactNode; readonly children: ReactNode };

@@ -11,13 +11,24 @@ import { NodeInspector } from './NodeInspector.tsx';
 import './inspector.css';
 
 // A scenario may open with a node selected, never with a link or a packet.
-const LinkInspector = part(() => import('./LinkInspector.tsx'), (module) => module.LinkInspector);
-const PacketInspector = part(() => import('./PacketInspector.tsx'), (module) => module.PacketInspector);
+const LinkInspector = part(
+  () => import('./LinkInspector.tsx'),
+  (module) => module.LinkInspector,
+);
+const PacketInspector = part(
+  () => import('./PacketInspector.tsx'),
+  (module) => module.PacketInspector,
+);
 
 /** Its sentences may be about what is not on the first screen. */
-const Why = part(async () => (await Promise.all([import('../why/Why.tsx'), bringProblems()]))[0], (module) => module.Why);
+const Why = part(
+  async () => (await Promise.all([import('../why/Why.tsx'), bringProblems()]))[0],
+  (module) => module.Why,
+);
 
-/** Everything about what is selected; it exists only while something is. On a phone it is a tab of the drawer instead. */
+/**
+ * Everything about what is selected; it exists only while something is. On a phone it is a tab of the drawer instead.
+ */
 export function Inspector({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const selected = useStore(session.store, (state) => state.selection !== null || isAsked(state));
@@ -33,7 +44,13 @@ export function Inspector({ session }: { readonly session: Session }): ReactNode
 /** What the inspector holds, for wherever it is shown. */
 export function InspectorBody({ session }: { readonly session: Session }): ReactNode {
   const asked = useStore(session.store, isAsked);
-  return asked ? <Suspense><Why session={session} /></Suspense> : <SelectionBody session={session} />;
+  return asked ? (
+    <Suspense>
+      <Why session={session} />
+    </Suspense>
+  ) : (
+    <SelectionBody session={session} />
+  );
 }
 
 function isAsked({ asked = null }: SessionState): boolean {

@@ -16,7 +16,10 @@ import { quantities } from './quantities.ts';
 import { QuantityField } from './QuantityField.tsx';
 
 // It measures the run, as charts do.
-const LinkDelays = part(() => import('../delays/LinkDelays.tsx'), (module) => module.LinkDelays);
+const LinkDelays = part(
+  () => import('../delays/LinkDelays.tsx'),
+  (module) => module.LinkDelays,
+);
 
 type Props = { readonly session: Session; readonly frame: Frame; readonly link: LinkAt };
 
@@ -45,7 +48,9 @@ export function LinkInspector({ session, frame, link }: Props): ReactNode {
       </Head>
       <Parameters session={session} frame={frame} link={link} />
       <Section title={text('inspector.link.delay')}>
-        <Suspense fallback={null}><LinkDelays session={session} link={id} /></Suspense>
+        <Suspense fallback={null}>
+          <LinkDelays session={session} link={id} />
+        </Suspense>
       </Section>
       <OnTheLink session={session} frame={frame} link={link} />
     </>
@@ -78,7 +83,10 @@ function CutOneWay({ session, link }: { readonly session: Session; readonly link
             id: from,
             icon: 'scissors' as const,
             hand: true,
-            name: text('inspector.link.from-to', { from: names.long(from), to: names.long(link.spec.ends[1 - side] ?? from) }),
+            name: text('inspector.link.from-to', {
+              from: names.long(from),
+              to: names.long(link.spec.ends[1 - side] ?? from),
+            }),
             act: () => void session.act({ kind: 'cut', link: link.spec.id, from }),
           }))}
         />
@@ -113,7 +121,11 @@ function Parameters({ session, link }: Props): ReactNode {
         <thead>
           <tr>
             <th scope="col">{text('inspector.link.parameter')}</th>
-            {sides.map((side) => <th key={side} scope="col">{arrow(side)}</th>)}
+            {sides.map((side) => (
+              <th key={side} scope="col">
+                {arrow(side)}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -143,19 +155,30 @@ function OnTheLink({ session, frame, link }: Props): ReactNode {
   const names = sessionNames(session);
   const flights = frame.flights.filter(({ flight }) => flight.link === link.spec.id);
   return (
-    <Section title={text('inspector.link.packets')} aside={flights.length === 0 ? text('inspector.link.no-packets') : String(flights.length)}>
+    <Section
+      title={text('inspector.link.packets')}
+      aside={flights.length === 0 ? text('inspector.link.no-packets') : String(flights.length)}
+    >
       {flights.length === 0 ? null : (
         <table className="tbl">
           <Pages rows={flights} columns={3}>
             {({ packet, process, message, flight }) => (
               <tr key={packet}>
                 <td>
-                  <button type="button" className="inlineb" onClick={() => session.select({ kind: 'packet', id: packet })}>
+                  <button
+                    type="button"
+                    className="inlineb"
+                    onClick={() => session.select({ kind: 'packet', id: packet })}
+                  >
                     <Glyph glyph={glyphOf(message, process)} size={14} /> {messageName(message, process)}
                   </button>
                 </td>
                 <td>{`${names.node(flight.from)} → ${names.node(flight.to)}`}</td>
-                <td className="n">{isInHand(flight) ? text('inspector.packet.held') : text('inspector.packet.arrives', { at: formatInstant(flight.arrive) })}</td>
+                <td className="n">
+                  {isInHand(flight)
+                    ? text('inspector.packet.held')
+                    : text('inspector.packet.arrives', { at: formatInstant(flight.arrive) })}
+                </td>
               </tr>
             )}
           </Pages>

@@ -28,7 +28,9 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
             return (
               <tr key={index} className={index === commitIndex ? 'commit' : undefined}>
                 <th scope="row">{index}</th>
-                <td className="tm"><span className={`o${orderStep(term, newest)}`}>{`${sign}${term}`}</span></td>
+                <td className="tm">
+                  <span className={`o${orderStep(term, newest)}`}>{`${sign}${term}`}</span>
+                </td>
                 <td className="entrytext">{command}</td>
                 <td className="cm">{said === null ? null : text(said)}</td>
               </tr>
@@ -41,7 +43,9 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
           {text('inspector.log.more', { more: formatCount(Math.min(rest, PAGE)), rest: formatCount(rest) })}
         </button>
       ) : null}
-      {rest === 0 && snapshotIndex > 0 ? <p className="cm">{text('inspector.log.snapshot', { index: snapshotIndex })}</p> : null}
+      {rest === 0 && snapshotIndex > 0 ? (
+        <p className="cm">{text('inspector.log.snapshot', { index: snapshotIndex })}</p>
+      ) : null}
     </>
   );
 }
@@ -49,6 +53,8 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
 /** What is said of an entry at the end of its line: nothing of the many that are committed and applied. */
 function standing(index: number, { commitIndex, lastApplied }: LogOf): string | null {
   if (index > commitIndex) return 'inspector.log.not-committed';
-  if (index === commitIndex) return lastApplied < commitIndex ? 'inspector.log.commit-not-applied' : 'inspector.log.commit';
+  if (index === commitIndex) {
+    return lastApplied < commitIndex ? 'inspector.log.commit-not-applied' : 'inspector.log.commit';
+  }
   return index > lastApplied ? 'inspector.log.not-applied' : null;
 }

@@ -18,8 +18,14 @@ import { Act, Acts, Head, Section } from './Head.tsx';
 import { JsonFields } from './JsonFields.tsx';
 import { Sender } from './Sender.tsx';
 
-const ChangeForm = part(() => import('../packets/ChangeForm.tsx'), (module) => module.ChangeForm);
-const BytesSection = part(() => import('../packets/BytesSection.tsx'), (module) => module.BytesSection);
+const ChangeForm = part(
+  () => import('../packets/ChangeForm.tsx'),
+  (module) => module.ChangeForm,
+);
+const BytesSection = part(
+  () => import('../packets/BytesSection.tsx'),
+  (module) => module.BytesSection,
+);
 
 type Props = { readonly session: Session; readonly frame: Frame; readonly packet: PacketId };
 
@@ -31,7 +37,9 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
   const { fixed } = session.store.getState().info;
   const flying = frame.flights.find((flight) => flight.packet === packet);
   const facts = factsOf(session, packet, flying);
-  if (!facts) return <Head session={session} picture={null} title={packet} subtitle={text('inspector.packet.unknown')} />;
+  if (!facts) {
+    return <Head session={session} picture={null} title={packet} subtitle={text('inspector.packet.unknown')} />;
+  }
   const { message, process, from, to } = facts;
   const way = { from, to, bytes: formatBytes(facts.bytes) };
   const bytes = (
@@ -49,7 +57,9 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
         title={messageName(message, process)}
         subtitle={text(flying ? 'inspector.packet.way' : 'inspector.packet.gone', way, sessionNames(session))}
       >
-        {flying ? <Acts session={session} acts={actsOnPacket(flying)} only={['drop', 'hold', 'release', 'duplicate']} /> : null}
+        {flying ? (
+          <Acts session={session} acts={actsOnPacket(flying)} only={['drop', 'hold', 'release', 'duplicate']} />
+        ) : null}
         {flying && !fixed ? <Act icon="pen" name={text('packets.change')} act={() => setChanging(packet)} /> : null}
       </Head>
       {bytesFirst ? bytes : null}
@@ -98,7 +108,12 @@ function WayBar({ flying, time }: { readonly flying: PacketInFlight; readonly ti
       </svg>
       <p>
         <span>{text('inspector.packet.sent', { at: formatInstant(flight.queuedAt) })}</span>
-        <span>{text('inspector.packet.arrives-in', { at: formatInstant(flight.arrive), time: formatDuration(Math.max(0, flight.arrive - time)) })}</span>
+        <span>
+          {text('inspector.packet.arrives-in', {
+            at: formatInstant(flight.arrive),
+            time: formatDuration(Math.max(0, flight.arrive - time)),
+          })}
+        </span>
       </p>
     </div>
   );
@@ -113,7 +128,15 @@ function factsOf(session: Session, packet: PacketId, flying: PacketInFlight | un
 }
 
 /** The three parts of the delay on this hop, and when it ends. */
-function Hop({ session, flying, frame }: { readonly session: Session; readonly flying: PacketInFlight; readonly frame: Frame }): ReactNode {
+function Hop({
+  session,
+  flying,
+  frame,
+}: {
+  readonly session: Session;
+  readonly flying: PacketInFlight;
+  readonly frame: Frame;
+}): ReactNode {
   const text = useText();
   const names = sessionNames(session);
   const { flight, message, process, bytes } = flying;
@@ -122,7 +145,10 @@ function Hop({ session, flying, frame }: { readonly session: Session; readonly f
   const bandwidth = link?.state.directions[link.spec.ends[0] === flight.from ? 0 : 1].bandwidth ?? 0;
   const held = flight.held && (flight.held.for ?? time - flight.held.at);
   return (
-    <Section title={text('inspector.packet.hop', { from: flight.from, to: flight.to }, names)} aside={isInHand(flight) ? undefined : text('inspector.packet.arrives', { at: formatInstant(flight.arrive) })}>
+    <Section
+      title={text('inspector.packet.hop', { from: flight.from, to: flight.to }, names)}
+      aside={isInHand(flight) ? undefined : text('inspector.packet.arrives', { at: formatInstant(flight.arrive) })}
+    >
       <DelayBar flight={flight} bytes={bytes} bandwidth={bandwidth} time={time} hue={glyphOf(message, process).hue} />
       <dl className="pairs">
         {held === undefined ? null : (
@@ -170,7 +196,11 @@ function DelayBy({ session, packet }: { readonly session: Session; readonly pack
         />
       </label>
       <Act icon="clock" name={text('act.delay')} act={act} />
-      {wrong ? <p className="fieldproblem" role="alert">{text('quantity.latency.expected')}</p> : null}
+      {wrong ? (
+        <p className="fieldproblem" role="alert">
+          {text('quantity.latency.expected')}
+        </p>
+      ) : null}
     </div>
   );
 }

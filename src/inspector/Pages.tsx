@@ -5,7 +5,11 @@ import { useText } from '../i18n/text.ts';
 /** So many rows at a time: a table of 754 routes is never drawn at once. */
 const PAGE = 100;
 
-type Props<Row> = { readonly rows: readonly Row[]; readonly columns: number; readonly children: (row: Row, index: number) => ReactNode };
+type Props<Row> = {
+  readonly rows: readonly Row[];
+  readonly columns: number;
+  readonly children: (row: Row, index: number) => ReactNode;
+};
 
 /** The body of a table: its first rows, and a button for more. */
 export function Pages<Row>({ rows, columns, children }: Props<Row>): ReactNode {

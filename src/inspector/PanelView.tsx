@@ -12,10 +12,19 @@ import { Section } from './Head.tsx';
 import { Pages } from './Pages.tsx';
 
 // Drawn of balancers that choose by a hash alone.
-const HashPanel = part(() => import('../hash/HashPanels.tsx'), (module) => module.HashPanel);
-const LogPanel = part(() => import('./LogPanel.tsx'), (module) => module.LogPanel);
+const HashPanel = part(
+  () => import('../hash/HashPanels.tsx'),
+  (module) => module.HashPanel,
+);
+const LogPanel = part(
+  () => import('./LogPanel.tsx'),
+  (module) => module.LogPanel,
+);
 
-type Props<Kind extends Panel['kind'] = Panel['kind']> = { readonly session: Session; readonly panel: Extract<Panel, { kind: Kind }> };
+type Props<Kind extends Panel['kind'] = Panel['kind']> = {
+  readonly session: Session;
+  readonly panel: Extract<Panel, { kind: Kind }>;
+};
 
 /** One panel of a process, in the closed vocabulary of `workers/model/view.ts`. */
 export function PanelView({ session, panel }: Props): ReactNode {
@@ -35,10 +44,18 @@ function PanelBody({ session, panel }: Props): ReactNode {
     case 'fields':
       return <FieldsPanel session={session} panel={panel} />;
     case 'log':
-      return <Suspense><LogPanel panel={panel} /></Suspense>;
+      return (
+        <Suspense>
+          <LogPanel panel={panel} />
+        </Suspense>
+      );
     case 'hash-ring':
     case 'hash-table':
-      return <Suspense><HashPanel panel={panel} /></Suspense>;
+      return (
+        <Suspense>
+          <HashPanel panel={panel} />
+        </Suspense>
+      );
   }
 }
 
@@ -46,7 +63,10 @@ function Title({ of: { key, args } }: { readonly of: TextRef }): ReactNode {
   return <Text id={key} args={args ?? {}} />;
 }
 
-/** Field and column names are texts where a protocol has written one, otherwise names of the protocol, which stay as they are. */
+/**
+ * Field and column names are texts where a protocol has written one, otherwise names of the protocol, which stay as
+ * they are.
+ */
 function useLabel(): (name: string) => string {
   const text = useText();
   return (name) => (hasText(name) ? text(name) : name);
@@ -64,7 +84,9 @@ function TablePanel({ session, panel }: Props<'table'>): ReactNode {
         <thead>
           <tr>
             {panel.columns.map(({ title, align }) => (
-              <th key={title} scope="col" className={align === 'end' ? 'n' : undefined}>{label(title)}</th>
+              <th key={title} scope="col" className={align === 'end' ? 'n' : undefined}>
+                {label(title)}
+              </th>
             ))}
           </tr>
         </thead>
@@ -72,7 +94,12 @@ function TablePanel({ session, panel }: Props<'table'>): ReactNode {
           {({ cells, highlight }, index) => (
             <tr key={index} className={highlight ? 'hl' : undefined}>
               {cells.map((cell, column) => (
-                <CellView key={panel.columns[column]?.title ?? column} session={session} cell={cell} end={panel.columns[column]?.align === 'end'} />
+                <CellView
+                  key={panel.columns[column]?.title ?? column}
+                  session={session}
+                  cell={cell}
+                  end={panel.columns[column]?.align === 'end'}
+                />
               ))}
             </tr>
           )}
@@ -87,7 +114,14 @@ type CellProps = { readonly session: Session; readonly cell: Cell; readonly end:
 const CellView = memo(DrawnCell, (before, after) => {
   const a = before.cell;
   const b = after.cell;
-  return before.session === after.session && before.end === after.end && a.value === b.value && a.node === b.node && a.nodes === b.nodes && a.style === b.style;
+  return (
+    before.session === after.session &&
+    before.end === after.end &&
+    a.value === b.value &&
+    a.node === b.node &&
+    a.nodes === b.nodes &&
+    a.style === b.style
+  );
 });
 
 function DrawnCell({ session, cell, end }: CellProps): ReactNode {
@@ -110,7 +144,9 @@ function DrawnCell({ session, cell, end }: CellProps): ReactNode {
 
 /** `HSTN 902, IPLS 548`, and what stands after it. */
 function listText(nodes: NodeList, names: Names, after: string): string {
-  const items = nodes.map(({ node, value }) => (value === undefined ? names.node(node) : `${names.node(node)} ${value}`));
+  const items = nodes.map(({ node, value }) =>
+    value === undefined ? names.node(node) : `${names.node(node)} ${value}`,
+  );
   return [...items, ...(after === '' ? [] : [after])].join(', ');
 }
 
@@ -145,14 +181,19 @@ function FieldsPanel({ panel }: Props<'fields'>): ReactNode {
   const text = useText();
   const label = useLabel();
   const names = useContext(NamesContext);
-  const said = (value: string | TextRef): string => (typeof value === 'string' ? value : text(value.key, value.args, names));
+  const said = (value: string | TextRef): string =>
+    typeof value === 'string' ? value : text(value.key, value.args, names);
   return (
     <dl className="pairs">
       {panel.fields.map(({ name, was, value, nodes, hand }) => (
         <div key={JSON.stringify(name)}>
-          <dt className={typeof name === 'string' && hasText(name) ? 'words' : undefined}>{typeof name === 'string' ? label(name) : said(name)}</dt>
+          <dt className={typeof name === 'string' && hasText(name) ? 'words' : undefined}>
+            {typeof name === 'string' ? label(name) : said(name)}
+          </dt>
           {was === undefined ? null : <dd className="note">{text('inspector.was', { value: was })}</dd>}
-          <dd className={hand ? 'value handtext' : 'value'}>{nodes ? listText(nodes, names, said(value)) : said(value)}</dd>
+          <dd className={hand ? 'value handtext' : 'value'}>
+            {nodes ? listText(nodes, names, said(value)) : said(value)}
+          </dd>
         </div>
       ))}
     </dl>

@@ -16,7 +16,9 @@ export function Sender({ session, frame, packet }: Props): ReactNode {
   const id = senderOf(packet, (one) => frame.nodes.some(({ spec }) => spec.id === one));
   const node = frame.nodes.find(({ spec }) => spec.id === id);
   if (!node || !roleOf(node)) return null;
-  const panels = frame.panels.filter((panel) => panel.node === id).flatMap((process) => process.panels.filter(({ kind }) => kind === 'fields' || kind === 'log'));
+  const panels = frame.panels
+    .filter((panel) => panel.node === id)
+    .flatMap((process) => process.panels.filter(({ kind }) => kind === 'fields' || kind === 'log'));
   return (
     <>
       <div className="sec">
@@ -32,7 +34,9 @@ export function Sender({ session, frame, packet }: Props): ReactNode {
           </div>
         </div>
       </div>
-      {panels.map((panel) => <PanelView key={panel.id} session={session} panel={panel} />)}
+      {panels.map((panel) => (
+        <PanelView key={panel.id} session={session} panel={panel} />
+      ))}
     </>
   );
 }

@@ -9,7 +9,15 @@ type ClockQuantity = keyof ClockError;
 export type Quantity = LinkQuantity | ClockQuantity;
 
 /** The parameters of a link's direction, in the order in which they are shown. */
-export const quantities: readonly LinkQuantity[] = ['cost', 'latency', 'jitter', 'bandwidth', 'queue', 'loss', 'duplication'];
+export const quantities: readonly LinkQuantity[] = [
+  'cost',
+  'latency',
+  'jitter',
+  'bandwidth',
+  'queue',
+  'loss',
+  'duplication',
+];
 
 /** How a node's clock is off. */
 export const clockQuantities: readonly ClockQuantity[] = ['offset', 'drift'];
@@ -20,7 +28,11 @@ export function showQuantity(quantity: Quantity, value: number): string {
   return quantity === 'drift' ? formatDrift(value) : directionFormats[quantity](value);
 }
 
-/** Reads what was typed. @returns the value in the unit of `LinkDirection` or `ClockError`, or null where it is none: `quantity.NAME.expected` says what is. */
+/**
+ * Reads what was typed.
+ * @returns the value in the unit of `LinkDirection` or `ClockError`, or null where it is none: `quantity.NAME.expected`
+ *   says what is.
+ */
 export function readQuantity(quantity: Quantity, typed: string): number | null {
   const text = typed.trim().replaceAll(',', '');
   switch (quantity) {
@@ -61,8 +73,21 @@ function readDrift(text: string): number | null {
 }
 
 type Units = readonly (readonly [unit: string, size: number])[];
-const bandwidthUnits: Units = [['gb/s', 1e9], ['gbit/s', 1e9], ['mb/s', 1e6], ['mbit/s', 1e6], ['kb/s', 1e3], ['kbit/s', 1e3], ['b/s', 1], ['bit/s', 1]];
-const byteUnits: Units = [['mb', 1e6], ['kb', 1e3], ['b', 1]];
+const bandwidthUnits: Units = [
+  ['gb/s', 1e9],
+  ['gbit/s', 1e9],
+  ['mb/s', 1e6],
+  ['mbit/s', 1e6],
+  ['kb/s', 1e3],
+  ['kbit/s', 1e3],
+  ['b/s', 1],
+  ['bit/s', 1],
+];
+const byteUnits: Units = [
+  ['mb', 1e6],
+  ['kb', 1e3],
+  ['b', 1],
+];
 
 function readScaled(text: string, units: Units, maximum: number): number | null {
   const match = /^(\d+(?:\.\d+)?)\s*([a-z/]+)$/i.exec(text);

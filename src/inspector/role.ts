@@ -7,7 +7,10 @@ import type { NodeAt } from '../simulation/types.ts';
 import { roleOf, roleText } from '../stage/roles.ts';
 import { saysOf } from '../stage/says.ts';
 
-/** What a node plays, in which term, and what it says of that; where it plays no role, what it is; null where that says nothing. */
+/**
+ * What a node plays, in which term, and what it says of that; where it plays no role, what it is; null where that says
+ * nothing.
+ */
 export function roleLine(node: NodeAt, text: Translate, names: Names): string | null {
   const role = roleOf(node);
   if (!role) return node.up ? kindLine(node, text, names) : null;
@@ -15,10 +18,19 @@ export function roleLine(node: NodeAt, text: Translate, names: Names): string | 
   const term = shown && termOf(shown);
   const name = roleText(role.name);
   const says = shown?.view.says;
-  const played = !shown || term === undefined ? name : text('inspector.role', { role: name, term: text(termNameOf(shown), { term }) });
+  const played =
+    !shown || term === undefined
+      ? name
+      : text('inspector.role', { role: name, term: text(termNameOf(shown), { term }) });
   // A broker that follows in its Raft may well lead its partitions.
-  const isBelow = shown && node.processes.some((each) => each !== shown && kindOf(each) && viewOf(each.process)?.seenThrough);
-  if (isBelow) return [kindLine(node, text, names), text('inspector.role.below', { process: protocolName(shown.process), role: played })].join(text('stage.separator'));
+  const isBelow =
+    shown && node.processes.some((each) => each !== shown && kindOf(each) && viewOf(each.process)?.seenThrough);
+  if (isBelow) {
+    return [
+      kindLine(node, text, names),
+      text('inspector.role.below', { process: protocolName(shown.process), role: played }),
+    ].join(text('stage.separator'));
+  }
   return [played, ...(says ? [text(says.key, says.args, names)] : [])].join(text('stage.separator'));
 }
 

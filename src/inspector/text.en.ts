@@ -54,7 +54,6 @@ export const texts = {
   'inspector.log.more': 'Show {more} of the {rest} older {rest:entry|entries}',
   'inspector.log.snapshot': 'A snapshot replaces the entries up to index {index}.',
 
-
   'link.up': 'up',
   'link.cut': 'cut',
   'link.cut-one-way': 'cut one way',

@@ -50,7 +50,6 @@ export const texts = {
   'inspector.log.more': '再显示 {more} 条，更早的还有 {rest} 条',
   'inspector.log.snapshot': '索引 {index} 及之前的条目已由快照取代。',
 
-
   'link.up': '畅通',
   'link.cut': '已切断',
   'link.cut-one-way': '单向切断',

@@ -16,10 +16,15 @@ export type Line = { readonly key: string; readonly args: NoteArgs };
 /** What is done at the playhead, or to what the run begins with. */
 type Action = Intervention | Drawing;
 
-/** The kind of an action, for keys of texts: a one-way cut is told apart from a whole one, crashes by what they leave of the disk, and a clock that is stopped or let run from one that is set. */
+/**
+ * The kind of an action, for keys of texts: a one-way cut is told apart from a whole one, crashes by what they leave of
+ * the disk, and a clock that is stopped or let run from one that is set.
+ */
 function kindOf(action: Action): string {
   if (action.kind === 'cut' && action.from !== undefined) return 'cut-one-way';
-  if (action.kind === 'crash' && action.disk !== undefined && action.disk !== 'kept') return action.disk === 'lost' ? 'crash-lost' : 'power-failure';
+  if (action.kind === 'crash' && action.disk !== undefined && action.disk !== 'kept') {
+    return action.disk === 'lost' ? 'crash-lost' : 'power-failure';
+  }
   if (action.kind === 'configure') return settingKind(action);
   if (action.kind !== 'set-clock' || action.offset !== undefined) return action.kind;
   return action.drift === DRIFT_MIN ? 'stop-clock' : action.drift === 0 ? 'run-clock' : action.kind;
@@ -69,9 +74,18 @@ function actionArgs(action: Action): NoteArgs {
     case 'run':
       return {};
     case 'request':
-      return { node: action.node, process: protocolName(action.process), request: viewOf(action.process)?.requestText?.(action.request) ?? JSON.stringify(action.request) };
+      return {
+        node: action.node,
+        process: protocolName(action.process),
+        request: viewOf(action.process)?.requestText?.(action.request) ?? JSON.stringify(action.request),
+      };
     case 'configure':
-      return { node: action.of?.node ?? action.node ?? null, process: protocolName(action.process), set: settingsText(action.set), ...settingArgs(action) };
+      return {
+        node: action.of?.node ?? action.node ?? null,
+        process: protocolName(action.process),
+        set: settingsText(action.set),
+        ...settingArgs(action),
+      };
   }
 }
 
@@ -92,7 +106,10 @@ export function actionSentence(action: Intervention, who: string): Line {
 
 /** `offset = 200 ms, drift = 500 ppm`: as in code, so it is the same in both languages. */
 function clockText({ offset, drift }: Partial<ClockError>): string {
-  const parts = [...(offset === undefined ? [] : [`offset = ${formatDuration(offset)}`]), ...(drift === undefined ? [] : [`drift = ${formatDrift(drift)}`])];
+  const parts = [
+    ...(offset === undefined ? [] : [`offset = ${formatDuration(offset)}`]),
+    ...(drift === undefined ? [] : [`drift = ${formatDrift(drift)}`]),
+  ];
   return parts.join(', ');
 }
 
@@ -126,7 +143,10 @@ function directionText(set: Partial<LinkDirection>): string {
 
 type Configure = Extract<Intervention, { kind: 'configure' }>;
 
-/** One thing that has a name is set, for all or for one node; or a node is put on a list, or taken off it; anything else is told as in code. */
+/**
+ * One thing that has a name is set, for all or for one node; or a node is put on a list, or taken off it; anything else
+ * is told as in code.
+ */
 function settingKind({ node, set, of }: Configure): string {
   const [setting, ...others] = Object.entries(set);
   if (!setting || others.length > 0) return 'configure';
@@ -143,8 +163,13 @@ function settingArgs({ process, set, of }: Configure): NoteArgs {
   const [setting] = Object.entries(set);
   if (!setting) return {};
   const [name, value] = setting;
-  if (of?.place === undefined || !Array.isArray(value)) return { setting: spoken(translate(`setting.${name}`)), value: valueText(process, name, value) };
-  return { setting: translate(`setting.${name}.one`), value: valueText(process, name, (value as readonly Json[])[of.place] ?? null) };
+  if (of?.place === undefined || !Array.isArray(value)) {
+    return { setting: spoken(translate(`setting.${name}`)), value: valueText(process, name, value) };
+  }
+  return {
+    setting: translate(`setting.${name}.one`),
+    value: valueText(process, name, (value as readonly Json[])[of.place] ?? null),
+  };
 }
 
 /** The name of a setting inside a sentence: what 0 means there is said beside its field. */
@@ -155,11 +180,17 @@ function spoken(name: string): string {
 /** A value in the words that a setting has for it. */
 export function valueText(process: string, name: string, value: Json): string {
   if (typeof value === 'boolean') return translate(value ? 'setting.on' : 'setting.off');
-  if (typeof value === 'string') return hasText(`setting.${name}.${value}`) ? translate(`setting.${name}.${value}`) : value;
-  if (typeof value === 'number') return viewOf(process)?.times?.includes(name) ? formatDuration(value) : formatNumber(value);
+  if (typeof value === 'string') {
+    return hasText(`setting.${name}.${value}`) ? translate(`setting.${name}.${value}`) : value;
+  }
+  if (typeof value === 'number') {
+    return viewOf(process)?.times?.includes(name) ? formatDuration(value) : formatNumber(value);
+  }
   if (!Array.isArray(value)) return JSON.stringify(value);
   const items: readonly Json[] = value;
-  return items.length === 0 ? translate('setting.none') : items.map((item) => valueText(process, name, item)).join(', ');
+  return items.length === 0
+    ? translate('setting.none')
+    : items.map((item) => valueText(process, name, item)).join(', ');
 }
 
 function settingsText(set: JsonObject): string {

@@ -2,7 +2,8 @@
 export const texts = {
   'caption.did.cut': '<h>{who}</h> cut {link}. Later steps are recalculated.',
   'caption.did.cut.why': '<v>packets on the way there</v>= <b>{on}</b>; still before the cut: <b>{lost}</b>',
-  'caption.did.cut-one-way': '<h>{who}</h> cut {link} in one direction, from <n>{from}</n>. Later steps are recalculated.',
+  'caption.did.cut-one-way':
+    '<h>{who}</h> cut {link} in one direction, from <n>{from}</n>. Later steps are recalculated.',
   'caption.did.restore': '<h>{who}</h> healed {link}. Packets that have not reached the cut get through.',
   'caption.did.partition_one': '<h>{who}</h> cut {count} link. Later steps are recalculated.',
   'caption.did.partition_other': '<h>{who}</h> cut {count} links at once. Later steps are recalculated.',
@@ -14,12 +15,16 @@ export const texts = {
   'caption.stroke.why': '<v>cut so far</v>{links}',
   'caption.stroke.why.more': '<v>cut so far</v>{links} and {more} more',
   'caption.did.set-link': '<h>{who}</h> set {set} on {link}. Later steps are recalculated.',
-  'caption.did.crash': '<h>{who}</h> crashed <n>{node}</n>: what it held in memory is gone. Later steps are recalculated.',
-  'caption.did.crash-lost': '<h>{who}</h> crashed <n>{node}</n> and erased its disk: it will restart with no state. Later steps are recalculated.',
-  'caption.did.power-failure': '<h>{who}</h> cut the power to <n>{node}</n>: data not yet synced to disk is lost. Later steps are recalculated.',
+  'caption.did.crash':
+    '<h>{who}</h> crashed <n>{node}</n>: what it held in memory is gone. Later steps are recalculated.',
+  'caption.did.crash-lost':
+    '<h>{who}</h> crashed <n>{node}</n> and erased its disk: it will restart with no state. Later steps are recalculated.',
+  'caption.did.power-failure':
+    '<h>{who}</h> cut the power to <n>{node}</n>: data not yet synced to disk is lost. Later steps are recalculated.',
   'caption.did.restart': '<h>{who}</h> restarted <n>{node}</n>. Later steps are recalculated.',
   'caption.did.set-clock': '<h>{who}</h> set the clock of <n>{node}</n>: {set}. Later steps are recalculated.',
-  'caption.did.stop-clock': '<h>{who}</h> stopped the clock of <n>{node}</n>, so its timers stand still. Later steps are recalculated.',
+  'caption.did.stop-clock':
+    '<h>{who}</h> stopped the clock of <n>{node}</n>, so its timers stand still. Later steps are recalculated.',
   'caption.did.run-clock': '<h>{who}</h> let the clock of <n>{node}</n> run normally. Later steps are recalculated.',
   'caption.did.drop': '<h>{who}</h> dropped {message} (packet {packet}). Later steps are recalculated.',
   'caption.did.delay': '<h>{who}</h> delayed {message} (packet {packet}) by {by}. Later steps are recalculated.',
@@ -29,20 +34,26 @@ export const texts = {
   'caption.did.release.why': '<v>arrives</v>= <b>{arrive}</b>, later by {by}',
   'caption.did.duplicate': '<h>{who}</h> duplicated {message} (packet {packet}). Later steps are recalculated.',
   'caption.did.change': '<h>{who}</h> changed {message} (packet {packet}). Its receiver gets the changed message.',
-  'caption.did.damage': '<h>{who}</h> damaged the bytes of {message} (packet {packet}). Its checksum no longer matches.',
-  'caption.did.set-breakpoint': '<h>{who}</h> set a breakpoint: every message that matches <v>{filter}</v> is held when it is sent.',
-  'caption.did.clear-breakpoint': '<h>{who}</h> cleared the breakpoint <v>{filter}</v>. Messages already held stay until you release them.',
+  'caption.did.damage':
+    '<h>{who}</h> damaged the bytes of {message} (packet {packet}). Its checksum no longer matches.',
+  'caption.did.set-breakpoint':
+    '<h>{who}</h> set a breakpoint: every message that matches <v>{filter}</v> is held when it is sent.',
+  'caption.did.clear-breakpoint':
+    '<h>{who}</h> cleared the breakpoint <v>{filter}</v>. Messages already held stay until you release them.',
   'caption.drop.checksum': '{message} for <n>{to}</n> is discarded: its checksum does not match.',
   'breakpoint.sentence': '{message} from <n>{node}</n> to <n>{to}</n> waits at <h>your breakpoint</h>.',
   'breakpoint.why': '<v>matches</v> {filter}',
   'caption.did.add-node': '<h>{who}</h> added the node {label}. Later steps are recalculated.',
   'caption.did.remove-node': '<h>{who}</h> removed <n>{node}</n> and its links. Later steps are recalculated.',
-  'caption.did.redraw': '<h>{who}</h> changed the network in {count} {count:place|places}. Later steps are recalculated.',
+  'caption.did.redraw':
+    '<h>{who}</h> changed the network in {count} {count:place|places}. Later steps are recalculated.',
   'caption.did.add-link': '<h>{who}</h> joined <n>{a}</n> and <n>{b}</n> by a new link. Later steps are recalculated.',
   'caption.did.remove-link': '<h>{who}</h> removed {link}. Later steps are recalculated.',
-  'caption.did.request': '<h>{who}</h> sent a request to {process} on <n>{node}</n>: {request}. Later steps are recalculated.',
+  'caption.did.request':
+    '<h>{who}</h> sent a request to {process} on <n>{node}</n>: {request}. Later steps are recalculated.',
   'caption.did.set': '<h>{who}</h> set the {setting} to <b>{value}</b>. Later steps are recalculated.',
-  'caption.did.set-of': '<h>{who}</h> set the {setting} of <n>{node}</n> to <b>{value}</b>. Later steps are recalculated.',
+  'caption.did.set-of':
+    '<h>{who}</h> set the {setting} of <n>{node}</n> to <b>{value}</b>. Later steps are recalculated.',
   'caption.did.configure': '<h>{who}</h> set {set} for {process}. Later steps are recalculated.',
 
   'action.cut': 'Cut {link}',

@@ -12,7 +12,8 @@ export const texts = {
   'caption.stroke.why.more': '<v>已切到</v>{links}，还有 {more} 条',
   'caption.did.set-link': '<h>{who}</h>在 {link} 上设定了 {set}。后续步骤会重新计算。',
   'caption.did.crash': '<h>{who}</h>让 <n>{node}</n> 崩溃了，内存中的内容全部丢失。后续步骤会重新计算。',
-  'caption.did.crash-lost': '<h>{who}</h>让 <n>{node}</n> 崩溃并清空了它的磁盘，重启后没有任何状态。后续步骤会重新计算。',
+  'caption.did.crash-lost':
+    '<h>{who}</h>让 <n>{node}</n> 崩溃并清空了它的磁盘，重启后没有任何状态。后续步骤会重新计算。',
   'caption.did.power-failure': '<h>{who}</h>让 <n>{node}</n> 断电，尚未同步到磁盘的内容全部丢失。后续步骤会重新计算。',
   'caption.did.restart': '<h>{who}</h>重新启动了 <n>{node}</n>。后续步骤会重新计算。',
   'caption.did.set-clock': '<h>{who}</h>调整了 <n>{node}</n> 的时钟：{set}。后续步骤会重新计算。',

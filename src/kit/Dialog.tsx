@@ -4,7 +4,13 @@ import { IconButton } from './IconButton.tsx';
 import { useModal } from './useModal.ts';
 import './kit.css';
 
-type Props = { readonly title: string; readonly close: () => void; /** Another width. */ readonly className?: string; readonly children: ReactNode };
+type Props = {
+  readonly title: string;
+  readonly close: () => void;
+  /** Another width. */
+  readonly className?: string;
+  readonly children: ReactNode;
+};
 
 /** A modal dialog, open as long as it is mounted. Esc and a click beside it close it; focus returns to where it was. */
 export function Dialog({ title, close, className = '', children }: Props): ReactNode {

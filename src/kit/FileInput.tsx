@@ -1,6 +1,11 @@
 import type { ReactNode, Ref } from 'react';
 
-type Props = { readonly ref: Ref<HTMLInputElement>; readonly label: string; readonly accept: string; readonly take: (file: File) => void };
+type Props = {
+  readonly ref: Ref<HTMLInputElement>;
+  readonly label: string;
+  readonly accept: string;
+  readonly take: (file: File) => void;
+};
 
 /** Unseen: a button of the page clicks it. */
 export function FileInput({ ref, label, accept, take }: Props): ReactNode {

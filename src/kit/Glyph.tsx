@@ -27,8 +27,12 @@ export function GlyphShape({ glyph, marks = {} }: Look): ReactNode {
   const bars = Math.min(3, marks.entries ?? 0);
   return (
     <g className={`msg k-${glyph.hue}`}>
-      <g className={glyph.hollow ? 'g hollow' : 'g solid'} transform={marks.small ? 'scale(.62)' : undefined}>{outlines[glyph.shape]}</g>
-      {Array.from({ length: bars }, (_, bar) => <path key={bar} className="entry" d={`M-2.4 ${(bar - (bars - 1) / 2) * 2.6}h4.8`} />)}
+      <g className={glyph.hollow ? 'g hollow' : 'g solid'} transform={marks.small ? 'scale(.62)' : undefined}>
+        {outlines[glyph.shape]}
+      </g>
+      {Array.from({ length: bars }, (_, bar) => (
+        <path key={bar} className="entry" d={`M-2.4 ${(bar - (bars - 1) / 2) * 2.6}h4.8`} />
+      ))}
       {marks.refused ? <path className="nackbar" d="M-5 5 5-5" /> : null}
     </g>
   );

@@ -5,9 +5,16 @@ import './kit.css';
 
 export type { MenuItem } from './MenuList.tsx';
 
-const MenuList = part(() => import('./MenuList.tsx'), (module) => module.MenuList);
+const MenuList = part(
+  () => import('./MenuList.tsx'),
+  (module) => module.MenuList,
+);
 
 /** A menu, open as long as it is mounted. The first picture does without it. */
 export function Menu(props: MenuProps): ReactNode {
-  return <Suspense><MenuList {...props} /></Suspense>;
+  return (
+    <Suspense>
+      <MenuList {...props} />
+    </Suspense>
+  );
 }

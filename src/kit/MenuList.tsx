@@ -32,7 +32,9 @@ export type MenuProps = {
   readonly preview?: (item: MenuItem | null) => void;
 };
 
-/** A menu at a place, open as long as it is mounted. Arrows, Home, End and typing move; Esc and a click outside close. */
+/**
+ * A menu at a place, open as long as it is mounted. Arrows, Home, End and typing move; Esc and a click outside close.
+ */
 export function MenuList({ title, items, at, close, preview }: MenuProps): ReactNode {
   const list = usePopover(at, close);
   const typed = useRef<Typed>({ text: '', time: 0 });
@@ -73,7 +75,9 @@ export function MenuList({ title, items, at, close, preview }: MenuProps): React
       onKeyDown={onKeyDown}
       onPointerLeave={() => preview?.(null)}
     >
-      <div className="mt" role="presentation">{title}</div>
+      <div className="mt" role="presentation">
+        {title}
+      </div>
       {items.map((item) => (
         <Row key={item.id} item={item} close={close} preview={preview} />
       ))}
@@ -110,11 +114,23 @@ function usePopover({ x, y }: MenuProps['at'], close: () => void): RefObject<HTM
   return list;
 }
 
-function Row({ item, close, preview }: { readonly item: MenuItem; readonly close: () => void; readonly preview: MenuProps['preview'] }): ReactNode {
+function Row({
+  item,
+  close,
+  preview,
+}: {
+  readonly item: MenuItem;
+  readonly close: () => void;
+  readonly preview: MenuProps['preview'];
+}): ReactNode {
   return (
     <>
       {item.separated ? <hr /> : null}
-      {item.heading === undefined ? null : <div className="mt" role="presentation">{item.heading}</div>}
+      {item.heading === undefined ? null : (
+        <div className="mt" role="presentation">
+          {item.heading}
+        </div>
+      )}
       <button
         type="button"
         role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
@@ -144,11 +160,15 @@ function Row({ item, close, preview }: { readonly item: MenuItem; readonly close
   );
 }
 
-/** Where the focus begins: at the choice that holds now, in a menu of nothing but choices; otherwise at the first item. */
+/**
+ * Where the focus begins: at the choice that holds now, in a menu of nothing but choices; otherwise at the first item.
+ */
 function firstOf(element: HTMLElement): HTMLButtonElement | undefined {
   const buttons = buttonsOf(element);
   const isChoice = buttons.every((button) => button.hasAttribute('aria-checked'));
-  return (isChoice ? buttons.find((button) => button.getAttribute('aria-checked') === 'true') : undefined) ?? buttons[0];
+  return (
+    (isChoice ? buttons.find((button) => button.getAttribute('aria-checked') === 'true') : undefined) ?? buttons[0]
+  );
 }
 
 function buttonsOf(element: HTMLElement): HTMLButtonElement[] {

@@ -4,5 +4,9 @@ import { useText } from '../i18n/text.ts';
 
 export function ProblemLine({ problem }: { readonly problem: Problem }): ReactNode {
   const text = useText();
-  return <p className="openproblem" role="alert">{text(problem.key, problem.args)}</p>;
+  return (
+    <p className="openproblem" role="alert">
+      {text(problem.key, problem.args)}
+    </p>
+  );
 }

@@ -16,7 +16,16 @@ type Props<Id extends string> = {
 };
 
 /** A row of tabs and the panel of the selected one. Arrows move between tabs, and mean time nowhere in here. */
-export function Tabs<Id extends string>({ label, tabs, selected, select, className, tabClassName, aside, children }: Props<Id>): ReactNode {
+export function Tabs<Id extends string>({
+  label,
+  tabs,
+  selected,
+  select,
+  className,
+  tabClassName,
+  aside,
+  children,
+}: Props<Id>): ReactNode {
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
   const onKeyDown = (event: KeyboardEvent): void => {

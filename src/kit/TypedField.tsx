@@ -50,7 +50,11 @@ export function TypedField<Value>({ name, shown, read, change }: Props<Value>): 
           if (event.key === 'Escape') reset();
         }}
       />
-      {problem === null ? null : <p id={place} className="fieldproblem" role="alert">{problem}</p>}
+      {problem === null ? null : (
+        <p id={place} className="fieldproblem" role="alert">
+          {problem}
+        </p>
+      )}
     </>
   );
 }

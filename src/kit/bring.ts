@@ -1,6 +1,6 @@
 /**
- * Parts of the page that are loaded when they are first wanted. They may not be had: the network is down, or the server has
- * another build by now, with other file names.
+ * Parts of the page that are loaded when they are first wanted. They may not be had: the network is down, or the server
+ * has another build by now, with other file names.
  */
 import { createStore } from 'zustand/vanilla';
 
@@ -49,7 +49,10 @@ export type Awaited = { readonly part: MissingPart; readonly again: () => void }
 
 export const awaited = createStore<readonly Awaited[]>(() => []);
 
-/** For a part that has no place of its own: what is missing is said on the page, and the answer waits until it has been had. */
+/**
+ * For a part that has no place of its own: what is missing is said on the page, and the answer waits until it has been
+ * had.
+ */
 export async function insist<Module>(load: () => Promise<Module>): Promise<Module> {
   for (;;) {
     try {

@@ -1,8 +1,14 @@
 /** Finds by words: every word must be there; whoever has them earlier, and at the beginning of a word, comes first. */
 
 /** @param wordsOf texts of an item, the one by which it is known first */
-export function matching<Item>(sought: string, items: readonly Item[], wordsOf: (item: Item) => readonly string[]): readonly Item[] {
-  const words = folded(sought).split(/\s+/).filter((word) => word !== '');
+export function matching<Item>(
+  sought: string,
+  items: readonly Item[],
+  wordsOf: (item: Item) => readonly string[],
+): readonly Item[] {
+  const words = folded(sought)
+    .split(/\s+/)
+    .filter((word) => word !== '');
   const found = items.flatMap((item) => {
     const texts = wordsOf(item).map(folded);
     const places = words.map((word) => placeOf(word, texts));

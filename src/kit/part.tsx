@@ -4,10 +4,13 @@ import { useText } from '../i18n/text.ts';
 import { awaited, bring, MissingPart, tryAgain } from './bring.ts';
 
 /**
- * A component that is loaded when it is first drawn. Where it cannot be had, that is said in its own place, and can be tried
- * again; everything else on the page stays.
+ * A component that is loaded when it is first drawn. Where it cannot be had, that is said in its own place, and can be
+ * tried again; everything else on the page stays.
  */
-export function part<Module, Props extends object>(load: () => Promise<Module>, pick: (module: Module) => ComponentType<Props>): ComponentType<Props> {
+export function part<Module, Props extends object>(
+  load: () => Promise<Module>,
+  pick: (module: Module) => ComponentType<Props>,
+): ComponentType<Props> {
   const begin = (): ComponentType<Props> => lazy(async () => ({ default: pick(await bring(load)) }));
   let newest = begin();
   return function Part(props) {
@@ -21,7 +24,11 @@ export function part<Module, Props extends object>(load: () => Promise<Module>, 
   };
 }
 
-type GuardProps = { /** Called before what failed is drawn again. */ readonly again?: () => void; readonly children: ReactNode };
+type GuardProps = {
+  /** Called before what failed is drawn again. */
+  readonly again?: () => void;
+  readonly children: ReactNode;
+};
 
 /** A region of the page that may fail alone: it says so in its place, and can be drawn again. */
 export class Guard extends Component<GuardProps, { readonly failed: unknown }> {
@@ -45,14 +52,21 @@ export class Guard extends Component<GuardProps, { readonly failed: unknown }> {
 /** What has no place of its own and could not be had. */
 export function AwaitedParts(): ReactNode {
   const [first] = useStore(awaited);
-  return first ? <div className="awaited"><Missing failed={first.part} again={tryAgain} /></div> : null;
+  return first ? (
+    <div className="awaited">
+      <Missing failed={first.part} again={tryAgain} />
+    </div>
+  ) : null;
 }
 
 /** What failed, and the ways on. */
 function Missing({ failed, again }: { readonly failed: unknown; readonly again: () => void }): ReactNode {
   const text = useText();
   const answers = failed instanceof MissingPart && failed.answers;
-  const sentence = failed instanceof MissingPart ? text(answers ? 'kit.missing.answers' : 'kit.missing') : text('kit.failed', { reason: failed instanceof Error ? failed.message : String(failed) });
+  const sentence =
+    failed instanceof MissingPart
+      ? text(answers ? 'kit.missing.answers' : 'kit.missing')
+      : text('kit.failed', { reason: failed instanceof Error ? failed.message : String(failed) });
   return (
     <div className="trouble missing" role="alert">
       <p>{sentence}</p>

@@ -29,7 +29,10 @@ export function useFrame(session: Session, interval = INTERVAL): Frame | null {
       else setFrame(next);
     };
     const changed = (next: Frame): boolean =>
-      shown === null || next.playhead.event !== shown.playhead.event || next.panels !== shown.panels || session.player.reel() !== shownReel;
+      shown === null ||
+      next.playhead.event !== shown.playhead.event ||
+      next.panels !== shown.panels ||
+      session.player.reel() !== shownReel;
     show();
     const stop = session.player.onFrame((next) => {
       if (timer !== undefined || !changed(next)) return;

@@ -1,7 +1,14 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
-/** A length of an element in px, measured again whenever its size changes. @param measure has to be the same function each time */
-export function useMeasured(element: RefObject<HTMLElement | null>, measure: (box: HTMLElement) => number, initial: number): number {
+/**
+ * A length of an element in px, measured again whenever its size changes.
+ * @param measure has to be the same function each time
+ */
+export function useMeasured(
+  element: RefObject<HTMLElement | null>,
+  measure: (box: HTMLElement) => number,
+  initial: number,
+): number {
   const [length, setLength] = useState(initial);
   useLayoutEffect(() => {
     const box = element.current;

@@ -5,9 +5,17 @@ const MARGIN_ROWS = 4;
 
 /** Heights in px, as in the style sheet. `head` is what stays at the top of the box while the rows scroll. */
 type Rows = { readonly count: number; readonly current: number; readonly height: number; readonly head?: number };
-type RowWindow = { readonly box: RefObject<HTMLDivElement | null>; readonly first: number; readonly last: number; readonly onScroll: () => void };
+type RowWindow = {
+  readonly box: RefObject<HTMLDivElement | null>;
+  readonly first: number;
+  readonly last: number;
+  readonly onScroll: () => void;
+};
 
-/** The rows of a long list that have to be drawn. The list follows its current row; who scrolls away from it comes back with the next step. */
+/**
+ * The rows of a long list that have to be drawn. The list follows its current row; who scrolls away from it comes back
+ * with the next step.
+ */
 export function useRowWindow({ count, current, height, head = 0 }: Rows): RowWindow {
   const box = useRef<HTMLDivElement>(null);
   const [seen, setSeen] = useState({ top: 0, height: 240 });
@@ -20,7 +28,9 @@ export function useRowWindow({ count, current, height, head = 0 }: Rows): RowWin
     if (!element) return;
     const top = current * height;
     const room = element.clientHeight - head;
-    if (top < element.scrollTop || top + height > element.scrollTop + room) element.scrollTop = top - Math.floor(room / 2 / height) * height;
+    if (top < element.scrollTop || top + height > element.scrollTop + room) {
+      element.scrollTop = top - Math.floor(room / 2 / height) * height;
+    }
     look();
   }, [current, height, head]);
   useEffect(() => {

@@ -15,12 +15,18 @@ const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
 /** What each protocol shows of itself, as far as it has been brought. */
 const views = new Map<string, Partial<AnyProtocolLooks>>();
 
-/** Brings what these protocols show of themselves, before anything of their runs is drawn; without a list, that of all. */
+/**
+ * Brings what these protocols show of themselves, before anything of their runs is drawn; without a list, that of all.
+ */
 export async function bringViews(protocols?: readonly string[]): Promise<void> {
-  const wanted = Object.entries(modules).filter(([path]) => !views.has(protocolOf(path)) && (!protocols || protocols.includes(protocolOf(path))));
+  const wanted = Object.entries(modules).filter(
+    ([path]) => !views.has(protocolOf(path)) && (!protocols || protocols.includes(protocolOf(path))),
+  );
   await Promise.all(
     wanted.map(async ([path, load]) => {
-      const view = Object.values(await insist(load)).find((candidate) => typeof candidate === 'object' && 'notes' in candidate);
+      const view = Object.values(await insist(load)).find(
+        (candidate) => typeof candidate === 'object' && 'notes' in candidate,
+      );
       if (view) views.set(protocolOf(path), view);
     }),
   );
@@ -52,7 +58,10 @@ export function kindOfNode(processes: readonly Shown[]): NodeKind {
 }
 
 /** What each node of a scenario will be, by its configuration. */
-export function kindsIn({ topology, processes }: Pick<Scenario, 'topology' | 'processes'>): ReadonlyMap<NodeId, NodeKind> {
+export function kindsIn({
+  topology,
+  processes,
+}: Pick<Scenario, 'topology' | 'processes'>): ReadonlyMap<NodeId, NodeKind> {
   return new Map(
     processes.flatMap(({ protocol, nodes, config }) => {
       const kinds = Object.values(views.get(protocol)?.nodes ?? {});
@@ -61,7 +70,8 @@ export function kindsIn({ topology, processes }: Pick<Scenario, 'topology' | 'pr
         return Array.isArray(list) ? list.includes(node) : list === node;
       };
       return (nodes === 'all' ? topology.nodes.map(({ id }) => id) : nodes).flatMap((node) => {
-        const kind = kinds.find(({ setting }) => lists(setting, node)) ?? kinds.find(({ setting }) => setting === undefined);
+        const kind =
+          kinds.find(({ setting }) => lists(setting, node)) ?? kinds.find(({ setting }) => setting === undefined);
         return kind ? [[node, kind] as const] : [];
       });
     }),
@@ -101,7 +111,9 @@ export function messageName(whole: Json, carrier: string): string {
   if (typeof message === 'string') return message;
   const named = views.get(process)?.called?.(message);
   if (named !== undefined) return named;
-  if (message !== null && typeof message === 'object' && 'kind' in message && typeof message.kind === 'string') return message.kind;
+  if (message !== null && typeof message === 'object' && 'kind' in message && typeof message.kind === 'string') {
+    return message.kind;
+  }
   return process;
 }
 

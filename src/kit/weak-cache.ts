@@ -2,8 +2,8 @@
 const KEPT_MAX = 2048;
 
 /**
- * Keeps what was made of an object that never changes, for objects that come by the thousand. The table of a WeakMap does not shrink
- * when its keys go, so it is begun anew now and then.
+ * Keeps what was made of an object that never changes, for objects that come by the thousand. The table of a WeakMap
+ * does not shrink when its keys go, so it is begun anew now and then.
  */
 export function weakCache<Value extends object>(): (key: object, make: () => Value) => Value {
   let kept = new WeakMap<object, Value>();

@@ -30,7 +30,10 @@ type TableProps = { readonly session: Session; readonly rows: readonly LogRow[];
 function LogsTable({ session, rows, name }: TableProps): ReactNode {
   const text = useText();
   const box = useRef<HTMLElement>(null);
-  const last = Math.max(0, ...rows.flatMap(({ entries, deleted }) => [entries.at(-1)?.index ?? 0, deleted.at(-1)?.index ?? 0]));
+  const last = Math.max(
+    0,
+    ...rows.flatMap(({ entries, deleted }) => [entries.at(-1)?.index ?? 0, deleted.at(-1)?.index ?? 0]),
+  );
   const first = Math.min(last, ...rows.flatMap(({ entries }) => entries[0]?.index ?? last));
   const indexes = last === 0 ? [] : Array.from({ length: last - first + 1 }, (_item, at) => first + at);
   const isNarrow = (index: number): boolean => index <= last - TOLD;
@@ -45,19 +48,42 @@ function LogsTable({ session, rows, name }: TableProps): ReactNode {
       <table>
         <thead>
           <tr>
-            <th scope="col"><span className="unseen">{text('logs.server')}</span></th>
-            {indexes.map((index) => <th key={index} scope="col" className={isNarrow(index) ? 'narrow' : ''}>{index}</th>)}
-            <th scope="col" className="n">{text('logs.match')}</th>
-            <th scope="col" className="n">{text('logs.next')}</th>
+            <th scope="col">
+              <span className="unseen">{text('logs.server')}</span>
+            </th>
+            {indexes.map((index) => (
+              <th key={index} scope="col" className={isNarrow(index) ? 'narrow' : ''}>
+                {index}
+              </th>
+            ))}
+            <th scope="col" className="n">
+              {text('logs.match')}
+            </th>
+            <th scope="col" className="n">
+              {text('logs.next')}
+            </th>
           </tr>
         </thead>
-        {rows.map((row) => <Log key={row.node} row={row} indexes={indexes} isNarrow={isNarrow} label={sessionNames(session).node(row.node)} />)}
+        {rows.map((row) => (
+          <Log
+            key={row.node}
+            row={row}
+            indexes={indexes}
+            isNarrow={isNarrow}
+            label={sessionNames(session).node(row.node)}
+          />
+        ))}
       </table>
     </section>
   );
 }
 
-type LogProps = { readonly row: LogRow; readonly indexes: readonly number[]; readonly isNarrow: (index: number) => boolean; readonly label: string };
+type LogProps = {
+  readonly row: LogRow;
+  readonly indexes: readonly number[];
+  readonly isNarrow: (index: number) => boolean;
+  readonly label: string;
+};
 
 /** A server's log, and below it what it had to delete. */
 function Log({ row, indexes, isNarrow, label }: LogProps): ReactNode {
@@ -68,29 +94,52 @@ function Log({ row, indexes, isNarrow, label }: LogProps): ReactNode {
   return (
     <tbody>
       <tr>
-        <th scope="row" rowSpan={deleted.length > 0 ? 2 : 1}><span className={leads ? 'owner leads' : 'owner'}>{label}</span></th>
+        <th scope="row" rowSpan={deleted.length > 0 ? 2 : 1}>
+          <span className={leads ? 'owner leads' : 'owner'}>{label}</span>
+        </th>
         {indexes.map((index) => {
           const state = `${index <= committed ? 'committed' : ''} ${index === next ? 'next' : ''} ${isNarrow(index) ? 'narrow' : ''}`;
-          return <td key={index} className={state}><Entry entry={cells.get(index)} isOld={index <= lastIndex} isNarrow={isNarrow(index)} /></td>;
+          return (
+            <td key={index} className={state}>
+              <Entry entry={cells.get(index)} isOld={index <= lastIndex} isNarrow={isNarrow(index)} />
+            </td>
+          );
         })}
-        {leads ? <td colSpan={2} className="n leader">{text('logs.leader')}</td> : (
+        {leads ? (
+          <td colSpan={2} className="n leader">
+            {text('logs.leader')}
+          </td>
+        ) : (
           <>
             <td className="n">{match ?? '–'}</td>
-            <td className="n"><b>{next ?? '–'}</b></td>
+            <td className="n">
+              <b>{next ?? '–'}</b>
+            </td>
           </>
         )}
       </tr>
       {deleted.length > 0 ? (
         <tr className="deleted">
-          {indexes.map((index) => <td key={index} className={isNarrow(index) ? 'narrow' : ''}><Entry entry={gone.get(index)} isOld={false} isNarrow={isNarrow(index)} /></td>)}
-          <td colSpan={2} className="n">{text('logs.deleted', { count: deleted.length })}</td>
+          {indexes.map((index) => (
+            <td key={index} className={isNarrow(index) ? 'narrow' : ''}>
+              <Entry entry={gone.get(index)} isOld={false} isNarrow={isNarrow(index)} />
+            </td>
+          ))}
+          <td colSpan={2} className="n">
+            {text('logs.deleted', { count: deleted.length })}
+          </td>
         </tr>
       ) : null}
     </tbody>
   );
 }
 
-type EntryProps = { readonly entry: LogCell | undefined; /** It was there, and a snapshot has replaced it. */ readonly isOld: boolean; readonly isNarrow: boolean };
+type EntryProps = {
+  readonly entry: LogCell | undefined;
+  /** It was there, and a snapshot has replaced it. */
+  readonly isOld: boolean;
+  readonly isNarrow: boolean;
+};
 
 function Entry({ entry, isOld, isNarrow }: EntryProps): ReactNode {
   if (!entry) return isOld ? <span className="entry replaced" /> : null;
@@ -114,9 +163,21 @@ function LogsKey(): ReactNode {
   const text = useText();
   return (
     <p className="logskey">
-      <span><i className="entry o1"><b>1</b></i> <i className="entry o2"><b>2</b></i> {text('logs.key.term')}</span>
-      <span><i className="line" /> {text('logs.key.committed')}</span>
-      <span><i className="bar" /> {text('logs.key.next')}</span>
+      <span>
+        <i className="entry o1">
+          <b>1</b>
+        </i>{' '}
+        <i className="entry o2">
+          <b>2</b>
+        </i>{' '}
+        {text('logs.key.term')}
+      </span>
+      <span>
+        <i className="line" /> {text('logs.key.committed')}
+      </span>
+      <span>
+        <i className="bar" /> {text('logs.key.next')}
+      </span>
     </p>
   );
 }

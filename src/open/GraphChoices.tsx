@@ -10,7 +10,10 @@ export type Choice = Omit<OpenFileRequest, 'name' | 'bytes'>;
 export function firstChoice(summary: GraphSummary): Choice {
   const cost = summary.costs.find((name) => /^(cost|weight|metric)$/i.test(name));
   const protocol = summary.protocols.find((each) => fits(each, summary));
-  return { ...(protocol && { protocol: protocol.name }), ...(cost !== undefined && { cost, ...divisorOf(summary, protocol, cost) }) };
+  return {
+    ...(protocol && { protocol: protocol.name }),
+    ...(cost !== undefined && { cost, ...divisorOf(summary, protocol, cost) }),
+  };
 }
 
 function fits({ most = Infinity }: GraphProtocol, { nodes }: GraphSummary): boolean {
@@ -18,7 +21,11 @@ function fits({ most = Infinity }: GraphProtocol, { nodes }: GraphSummary): bool
 }
 
 /** Where only whole numbers are carried, others are divided and rounded. */
-function divisorOf({ divisors }: GraphSummary, protocol: GraphProtocol | undefined, cost: string): Pick<Choice, 'costDivide'> {
+function divisorOf(
+  { divisors }: GraphSummary,
+  protocol: GraphProtocol | undefined,
+  cost: string,
+): Pick<Choice, 'costDivide'> {
   const divisor = protocol?.wholeCosts && Object.hasOwn(divisors, cost) ? divisors[cost] : undefined;
   return divisor === undefined ? {} : { costDivide: divisor };
 }
@@ -32,7 +39,11 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
   const group = useId();
   const { source, cost, costDivide } = choice;
   const protocol = summary.protocols.find(({ name }) => name === choice.protocol);
-  const changeTo = (next: { readonly protocol?: GraphProtocol; readonly source?: string; readonly cost?: string }): void => {
+  const changeTo = (next: {
+    readonly protocol?: GraphProtocol;
+    readonly source?: string;
+    readonly cost?: string;
+  }): void => {
     const whole = { protocol, source: source ?? '', cost: cost ?? '', ...next };
     choose({
       ...(whole.protocol && { protocol: whole.protocol.name }),
@@ -47,9 +58,19 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
         <legend>{text('open.protocol')}</legend>
         {summary.protocols.map((each) => (
           <label key={each.name} className="choice">
-            <input type="radio" name={group} checked={protocol === each} disabled={!fits(each, summary)} onChange={() => changeTo({ protocol: each })} />
+            <input
+              type="radio"
+              name={group}
+              checked={protocol === each}
+              disabled={!fits(each, summary)}
+              onChange={() => changeTo({ protocol: each })}
+            />
             <b>{viewOf(each.name)?.title?.[language] ?? each.name}</b>
-            <span className="muted">{fits(each, summary) ? text(`${each.name}.on-graphs`) : text('open.most', { most: formatCount(each.most ?? 0) })}</span>
+            <span className="muted">
+              {fits(each, summary)
+                ? text(`${each.name}.on-graphs`)
+                : text('open.most', { most: formatCount(each.most ?? 0) })}
+            </span>
           </label>
         ))}
       </fieldset>
@@ -58,7 +79,11 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
           {text('open.source')}
           <select value={source ?? ''} onChange={(event) => changeTo({ source: event.target.value })}>
             <option value="">{text('open.source.first', { label: summary.nodes[0]?.label ?? '' })}</option>
-            {summary.nodes.map(({ id, label }) => <option key={id} value={id}>{label}</option>)}
+            {summary.nodes.map(({ id, label }) => (
+              <option key={id} value={id}>
+                {label}
+              </option>
+            ))}
           </select>
         </label>
       ) : null}
@@ -66,13 +91,25 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
         {text('open.cost')}
         <select value={cost ?? ''} onChange={(event) => changeTo({ cost: event.target.value })}>
           <option value="">{text('open.cost.hop')}</option>
-          {summary.costs.map((name) => <option key={name} value={name}>{name}</option>)}
+          {summary.costs.map((name) => (
+            <option key={name} value={name}>
+              {name}
+            </option>
+          ))}
         </select>
       </label>
       {costDivide === undefined ? null : (
         <label className="pick">
           {text('open.divide')}
-          <input type="number" min="0" step="any" required defaultValue={costDivide} key={cost} onChange={(event) => choose({ ...choice, costDivide: event.target.valueAsNumber })} />
+          <input
+            type="number"
+            min="0"
+            step="any"
+            required
+            defaultValue={costDivide}
+            key={cost}
+            onChange={(event) => choose({ ...choice, costDivide: event.target.valueAsNumber })}
+          />
           <span className="muted">{text('open.divide.why')}</span>
         </label>
       )}
@@ -85,7 +122,10 @@ function Read({ summary, cost }: { readonly summary: GraphSummary; readonly cost
   const text = useText();
   const { nodes, links, places, oneWay } = summary;
   const amountOf = (key: string, count: number): string => text(key, { count, amount: formatCount(count) });
-  const graph = text('open.graph', { nodes: amountOf('open.graph.nodes', nodes.length), links: amountOf('open.graph.links', links) });
+  const graph = text('open.graph', {
+    nodes: amountOf('open.graph.nodes', nodes.length),
+    links: amountOf('open.graph.links', links),
+  });
   const costs = cost === undefined ? text('open.taken.hop') : text('open.taken.cost', { cost });
   return (
     <>

@@ -4,7 +4,12 @@ import { useText } from '../i18n/text.ts';
 import { announceRuns, askForPersistence } from '../stores/run-list.ts';
 import { importRuns, type Imported } from '../stores/runs-file.ts';
 
-type Props = { readonly file: File; readonly count: number; readonly simulator: Pick<Simulator, 'readRecording'>; readonly close: () => void };
+type Props = {
+  readonly file: File;
+  readonly count: number;
+  readonly simulator: Pick<Simulator, 'readRecording'>;
+  readonly close: () => void;
+};
 
 /** So many runs that were left out are named. */
 const NAMED_MAX = 5;
@@ -25,7 +30,11 @@ export function ImportRuns({ file, count, simulator, close }: Props): ReactNode 
   return (
     <>
       <p>{text('open.runs', { count })}</p>
-      {state === 'failed' ? <p className="openproblem" role="alert">{text('open.unreadable')}</p> : null}
+      {state === 'failed' ? (
+        <p className="openproblem" role="alert">
+          {text('open.unreadable')}
+        </p>
+      ) : null}
       {typeof state === 'object' ? (
         <div className="openproblem" role="alert">
           <p>{text('open.runs.some', { added: state.count, all: count })}</p>

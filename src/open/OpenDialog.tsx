@@ -20,7 +20,13 @@ type Props = {
 
 type Stage =
   | { readonly kind: 'reading' }
-  | { readonly kind: 'read'; readonly bytes: Uint8Array; readonly summary: FileSummary; readonly problem: Problem | null; readonly opening: boolean }
+  | {
+      readonly kind: 'read';
+      readonly bytes: Uint8Array;
+      readonly summary: FileSummary;
+      readonly problem: Problem | null;
+      readonly opening: boolean;
+    }
   | { readonly kind: 'runs'; readonly count: number }
   | { readonly kind: 'refused'; readonly problem: Problem };
 
@@ -62,9 +68,15 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
     <Dialog title={file.name} close={stop}>
       {stage.kind === 'reading' ? <output>{text('open.reading')}</output> : null}
       {stage.kind === 'refused' ? <Refusal problem={stage.problem} choose={choose} /> : null}
-      {stage.kind === 'runs' ? <ImportRuns file={file} count={stage.count} simulator={simulator} close={close} /> : null}
-      {stage.kind === 'read' ? <Choices summary={stage.summary} problem={stage.problem} opening={stage.opening} run={run} /> : null}
-      {stage.kind === 'reading' || (stage.kind === 'read' && stage.opening) ? <Progress simulator={simulator} task="read" stop={stop} /> : null}
+      {stage.kind === 'runs' ? (
+        <ImportRuns file={file} count={stage.count} simulator={simulator} close={close} />
+      ) : null}
+      {stage.kind === 'read' ? (
+        <Choices summary={stage.summary} problem={stage.problem} opening={stage.opening} run={run} />
+      ) : null}
+      {stage.kind === 'reading' || (stage.kind === 'read' && stage.opening) ? (
+        <Progress simulator={simulator} task="read" stop={stop} />
+      ) : null}
       <p className="muted">{text('open.limits', limitTexts())}</p>
     </Dialog>
   );
@@ -72,7 +84,14 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
 
 function limitTexts(): { readonly [slot: string]: string } {
   const { bytes, savedBytes, nodes, links, captureBytes, packets } = limits;
-  return { megabytes: formatCount(bytes / 1_000_000), saved: formatCount(savedBytes / 1_000_000), most: formatCount(nodes), mostLinks: formatCount(links), captured: formatCount(captureBytes / 1_000_000), mostPackets: formatCount(packets) };
+  return {
+    megabytes: formatCount(bytes / 1_000_000),
+    saved: formatCount(savedBytes / 1_000_000),
+    most: formatCount(nodes),
+    mostLinks: formatCount(links),
+    captured: formatCount(captureBytes / 1_000_000),
+    mostPackets: formatCount(packets),
+  };
 }
 
 async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promise<Stage> {
@@ -82,11 +101,17 @@ async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promis
     if (count !== null) return { kind: 'runs', count };
     // Refused before it is read: a film that was dropped by mistake must not fill the memory.
     const maximum = start.trimStart().startsWith('{') ? limits.savedBytes : limits.captureBytes;
-    if (file.size > maximum) return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum } } };
+    if (file.size > maximum) {
+      return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum } } };
+    }
     const bytes = new Uint8Array(await file.arrayBuffer());
     const answer = await simulator.summarize(file.name, bytes);
-    if (answer.ok && answer.value.kind === 'graph') await bringProtocols(answer.value.protocols.map(({ name }) => name));
-    return answer.ok ? { kind: 'read', bytes, summary: answer.value, problem: null, opening: false } : { kind: 'refused', problem: answer.problem };
+    if (answer.ok && answer.value.kind === 'graph') {
+      await bringProtocols(answer.value.protocols.map(({ name }) => name));
+    }
+    return answer.ok
+      ? { kind: 'read', bytes, summary: answer.value, problem: null, opening: false }
+      : { kind: 'refused', problem: answer.problem };
   } catch {
     return { kind: 'refused', problem: { key: 'open.unreadable', args: {} } };
   }
@@ -110,7 +135,9 @@ function Refusal({ problem, choose }: { readonly problem: Problem; readonly choo
     <>
       <ProblemLine problem={problem} />
       <div className="dialogacts">
-        <button type="button" className="btn primary" onClick={choose}>{text('open.another')}</button>
+        <button type="button" className="btn primary" onClick={choose}>
+          {text('open.another')}
+        </button>
       </div>
     </>
   );
@@ -134,10 +161,16 @@ function Choices({ summary, problem, opening, run }: ChoicesProps): ReactNode {
         void run(choice);
       }}
     >
-      {summary.kind === 'graph' ? <GraphChoices summary={summary} choice={choice} choose={setChoice} /> : <p>{text(`open.${summary.kind}`, { title: summary.title })}</p>}
+      {summary.kind === 'graph' ? (
+        <GraphChoices summary={summary} choice={choice} choose={setChoice} />
+      ) : (
+        <p>{text(`open.${summary.kind}`, { title: summary.title })}</p>
+      )}
       {problem ? <ProblemLine problem={problem} /> : null}
       <div className="dialogacts">
-        <button type="submit" className="btn primary" disabled={opening}>{text(opening ? 'open.opening' : 'open.run')}</button>
+        <button type="submit" className="btn primary" disabled={opening}>
+          {text(opening ? 'open.opening' : 'open.run')}
+        </button>
       </div>
     </form>
   );

@@ -8,7 +8,10 @@ import { useDropped } from './useDropped.ts';
 import './open.css';
 
 /** With its words, which do not come with the first picture: a dialog without them would be empty. */
-const OpenDialog = part(async () => (await Promise.all([import('./OpenDialog.tsx'), bringProblems()]))[0], (module) => module.OpenDialog);
+const OpenDialog = part(
+  async () => (await Promise.all([import('./OpenDialog.tsx'), bringProblems()]))[0],
+  (module) => module.OpenDialog,
+);
 
 /** Asks for a file, as a button "Open a file" does. */
 export const OpenFileContext = createContext<() => void>(() => {});
@@ -23,7 +26,10 @@ type Props = {
   readonly children: ReactNode;
 };
 
-/** Everything inside takes a file that is dropped or pasted anywhere, or chosen by `OpenFileContext`. What is open stays until the new run is. */
+/**
+ * Everything inside takes a file that is dropped or pasted anywhere, or chosen by `OpenFileContext`. What is open stays
+ * until the new run is.
+ */
 export function OpenFile({ simulator, open, children }: Props): ReactNode {
   const text = useText();
   const [file, setFile] = useState<File | null>(null);
@@ -37,11 +43,33 @@ export function OpenFile({ simulator, open, children }: Props): ReactNode {
   return (
     <OpenFileContext value={choose}>
       <OpenRequestContext value={open}>{children}</OpenRequestContext>
-      <FileInput ref={input} label={text('open.file')} accept=".graphml,.gexf,.gml,.json,.jsonl,.cyjs,.gns3,.xml,.pcapng,.pcap,.cap,.gz,.har,.log,.txt" take={setFile} />
-      {hovering ? <div className="dropsheet"><p>{text('open.drop')}</p></div> : null}
+      <FileInput
+        ref={input}
+        label={text('open.file')}
+        accept=".graphml,.gexf,.gml,.json,.jsonl,.cyjs,.gns3,.xml,.pcapng,.pcap,.cap,.gz,.har,.log,.txt"
+        take={setFile}
+      />
+      {hovering ? (
+        <div className="dropsheet">
+          <p>{text('open.drop')}</p>
+        </div>
+      ) : null}
       {file ? (
-        <Suspense fallback={<div className="dropsheet"><p>{file.name}</p></div>}>
-          <OpenDialog key={`${file.name} ${file.lastModified}`} file={file} simulator={simulator} open={open} choose={choose} close={close} />
+        <Suspense
+          fallback={
+            <div className="dropsheet">
+              <p>{file.name}</p>
+            </div>
+          }
+        >
+          <OpenDialog
+            key={`${file.name} ${file.lastModified}`}
+            file={file}
+            simulator={simulator}
+            open={open}
+            choose={choose}
+            close={close}
+          />
         </Suspense>
       ) : null}
     </OpenFileContext>

@@ -15,13 +15,23 @@ export function RecordedChips({ session }: { readonly session: Session }): React
     // A worker that died has been told of elsewhere.
     const answer = await simulator.simulate(store.getState().info.run).catch(() => null);
     setBusy(false);
-    if (answer?.ok) open({ name: `${answer.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(answer.value)) });
-    else if (answer) store.setState({ problem: answer.problem });
+    if (answer?.ok) {
+      open({ name: `${answer.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(answer.value)) });
+    } else if (answer) store.setState({ problem: answer.problem });
   };
   return (
     <>
-      <span className="chip"><Icon name="eye" size={13} /><span>{text('open.recorded.fixed')}</span></span>
-      <button type="button" className="chip" disabled={busy} title={text('open.recorded.simulate.why')} onClick={() => void simulate()}>
+      <span className="chip">
+        <Icon name="eye" size={13} />
+        <span>{text('open.recorded.fixed')}</span>
+      </span>
+      <button
+        type="button"
+        className="chip"
+        disabled={busy}
+        title={text('open.recorded.simulate.why')}
+        onClick={() => void simulate()}
+      >
         <Icon name="fork" size={13} />
         <span>{text('open.recorded.simulate')}</span>
       </button>

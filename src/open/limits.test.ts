@@ -6,5 +6,12 @@ import { limits } from './limits.ts';
 
 // The page may not know the formats; what it says of their limits must still be true.
 test('the limits that are said are those that are kept', () => {
-  expect(limits).toEqual({ bytes: BYTES_MAX, savedBytes: SAVED_BYTES_MAX, captureBytes: CAPTURE_BYTES_MAX, packets: PACKETS_MAX, nodes: NODES_MAX, links: LINKS_MAX });
+  expect(limits).toEqual({
+    bytes: BYTES_MAX,
+    savedBytes: SAVED_BYTES_MAX,
+    captureBytes: CAPTURE_BYTES_MAX,
+    packets: PACKETS_MAX,
+    nodes: NODES_MAX,
+    links: LINKS_MAX,
+  });
 });

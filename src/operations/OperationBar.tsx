@@ -29,7 +29,21 @@ const ROOM_MIN = 84;
 const WIDTH_MIN = 5;
 
 /** An operation from its invocation to its answer; one without an answer stays open at its end. */
-export const OperationBar = memo(function OperationBar({ operation, place, left, right, room, top, point, number, isBlocked, isChosen, isReachable, choose, pointAt }: Props): ReactNode {
+export const OperationBar = memo(function OperationBar({
+  operation,
+  place,
+  left,
+  right,
+  room,
+  top,
+  point,
+  number,
+  isBlocked,
+  isChosen,
+  isReachable,
+  choose,
+  pointAt,
+}: Props): ReactNode {
   const text = useText();
   const { client, request, text: said, outcome, invokedAt, returnedAt } = operation;
   const width = Math.max(WIDTH_MIN, right - left);
@@ -59,7 +73,9 @@ export const OperationBar = memo(function OperationBar({ operation, place, left,
     >
       {width >= WORDS_MIN ? <span className="opwords">{said}</span> : null}
       {width < WORDS_MIN && room - width >= ROOM_MIN ? <span className="opwords behind">{said}</span> : null}
-      {point === null ? null : <span className="oppoint" style={{ left: Math.min(width - 1, Math.max(0, point - left)) }} />}
+      {point === null ? null : (
+        <span className="oppoint" style={{ left: Math.min(width - 1, Math.max(0, point - left)) }} />
+      )}
       {number === null ? null : <span className="opnumber">{number}</span>}
     </button>
   );

@@ -25,21 +25,30 @@ const READABLE = 120;
 /** Pixels between ticks. */
 const TICKS_APART = 90;
 
-/** What clients asked and were answered, on one axis with what was done to the network: whether one store explains it, and why not. */
+/**
+ * What clients asked and were answered, on one axis with what was done to the network: whether one store explains it,
+ * and why not.
+ */
 export function Operations({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const history = useOperations(session);
   const empty = !history || history.operations.length === 0;
   return (
     <section className="operations" aria-label={text('operations.title')}>
-      {empty ? <p className="empty">{text(history ? 'operations.none' : 'operations.reading')}</p> : <Chart session={session} history={history} />}
+      {empty ? (
+        <p className="empty">{text(history ? 'operations.none' : 'operations.reading')}</p>
+      ) : (
+        <Chart session={session} history={history} />
+      )}
     </section>
   );
 }
 
 /** The stretch of time in view: it follows the playhead, and is zoomed and moved by hand. */
 function useSpan({ player }: Session, history: OperationHistory, extent: Extent) {
-  const [wanted, setSpan] = useState<Span>(() => firstView(history.operations, player.playhead.time, Math.max(4, Math.floor(innerWidth / READABLE))));
+  const [wanted, setSpan] = useState<Span>(() =>
+    firstView(history.operations, player.playhead.time, Math.max(4, Math.floor(innerWidth / READABLE))),
+  );
   const span = moved(zoomed('time', wanted, extent, wanted.start, 1), extent, 0);
   const follow = useEffectEvent((): void => {
     const next = following(span, extent, player.playhead.time);
@@ -75,7 +84,14 @@ function Chart({ session, history }: ChartProps): ReactNode {
   const shown = pointed ?? chosen;
   const explanation = useExplanation(history, shown);
   const x = (time: number): number => toX(span, width, Math.min(time, span.end + (span.end - span.start)));
-  const gestures = useGestures(session, box, span, width, (factor, at) => setSpan(zoomed('time', span, extent, at, factor)), (by) => setSpan(moved(span, extent, by)));
+  const gestures = useGestures(
+    session,
+    box,
+    span,
+    width,
+    (factor, at) => setSpan(zoomed('time', span, extent, at, factor)),
+    (by) => setSpan(moved(span, extent, by)),
+  );
   const zoom = (factor: number): void => setSpan(zoomed('time', span, extent, session.player.playhead.time, factor));
   const names = sessionNames(session);
 
@@ -85,7 +101,8 @@ function Chart({ session, history }: ChartProps): ReactNode {
     session.player.seekEvent(operations[place]?.invokedEvent ?? 0);
   };
   const isInView = (from: number, until: number): boolean => from <= span.end && until >= span.start;
-  const isShown = (place: number): boolean => isInView(operations[place]!.invokedAt, operations[place]!.returnedAt ?? Infinity);
+  const isShown = (place: number): boolean =>
+    isInView(operations[place]!.invokedAt, operations[place]!.returnedAt ?? Infinity);
   const first = rows.flatMap((row) => row.operations).find(({ place }) => isShown(place));
   const reachable = chosen ?? first?.place ?? 0;
   return (
@@ -97,22 +114,56 @@ function Chart({ session, history }: ChartProps): ReactNode {
       </div>
       <div className="opscroll">
         <div className="opnames" aria-hidden="true">
-          {faults.length > 0 ? <div className="opfaultname" style={{ height: heightOf(lanesOf(faults), FAULT_LANE) }}>{text('operations.faults')}</div> : null}
+          {faults.length > 0 ? (
+            <div className="opfaultname" style={{ height: heightOf(lanesOf(faults), FAULT_LANE) }}>
+              {text('operations.faults')}
+            </div>
+          ) : null}
           {rows.map(({ client, lanes }) => (
-            <div key={client} className="opname" style={{ height: heightOf(lanes, LANE) }}>{names.node(client)}</div>
+            <div key={client} className="opname" style={{ height: heightOf(lanes, LANE) }}>
+              {names.node(client)}
+            </div>
           ))}
         </div>
-        <div ref={box} role="presentation" className={explanation.order ? 'opchart explaining' : 'opchart'} {...gestures} onKeyDown={walk}>
+        <div
+          ref={box}
+          role="presentation"
+          className={explanation.order ? 'opchart explaining' : 'opchart'}
+          {...gestures}
+          onKeyDown={walk}
+        >
           <Axis span={span} width={width} />
           {faults.length > 0 ? (
             <div className="opfaults" style={{ height: heightOf(lanesOf(faults), FAULT_LANE) }}>
-              {faults.filter(({ from, until }) => isInView(from, until)).map((fault) => (
-                <FaultBar key={fault.event} fault={fault} left={x(fault.from)} right={x(fault.until)} name={actionText(fault.action, names)} session={session} />
-              ))}
+              {faults
+                .filter(({ from, until }) => isInView(from, until))
+                .map((fault) => (
+                  <FaultBar
+                    key={fault.event}
+                    fault={fault}
+                    left={x(fault.from)}
+                    right={x(fault.until)}
+                    name={actionText(fault.action, names)}
+                    session={session}
+                  />
+                ))}
             </div>
           ) : null}
           {rows.map((row) => (
-            <ClientRow key={row.client} row={row} name={names.node(row.client)} operations={operations} explanation={explanation} x={x} width={width} isShown={isShown} chosen={chosen} reachable={reachable} choose={choose} pointAt={setPointed} />
+            <ClientRow
+              key={row.client}
+              row={row}
+              name={names.node(row.client)}
+              operations={operations}
+              explanation={explanation}
+              x={x}
+              width={width}
+              isShown={isShown}
+              chosen={chosen}
+              reachable={reachable}
+              choose={choose}
+              pointAt={setPointed}
+            />
           ))}
           <Now session={session} span={span} width={width} />
         </div>
@@ -138,33 +189,50 @@ type RowProps = {
 };
 
 /** The operations of one client that are in view. */
-function ClientRow({ row, name, operations, explanation: { order, places, points }, x, width, isShown, chosen, reachable, choose, pointAt }: RowProps): ReactNode {
+function ClientRow({
+  row,
+  name,
+  operations,
+  explanation: { order, places, points },
+  x,
+  width,
+  isShown,
+  chosen,
+  reachable,
+  choose,
+  pointAt,
+}: RowProps): ReactNode {
   return (
     <ul className="oprow" aria-label={name} style={{ height: heightOf(row.lanes, LANE) }}>
-      {row.operations.filter(({ place }) => isShown(place)).map(({ place, lane, next }) => (
-        <li key={place}>
-          <OperationBar
-            operation={operations[place]!}
-            place={place}
-            left={x(operations[place]!.invokedAt)}
-            right={x(operations[place]!.returnedAt ?? Infinity)}
-            room={(next === null ? width : x(operations[next]!.invokedAt)) - x(operations[place]!.invokedAt)}
-            top={lane * LANE}
-            point={points.has(place) ? x(points.get(place)!) : null}
-            number={places.get(place) ?? null}
-            isBlocked={order?.blocked === place}
-            isChosen={chosen === place}
-            isReachable={place === reachable}
-            choose={choose}
-            pointAt={pointAt}
-          />
-        </li>
-      ))}
+      {row.operations
+        .filter(({ place }) => isShown(place))
+        .map(({ place, lane, next }) => (
+          <li key={place}>
+            <OperationBar
+              operation={operations[place]!}
+              place={place}
+              left={x(operations[place]!.invokedAt)}
+              right={x(operations[place]!.returnedAt ?? Infinity)}
+              room={(next === null ? width : x(operations[next]!.invokedAt)) - x(operations[place]!.invokedAt)}
+              top={lane * LANE}
+              point={points.has(place) ? x(points.get(place)!) : null}
+              number={places.get(place) ?? null}
+              isBlocked={order?.blocked === place}
+              isChosen={chosen === place}
+              isReachable={place === reachable}
+              choose={choose}
+              pointAt={pointAt}
+            />
+          </li>
+        ))}
     </ul>
   );
 }
 
-/** Whether one order explains the answers on each key; that none does is said of the time from which it is so, quietly until then. */
+/**
+ * Whether one order explains the answers on each key; that none does is said of the time from which it is so, quietly
+ * until then.
+ */
 function Verdicts({ session, history }: ChartProps): ReactNode {
   const violations = useStore(session.store, (state) => state.index?.violations);
   const now = useFrame(session)?.playhead.time ?? 0;
@@ -206,7 +274,13 @@ function Axis({ span, width }: { readonly span: Span; readonly width: number }):
   );
 }
 
-type FaultProps = { readonly fault: Fault; readonly left: number; readonly right: number; readonly name: string; readonly session: Session };
+type FaultProps = {
+  readonly fault: Fault;
+  readonly left: number;
+  readonly right: number;
+  readonly name: string;
+  readonly session: Session;
+};
 
 function FaultBar({ fault, left, right, name, session }: FaultProps): ReactNode {
   const isMoment = fault.until === fault.from;
@@ -224,7 +298,15 @@ function FaultBar({ fault, left, right, name, session }: FaultProps): ReactNode 
 }
 
 /** The playhead, and a veil over what is still to come; moved without React. */
-function Now({ session, span, width }: { readonly session: Session; readonly span: Span; readonly width: number }): ReactNode {
+function Now({
+  session,
+  span,
+  width,
+}: {
+  readonly session: Session;
+  readonly span: Span;
+  readonly width: number;
+}): ReactNode {
   const line = useRef<HTMLDivElement>(null);
   const { player } = session;
   const place = useEffectEvent((): void => {

@@ -5,14 +5,24 @@ import { fromX, type Span } from '../timeline/axis.ts';
 import { useWheel } from '../timeline/useWheel.ts';
 
 /** Dragging on the chart moves the playhead, wheeling zooms, wheeling sideways moves. */
-export function useGestures(session: Session, box: RefObject<HTMLElement | null>, span: Span, width: number, zoom: (factor: number, around: number) => void, move: (by: number) => void) {
+export function useGestures(
+  session: Session,
+  box: RefObject<HTMLElement | null>,
+  span: Span,
+  width: number,
+  zoom: (factor: number, around: number) => void,
+  move: (by: number) => void,
+) {
   useWheel(box, {
     zoom: (factor, x) => zoom(factor, fromX(span, width, x)),
     move: (by) => move((by / Math.max(1, width)) * (span.end - span.start)),
     // Rows that do not fit are scrolled to.
     scrolls: () => isScrolled(box.current),
   });
-  const seek = (event: PointerEvent<HTMLElement>): void => session.player.seekTime(Math.round(fromX(span, width, event.clientX - event.currentTarget.getBoundingClientRect().left)));
+  const seek = (event: PointerEvent<HTMLElement>): void =>
+    session.player.seekTime(
+      Math.round(fromX(span, width, event.clientX - event.currentTarget.getBoundingClientRect().left)),
+    );
   return {
     onPointerDown(event: PointerEvent<HTMLElement>): void {
       if (event.button !== 0 || (event.target instanceof Element && event.target.closest('button'))) return;

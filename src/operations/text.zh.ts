@@ -15,11 +15,15 @@ export const texts = {
   'operations.verdict.linearizable': '<b>{key}</b>：存在一种能解释所有答复的顺序',
   'operations.verdict.violation': '<b>{key}</b>：从 {time} 起，没有任何顺序能解释所有答复',
   'operations.verdict.unknown': '<b>{key}</b>：搜索已中止，没有结论',
-  'operations.detail.placed': '在能解释 {key} 所有答复的一种串行顺序中，<n>{client}</n> 的 <b>{text}</b> 排第 <b>{number}</b> 位（共 {count} 个操作）。',
+  'operations.detail.placed':
+    '在能解释 {key} 所有答复的一种串行顺序中，<n>{client}</n> 的 <b>{text}</b> 排第 <b>{number}</b> 位（共 {count} 个操作）。',
   'operations.detail.unseen': '<n>{client}</n> 的 <b>{text}</b> 可以不排进顺序：没有答复依赖它。',
-  'operations.detail.prefix_other': '包含 <n>{client}</n> 的 <b>{text}</b> 的最长合法顺序有 {count} 个操作。此时 {key} 的值是 <b>{value}</b>，与 <n>{blockedClient}</n> 的 <b>{blockedText}</b> 得到的答复矛盾。',
-  'operations.detail.blocked_other': '没有任何顺序能解释 <n>{client}</n> 的 <b>{text}</b>：在最长的合法顺序中，执行 {count} 个操作后，{key} 的值是 <b>{value}</b>，与这个答复矛盾。',
-  'operations.detail.beyond_other': '任何顺序在轮到 <n>{client}</n> 的 <b>{text}</b> 之前就已出现矛盾：执行 {count} 个操作后，{key} 的值是 <b>{value}</b>，与 <n>{blockedClient}</n> 的 <b>{blockedText}</b> 得到的答复矛盾。',
+  'operations.detail.prefix_other':
+    '包含 <n>{client}</n> 的 <b>{text}</b> 的最长合法顺序有 {count} 个操作。此时 {key} 的值是 <b>{value}</b>，与 <n>{blockedClient}</n> 的 <b>{blockedText}</b> 得到的答复矛盾。',
+  'operations.detail.blocked_other':
+    '没有任何顺序能解释 <n>{client}</n> 的 <b>{text}</b>：在最长的合法顺序中，执行 {count} 个操作后，{key} 的值是 <b>{value}</b>，与这个答复矛盾。',
+  'operations.detail.beyond_other':
+    '任何顺序在轮到 <n>{client}</n> 的 <b>{text}</b> 之前就已出现矛盾：执行 {count} 个操作后，{key} 的值是 <b>{value}</b>，与 <n>{blockedClient}</n> 的 <b>{blockedText}</b> 得到的答复矛盾。',
   'operations.detail.failed': '<n>{client}</n> 的 <b>{text}</b> 没有生效，因此不参与排序。',
   'operations.detail.silent': '<n>{client}</n> 的 <b>{text}</b> 没有得到答复，无法检查。',
 } as const;

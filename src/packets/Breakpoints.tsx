@@ -19,9 +19,18 @@ export function Breakpoints({ session }: { readonly session: Session }): ReactNo
     if (action?.kind === 'clear-breakpoint') filters.delete(action.filter);
   }
   return [...filters].map((filter) => (
-    <button key={filter} type="button" className="chip breakpoint" title={text('packets.hold.end', { filter })} aria-label={text('packets.hold.end', { filter })} onClick={() => void session.act({ kind: 'clear-breakpoint', filter })}>
+    <button
+      key={filter}
+      type="button"
+      className="chip breakpoint"
+      title={text('packets.hold.end', { filter })}
+      aria-label={text('packets.hold.end', { filter })}
+      onClick={() => void session.act({ kind: 'clear-breakpoint', filter })}
+    >
       <Icon name="pause" size={13} />
-      <span>{text('packets.holding')} <span className="mono">{filter}</span></span>
+      <span>
+        {text('packets.holding')} <span className="mono">{filter}</span>
+      </span>
       <Icon name="close" size={13} />
     </button>
   ));
@@ -44,10 +53,18 @@ function stopAtBreakpoints(session: Session): () => void {
 }
 
 /** The first message that a breakpoint held after one event, up to another. */
-function heldBetween({ opening, events }: Reel, after: number, until: number): { readonly event: number; readonly packet: string } | null {
+function heldBetween(
+  { opening, events }: Reel,
+  after: number,
+  until: number,
+): { readonly event: number; readonly packet: string } | null {
   const first = opening.event + 1;
   for (const { event, effects } of events.slice(Math.max(0, after + 1 - first), Math.max(0, until + 1 - first))) {
-    for (const effect of effects) if (effect.kind === 'note' && effect.key === 'breakpoint') return { event, packet: String(effect.args['packet']) };
+    for (const effect of effects) {
+      if (effect.kind === 'note' && effect.key === 'breakpoint') {
+        return { event, packet: String(effect.args['packet']) };
+      }
+    }
   }
   return null;
 }

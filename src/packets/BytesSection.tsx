@@ -22,7 +22,12 @@ type Field = Layer['fields'][number];
 function useAltered(session: Session, packet: PacketId): number {
   const now = useFrame(session)?.playhead.event ?? -1;
   const marks = useStore(session.store, ({ index }) => index?.marks);
-  return marks?.findLast(({ event, do: action }) => event <= now && (action?.kind === 'change' || action?.kind === 'damage') && action.packet === packet)?.event ?? -1;
+  return (
+    marks?.findLast(
+      ({ event, do: action }) =>
+        event <= now && (action?.kind === 'change' || action?.kind === 'damage') && action.packet === packet,
+    )?.event ?? -1
+  );
 }
 
 function useDetail(session: Session, packet: PacketId): PacketDetail | null {
@@ -34,7 +39,10 @@ function useDetail(session: Session, packet: PacketId): PacketDetail | null {
   useEffect(() => {
     let wanted = true;
     // A worker that died has been told of elsewhere.
-    void simulator.packet(run, branch, packet, altered).catch(() => null).then((detail) => wanted && setTold({ packet, detail }));
+    void simulator
+      .packet(run, branch, packet, altered)
+      .catch(() => null)
+      .then((detail) => wanted && setTold({ packet, detail }));
     return () => {
       wanted = false;
     };
@@ -43,7 +51,16 @@ function useDetail(session: Session, packet: PacketId): PacketDetail | null {
 }
 
 /** The bytes of a packet beside what they say, layer by layer: pointing at one lights the other. */
-export function BytesSection({ session, packet, inReach }: { readonly session: Session; readonly packet: PacketId; /** Whether a hand can still change it. */ readonly inReach: boolean }): ReactNode {
+export function BytesSection({
+  session,
+  packet,
+  inReach,
+}: {
+  readonly session: Session;
+  readonly packet: PacketId;
+  /** Whether a hand can still change it. */
+  readonly inReach: boolean;
+}): ReactNode {
   const text = useText();
   const detail = useDetail(session, packet);
   const [lit, setLit] = useState<Place | null>(null);
@@ -70,7 +87,11 @@ export function BytesSection({ session, packet, inReach }: { readonly session: S
         <div ref={wire} className="wire" tabIndex={-1}>
           <div className="layers" onPointerLeave={() => setLit(null)}>
             {layers.map((layer, at) => (
-              <details key={layer.offset} open={at === shown} onToggle={(event) => event.currentTarget.open && setOpen({ packet, at })}>
+              <details
+                key={layer.offset}
+                open={at === shown}
+                onToggle={(event) => event.currentTarget.open && setOpen({ packet, at })}
+              >
                 <summary onPointerEnter={() => setLit(layer)}>
                   <b>{layer.spelling}</b>
                   <span>{text('packets.size', { count: layer.length })}</span>
@@ -80,9 +101,24 @@ export function BytesSection({ session, packet, inReach }: { readonly session: S
               </details>
             ))}
           </div>
-          <Hex bytes={bytes} shaded={layers[shown] ?? null} lit={lit} light={point} pick={inReach ? setPicked : undefined} />
+          <Hex
+            bytes={bytes}
+            shaded={layers[shown] ?? null}
+            lit={lit}
+            light={point}
+            pick={inReach ? setPicked : undefined}
+          />
         </div>
-        {inReach && picked !== null && picked < bytes.length ? <DamageForm key={picked} session={session} packet={packet} offset={picked} byte={bytes[picked]!} done={damaged} /> : null}
+        {inReach && picked !== null && picked < bytes.length ? (
+          <DamageForm
+            key={picked}
+            session={session}
+            packet={packet}
+            offset={picked}
+            byte={bytes[picked]!}
+            done={damaged}
+          />
+        ) : null}
       </Section>
       <Conversation session={session} layers={layers} rows={conversation} packet={packet} />
     </>
@@ -112,7 +148,13 @@ function inOneLine(field: Field): Field {
   return { ...value, name: name.value, offset: field.offset, length: field.length };
 }
 
-type FieldsProps = { readonly fields: readonly Field[]; readonly lit: Place | null; readonly light: (place: Place) => void; /** A field was clicked, which begins at this byte. */ readonly pick: ((at: number) => void) | undefined };
+type FieldsProps = {
+  readonly fields: readonly Field[];
+  readonly lit: Place | null;
+  readonly light: (place: Place) => void;
+  /** A field was clicked, which begins at this byte. */
+  readonly pick: ((at: number) => void) | undefined;
+};
 
 function Fields({ fields, lit, light, pick }: FieldsProps): ReactNode {
   const text = useText();
@@ -120,11 +162,21 @@ function Fields({ fields, lit, light, pick }: FieldsProps): ReactNode {
     <ul>
       {fields.map(inOneLine).map((field, at) => (
         <li key={`${field.name} ${at}`}>
-          <button type="button" className={isSame(lit, field) ? 'lit' : ''} onPointerEnter={() => light(field)} onFocus={() => light(field)} onClick={() => pick?.(field.offset)}>
+          <button
+            type="button"
+            className={isSame(lit, field) ? 'lit' : ''}
+            onPointerEnter={() => light(field)}
+            onFocus={() => light(field)}
+            onClick={() => pick?.(field.offset)}
+          >
             <span className="mono">{field.name}</span>
-            <span className="value" title={valueText(field)}>{valueText(field)}</span>
+            <span className="value" title={valueText(field)}>
+              {valueText(field)}
+            </span>
           </button>
-          {field.expected === undefined ? null : <p className="fieldproblem">{text('packets.expected', { value: plainText(field.expected) })}</p>}
+          {field.expected === undefined ? null : (
+            <p className="fieldproblem">{text('packets.expected', { value: plainText(field.expected) })}</p>
+          )}
           {field.fields ? <Fields fields={field.fields} lit={lit} light={light} pick={pick} /> : null}
         </li>
       ))}
@@ -147,13 +199,24 @@ function valueText({ value, meaning }: Field): string {
 const AROUND = 6;
 
 /** What both ends have said to each other, before and after. */
-function Conversation({ session, layers, rows, packet }: { readonly session: Session; readonly layers: readonly Layer[]; readonly rows: readonly PacketRow[]; readonly packet: PacketId }): ReactNode {
+function Conversation({
+  session,
+  layers,
+  rows,
+  packet,
+}: {
+  readonly session: Session;
+  readonly layers: readonly Layer[];
+  readonly rows: readonly PacketRow[];
+  readonly packet: PacketId;
+}): ReactNode {
   const text = useText();
   const names = sessionNames(session);
   const row = rows.find((one) => one.packet === packet);
   if (!row) return null;
   const at = rows.indexOf(row);
-  const follow = (): void => session.store.setState({ drawer: 'packets', filter: { text: filterOf(layers, row.protocol), packets: null } });
+  const follow = (): void =>
+    session.store.setState({ drawer: 'packets', filter: { text: filterOf(layers, row.protocol), packets: null } });
   return (
     <Section
       title={text('packets.conversation')}
@@ -182,6 +245,10 @@ function Conversation({ session, layers, rows, packet }: { readonly session: Ses
 /** The filter that shows what two addresses say to each other. */
 function filterOf(layers: readonly Layer[], process: string): string {
   const { name: ip = 'ip', fields = [] } = layers.find(({ name }) => name === 'ip' || name === 'ipv6') ?? {};
-  const ends = ['src', 'dst'].flatMap((name) => fields.flatMap((field) => (field.name === name && typeof field.value === 'string' ? [`${ip}.addr == ${field.value}`] : [])));
+  const ends = ['src', 'dst'].flatMap((name) =>
+    fields.flatMap((field) =>
+      field.name === name && typeof field.value === 'string' ? [`${ip}.addr == ${field.value}`] : [],
+    ),
+  );
   return [process, ...ends].join(' && ');
 }

@@ -7,7 +7,12 @@ import type { Session } from '../simulation/types.ts';
 import { changedBy, leavesOf } from './leaves.ts';
 import { PacketForm } from './PacketForm.tsx';
 
-type Props = { readonly session: Session; readonly packet: PacketId; readonly message: Json; readonly done: () => void };
+type Props = {
+  readonly session: Session;
+  readonly packet: PacketId;
+  readonly message: Json;
+  readonly done: () => void;
+};
 
 /** What a message says, to be written anew. What cannot be of its protocol, the simulator refuses, and says why. */
 export function ChangeForm({ session, packet, message, done }: Props): ReactNode {
@@ -23,11 +28,24 @@ export function ChangeForm({ session, packet, message, done }: Props): ReactNode
       {leaves.map(({ path, value }) => (
         <label key={path}>
           <span className="mono">{path}</span>
-          <input className="field" type="text" autoComplete="off" spellCheck={false} value={typed[path] ?? value} onKeyDown={(event) => event.stopPropagation()} onChange={(event) => setTyped({ ...typed, [path]: event.target.value })} />
+          <input
+            className="field"
+            type="text"
+            autoComplete="off"
+            spellCheck={false}
+            value={typed[path] ?? value}
+            onKeyDown={(event) => event.stopPropagation()}
+            onChange={(event) => setTyped({ ...typed, [path]: event.target.value })}
+          />
         </label>
       ))}
       <div className="acts">
-        <Act submits icon="check" name={text('packets.change.done')} disabled={leaves.every(({ path, value }) => (typed[path] ?? value) === value)} />
+        <Act
+          submits
+          icon="check"
+          name={text('packets.change.done')}
+          disabled={leaves.every(({ path, value }) => (typed[path] ?? value) === value)}
+        />
         <Act icon="close" name={text('packets.change.back')} act={done} />
       </div>
     </PacketForm>

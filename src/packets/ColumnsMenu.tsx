@@ -49,7 +49,11 @@ export function ColumnsMenu({ names }: { readonly names: readonly string[] }): R
           onBlur={add}
         />
         <datalist id={id}>
-          {names.map((name) => <option key={name} value={name}>{name}</option>)}
+          {names.map((name) => (
+            <option key={name} value={name}>
+              {name}
+            </option>
+          ))}
         </datalist>
         {[...ownColumns.filter((column) => column !== 'info'), ...fieldsOf(columns)].map((column) => (
           <label key={column} className={isOwn(column) ? '' : 'mono'}>

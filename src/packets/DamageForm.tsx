@@ -6,7 +6,13 @@ import type { Session } from '../simulation/types.ts';
 import { hexOf } from './Hex.tsx';
 import { PacketForm } from './PacketForm.tsx';
 
-type Props = { readonly session: Session; readonly packet: PacketId; readonly offset: number; readonly byte: number; readonly done: () => void };
+type Props = {
+  readonly session: Session;
+  readonly packet: PacketId;
+  readonly offset: number;
+  readonly byte: number;
+  readonly done: () => void;
+};
 
 /** Another byte in the place of one, with all its bits turned where nothing else is typed. */
 export function DamageForm({ session, packet, offset, byte, done }: Props): ReactNode {
@@ -20,12 +26,28 @@ export function DamageForm({ session, packet, offset, byte, done }: Props): Reac
   return (
     <PacketForm className="changeform damage" submit={submit}>
       <label>
-        <span className="mono">{hexOf(offset, 4)}: {hexOf(byte, 2)}</span>
-        <input className="field" type="text" autoComplete="off" maxLength={2} value={typed} aria-invalid={!isByte} onKeyDown={(event) => event.stopPropagation()} onChange={(event) => setTyped(event.target.value)} />
+        <span className="mono">
+          {hexOf(offset, 4)}: {hexOf(byte, 2)}
+        </span>
+        <input
+          className="field"
+          type="text"
+          autoComplete="off"
+          maxLength={2}
+          value={typed}
+          aria-invalid={!isByte}
+          onKeyDown={(event) => event.stopPropagation()}
+          onChange={(event) => setTyped(event.target.value)}
+        />
       </label>
       <p className="muted">{text('packets.damage.why')}</p>
       <div className="acts">
-        <Act submits icon="crash" name={text('packets.damage', { place: hexOf(offset, 4) })} disabled={!isByte || parseInt(typed, 16) === byte} />
+        <Act
+          submits
+          icon="crash"
+          name={text('packets.damage', { place: hexOf(offset, 4) })}
+          disabled={!isByte || parseInt(typed, 16) === byte}
+        />
       </div>
     </PacketForm>
   );

@@ -6,10 +6,18 @@ export type Place = { readonly offset: number; readonly length: number };
 const ROW = 8;
 const ROWS = 190;
 
-type Props = { readonly bytes: Uint8Array; readonly shaded: Place | null; readonly lit: Place | null; readonly light: (at: number) => void; /** A byte was clicked. */ readonly pick?: ((at: number) => void) | undefined };
+type Props = {
+  readonly bytes: Uint8Array;
+  readonly shaded: Place | null;
+  readonly lit: Place | null;
+  readonly light: (at: number) => void;
+  /** A byte was clicked. */
+  readonly pick?: ((at: number) => void) | undefined;
+};
 
 export const hexOf = (number: number, digits: number): string => number.toString(16).padStart(digits, '0');
-const has = (place: Place | null, at: number): boolean => place !== null && at >= place.offset && at < place.offset + place.length;
+const has = (place: Place | null, at: number): boolean =>
+  place !== null && at >= place.offset && at < place.offset + place.length;
 const letterOf = (byte: number): string => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '.');
 
 /** Bytes in rows of eight, as numbers and as letters. */
@@ -21,7 +29,13 @@ export function Hex({ bytes, shaded, lit, light, pick }: Props): ReactNode {
   useEffect(() => {
     const hex = box.current;
     const row = lit && !hex?.matches(':hover') ? hex?.children[Math.floor(lit.offset / ROW)] : undefined;
-    if (hex && row instanceof HTMLElement && (row.offsetTop < hex.scrollTop || row.offsetTop + row.offsetHeight > hex.scrollTop + hex.clientHeight)) hex.scrollTop = row.offsetTop - hex.clientHeight / 2;
+    if (
+      hex &&
+      row instanceof HTMLElement &&
+      (row.offsetTop < hex.scrollTop || row.offsetTop + row.offsetHeight > hex.scrollTop + hex.clientHeight)
+    ) {
+      hex.scrollTop = row.offsetTop - hex.clientHeight / 2;
+    }
   }, [lit]);
   return (
     <div ref={box} className="hex mono" aria-hidden="true" tabIndex={-1}>
@@ -33,13 +47,21 @@ export function Hex({ bytes, shaded, lit, light, pick }: Props): ReactNode {
             <span className="digits">
               {part.map((byte, at) => (
                 <i key={at} className={classOf(row * ROW + at)} onPointerEnter={() => light(row * ROW + at)}>
-                  {pick ? <button type="button" tabIndex={-1} onClick={() => pick(row * ROW + at)}>{hexOf(byte, 2)}</button> : hexOf(byte, 2)}
+                  {pick ? (
+                    <button type="button" tabIndex={-1} onClick={() => pick(row * ROW + at)}>
+                      {hexOf(byte, 2)}
+                    </button>
+                  ) : (
+                    hexOf(byte, 2)
+                  )}
                 </i>
               ))}
             </span>
             <span className="letters">
               {part.map((byte, at) => (
-                <i key={at} className={has(lit, row * ROW + at) ? 'lit' : ''}>{letterOf(byte)}</i>
+                <i key={at} className={has(lit, row * ROW + at) ? 'lit' : ''}>
+                  {letterOf(byte)}
+                </i>
               ))}
             </span>
           </div>

@@ -10,7 +10,9 @@ export function PacketForm({ className, submit, children }: Props): ReactNode {
     // Not its first field: a phone would cover the form with its keyboard.
     form.current?.focus();
     return () => {
-      if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus({ preventScroll: true });
+      if (opener instanceof HTMLElement && document.activeElement === document.body) {
+        opener.focus({ preventScroll: true });
+      }
     };
   }, []);
   return (

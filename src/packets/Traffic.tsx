@@ -45,23 +45,52 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
     <section className="drawerpage traffic" aria-label={text('drawer.packets')}>
       <div className="trafficbar">
         <FilterField session={session} list={list} problem={problem} typed={typed} />
-        <button type="button" className="btn small" disabled={typed.trim() === '' || problem !== null || session.store.getState().info.fixed} onClick={() => void session.act({ kind: 'set-breakpoint', filter: typed.trim() })}>
+        <button
+          type="button"
+          className="btn small"
+          disabled={typed.trim() === '' || problem !== null || session.store.getState().info.fixed}
+          onClick={() => void session.act({ kind: 'set-breakpoint', filter: typed.trim() })}
+        >
           <Icon name="pause" size={14} />
           {text('packets.hold')}
         </button>
-        <button type="button" className="btn small only-desk" disabled={busy} onClick={() => save(() => saveCapture(session, 'pcapng'))}>
+        <button
+          type="button"
+          className="btn small only-desk"
+          disabled={busy}
+          onClick={() => save(() => saveCapture(session, 'pcapng'))}
+        >
           <Icon name="save" size={14} />
           {text('packets.export')}
         </button>
-        <button type="button" className="btn small only-desk" disabled={busy || !list} onClick={() => save((signal) => saveTable(session, typed, columns, signal))}>
+        <button
+          type="button"
+          className="btn small only-desk"
+          disabled={busy || !list}
+          onClick={() => save((signal) => saveTable(session, typed, columns, signal))}
+        >
           CSV
         </button>
         {list?.forms.includes('har') ? (
-          <button type="button" className="btn small only-desk" disabled={busy} title={text('packets.requests')} aria-label={text('packets.requests')} onClick={() => save(() => saveCapture(session, 'har'))}>
+          <button
+            type="button"
+            className="btn small only-desk"
+            disabled={busy}
+            title={text('packets.requests')}
+            aria-label={text('packets.requests')}
+            onClick={() => save(() => saveCapture(session, 'har'))}
+          >
             HAR
           </button>
         ) : null}
-        <button type="button" className="btn small only-desk" disabled={busy || !list} title={text('packets.clocks')} aria-label={text('packets.clocks')} onClick={() => save(() => saveCapture(session, 'shiviz'))}>
+        <button
+          type="button"
+          className="btn small only-desk"
+          disabled={busy || !list}
+          title={text('packets.clocks')}
+          aria-label={text('packets.clocks')}
+          onClick={() => save(() => saveCapture(session, 'shiviz'))}
+        >
           ShiViz
         </button>
         <ColumnsMenu names={list?.names ?? []} />
@@ -73,7 +102,12 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-type RowsProps = { readonly session: Session; readonly list: PacketList; readonly ask: (first: number) => void; readonly columns: readonly string[] };
+type RowsProps = {
+  readonly session: Session;
+  readonly list: PacketList;
+  readonly ask: (first: number) => void;
+  readonly columns: readonly string[];
+};
 
 /** The rows around the playhead, or around where one has scrolled to. */
 function Rows({ session, list, ask, columns }: RowsProps): ReactNode {
@@ -82,10 +116,16 @@ function Rows({ session, list, ask, columns }: RowsProps): ReactNode {
   const now = frame?.playhead.event ?? -1;
   const { events, rows } = list;
   const height = useMedia(PHONE) ? TOUCH_ROW : ROW;
-  const flying = new Map(frame?.flights.map((flight) => [flight.packet, isInHand(flight.flight) ? 'held' : 'flying'] as const));
+  const flying = new Map(
+    frame?.flights.map((flight) => [flight.packet, isInHand(flight.flight) ? 'held' : 'flying'] as const),
+  );
   // While the packet that was chosen here is on its way, its row stays in sight: what is done to it shows there.
   const [chosen, choose] = useState<{ readonly row: PacketRow; readonly index: number } | null>(null);
-  const stays = chosen && selection?.id === chosen.row.packet && flying.has(chosen.row.packet) && events[chosen.index] === chosen.row.event;
+  const stays =
+    chosen &&
+    selection?.id === chosen.row.packet &&
+    flying.has(chosen.row.packet) &&
+    events[chosen.index] === chosen.row.event;
   const current = stays ? chosen.index : currentOf(events.length, (index) => events[index]!, now);
   const { box, first, last, onScroll } = useRowWindow({ count: events.length, current, height, head: HEAD });
   const known = first >= list.first && last <= list.first + rows.length;
@@ -136,13 +176,27 @@ function Head({ columns }: { readonly columns: readonly string[] }): ReactNode {
   return (
     <thead>
       <tr>
-        {columns.map((column) => <th key={column} scope="col" className={numbers.includes(column) ? 'n' : ''}>{isOwn(column) ? text(`packets.${column}`) : column}</th>)}
+        {columns.map((column) => (
+          <th key={column} scope="col" className={numbers.includes(column) ? 'n' : ''}>
+            {isOwn(column) ? text(`packets.${column}`) : column}
+          </th>
+        ))}
       </tr>
     </thead>
   );
 }
 
-type RowProps = { readonly session: Session; readonly row: PacketRow; readonly columns: readonly string[]; readonly place: number; readonly addresses: PacketList['addresses']; readonly state: '' | 'future' | 'flying' | 'held'; readonly isSelected: boolean; readonly isStop: boolean; readonly chosen: () => void };
+type RowProps = {
+  readonly session: Session;
+  readonly row: PacketRow;
+  readonly columns: readonly string[];
+  readonly place: number;
+  readonly addresses: PacketList['addresses'];
+  readonly state: '' | 'future' | 'flying' | 'held';
+  readonly isSelected: boolean;
+  readonly isStop: boolean;
+  readonly chosen: () => void;
+};
 
 /** A click shows the packet: where it is, if it is on its way; otherwise at the moment at which it was sent. */
 function Row({ session, row, columns, place, addresses, state, isSelected, isStop, chosen }: RowProps): ReactNode {
@@ -163,9 +217,17 @@ function Row({ session, row, columns, place, addresses, state, isSelected, isSto
   const cell = (column: string): ReactNode => {
     switch (column) {
       case 'number':
-        return <td key={column} className="n">{number}</td>;
+        return (
+          <td key={column} className="n">
+            {number}
+          </td>
+        );
       case 'time':
-        return <td key={column} className="n">{(time / SECOND).toFixed(6)}</td>;
+        return (
+          <td key={column} className="n">
+            {(time / SECOND).toFixed(6)}
+          </td>
+        );
       case 'from':
         return end(column, from);
       case 'to':
@@ -173,16 +235,31 @@ function Row({ session, row, columns, place, addresses, state, isSelected, isSto
       case 'protocol':
         return <td key={column}>{row.spelling ?? protocolName(row.protocol)}</td>;
       case 'length':
-        return <td key={column} className="n">{length}</td>;
+        return (
+          <td key={column} className="n">
+            {length}
+          </td>
+        );
       default:
-        return <td key={column} className="mono">{row.values?.[fields.indexOf(column)]}</td>;
+        return (
+          <td key={column} className="mono">
+            {row.values?.[fields.indexOf(column)]}
+          </td>
+        );
     }
   };
   return (
     // The button in it serves the keys; the whole row serves the pointer.
-    <tr className={state} aria-selected={isSelected} aria-rowindex={place} onClick={message === null ? undefined : show}>
+    <tr
+      className={state}
+      aria-selected={isSelected}
+      aria-rowindex={place}
+      onClick={message === null ? undefined : show}
+    >
       {columns.filter((column) => column !== 'info').map(cell)}
-      <td className="says"><Says row={row} state={state} isStop={isStop} /></td>
+      <td className="says">
+        <Says row={row} state={state} isStop={isStop} />
+      </td>
     </tr>
   );
 }
@@ -198,7 +275,11 @@ function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
 }
 
 /** What a packet says, and what has become of it. */
-function Says({ row: { message, process, lost, changed, damaged }, state, isStop }: Pick<RowProps, 'row' | 'state' | 'isStop'>): ReactNode {
+function Says({
+  row: { message, process, lost, changed, damaged },
+  state,
+  isStop,
+}: Pick<RowProps, 'row' | 'state' | 'isStop'>): ReactNode {
   const text = useText();
   if (message === null) return <div className="muted">{text('packets.opening')}</div>;
   return (

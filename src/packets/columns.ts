@@ -11,7 +11,10 @@ export function useColumns(): readonly string[] {
   return usePreference('columns') ?? ownColumns;
 }
 
-/** Shows a column, or hides it: those with a name stand in their order, fields before what a packet says, which is always there. */
+/**
+ * Shows a column, or hides it: those with a name stand in their order, fields before what a packet says, which is
+ * always there.
+ */
 export function toggleColumn(columns: readonly string[], column: string): void {
   const wanted = columns.includes(column) ? columns.filter((other) => other !== column) : [...columns, column];
   const own = ownColumns.filter((one) => one !== 'info' && wanted.includes(one));

@@ -4,7 +4,10 @@ import { completed, completionsOf } from './completions.ts';
 const known = {
   names: ['ip.dst', 'raft', 'raft.kind', 'raft.term', 'raft.prevLogTerm'],
   values: [{ name: 'raft.kind', values: ['AppendEntries', 'RequestVote'] }],
-  addresses: [{ node: 'S1', ip: '10.0.0.1' }, { node: 'S2', ip: '10.0.0.2' }],
+  addresses: [
+    { node: 'S1', ip: '10.0.0.1' },
+    { node: 'S2', ip: '10.0.0.2' },
+  ],
 };
 
 test.each([
@@ -20,5 +23,7 @@ test.each([
   ['raft', []],
   ['', []],
 ])('%j is completed to %j', (typed, expected) => {
-  expect(completionsOf(typed, known, (node) => node).map((completion) => completed(typed, completion))).toEqual(expected);
+  expect(completionsOf(typed, known, (node) => node).map((completion) => completed(typed, completion))).toEqual(
+    expected,
+  );
 });

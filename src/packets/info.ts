@@ -4,7 +4,10 @@ import { messageName, seenOf, viewOf } from '../kit/views.ts';
 /** Characters of what a message says that have room in a line. */
 const LENGTH = 90;
 
-/** What a message says, in a line: each field that says something, with its value; of a list, how many it has. Of one that carries another, what that one says. */
+/**
+ * What a message says, in a line: each field that says something, with its value; of a list, how many it has. Of one
+ * that carries another, what that one says.
+ */
 export function describeMessage(message: Json, process: string): string {
   if (message === null || typeof message !== 'object' || Array.isArray(message)) return '';
   const held = viewOf(process)?.holds?.(message);
@@ -15,7 +18,9 @@ export function describeMessage(message: Json, process: string): string {
   }
   const line = viewOf(process)?.line?.(message);
   if (line !== undefined) return line;
-  const fields = Object.entries(message).filter(([name, value]) => name !== 'kind' && value !== null && value !== false && value !== '');
+  const fields = Object.entries(message).filter(
+    ([name, value]) => name !== 'kind' && value !== null && value !== false && value !== '',
+  );
   const all = fields.map(([name, value]) => (value === true ? name : `${name} ${valueText(value)}`)).join(', ');
   return all.length > LENGTH ? `${all.slice(0, LENGTH - 1)}…` : all;
 }

@@ -14,6 +14,11 @@ test('every value of a message can be written anew, but not what kind it is', ()
 
 test('what was typed has the type of what stood there; what cannot have it stays as it was typed', () => {
   const typed = { term: '7', 'entries[0].data.key': '12', last: 'false' };
-  expect(changedBy(message, typed)).toEqual({ ...message, term: 7, last: false, entries: [{ term: 1, data: { key: '12' } }] });
+  expect(changedBy(message, typed)).toEqual({
+    ...message,
+    term: 7,
+    last: false,
+    entries: [{ term: 1, data: { key: '12' } }],
+  });
   expect(changedBy(message, { term: 'seven' })).toEqual({ ...message, term: 'seven' });
 });

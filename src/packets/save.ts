@@ -9,7 +9,11 @@ import type { Session } from '../simulation/types.ts';
 import { fieldsOf, isOwn, type OwnColumn } from './columns.ts';
 import { describeMessage } from './info.ts';
 
-const types: { readonly [Form in CaptureForm]: string } = { pcapng: 'application/octet-stream', har: 'application/json', shiviz: 'text/plain' };
+const types: { readonly [Form in CaptureForm]: string } = {
+  pcapng: 'application/octet-stream',
+  har: 'application/json',
+  shiviz: 'text/plain',
+};
 const endings: { readonly [Form in CaptureForm]: string } = { pcapng: 'pcapng', har: 'har', shiviz: 'log' };
 
 /** Every packet of the branch that is looked at, for other programs. */
@@ -25,23 +29,35 @@ export async function saveCapture({ simulator, store }: Session, form: CaptureFo
 }
 
 /** The worker tells the values of fields as texts. */
-const fieldCell = (value = ''): CsvCell => (/^-?\d/.test(value) && String(Number(value)) === value ? Number(value) : value);
+const fieldCell = (value = ''): CsvCell =>
+  /^-?\d/.test(value) && String(Number(value)) === value ? Number(value) : value;
 
 /** All packets that the filter shows, as a table with these columns (RFC 4180). */
-export async function saveTable(session: Session, filter: string, columns: readonly string[], signal: AbortSignal): Promise<void> {
+export async function saveTable(
+  session: Session,
+  filter: string,
+  columns: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
   const { simulator, store } = session;
   const names = sessionNames(session);
   const { info, branch } = store.getState();
   const fields = fieldsOf(columns);
   const lines: (readonly CsvCell[])[] = [columns.flatMap((column) => (isOwn(column) ? heads[column] : [column]))];
-  for (let first = 0, all = 1; first < all; ) {
+  for (let first = 0, all = 1; first < all;) {
     const answer = await simulator.packets(info.run, branch, filter, first, fields);
     if (signal.aborted) return;
     if (!answer.ok || answer.value.rows.length === 0) break;
     const { rows, events, addresses } = answer.value;
     const ips = new Map(addresses.map(({ node, ip }) => [node, ip]));
     const endOf = (node: NodeId): readonly string[] => [names.node(node), ips.get(node) ?? ''];
-    lines.push(...rows.map((row) => columns.flatMap((column) => (isOwn(column) ? cellsOf(column, row, endOf) : [fieldCell(row.values?.[fields.indexOf(column)])]))));
+    lines.push(
+      ...rows.map((row) =>
+        columns.flatMap((column) =>
+          isOwn(column) ? cellsOf(column, row, endOf) : [fieldCell(row.values?.[fields.indexOf(column)])],
+        ),
+      ),
+    );
     all = events.length;
     first += rows.length;
   }
@@ -58,7 +74,11 @@ const heads: { readonly [Column in OwnColumn]: readonly string[] } = {
   info: ['Info'],
 };
 
-function cellsOf(column: OwnColumn, { number, time, from, to, process, protocol, length, message }: PacketRow, endOf: (node: NodeId) => readonly string[]): readonly CsvCell[] {
+function cellsOf(
+  column: OwnColumn,
+  { number, time, from, to, process, protocol, length, message }: PacketRow,
+  endOf: (node: NodeId) => readonly string[],
+): readonly CsvCell[] {
   switch (column) {
     case 'number':
       return [number];

@@ -18,7 +18,10 @@ function useWhenPaused(typed: string): string {
   return settled;
 }
 
-/** The packets that a filter shows, with rows from the one called `first`. What was typed wrong leaves the last list standing. */
+/**
+ * The packets that a filter shows, with rows from the one called `first`. What was typed wrong leaves the last list
+ * standing.
+ */
 export function useTraffic(session: Session, typed: string, first: number, columns: readonly string[]): Told {
   const { simulator, store } = session;
   const filter = useWhenPaused(typed);
@@ -31,7 +34,9 @@ export function useTraffic(session: Session, typed: string, first: number, colum
         if (!answer.ok) return setTold((before) => ({ ...before, problem: answer.problem }));
         setTold({ list: answer.value, problem: null });
         const { filter: now } = store.getState();
-        if (now?.text === filter) store.setState({ filter: { text: filter, packets: answer.value.packets && new Set(answer.value.packets) } });
+        if (now?.text === filter) {
+          store.setState({ filter: { text: filter, packets: answer.value.packets && new Set(answer.value.packets) } });
+        }
       };
     },
     [simulator, store, filter, first, fields],

@@ -11,9 +11,17 @@ import { useModal } from '../kit/useModal.ts';
 import { entriesFor, type Entry } from './entries.ts';
 import './palette.css';
 
-type Props = { readonly actions: CommandActions; readonly more: readonly MenuItem[]; readonly typed: Typed; readonly close: () => void };
+type Props = {
+  readonly actions: CommandActions;
+  readonly more: readonly MenuItem[];
+  readonly typed: Typed;
+  readonly close: () => void;
+};
 
-/** One field that finds what can be done and where one can go. It leaves the stage free, where its choice is shown beforehand. */
+/**
+ * One field that finds what can be done and where one can go. It leaves the stage free, where its choice is shown
+ * beforehand.
+ */
 export function Palette({ actions, more, typed, close }: Props): ReactNode {
   const text = useText();
   const id = useId();
@@ -25,7 +33,10 @@ export function Palette({ actions, more, typed, close }: Props): ReactNode {
   const { text: sought, entered } = edited ?? typed;
   const [at, setAt] = useState(0);
   useEffect(() => void loadFamilies().then(setFamilies), []);
-  const entries = useMemo(() => entriesFor(sought, { actions, more, families, text }), [sought, actions, more, families, text]);
+  const entries = useMemo(
+    () => entriesFor(sought, { actions, more, families, text }),
+    [sought, actions, more, families, text],
+  );
   const chosen = entries[Math.min(at, entries.length - 1)];
   useEffect(() => {
     session.store.setState({ hover: chosen?.about ?? null, previewed: chosen?.cuts ?? [] });
@@ -57,9 +68,14 @@ export function Palette({ actions, more, typed, close }: Props): ReactNode {
       ref={dialog}
       className="palette"
       aria-label={text('command.palette')}
-      onCancel={(event) => { event.preventDefault(); close(); }}
+      onCancel={(event) => {
+        event.preventDefault();
+        close();
+      }}
       onKeyDown={onKeyDown}
-      onPointerDown={(event) => { if (event.target === dialog.current) close(); }}
+      onPointerDown={(event) => {
+        if (event.target === dialog.current) close();
+      }}
     >
       <label className="ask">
         <Icon name="search" />
@@ -71,7 +87,10 @@ export function Palette({ actions, more, typed, close }: Props): ReactNode {
           autoComplete="off"
           spellCheck={false}
           value={sought}
-          onChange={(event) => { edit({ text: event.target.value, entered: false }); setAt(0); }}
+          onChange={(event) => {
+            edit({ text: event.target.value, entered: false });
+            setAt(0);
+          }}
         />
       </label>
       <Entries id={id} entries={entries} chosen={chosen} point={setAt} take={take} />
@@ -81,14 +100,28 @@ export function Palette({ actions, more, typed, close }: Props): ReactNode {
   );
 }
 
-type EntriesProps = { readonly id: string; readonly entries: readonly Entry[]; readonly chosen: Entry | undefined; readonly point: (at: number) => void; readonly take: (entry: Entry) => void };
+type EntriesProps = {
+  readonly id: string;
+  readonly entries: readonly Entry[];
+  readonly chosen: Entry | undefined;
+  readonly point: (at: number) => void;
+  readonly take: (entry: Entry) => void;
+};
 
 function Entries({ id, entries, chosen, point, take }: EntriesProps): ReactNode {
   return (
     <ul id={`${id}list`}>
       {entries.map((entry, number) => (
         <li key={entry.id}>
-          <button id={`${id}${entry.id}`} type="button" tabIndex={-1} aria-current={entry === chosen} className={entry.hand ? 'hand' : ''} onPointerMove={() => point(number)} onClick={() => take(entry)}>
+          <button
+            id={`${id}${entry.id}`}
+            type="button"
+            tabIndex={-1}
+            aria-current={entry === chosen}
+            className={entry.hand ? 'hand' : ''}
+            onPointerMove={() => point(number)}
+            onClick={() => take(entry)}
+          >
             <Icon name={entry.icon} />
             <span className="what">{entry.name}</span>
             <span className="aside">{entry.aside}</span>

@@ -22,23 +22,41 @@ const stageKeys: readonly (readonly [id: string, ...keys: readonly string[]])[] 
   ['out', 'Esc'],
 ];
 
-const drawingKeys = [['shortcuts.draw.node', 'N'], ['stage.menu.join', 'L'], ['shortcuts.draw.write', 'F2'], ['shortcuts.draw.menu', '⇧F10']] as const;
+const drawingKeys = [
+  ['shortcuts.draw.node', 'N'],
+  ['stage.menu.join', 'L'],
+  ['shortcuts.draw.write', 'F2'],
+  ['shortcuts.draw.menu', '⇧F10'],
+] as const;
 
 /** All keys on one sheet. */
 export function Shortcuts({ close }: { readonly close: () => void }): ReactNode {
   const text = useText();
   const singleKeys = usePreference('singleKeys');
-  const named = (group: 'time' | 'run'): readonly Row[] => commands.filter((command) => command.group === group).map(({ id, keys }) => ({ name: text(`command.${id}`), keys: keys.slice(0, 1) }));
+  const named = (group: 'time' | 'run'): readonly Row[] =>
+    commands
+      .filter((command) => command.group === group)
+      .map(({ id, keys }) => ({ name: text(`command.${id}`), keys: keys.slice(0, 1) }));
   const branches: Row = { name: text('shortcuts.branches'), keys: ['1', '9'] };
   return (
     <Dialog title={text('command.shortcuts')} close={close} className="sheet">
       <div className="keysheet">
         <Group title={text('shortcuts.time')} rows={named('time')} />
         <Group title={text('shortcuts.run')} rows={[...named('run'), branches]} />
-        <Group title={text('shortcuts.stage')} rows={stageKeys.map(([id, ...keys]) => ({ name: text(`shortcuts.stage.${id}`), keys }))} />
-        <Group title={text('shortcuts.draw')} rows={drawingKeys.map(([name, ...keys]) => ({ name: text(name), keys }))} />
+        <Group
+          title={text('shortcuts.stage')}
+          rows={stageKeys.map(([id, ...keys]) => ({ name: text(`shortcuts.stage.${id}`), keys }))}
+        />
+        <Group
+          title={text('shortcuts.draw')}
+          rows={drawingKeys.map(([name, ...keys]) => ({ name: text(name), keys }))}
+        />
         {(['node', 'link', 'message'] as const).map((target) => (
-          <Group key={target} title={text(`shortcuts.${target}`)} rows={actKeys(target).map(({ id, key }) => ({ name: text(`act.${id}`), keys: [key] }))} />
+          <Group
+            key={target}
+            title={text(`shortcuts.${target}`)}
+            rows={actKeys(target).map(({ id, key }) => ({ name: text(`act.${id}`), keys: [key] }))}
+          />
         ))}
       </div>
       {singleKeys ? null : <p>{text('shortcuts.off')}</p>}
@@ -54,7 +72,11 @@ function Group({ title, rows }: { readonly title: string; readonly rows: readonl
         {rows.map(({ name, keys }) => (
           <div key={keys.join(' ')}>
             <dt>{name}</dt>
-            <dd>{keys.map((key) => <kbd key={key}>{printed(key)}</kbd>)}</dd>
+            <dd>
+              {keys.map((key) => (
+                <kbd key={key}>{printed(key)}</kbd>
+              ))}
+            </dd>
           </div>
         ))}
       </dl>

@@ -1,4 +1,7 @@
-/** The keys of what can be done to a node, a link and a message: asked of the acts themselves, on plain ones that nothing was done to. */
+/**
+ * The keys of what can be done to a node, a link and a message: asked of the acts themselves, on plain ones that
+ * nothing was done to.
+ */
 import { defaultDirection } from '../../workers/model/topology.ts';
 import { actsOnLink, actsOnNode, actsOnPacket, type Act } from '../acts/acts.ts';
 

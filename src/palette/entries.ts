@@ -31,7 +31,12 @@ export type Entry = {
   readonly act: () => void;
 };
 
-type Room = { readonly actions: CommandActions; readonly more: readonly MenuItem[]; readonly families: readonly Family[]; readonly text: Translate };
+type Room = {
+  readonly actions: CommandActions;
+  readonly more: readonly MenuItem[];
+  readonly families: readonly Family[];
+  readonly text: Translate;
+};
 
 /** So many are listed. */
 const LISTED = 40;
@@ -40,7 +45,10 @@ const TARGETS = 60;
 
 /** The best entries for what was typed; without a word, what can be done with the run. */
 export function entriesFor(sought: string, room: Room): readonly Entry[] {
-  const found = [...commandsIn(room), ...(sought.trim() === '' ? [] : [...onNetwork(sought, room), ...momentsOf(room), ...scenariosOf(room)])];
+  const found = [
+    ...commandsIn(room),
+    ...(sought.trim() === '' ? [] : [...onNetwork(sought, room), ...momentsOf(room), ...scenariosOf(room)]),
+  ];
   const { fixed } = room.actions.session.store.getState().info;
   const all = found.filter(({ hand }) => !(fixed && hand));
   return matching(sought, all, ({ name, words = '', aside = '' }) => [name, words, aside]).slice(0, LISTED);
@@ -49,15 +57,26 @@ export function entriesFor(sought: string, room: Room): readonly Entry[] {
 function commandsIn({ actions, more, text }: Room): readonly Entry[] {
   const own = commands.filter(({ id }) => id !== 'palette');
   return [
-    ...own.map(({ id, icon, keys, act }): Entry => ({ id, name: text(`command.${id}`), icon, keys: keys[0]!, act: () => act(actions) })),
-    ...more.filter(({ disabled, id }) => !disabled && !own.some((command) => command.id === id)).map(({ id, name, icon = 'right', act }): Entry => ({ id: `more ${id}`, name, icon, act })),
+    ...own.map(({ id, icon, keys, act }): Entry => ({
+      id,
+      name: text(`command.${id}`),
+      icon,
+      keys: keys[0]!,
+      act: () => act(actions),
+    })),
+    ...more
+      .filter(({ disabled, id }) => !disabled && !own.some((command) => command.id === id))
+      .map(({ id, name, icon = 'right', act }): Entry => ({ id: `more ${id}`, name, icon, act })),
   ];
 }
 
 /** Some word of what was typed names it. */
 function isNamed(sought: string, name: string): boolean {
   const label = name.toLowerCase();
-  return sought.toLowerCase().split(/\s+/).some((word) => word !== '' && label.includes(word));
+  return sought
+    .toLowerCase()
+    .split(/\s+/)
+    .some((word) => word !== '' && label.includes(word));
 }
 
 function onNetwork(sought: string, { actions: { session }, text }: Room): readonly Entry[] {
@@ -66,8 +85,15 @@ function onNetwork(sought: string, { actions: { session }, text }: Room): readon
   const names = sessionNames(session);
   // In a small network a verb alone is enough: “cut” lists the links.
   const few = frame.links.length <= TARGETS && frame.nodes.length <= TARGETS;
-  const nodes = frame.nodes.filter(({ spec }) => few || isNamed(sought, `${spec.label} ${spec.name ?? ''}`)).slice(0, TARGETS);
-  const links = frame.links.filter(({ spec }) => few || isNamed(sought, names.link(spec.id)) || spec.ends.some((end) => isNamed(sought, names.node(end)))).slice(0, TARGETS);
+  const nodes = frame.nodes
+    .filter(({ spec }) => few || isNamed(sought, `${spec.label} ${spec.name ?? ''}`))
+    .slice(0, TARGETS);
+  const links = frame.links
+    .filter(
+      ({ spec }) =>
+        few || isNamed(sought, names.link(spec.id)) || spec.ends.some((end) => isNamed(sought, names.node(end))),
+    )
+    .slice(0, TARGETS);
   const doing = (act: Act, about: Selection, what: string): Entry => ({
     id: `${act.id} ${about.id}`,
     name: text('palette.act', { act: text(`act.${act.id}`), what }),
@@ -83,21 +109,45 @@ function onNetwork(sought: string, { actions: { session }, text }: Room): readon
       const about: Selection = { kind: 'node', id: node.spec.id };
       const label = names.long(node.spec.id);
       return [
-        { id: `node ${node.spec.id}`, name: text('palette.look', { what: label }), icon: 'eye', words: node.spec.label, about, act: () => session.select(about) },
+        {
+          id: `node ${node.spec.id}`,
+          name: text('palette.look', { what: label }),
+          icon: 'eye',
+          words: node.spec.label,
+          about,
+          act: () => session.select(about),
+        },
         ...cutOff(frame, session, about, text('palette.cut-off', { node: node.spec.id, what: label }), text),
         ...actsOnNode(node).map((act) => doing(act, about, label)),
       ];
     }),
-    ...links.flatMap((link) => actsOnLink(link).map((act) => doing(act, { kind: 'link', id: link.spec.id }, text('palette.link', { link: names.link(link.spec.id) })))),
+    ...links.flatMap((link) =>
+      actsOnLink(link).map((act) =>
+        doing(act, { kind: 'link', id: link.spec.id }, text('palette.link', { link: names.link(link.spec.id) })),
+      ),
+    ),
   ];
 }
 
 /** All links of a node at once, where it has several that are whole. */
 function cutOff({ links }: Frame, session: Session, about: Selection, name: string, text: Translate): readonly Entry[] {
-  const whole = links.filter((link: LinkAt) => link.spec.ends.includes(about.id) && joins(link.state)).map(({ spec }) => spec.id);
+  const whole = links
+    .filter((link: LinkAt) => link.spec.ends.includes(about.id) && joins(link.state))
+    .map(({ spec }) => spec.id);
   if (whole.length < 2) return [];
   const action: Intervention = { kind: 'partition', cuts: whole.map((link) => ({ link })) };
-  return [{ id: `off ${about.id}`, name, icon: 'scissors', aside: text('palette.links', { count: whole.length }), hand: true, about, cuts: whole, act: () => void session.act(action) }];
+  return [
+    {
+      id: `off ${about.id}`,
+      name,
+      icon: 'scissors',
+      aside: text('palette.links', { count: whole.length }),
+      hand: true,
+      about,
+      cuts: whole,
+      act: () => void session.act(action),
+    },
+  ];
 }
 
 function momentsOf({ actions: { session }, text }: Room): readonly Entry[] {

@@ -1,4 +1,7 @@
-/** What is seen of a run as a picture to take away: what it is, the stage with its key, and the space–time diagram where that is open. */
+/**
+ * What is seen of a run as a picture to take away: what it is, the stage with its key, and the space–time diagram where
+ * that is open.
+ */
 import { Drawing, escaped, patterns, plainColour } from './svg.ts';
 
 /** Around the picture, and above it for its title (px). */

@@ -1,17 +1,43 @@
 /**
- * What is on the page as one SVG that any viewer opens: styles are written out, colours are plain, canvases are images. Words stay words.
+ * What is on the page as one SVG that any viewer opens: styles are written out, colours are plain, canvases are images.
+ * Words stay words.
  */
 
 /** What the page's styles say of a drawing, and a file on its own must say itself. */
 const written = [
-  'fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-opacity', 'stroke-dasharray', 'stroke-dashoffset', 'stroke-linecap', 'stroke-linejoin', 'opacity', 'paint-order',
-  'font-family', 'font-size', 'font-weight', 'letter-spacing', 'text-anchor', 'dominant-baseline',
+  'fill',
+  'fill-opacity',
+  'stroke',
+  'stroke-width',
+  'stroke-opacity',
+  'stroke-dasharray',
+  'stroke-dashoffset',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'opacity',
+  'paint-order',
+  'font-family',
+  'font-size',
+  'font-weight',
+  'letter-spacing',
+  'text-anchor',
+  'dominant-baseline',
 ] as const;
 
 /** What a viewer takes where nothing is said: it need not be written. */
 const usual: { readonly [name: string]: string } = {
-  'fill-opacity': '1', 'stroke': 'none', 'stroke-opacity': '1', 'stroke-dasharray': 'none', 'stroke-dashoffset': '0px', 'stroke-linecap': 'butt', 'stroke-linejoin': 'miter', 'opacity': '1', 'paint-order': 'normal',
-  'letter-spacing': 'normal', 'text-anchor': 'start', 'dominant-baseline': 'auto',
+  'fill-opacity': '1',
+  stroke: 'none',
+  'stroke-opacity': '1',
+  'stroke-dasharray': 'none',
+  'stroke-dashoffset': '0px',
+  'stroke-linecap': 'butt',
+  'stroke-linejoin': 'miter',
+  opacity: '1',
+  'paint-order': 'normal',
+  'letter-spacing': 'normal',
+  'text-anchor': 'start',
+  'dominant-baseline': 'auto',
 };
 
 /** One pixel in which any colour that the browser knows becomes red, green and blue. */
@@ -25,7 +51,8 @@ export function plainColour(colour: string): string {
   pixel.fillStyle = colour;
   pixel.fillRect(0, 0, 1, 1);
   const [red, green, blue, alpha = 0] = pixel.getImageData(0, 0, 1, 1).data;
-  const plain = alpha === 255 ? `rgb(${red},${green},${blue})` : `rgba(${red},${green},${blue},${(alpha / 255).toFixed(3)})`;
+  const plain =
+    alpha === 255 ? `rgb(${red},${green},${blue})` : `rgba(${red},${green},${blue},${(alpha / 255).toFixed(3)})`;
   known.set(colour, plain);
   return plain;
 }
@@ -34,7 +61,12 @@ export function plainColour(colour: string): string {
 const forbidden = /(?![\t\n\r])[\p{Cc}\p{Surrogate}\ufffe\uffff]/gu;
 
 export function escaped(text: string): string {
-  return text.replace(forbidden, '\ufffd').replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+  return text
+    .replace(forbidden, '\ufffd')
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replaceAll('"', '&quot;');
 }
 
 function attribute(name: string, value: string | number): string {
@@ -79,7 +111,8 @@ export class Drawing {
     const fill = plainColour(backgroundColor);
     // The page draws borders as inset shadows.
     const [, colour, line = 1] = /(\w+\([^)]*\)) 0px 0px 0px ([\d.]+)px inset/.exec(boxShadow) ?? [];
-    const border = colour === undefined ? '' : attribute('stroke', plainColour(colour)) + attribute('stroke-width', line);
+    const border =
+      colour === undefined ? '' : attribute('stroke', plainColour(colour)) + attribute('stroke-width', line);
     if (fill.endsWith(',0.000)') && border === '') return '';
     const { left, top, width, height } = element.getBoundingClientRect();
     const radius = Math.min(parseFloat(borderTopLeftRadius) || 0, height / 2);
@@ -105,7 +138,12 @@ export class Drawing {
     const { color, fontFamily, fontSize, fontWeight } = getComputedStyle(parentElement);
     const font = `${attribute('fill', plainColour(color))}${attribute('font-family', fontFamily)}${attribute('font-size', fontSize)}${attribute('font-weight', fontWeight)}`;
     // Letters stand on a line about a quarter of their height above the end of their box.
-    return lines.map(({ text, left, bottom, height }) => `<text${attribute('x', left - this.left)}${attribute('y', bottom - this.top - height * 0.23)}${font} xml:space="preserve">${escaped(text)}</text>`).join('');
+    return lines
+      .map(
+        ({ text, left, bottom, height }) =>
+          `<text${attribute('x', left - this.left)}${attribute('y', bottom - this.top - height * 0.23)}${font} xml:space="preserve">${escaped(text)}</text>`,
+      )
+      .join('');
   }
 
   private image(canvas: HTMLCanvasElement): string {
@@ -127,7 +165,12 @@ export class Drawing {
 function styled(element: Element): string {
   const style = getComputedStyle(element);
   if ((isHidden(style) && element.localName !== 'pattern') || element.localName === 'title') return '';
-  const own = [...element.attributes].filter(({ name }) => !/^(class|style|role|tabindex|id|aria-.*|data-.*|fill|stroke.*|opacity|font-.*|text-anchor|transform|paint-order)$/.test(name));
+  const own = [...element.attributes].filter(
+    ({ name }) =>
+      !/^(class|style|role|tabindex|id|aria-.*|data-.*|fill|stroke.*|opacity|font-.*|text-anchor|transform|paint-order)$/.test(
+        name,
+      ),
+  );
   const looks = written.flatMap((name) => {
     const value = style.getPropertyValue(name);
     if (value === '' || value === usual[name]) return [];
@@ -135,7 +178,9 @@ function styled(element: Element): string {
   });
   const placed = style.transform === 'none' ? '' : attribute('transform', style.transform);
   const id = element.id === '' ? '' : attribute('id', element.id);
-  const inside = [...element.childNodes].map((child) => (child instanceof Element ? styled(child) : escaped(child.textContent ?? ''))).join('');
+  const inside = [...element.childNodes]
+    .map((child) => (child instanceof Element ? styled(child) : escaped(child.textContent ?? '')))
+    .join('');
   return `<${element.localName}${own.map(({ name, value }) => attribute(name, value)).join('')}${id}${looks.join('')}${placed}>${inside}</${element.localName}>`;
 }
 

@@ -27,7 +27,9 @@ export function SearchStrip({ session }: { readonly session: Session }): ReactNo
               {text(`search.${standing}`)} {standing === 'unfound' ? null : <em>{text(`search.${standing}.order`)}</em>}
             </h3>
             <ol>
-              {nodes.map((node) => <SearchedItem key={node.node} session={session} node={node} search={search} />)}
+              {nodes.map((node) => (
+                <SearchedItem key={node.node} session={session} node={node} search={search} />
+              ))}
             </ol>
           </section>
         );
@@ -42,7 +44,11 @@ function SearchedItem({ session, node: { node, distance, standing }, search: { t
   const changed = tried?.outcome === 'taken' && tried.to === node;
   const names = sessionNames(session);
   return (
-    <li className={`${standing}${changed ? ' now' : ''}`} onPointerEnter={() => names.light?.(node)} onPointerLeave={() => names.light?.(null)}>
+    <li
+      className={`${standing}${changed ? ' now' : ''}`}
+      onPointerEnter={() => names.light?.(node)}
+      onPointerLeave={() => names.light?.(null)}
+    >
       <b>{names.node(node)}</b>
       <span>
         {changed && tried.known !== null ? <s>{lengthText(tried.known)}</s> : null} {lengthText(distance)}

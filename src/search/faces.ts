@@ -5,10 +5,24 @@ import type { NodeMark, Scene } from '../stage/scene.ts';
 import { lengthText } from './said.ts';
 import type { FaceSize } from './sizes.ts';
 
-type Face = { readonly node: NodeMark; readonly distance: string; /** The one that was replaced just now. */ readonly was: string; readonly className: string };
+type Face = {
+  readonly node: NodeMark;
+  readonly distance: string;
+  /** The one that was replaced just now. */
+  readonly was: string;
+  readonly className: string;
+};
 
-/** Writes each node's label and distance into its box; a distance that was replaced just now stands struck out beside the new one. */
-export function drawFaces(layer: Selection<SVGGElement, unknown, null, undefined>, scene: Scene, search: Search, size: FaceSize | null): void {
+/**
+ * Writes each node's label and distance into its box; a distance that was replaced just now stands struck out beside
+ * the new one.
+ */
+export function drawFaces(
+  layer: Selection<SVGGElement, unknown, null, undefined>,
+  scene: Scene,
+  search: Search,
+  size: FaceSize | null,
+): void {
   const faces = size ? search.nodes.flatMap((searched) => faceOf(searched, scene, search)) : [];
   layer
     .selectAll<SVGGElement, Face>('g')
@@ -41,17 +55,37 @@ function drawFace(element: SVGGElement, { node, distance, was }: Face, { letters
   const half = (left + right) / 2;
   const baseline = letters * 0.35;
   if (half > halfWidth) {
-    group.append('rect').attr('class', 'box').attr('x', -half).attr('y', -halfHeight).attr('width', 2 * half).attr('height', 2 * halfHeight).attr('rx', halfHeight * 0.4);
+    group
+      .append('rect')
+      .attr('class', 'box')
+      .attr('x', -half)
+      .attr('y', -halfHeight)
+      .attr('width', 2 * half)
+      .attr('height', 2 * halfHeight)
+      .attr('rx', halfHeight * 0.4);
   }
   const bar = left - half;
-  group.append('path').attr('class', 'bar').attr('d', `M${bar} ${-halfHeight * 0.6}V${halfHeight * 0.6}`);
-  const write = (className: string, x: number, text: string): void => void group.append('text').attr('class', className).attr('x', x).attr('y', baseline).style('font-size', `${letters}px`).text(text);
+  group
+    .append('path')
+    .attr('class', 'bar')
+    .attr('d', `M${bar} ${-halfHeight * 0.6}V${halfHeight * 0.6}`);
+  const write = (className: string, x: number, text: string): void =>
+    void group
+      .append('text')
+      .attr('class', className)
+      .attr('x', x)
+      .attr('y', baseline)
+      .style('font-size', `${letters}px`)
+      .text(text);
   write('label', (bar - half) / 2, node.spec.label);
   const middle = (bar + half) / 2;
   if (!was) return write('distance', middle, distance);
   const wasWidth = textWidth(was, letters);
   const wasAt = middle - (numbers - wasWidth) / 2;
   write('was', wasAt, was);
-  group.append('path').attr('class', 'strike').attr('d', `M${wasAt - wasWidth * 0.8} ${baseline * 0.6}L${wasAt + wasWidth * 0.8} ${-baseline * 0.6}`);
+  group
+    .append('path')
+    .attr('class', 'strike')
+    .attr('d', `M${wasAt - wasWidth * 0.8} ${baseline * 0.6}L${wasAt + wasWidth * 0.8} ${-baseline * 0.6}`);
   write('distance', middle + (numbers - textWidth(distance, letters, true)) / 2, distance);
 }

@@ -35,7 +35,10 @@ export type SearchView = {
 };
 
 /** @returns takes up what is searched just now, and says how it is drawn; null where nothing is searched */
-export function mountSearch({ links, nodes }: Pick<Layers, 'links' | 'nodes'>): (search: Search | null) => SearchView | null {
+export function mountSearch({
+  links,
+  nodes,
+}: Pick<Layers, 'links' | 'nodes'>): (search: Search | null) => SearchView | null {
   const tried = select(links).append('g').attr('class', 'tried').attr('aria-hidden', 'true');
   const faces = select(nodes).append('g').attr('class', 'faces').attr('aria-hidden', 'true');
   let view: SearchView | null = null;
@@ -77,7 +80,8 @@ function wordsOf(search: Search, size: () => FaceSize | null): Words {
   for (const { link, to } of search.ways) leadsTo.set(link, [...(leadsTo.get(link) ?? []), to]);
   const isSmall = (): boolean => size()?.name === 'small';
   return {
-    classOfNode: (node) => `searched ${searched.get(node)?.standing ?? 'unfound'}${isChanged(search, node) ? ' now' : ''}`,
+    classOfNode: (node) =>
+      `searched ${searched.get(node)?.standing ?? 'unfound'}${isChanged(search, node) ? ' now' : ''}`,
     said(node) {
       const { standing = 'unfound', distance = null, place = 0 } = searched.get(node) ?? {};
       return translate(`search.said.${standing}`, { distance: lengthText(distance), place: ordinal(place) });
@@ -86,7 +90,8 @@ function wordsOf(search: Search, size: () => FaceSize | null): Words {
       const { standing, place = 0 } = searched.get(node) ?? {};
       if (isSmall()) return '';
       if (standing === 'settled') return translate('search.settled-at', { place: ordinal(place) });
-      const isNext = standing === 'queued' && !isChanged(search, node) && search.nodes[place - 2]?.standing !== 'queued';
+      const isNext =
+        standing === 'queued' && !isChanged(search, node) && search.nodes[place - 2]?.standing !== 'queued';
       return isNext ? translate('search.next') : '';
     },
     distance: (node) => lengthText(searched.get(node)?.distance ?? null),
@@ -94,7 +99,11 @@ function wordsOf(search: Search, size: () => FaceSize | null): Words {
       if (!tried?.replaced.includes(id) || isSmall()) return null;
       const side = ends[1] === tried.to ? 0 : 1;
       const before = searched.get(ends[side])?.distance ?? null;
-      return translate('search.old-way', { distance: lengthText(before), cost: lengthText(directions[side].cost), known: lengthText(tried.known) });
+      return translate('search.old-way', {
+        distance: lengthText(before),
+        cost: lengthText(directions[side].cost),
+        known: lengthText(tried.known),
+      });
     },
     classOfLink(link) {
       if (tried?.link === link) return 'trying';

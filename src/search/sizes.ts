@@ -32,14 +32,28 @@ const APART = 28;
 export function faceSize(nodes: readonly NodeMark[], scale: number, width: number): FaceSize | null {
   if (nodes.length > SOME || (nodes.length > FEW && width < MIDDLE_FROM)) return null;
   if (nodes.length > FEW || width < MIDDLE_FROM) return small;
-  const fits = (size: FaceSize): boolean => !anyOverlap(nodes.map((node) => {
-    const { halfWidth, halfHeight } = sizeOfFace(node, size);
-    return { x: node.home.x * scale, y: node.home.y * scale, halfWidth: halfWidth + APART / 2, halfHeight: halfHeight + APART / 2 };
-  }));
+  const fits = (size: FaceSize): boolean =>
+    !anyOverlap(
+      nodes.map((node) => {
+        const { halfWidth, halfHeight } = sizeOfFace(node, size);
+        return {
+          x: node.home.x * scale,
+          y: node.home.y * scale,
+          halfWidth: halfWidth + APART / 2,
+          halfHeight: halfHeight + APART / 2,
+        };
+      }),
+    );
   return (width < LARGE_FROM ? [middle] : [large, middle]).find(fits) ?? small;
 }
 
 /** A long label makes its box wider. */
 export function sizeOfFace({ spec }: NodeMark, { halfWidth, halfHeight, letters }: FaceSize): MarkSize {
-  return { halfWidth: Math.max(halfWidth, halfWidth / 2 + textWidth(spec.label, letters) / 2 + letters / 3), halfHeight, round: false, disc: 0, inside: false };
+  return {
+    halfWidth: Math.max(halfWidth, halfWidth / 2 + textWidth(spec.label, letters) / 2 + letters / 3),
+    halfHeight,
+    round: false,
+    disc: 0,
+    inside: false,
+  };
 }

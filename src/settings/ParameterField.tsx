@@ -21,7 +21,10 @@ type Props = {
   readonly read: (file: File) => Promise<string | null>;
 };
 
-/** A parameter: what it is, its name for `--set`, what it may be, its field; where it is not as the scenario has it, the way back. */
+/**
+ * A parameter: what it is, its name for `--set`, what it may be, its field; where it is not as the scenario has it, the
+ * way back.
+ */
 export function ParameterField({ shown, scenario, id, value, own, change, read }: Props): ReactNode {
   const text = useText();
   const { parameter, setting } = shown;
@@ -29,7 +32,12 @@ export function ParameterField({ shown, scenario, id, value, own, change, read }
   const range = isTrace ? text('trace.what') : rangeOf(parameter, text);
   const identifier = <code>{parameter.name}</code>;
   // Scripts find these fields by their identifiers.
-  const inNote = setting === null || parameter.sets.some(({ protocol }) => knownByIdentifiers.has(protocol)) ? <label htmlFor={id}>{identifier}</label> : identifier;
+  const inNote =
+    setting === null || parameter.sets.some(({ protocol }) => knownByIdentifiers.has(protocol)) ? (
+      <label htmlFor={id}>{identifier}</label>
+    ) : (
+      identifier
+    );
   const note = !isNamed(shown) && range === '' ? undefined : `${id}-note`;
   const field = { id, note, value, change };
   return (
@@ -65,14 +73,42 @@ function ValueField({ shown, scenario, id, note, value, change }: ValueProps): R
   const described = { id, 'aria-describedby': note };
   if (parameter.type === 'boolean' && !parameter.list) {
     const holds = value === 'true';
-    return <input {...described} type="checkbox" role="switch" className="switch" aria-checked={holds} checked={holds} onChange={() => change(String(!holds))} />;
+    return (
+      <input
+        {...described}
+        type="checkbox"
+        role="switch"
+        className="switch"
+        aria-checked={holds}
+        checked={holds}
+        onChange={() => change(String(!holds))}
+      />
+    );
   }
   const choices = choicesOf(parameter, scenario);
-  if (!choices) return <input {...described} autoComplete="off" spellCheck={false} value={value} onChange={(event) => change(event.target.value)} />;
-  const option = (choice: string): ReactNode => <option key={choice} value={choice}>{nodeName(scenario, parameter, choice) ?? choiceName(shown, choice, text)}</option>;
+  if (!choices) {
+    return (
+      <input
+        {...described}
+        autoComplete="off"
+        spellCheck={false}
+        value={value}
+        onChange={(event) => change(event.target.value)}
+      />
+    );
+  }
+  const option = (choice: string): ReactNode => (
+    <option key={choice} value={choice}>
+      {nodeName(scenario, parameter, choice) ?? choiceName(shown, choice, text)}
+    </option>
+  );
   return (
     <select {...described} value={value} onChange={(event) => change(event.target.value)}>
-      {control?.groups?.map(({ id: group, choices: some }) => <optgroup key={group} label={text(`setting.${setting}.group.${group}`)}>{some.map(option)}</optgroup>) ?? choices.map(option)}
+      {control?.groups?.map(({ id: group, choices: some }) => (
+        <optgroup key={group} label={text(`setting.${setting}.group.${group}`)}>
+          {some.map(option)}
+        </optgroup>
+      )) ?? choices.map(option)}
     </select>
   );
 }
@@ -84,7 +120,10 @@ function nodeName({ topology }: Scenario, { type }: Parameter, value: string): s
   return node.name === undefined ? node.label : `${node.label} (${node.name})`;
 }
 
-function choicesOf({ type, list, choices, default: value }: Parameter, { topology }: Scenario): readonly string[] | null {
+function choicesOf(
+  { type, list, choices, default: value }: Parameter,
+  { topology }: Scenario,
+): readonly string[] | null {
   if (list) return null;
   if (type === 'text') return choices ?? null;
   if (type !== 'node') return null;
@@ -96,6 +135,15 @@ function choicesOf({ type, list, choices, default: value }: Parameter, { topolog
 function rangeOf({ type, list, minimum, maximum, prime }: Parameter, text: Translate): string {
   const write = type === 'duration' ? formatDuration : formatNumber;
   const from = minimum ?? (type === 'duration' ? 0 : undefined);
-  const range = from !== undefined && maximum !== undefined ? `${write(from)} … ${write(maximum)}` : from !== undefined ? `≥ ${write(from)}` : maximum !== undefined ? `≤ ${write(maximum)}` : '';
-  return [range, prime ? text('parameters.prime') : '', list ? text('parameters.list') : ''].filter((part) => part !== '').join(text('parameters.then'));
+  const range =
+    from !== undefined && maximum !== undefined
+      ? `${write(from)} … ${write(maximum)}`
+      : from !== undefined
+        ? `≥ ${write(from)}`
+        : maximum !== undefined
+          ? `≤ ${write(maximum)}`
+          : '';
+  return [range, prime ? text('parameters.prime') : '', list ? text('parameters.list') : '']
+    .filter((part) => part !== '')
+    .join(text('parameters.then'));
 }

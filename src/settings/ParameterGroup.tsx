@@ -18,7 +18,11 @@ export function ParameterGroup({ group: { id, shown }, differing, folded, childr
   const [opened, setOpened] = useState(false);
   if (!folded) return <div className="params">{children}</div>;
   return (
-    <details className="params" open={opened || differing > 0} onToggle={(event) => setOpened(event.currentTarget.open)}>
+    <details
+      className="params"
+      open={opened || differing > 0}
+      onToggle={(event) => setOpened(event.currentTarget.open)}
+    >
       <summary>
         <b>{text(`setting.group.${id}`)}</b>
         {differing > 0 ? <em>{text('parameters.changed', { count: differing })}</em> : null}

@@ -4,7 +4,11 @@ import { hasText, useText } from '../i18n/text.ts';
 
 type Rule = NonNullable<RunInfo['bugs']>[number];
 
-type Props = { readonly rules: readonly Rule[]; readonly off: readonly string[]; readonly change: (off: readonly string[]) => void };
+type Props = {
+  readonly rules: readonly Rule[];
+  readonly off: readonly string[];
+  readonly change: (off: readonly string[]) => void;
+};
 
 /** The rules of the scenario's protocols, each with a switch: what a rule is for shows when it is off. */
 export function RuleSwitches({ rules, off, change }: Props): ReactNode {
@@ -18,10 +22,19 @@ export function RuleSwitches({ rules, off, change }: Props): ReactNode {
         const holds = !off.includes(name);
         return (
           <label key={name} className={holds ? 'rule' : 'rule off'}>
-            <input type="checkbox" role="switch" className="switch" checked={holds} aria-checked={holds} onChange={() => change(holds ? [...off, name] : off.filter((other) => other !== name))} />
+            <input
+              type="checkbox"
+              role="switch"
+              className="switch"
+              checked={holds}
+              aria-checked={holds}
+              onChange={() => change(holds ? [...off, name] : off.filter((other) => other !== name))}
+            />
             <span>
               {hasText(`rule.${name}`) ? text(`rule.${name}`) : rule}
-              <small><code>{name}</code> {sourceOf(rule)}</small>
+              <small>
+                <code>{name}</code> {sourceOf(rule)}
+              </small>
             </span>
           </label>
         );

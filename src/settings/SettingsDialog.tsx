@@ -31,8 +31,8 @@ type Props = {
 };
 
 /**
- * The seed, the scenario's parameters and the rules of its protocols: with others, it runs anew from the start. It begins
- * with what is set at the playhead.
+ * The seed, the scenario's parameters and the rules of its protocols: with others, it runs anew from the start. It
+ * begins with what is set at the playhead.
  */
 export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const text = useText();
@@ -50,7 +50,11 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   useEffect(() => show(form.current, refused && `${id}-${refused.parameter}`), [refused, id]);
 
   const run = async (): Promise<void> => {
-    const names = new Map(all.flatMap(({ shown }) => shown.map((each) => [each.parameter.name, isNamed(each) ? capital(nameOf(each, text)) : each.parameter.name])));
+    const names = new Map(
+      all.flatMap(({ shown }) =>
+        shown.map((each) => [each.parameter.name, isNamed(each) ? capital(nameOf(each, text)) : each.parameter.name]),
+      ),
+    );
     const request = { ...requestOf(scenario, seed, typed), bugs: off };
     const problem = misfitOf(scenario, typed, names) ?? (await tryToOpen(request, session.simulator));
     if (problem) return refuse(problem);
@@ -63,17 +67,34 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     return answer.ok ? answer.value : null;
   };
   const differs = ({ parameter }: Shown): boolean => !isSame(parameter, typed, own);
-  const groups = all.map((group) => ({ ...group, shown: group.shown.filter((each) => differs(each) || meaningful(each, scenario, typed)) }));
+  const groups = all.map((group) => ({
+    ...group,
+    shown: group.shown.filter((each) => differs(each) || meaningful(each, scenario, typed)),
+  }));
   const differing = groups.flatMap(({ shown }) => shown.filter(differs));
   const fields = (shown: readonly Shown[]): ReactNode =>
     shown.map((each) => {
       const { name } = each.parameter;
       const change = (value: string): void => setTyped((before) => ({ ...before, [name]: value }));
-      return <ParameterField key={name} shown={each} scenario={scenario} id={`${id}-${name}`} value={typed[name] ?? ''} own={differs(each) ? (own[name] ?? '') : null} change={change} read={read} />;
+      return (
+        <ParameterField
+          key={name}
+          shown={each}
+          scenario={scenario}
+          id={`${id}-${name}`}
+          value={typed[name] ?? ''}
+          own={differs(each) ? (own[name] ?? '') : null}
+          change={change}
+          read={read}
+        />
+      );
     });
 
   return (
-    <Dialog title={letter === null ? text('parameters.title') : text('parameters.title.of', { run: letter })} close={close}>
+    <Dialog
+      title={letter === null ? text('parameters.title') : text('parameters.title.of', { run: letter })}
+      close={close}
+    >
       <form
         ref={form}
         className="settings"
@@ -85,18 +106,40 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
         <SeedField id={`${id}-seed`} seed={seed} own={String(original.seed)} change={setSeed} />
         {groups.map((group, at) =>
           group.shown.length === 0 ? null : (
-            <ParameterGroup key={group.id} group={group} differing={group.shown.filter(differs).length} folded={at > 0 && original.parameters.length > UNFOLDED_MAX && group.id !== null}>
+            <ParameterGroup
+              key={group.id}
+              group={group}
+              differing={group.shown.filter(differs).length}
+              folded={at > 0 && original.parameters.length > UNFOLDED_MAX && group.id !== null}
+            >
               {fields(group.shown)}
             </ParameterGroup>
           ),
         )}
         <RuleSwitches rules={rules} off={off} change={setOff} />
         <div className="settingsfoot">
-          {refused ? <ProblemLine problem={hasText(refused.problem.key) ? refused.problem : { key: 'open.failed', args: {} }} /> : null}
-          <p className="muted">{text(letter === null ? 'parameters.anew' : namingControl(scenario) ? 'parameters.anew.both' : 'parameters.anew.one', { run: letter ?? '' })}</p>
+          {refused ? (
+            <ProblemLine problem={hasText(refused.problem.key) ? refused.problem : { key: 'open.failed', args: {} }} />
+          ) : null}
+          <p className="muted">
+            {text(
+              letter === null
+                ? 'parameters.anew'
+                : namingControl(scenario)
+                  ? 'parameters.anew.both'
+                  : 'parameters.anew.one',
+              { run: letter ?? '' },
+            )}
+          </p>
           <div className="dialogacts">
-            {differing.length > 1 ? <button type="button" className="btn" onClick={() => setTyped(own)}>{text('parameters.own.all')}</button> : null}
-            <button type="submit" className="btn primary">{text('parameters.run')}</button>
+            {differing.length > 1 ? (
+              <button type="button" className="btn" onClick={() => setTyped(own)}>
+                {text('parameters.own.all')}
+              </button>
+            ) : null}
+            <button type="submit" className="btn primary">
+              {text('parameters.run')}
+            </button>
           </div>
         </div>
       </form>
@@ -104,7 +147,17 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   );
 }
 
-function SeedField({ id, seed, own, change }: { readonly id: string; readonly seed: string; readonly own: string; readonly change: (seed: string) => void }): ReactNode {
+function SeedField({
+  id,
+  seed,
+  own,
+  change,
+}: {
+  readonly id: string;
+  readonly seed: string;
+  readonly own: string;
+  readonly change: (seed: string) => void;
+}): ReactNode {
   const text = useText();
   return (
     <div className="params">
@@ -143,7 +196,9 @@ function show(form: HTMLElement | null, id: string | null): void {
 
 /** Refused before it is read, where it is too large. */
 async function textOf(file: File, simulator: Pick<Simulator, 'readText'>): Promise<Answer<string>> {
-  if (file.size > limits.bytes) return { ok: false, problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.bytes } } };
+  if (file.size > limits.bytes) {
+    return { ok: false, problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.bytes } } };
+  }
   return simulator.readText(new Uint8Array(await file.arrayBuffer()));
 }
 

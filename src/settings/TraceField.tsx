@@ -15,7 +15,10 @@ type Props = {
   readonly read: (file: File) => Promise<string | null>;
 };
 
-/** Times at which requests come: typed, or read from a file, which may say more of each request. What it holds is judged where it runs. */
+/**
+ * Times at which requests come: typed, or read from a file, which may say more of each request. What it holds is judged
+ * where it runs.
+ */
 export function TraceField({ id, note, value, change, read }: Props): ReactNode {
   const text = useText();
   const input = useRef<HTMLInputElement>(null);
@@ -32,13 +35,22 @@ export function TraceField({ id, note, value, change, read }: Props): ReactNode 
       {value.length > TYPED_MAX || lines > 1 ? (
         <>
           <p id={id}>{text('trace.lines', { count: lines, file })}</p>
-          <button type="button" className="btn" onClick={() => change('')}>{text('trace.leave')}</button>
+          <button type="button" className="btn" onClick={() => change('')}>
+            {text('trace.leave')}
+          </button>
         </>
       ) : (
         <input id={id} aria-describedby={note} value={value} onChange={(event) => change(event.target.value)} />
       )}
-      <button type="button" className="btn" onClick={() => input.current?.click()}>{text('trace.file')}</button>
-      <FileInput ref={input} label={text('trace.file')} accept=".txt,.csv,.trace,text/plain,text/csv" take={(chosen) => void take(chosen)} />
+      <button type="button" className="btn" onClick={() => input.current?.click()}>
+        {text('trace.file')}
+      </button>
+      <FileInput
+        ref={input}
+        label={text('trace.file')}
+        accept=".txt,.csv,.trace,text/plain,text/csv"
+        take={(chosen) => void take(chosen)}
+      />
     </div>
   );
 }

@@ -5,7 +5,11 @@ import { parametersSet } from './by-hand.ts';
 
 const unequal = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
 const at = { time: 0, done: 0, order: 0 };
-const configure = (id: string, set: JsonObject, node?: string) => ({ id, at, do: { kind: 'configure' as const, process: 'balance', set, ...(node !== undefined && { node }) } });
+const configure = (id: string, set: JsonObject, node?: string) => ({
+  id,
+  at,
+  do: { kind: 'configure' as const, process: 'balance', set, ...(node !== undefined && { node }) },
+});
 
 test('a speed is told to its server alone: running anew has those of all', () => {
   const speeds = unequal.processes[0]!.config['speeds'];

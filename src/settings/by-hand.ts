@@ -9,24 +9,37 @@ import type { Session } from '../simulation/types.ts';
 
 type Scope = Pick<Scenario, 'parameters' | 'processes' | 'interventions'>;
 
-/** The values of parameters that these actions have set, the latest of each. What the scenario sets itself it sets again. */
+/**
+ * The values of parameters that these actions have set, the latest of each. What the scenario sets itself it sets
+ * again.
+ */
 export function parametersSet(scenario: Scope, done: readonly AddressedIntervention[]): JsonObject {
   const own = new Set(scenario.interventions.map(({ id }) => id));
   const byHand = done.filter(({ id, do: action }) => action.kind === 'configure' && !own.has(id));
   return Object.fromEntries(
     scenario.parameters.flatMap(({ name, sets }) => {
-      const touched = ({ do: action }: AddressedIntervention) => action.kind === 'configure' && sets.find(({ protocol, config }) => protocol === action.process && config in action.set);
+      const touched = ({ do: action }: AddressedIntervention) =>
+        action.kind === 'configure' &&
+        sets.find(({ protocol, config }) => protocol === action.process && config in action.set);
       const set = byHand.map(touched).findLast((found) => found);
       return set ? [[name, valueOf(scenario, byHand, set.protocol, set.config)]] : [];
     }),
   );
 }
 
-/** The value that actions have given a setting. Of a list in which each node has a place of its own, each was told of its own alone. */
+/**
+ * The value that actions have given a setting. Of a list in which each node has a place of its own, each was told of
+ * its own alone.
+ */
 function valueOf(scenario: Scope, actions: readonly AddressedIntervention[], protocol: string, setting: string): Json {
-  const last = actions.findLast(({ do: action }) => action.kind === 'configure' && action.process === protocol && setting in action.set)?.do;
+  const last = actions.findLast(
+    ({ do: action }) => action.kind === 'configure' && action.process === protocol && setting in action.set,
+  )?.do;
   const latest = last?.kind === 'configure' ? (last.set[setting] ?? null) : null;
-  const key = controlsOf(scenario, protocol).find((control) => control.setting === setting && control.each !== undefined && control.at === control.each && !control.to)?.each;
+  const key = controlsOf(scenario, protocol).find(
+    (control) =>
+      control.setting === setting && control.each !== undefined && control.at === control.each && !control.to,
+  )?.each;
   if (key === undefined) return latest;
   const nodes = named(settingsOf(scenario, actions, protocol, null), key);
   return nodes.map((node, place) => {

@@ -11,19 +11,35 @@ const namesOf = (shown: readonly Shown[]): readonly string[] => shown.map(({ par
 
 test.each(balancing)('every parameter of $id is in one group and has a name, and so has its group', (scenario) => {
   const groups = groupsOf(scenario);
-  expect(groups.flatMap(({ shown }) => namesOf(shown)).toSorted()).toEqual(scenario.parameters.map(({ name }) => name).toSorted());
+  expect(groups.flatMap(({ shown }) => namesOf(shown)).toSorted()).toEqual(
+    scenario.parameters.map(({ name }) => name).toSorted(),
+  );
   const keys = new Set(Object.keys(texts));
   expect(groups.flatMap(({ shown }) => shown).filter(({ setting }) => !keys.has(`setting.${setting}`))).toEqual([]);
   expect(groups.slice(1).filter(({ id }) => !keys.has(`setting.group.${id}`))).toEqual([]);
 });
 
 test('the most used are the first', () => {
-  for (const scenario of balancing) expect(namesOf(groupsOf(scenario)[0]!.shown.filter(({ control }) => !control?.when))).toEqual(['policy', 'weights', 'rate', 'requests', 'speeds']);
+  for (const scenario of balancing) {
+    expect(namesOf(groupsOf(scenario)[0]!.shown.filter(({ control }) => !control?.when))).toEqual([
+      'policy',
+      'weights',
+      'rate',
+      'requests',
+      'speeds',
+    ]);
+  }
 });
 
 test('parameters of families without groups stay in one list, in their order', () => {
   for (const scenario of others.filter(({ parameters }) => parameters.length > 0)) {
-    expect(groupsOf(scenario).map(({ id, shown }) => ({ id, names: namesOf(shown), settings: shown.map(({ setting }) => setting) }))).toEqual([
+    expect(
+      groupsOf(scenario).map(({ id, shown }) => ({
+        id,
+        names: namesOf(shown),
+        settings: shown.map(({ setting }) => setting),
+      })),
+    ).toEqual([
       { id: null, names: scenario.parameters.map(({ name }) => name), settings: scenario.parameters.map(() => null) },
     ]);
   }

@@ -16,7 +16,10 @@ export type Shown = {
 /** Parameters that belong together; null: all that no protocol has put into a group. */
 export type Group = { readonly id: string | null; readonly shown: readonly Shown[] };
 
-/** The parameters of a scenario in groups, in the order in which their settings are declared; those without a group come last. */
+/**
+ * The parameters of a scenario in groups, in the order in which their settings are declared; those without a group come
+ * last.
+ */
 export function groupsOf(scenario: Pick<Scenario, 'parameters'>): readonly Group[] {
   const all = scenario.parameters.map((parameter) => shownOf(scenario, parameter));
   const groups = new Map<string, Shown[]>();
@@ -27,7 +30,10 @@ export function groupsOf(scenario: Pick<Scenario, 'parameters'>): readonly Group
       groups.set(group, [...(groups.get(group) ?? []), ...shown]);
     }
   }
-  return [...[...groups].map(([id, shown]) => ({ id, shown })), { id: null, shown: all.filter(({ setting }) => setting === null) }].filter(({ shown }) => shown.length > 0);
+  return [
+    ...[...groups].map(([id, shown]) => ({ id, shown })),
+    { id: null, shown: all.filter(({ setting }) => setting === null) },
+  ].filter(({ shown }) => shown.length > 0);
 }
 
 export function shownOf(scenario: Pick<Scenario, 'parameters'>, parameter: Parameter): Shown {
@@ -38,7 +44,11 @@ export function shownOf(scenario: Pick<Scenario, 'parameters'>, parameter: Param
 }
 
 /** Whether a setting means anything with these values of the others, as they are typed. */
-export function meaningful({ parameter, control }: Shown, scenario: Pick<Scenario, 'parameters'>, typed: Typed): boolean {
+export function meaningful(
+  { parameter, control }: Shown,
+  scenario: Pick<Scenario, 'parameters'>,
+  typed: Typed,
+): boolean {
   const when = control?.when;
   const protocol = parameter.sets[0]?.protocol;
   const other = when && protocol !== undefined ? parameterOf(scenario, protocol, when) : undefined;

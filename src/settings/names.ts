@@ -4,9 +4,16 @@ import { showSetting } from '../controls/values.ts';
 import { hasText, type Translate } from '../i18n/text.ts';
 import type { Shown } from './groups.ts';
 
-/** The text that names a parameter: that of its setting, which outside groups belongs to one protocol, that of the nodes which it counts, or its own. */
+/**
+ * The text that names a parameter: that of its setting, which outside groups belongs to one protocol, that of the nodes
+ * which it counts, or its own.
+ */
 function keyOf({ parameter, setting }: Shown): string {
-  const { counts, name, sets: [goes] } = parameter;
+  const {
+    counts,
+    name,
+    sets: [goes],
+  } = parameter;
   if (counts) return `count.${counts.protocol}.${name}`;
   if (!goes) return `setting.${name}`;
   return `setting.${setting ?? `${goes.protocol}.${goes.config}`}`;
@@ -25,7 +32,9 @@ export function nameOf(shown: Shown, text: Translate): string {
 /** A value as it is typed, in the words that its setting has for it. */
 export function choiceName(shown: Shown, value: string, text: Translate): string {
   const { parameter } = shown;
-  if (parameter.type === 'boolean' && !parameter.list) return text(value === 'true' ? 'parameters.on' : 'parameters.off');
+  if (parameter.type === 'boolean' && !parameter.list) {
+    return text(value === 'true' ? 'parameters.on' : 'parameters.off');
+  }
   const key = [`${keyOf(shown)}.${value}`, `setting.${parameter.sets[0]?.config}.${value}`].find(hasText);
   return parameter.choices && key !== undefined ? text(key) : value;
 }

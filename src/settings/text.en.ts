@@ -13,9 +13,12 @@ export const texts = {
   'parameters.own': 'As the scenario has it: {value}',
   'parameters.own.all': 'All as the scenario has it',
   'parameters.changed': '{count} changed',
-  'parameters.anew': 'The scenario starts again from the beginning with these settings. Other changes that you made to this run are not carried over.',
-  'parameters.anew.both': 'Both runs start again from the beginning. The settings under comparison apply only to run {run}; all others apply to both.',
-  'parameters.anew.one': 'Both runs start again from the beginning. These settings apply only to run {run}; the seed and the rules apply to both.',
+  'parameters.anew':
+    'The scenario starts again from the beginning with these settings. Other changes that you made to this run are not carried over.',
+  'parameters.anew.both':
+    'Both runs start again from the beginning. The settings under comparison apply only to run {run}; all others apply to both.',
+  'parameters.anew.one':
+    'Both runs start again from the beginning. These settings apply only to run {run}; the seed and the rules apply to both.',
   'parameters.run': 'Run anew',
   'trace.what': 'seconds, or times such as 250ms; a file has one time per line, or the columns time, key, work',
   'trace.file': 'From a file…',

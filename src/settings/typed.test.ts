@@ -13,13 +13,21 @@ describe('what is opened', () => {
   });
 
   test('starts from what was set by hand', () => {
-    expect(requestOf(unequal, '10', { ...typedOf(unequal, { policy: 'maglev' }), weights: '5,1,1,1' }).set).toEqual({ policy: 'maglev', weights: [5, 1, 1, 1] });
+    expect(requestOf(unequal, '10', { ...typedOf(unequal, { policy: 'maglev' }), weights: '5,1,1,1' }).set).toEqual({
+      policy: 'maglev',
+      weights: [5, 1, 1, 1],
+    });
   });
 });
 
 describe('as the scenario has it', () => {
   test('is how it was before anything was set', () => {
-    const changed = { ...unequal, parameters: unequal.parameters.map((parameter) => (parameter.name === 'rate' ? { ...parameter, default: 7 } : parameter)) };
+    const changed = {
+      ...unequal,
+      parameters: unequal.parameters.map((parameter) =>
+        parameter.name === 'rate' ? { ...parameter, default: 7 } : parameter,
+      ),
+    };
     expect(typedOf(changed)['rate']).toBe('7');
     expect(ownOf(changed, unequal, null)['rate']).toBe('140');
   });
@@ -34,12 +42,18 @@ describe('what does not fit', () => {
   const names = new Map([['rate', 'arrival rate']]);
 
   test('is said with the name beside its field', () => {
-    expect(misfitOf(unequal, set('rate', '0'), names)).toEqual({ problem: { key: 'settings.minimum', args: { name: 'arrival rate', found: 0, minimum: 0.001 } }, parameter: 'rate' });
+    expect(misfitOf(unequal, set('rate', '0'), names)).toEqual({
+      problem: { key: 'settings.minimum', args: { name: 'arrival rate', found: 0, minimum: 0.001 } },
+      parameter: 'rate',
+    });
     expect(misfitOf(unequal, typedOf(unequal), names)).toBeNull();
   });
 
   test('is said in the unit in which it is typed', () => {
-    expect(misfitOf(unequal, set('serviceMean', '2h'), names)?.problem.args).toMatchObject({ found: '7,200 s', maximum: '3,600 s' });
+    expect(misfitOf(unequal, set('serviceMean', '2h'), names)?.problem.args).toMatchObject({
+      found: '7,200 s',
+      maximum: '3,600 s',
+    });
   });
 
   test('or is refused by the simulator, which names it', () => {

@@ -13,7 +13,9 @@ export type Refused = { readonly problem: Problem; readonly parameter: string | 
 
 /** The values of a scenario's parameters, others laid over them, as they are typed. */
 export function typedOf({ parameters }: Pick<Scenario, 'parameters'>, over: JsonObject = {}): Typed {
-  return Object.fromEntries(parameters.map((parameter) => [parameter.name, showValue(parameter, over[parameter.name] ?? parameter.default)]));
+  return Object.fromEntries(
+    parameters.map((parameter) => [parameter.name, showValue(parameter, over[parameter.name] ?? parameter.default)]),
+  );
 }
 
 /**
@@ -27,21 +29,29 @@ export function ownOf(scenario: Scenario, original: Scenario, letter: 'A' | 'B' 
 
 /** Whether two texts are the same value: `5,1` is `5, 1`. */
 export function isSame(parameter: Parameter, one: Typed, other: Typed): boolean {
-  const [first, second] = [one, other].map((typed) => JSON.stringify(readValue(parameter, typed[parameter.name] ?? '')));
+  const [first, second] = [one, other].map((typed) =>
+    JSON.stringify(readValue(parameter, typed[parameter.name] ?? '')),
+  );
   return first === second;
 }
 
 /** What is to be opened. */
 export function requestOf(scenario: Scenario, seed: string, typed: Typed): OpenRequest {
   // The rules that are off are told apart: those that were off before may hold again.
-  return { scenario: { ...scenario, bugs: [] }, seed: /^\d+$/.test(seed.trim()) ? Number(seed) : Number.NaN, set: changed(scenario, typed) };
+  return {
+    scenario: { ...scenario, bugs: [] },
+    seed: /^\d+$/.test(seed.trim()) ? Number(seed) : Number.NaN,
+    set: changed(scenario, typed),
+  };
 }
 
 /** What differs from the scenario as it was opened. */
 function changed(scenario: Pick<Scenario, 'parameters'>, typed: Typed): JsonObject {
   const before = typedOf(scenario);
   return Object.fromEntries(
-    scenario.parameters.flatMap((parameter): [string, Json][] => (isSame(parameter, typed, before) ? [] : [[parameter.name, readValue(parameter, typed[parameter.name] ?? '')]])),
+    scenario.parameters.flatMap((parameter): [string, Json][] =>
+      isSame(parameter, typed, before) ? [] : [[parameter.name, readValue(parameter, typed[parameter.name] ?? '')]],
+    ),
   );
 }
 
@@ -49,12 +59,19 @@ function changed(scenario: Pick<Scenario, 'parameters'>, typed: Typed): JsonObje
  * The first value that does not fit, said with the name that stands beside its field.
  * @param names how the parameters are called
  */
-export function misfitOf(scenario: Pick<Scenario, 'parameters'>, typed: Typed, names: ReadonlyMap<string, string>): Refused | null {
+export function misfitOf(
+  scenario: Pick<Scenario, 'parameters'>,
+  typed: Typed,
+  names: ReadonlyMap<string, string>,
+): Refused | null {
   const set = changed(scenario, typed);
   for (const parameter of scenario.parameters) {
     const value = set[parameter.name];
     // A trace is read where the simulation runs.
-    const problem = value === undefined || parameter.type === 'trace' ? null : misfit(parameter, value, names.get(parameter.name) ?? parameter.name);
+    const problem =
+      value === undefined || parameter.type === 'trace'
+        ? null
+        : misfit(parameter, value, names.get(parameter.name) ?? parameter.name);
     if (problem) return { problem, parameter: parameter.name };
   }
   return null;

@@ -5,14 +5,22 @@ import type { Traced } from '../../workers/model/trace.ts';
 
 /** A value as it stands in its field: what is shown can be typed back. */
 export function showValue(parameter: Parameter, value: Json): string {
-  if (Array.isArray(value)) return parameter.type === 'trace' ? showTrace(value as readonly Traced[]) : value.map((item: Json) => showOne(parameter, item)).join(', ');
+  if (Array.isArray(value)) {
+    return parameter.type === 'trace'
+      ? showTrace(value as readonly Traced[])
+      : value.map((item: Json) => showOne(parameter, item)).join(', ');
+  }
   return showOne(parameter, value);
 }
 
 /** Times; a table where it says more of a request. */
 function showTrace(trace: readonly Traced[]): string {
   if (trace.every((request) => typeof request === 'number')) return trace.map(writeDuration).join(', ');
-  const rows = trace.map((request) => (typeof request === 'number' ? [writeDuration(request), '', ''] : [writeDuration(request.time), request.key ?? '', request.work === undefined ? '' : writeDuration(request.work)]));
+  const rows = trace.map((request) =>
+    typeof request === 'number'
+      ? [writeDuration(request), '', '']
+      : [writeDuration(request.time), request.key ?? '', request.work === undefined ? '' : writeDuration(request.work)],
+  );
   return [['time', 'key', 'work'], ...rows].map((row) => row.map(quoted).join(',')).join('\n');
 }
 
@@ -29,7 +37,9 @@ function showOne({ type }: Parameter, value: Json): string {
 /** Reads what was typed; what is no value of the type stays text, and the simulator says what it expected. */
 export function readValue(parameter: Parameter, typed: string): Json {
   if (parameter.list && typed.trim() === '') return [];
-  return parameter.list ? typed.split(',').map((item) => readOne(parameter, item.trim())) : readOne(parameter, typed.trim());
+  return parameter.list
+    ? typed.split(',').map((item) => readOne(parameter, item.trim()))
+    : readOne(parameter, typed.trim());
 }
 
 function readOne({ type }: Parameter, typed: string): Json {

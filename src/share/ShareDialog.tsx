@@ -16,7 +16,13 @@ import './share.css';
 
 type Made =
   | { readonly kind: 'making' }
-  | { readonly kind: 'link'; readonly address: string; readonly copied: boolean; /** Whether it holds all runs on the page. */ readonly all: boolean }
+  | {
+      readonly kind: 'link';
+      readonly address: string;
+      readonly copied: boolean;
+      /** Whether it holds all runs on the page. */
+      readonly all: boolean;
+    }
   /** The run is too long for a link. */
   | { readonly kind: 'too-long' }
   | { readonly kind: 'failed' };
@@ -72,26 +78,59 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
 
   return (
     <Dialog title={text('share.title')} close={close}>
-      {made.kind === 'making' ? <><output>{text('share.making')}</output><div className="sharelink" /></> : null}
-      {made.kind === 'link' ? <Link address={made.address} copied={made.copied} copyAgain={async () => setMade({ ...made, copied: await copy(made.address) })} /> : null}
-      {made.kind === 'too-long' ? <output>{text('share.too-long', { maximum: formatCount(LINK_LENGTH_MAX) })}</output> : null}
-      {made.kind === 'failed' ? <p className="openproblem" role="alert">{text('open.failed')}</p> : null}
+      {made.kind === 'making' ? (
+        <>
+          <output>{text('share.making')}</output>
+          <div className="sharelink" />
+        </>
+      ) : null}
+      {made.kind === 'link' ? (
+        <Link
+          address={made.address}
+          copied={made.copied}
+          copyAgain={async () => setMade({ ...made, copied: await copy(made.address) })}
+        />
+      ) : null}
+      {made.kind === 'too-long' ? (
+        <output>{text('share.too-long', { maximum: formatCount(LINK_LENGTH_MAX) })}</output>
+      ) : null}
+      {made.kind === 'failed' ? (
+        <p className="openproblem" role="alert">
+          {text('open.failed')}
+        </p>
+      ) : null}
       {madeWith !== comment || saving ? <Progress simulator={session.simulator} task="digest" stop={stop} /> : null}
       {stopped ? <p role="alert">{text('share.stopped')}</p> : null}
       <label className="sharecomment">
         {text('share.comment')}
-        <input type="text" autoComplete="off" maxLength={COMMENT_LENGTH_MAX} placeholder={text('share.comment.example')} value={comment} onChange={(event) => write(event.target.value)} />
+        <input
+          type="text"
+          autoComplete="off"
+          maxLength={COMMENT_LENGTH_MAX}
+          placeholder={text('share.comment.example')}
+          value={comment}
+          onChange={(event) => write(event.target.value)}
+        />
       </label>
       {letter ? <p>{text(made.kind === 'link' && !made.all ? 'share.one' : 'share.both', { run: letter })}</p> : null}
-      <p className="muted">{text('share.what')} {text('share.files')}</p>
-      {runs.some((run) => isBeyondRecording(run.session)) ? <p>{text('share.late', { step: formatCount(EVENTS_MAX - 1) })}</p> : null}
+      <p className="muted">
+        {text('share.what')} {text('share.files')}
+      </p>
+      {runs.some((run) => isBeyondRecording(run.session)) ? (
+        <p>{text('share.late', { step: formatCount(EVENTS_MAX - 1) })}</p>
+      ) : null}
       <SaveButtons scenario={() => saveScenario(session)} recording={save} primary={made.kind === 'too-long'} />
     </Dialog>
   );
 }
 
 type Save = () => Promise<Problem | null>;
-type SaveProps = { readonly scenario: Save; readonly recording: Save; /** A file is the only way. */ readonly primary: boolean };
+type SaveProps = {
+  readonly scenario: Save;
+  readonly recording: Save;
+  /** A file is the only way. */
+  readonly primary: boolean;
+};
 
 function SaveButtons({ scenario, recording, primary }: SaveProps): ReactNode {
   const text = useText();
@@ -107,7 +146,11 @@ function SaveButtons({ scenario, recording, primary }: SaveProps): ReactNode {
   return (
     <>
       {saving ? <output>{text('share.saving')}</output> : null}
-      {problem && !saving ? <p className="openproblem" role="alert">{text('share.not-saved')} {text(problem.key, problem.args)}</p> : null}
+      {problem && !saving ? (
+        <p className="openproblem" role="alert">
+          {text('share.not-saved')} {text(problem.key, problem.args)}
+        </p>
+      ) : null}
       <div className="dialogacts">
         <button type="button" className="btn ghost" onClick={() => void run(scenario)}>
           <Icon name="save" />
@@ -159,7 +202,15 @@ function isOwnMachine(hostname: string): boolean {
   return ['localhost', '127.0.0.1', '[::1]'].includes(hostname);
 }
 
-function Link({ address, copied, copyAgain }: { readonly address: string; readonly copied: boolean; readonly copyAgain: () => Promise<void> }): ReactNode {
+function Link({
+  address,
+  copied,
+  copyAgain,
+}: {
+  readonly address: string;
+  readonly copied: boolean;
+  readonly copyAgain: () => Promise<void>;
+}): ReactNode {
   const text = useText();
   const input = useRef<HTMLInputElement>(null);
   const label = useId();
@@ -168,11 +219,22 @@ function Link({ address, copied, copyAgain }: { readonly address: string; readon
     <>
       <output id={label}>{text(copied ? 'share.copied' : 'share.copy-by-hand')}</output>
       <div className="sharelink">
-        <input ref={input} className="mono" readOnly aria-labelledby={label} value={address} onFocus={(event) => event.target.select()} />
+        <input
+          ref={input}
+          className="mono"
+          readOnly
+          aria-labelledby={label}
+          value={address}
+          onFocus={(event) => event.target.select()}
+        />
         <button type="button" className="btn primary" onClick={() => void copyAgain()}>
           {text('share.copy')}
         </button>
-        {'share' in navigator ? <button type="button" className="btn ghost" onClick={() => send(address)}>{text('share.send')}</button> : null}
+        {'share' in navigator ? (
+          <button type="button" className="btn ghost" onClick={() => send(address)}>
+            {text('share.send')}
+          </button>
+        ) : null}
       </div>
       {isOwnMachine(location.hostname) ? <p className="muted">{text('share.own-machine')}</p> : null}
     </>

@@ -13,7 +13,12 @@ export async function saveRecording(runs: readonly RunOnPage[], comment = ''): P
   const [first, second] = runs.map((run) => run.session);
   if (!first) return null;
   const { info, branch } = first.store.getState();
-  const recording = await first.simulator.export(info.run, branch, sharedEvent(first), await besidesOf(first, second, comment));
+  const recording = await first.simulator.export(
+    info.run,
+    branch,
+    sharedEvent(first),
+    await besidesOf(first, second, comment),
+  );
   return saveJson(first, recording, `${recording.scenario.id}.recording.json`);
 }
 
@@ -22,7 +27,12 @@ export async function saveRecording(runs: readonly RunOnPage[], comment = ''): P
  * @returns why nothing was saved; null where it was
  */
 export function saveScenario(session: Session): Promise<Problem | null> {
-  const { info: { scenario }, branches, branch, positions } = session.store.getState();
+  const {
+    info: { scenario },
+    branches,
+    branch,
+    positions,
+  } = session.store.getState();
   const moved = new Map(Object.entries(positions));
   const nodes = scenario.topology.nodes.map((node) => {
     const [x, y] = moved.get(node.id) ?? [];
@@ -30,7 +40,11 @@ export function saveScenario(session: Session): Promise<Problem | null> {
   });
   const interventions = branches.find((info) => info.branch === branch)?.interventions ?? scenario.interventions;
   const $schema = new URL('schema/scenario.schema.json', location.href).href;
-  return saveJson(session, { $schema, ...scenario, topology: { ...scenario.topology, nodes }, interventions }, `${scenario.id}.scenario.json`);
+  return saveJson(
+    session,
+    { $schema, ...scenario, topology: { ...scenario.topology, nodes }, interventions },
+    `${scenario.id}.scenario.json`,
+  );
 }
 
 async function saveJson({ simulator }: Session, document: Json, name: string): Promise<Problem | null> {

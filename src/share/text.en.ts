@@ -2,27 +2,34 @@
 export const texts = {
   'share.title': 'Share this run',
   'share.making': 'Making the link …',
-  'share.stopped': 'You stopped the digest. The whole run is shared without one, so whoever opens it is not told if it plays differently.',
+  'share.stopped':
+    'You stopped the digest. The whole run is shared without one, so whoever opens it is not told if it plays differently.',
   'share.copied': 'The link is on the clipboard.',
   'share.copy-by-hand': 'The browser does not let the page use the clipboard: copy the link from here.',
   'share.copy': 'Copy the link',
   'share.send': 'Send…',
-  'share.own-machine': 'This is a local address: whoever opens it must have started Netsplit on their own machine, on the same port. A file opens in any Netsplit.',
-  'share.too-long': 'This run does not fit into a link of {maximum} characters. Save it as a file instead: it opens the same way.',
-  'share.what': 'The link opens this branch at this step, with all other branches. The run is stored in the link itself, not on a server.',
+  'share.own-machine':
+    'This is a local address: whoever opens it must have started Netsplit on their own machine, on the same port. A file opens in any Netsplit.',
+  'share.too-long':
+    'This run does not fit into a link of {maximum} characters. Save it as a file instead: it opens the same way.',
+  'share.what':
+    'The link opens this branch at this step, with all other branches. The run is stored in the link itself, not on a server.',
   'share.both': 'Both runs are in it, side by side.',
-  'share.one': 'The two runs together are too long for one link. It holds run {run} alone, the one that you used last; a file holds both.',
+  'share.one':
+    'The two runs together are too long for one link. It holds run {run} alone, the one that you used last; a file holds both.',
   'share.comment': 'A sentence for whoever opens it',
   'share.comment.example': 'Press play and watch what happens next.',
   'share.said': 'From whoever shared this run: “{comment}”',
-  'share.files': 'A file holds the same as the link. A saved scenario holds no steps: it starts from the beginning, and can be edited as JSON.',
+  'share.files':
+    'A file holds the same as the link. A saved scenario holds no steps: it starts from the beginning, and can be edited as JSON.',
   'share.save.scenario': 'Save the scenario',
   'share.save': 'Save as a file',
   'share.saving': 'Writing the file …',
   'share.not-saved': 'Nothing was saved, because the file could not be opened again.',
   'share.late': 'A link or a file opens at step {step} at the latest, so this one opens there.',
   'share.unreadable': 'The recording in this link cannot be read, so the original scenario is shown.',
-  'share.changed': 'These protocols have changed since the recording: {protocols}. The run was recomputed from its interventions and may differ.',
+  'share.changed':
+    'These protocols have changed since the recording: {protocols}. The run was recomputed from its interventions and may differ.',
   'share.checks-changed': 'The events are the same as in the recording, but a check has changed since.',
   'share.other': 'The run was computed again from its interventions, and it differs from the recording.',
   'app.task.digest': 'Computing the digest',

@@ -7,7 +7,8 @@ export const texts = {
   'share.copy-by-hand': '浏览器不允许页面使用剪贴板，请在这里手动复制链接。',
   'share.copy': '复制链接',
   'share.send': '发送…',
-  'share.own-machine': '这是本机地址：对方要先在自己的机器上用同一个端口启动 Netsplit 才能打开。文件则在任何 Netsplit 里都能打开。',
+  'share.own-machine':
+    '这是本机地址：对方要先在自己的机器上用同一个端口启动 Netsplit 才能打开。文件则在任何 Netsplit 里都能打开。',
   'share.too-long': '这次运行超出了链接 {maximum} 个字符的上限。请保存为文件，打开后内容相同。',
   'share.what': '打开链接会回到当前分叉的这一步，其他分叉也都保留。运行数据保存在链接里，不会上传到服务器。',
   'share.both': '并排的两次运行都在里面。',

@@ -19,7 +19,11 @@ function tapeOf(...happenings: readonly (readonly ['t' | 'i', number])[]): Tape 
       return { ...common, input: { kind: 'timer', timer: 'tick' } };
     }
     counts.set(time, { ...count, order: count.order + 1 });
-    const intervention: AddressedIntervention = { id: `i${event}`, at: { time, ...count }, do: { kind: 'heal', links: [] } };
+    const intervention: AddressedIntervention = {
+      id: `i${event}`,
+      at: { time, ...count },
+      do: { kind: 'heal', links: [] },
+    };
     return { ...common, input: { kind: 'intervention', intervention, applied: true } };
   });
   return { opening, events };
@@ -28,7 +32,9 @@ function tapeOf(...happenings: readonly (readonly ['t' | 'i', number])[]): Tape 
 const tape = tapeOf(['t', 0], ['t', 0], ['t', 0], ['t', 5], ['i', 5], ['i', 5], ['t', 5], ['t', 9]);
 
 function address(event: number, time: number, reelFirst = 0, length = 100): Promise<unknown> {
-  return addressAt(reelOf(tape, reelFirst, length), { event, time }, (last) => Promise.resolve(reelOf(tape, Math.max(0, last - 1), 2)));
+  return addressAt(reelOf(tape, reelFirst, length), { event, time }, (last) =>
+    Promise.resolve(reelOf(tape, Math.max(0, last - 1), 2)),
+  );
 }
 
 describe('the address of an action', () => {
@@ -64,7 +70,11 @@ describe('the address of an action', () => {
 });
 
 function branch(number: number, parent: number | null, forkEvent: number, ...times: readonly number[]): BranchInfo {
-  const interventions = times.map((time, at): AddressedIntervention => ({ id: `${number}.${at}`, at: { time, done: 0, order: 0 }, do: { kind: 'heal', links: [] } }));
+  const interventions = times.map((time, at): AddressedIntervention => ({
+    id: `${number}.${at}`,
+    at: { time, done: 0, order: 0 },
+    do: { kind: 'heal', links: [] },
+  }));
   return { branch: number, parent, forkEvent, forkTime: forkEvent, edit: null, interventions };
 }
 
@@ -86,7 +96,10 @@ describe('the branch that an action leaves from', () => {
 
   test('keeps what the scenario does itself', () => {
     const root = branch(0, null, 0, 50);
-    const child: BranchInfo = { ...branch(1, 0, 10, 20), interventions: [...branch(1, 0, 10, 20).interventions, ...root.interventions] };
+    const child: BranchInfo = {
+      ...branch(1, 0, 10, 20),
+      interventions: [...branch(1, 0, 10, 20).interventions, ...root.interventions],
+    };
     expect(trunkAt([root, child], 1, at(30))).toBe(1);
     expect(trunkAt([root, child], 1, at(5))).toBe(0);
   });
@@ -104,7 +117,8 @@ describe('where two branches part', () => {
 });
 
 describe('the same moment in another branch', () => {
-  const moment = (from: number, to: number, event: number, time: number) => momentIn(branches, from, to, { event, time });
+  const moment = (from: number, to: number, event: number, time: number) =>
+    momentIn(branches, from, to, { event, time });
 
   test('is the same event where they have it in common, otherwise the same time', () => {
     expect(moment(1, 0, 40, 4)).toEqual({ event: 40, time: 4 });

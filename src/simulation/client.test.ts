@@ -9,13 +9,17 @@ const never = new Promise<never>(() => {});
 
 describe('connect', () => {
   test('passes calls through after the handshake', async () => {
-    const client = connect(() => new FakeWorker({ hello, digest: (run, branch) => Promise.resolve(`${run}/${branch}`) }));
+    const client = connect(
+      () => new FakeWorker({ hello, digest: (run, branch) => Promise.resolve(`${run}/${branch}`) }),
+    );
     await expect(client.simulator.digest('r', 3)).resolves.toBe('r/3');
     client.close();
   });
 
   test('asks nothing more about a run that is closed, so the worker lives on', async () => {
-    const digest = vi.fn<Simulator['digest']>((run) => (run === 'closed' ? Promise.reject(new Error('There is no such run')) : Promise.resolve(run)));
+    const digest = vi.fn<Simulator['digest']>((run) =>
+      run === 'closed' ? Promise.reject(new Error('There is no such run')) : Promise.resolve(run),
+    );
     const client = connect(() => new FakeWorker({ hello, digest, close: () => Promise.resolve() }));
     await client.simulator.close('closed');
     void client.simulator.digest('closed', 0);
@@ -85,7 +89,10 @@ describe('connect', () => {
   });
 
   test('goes on with a new worker behind the same object', async () => {
-    const workers = [new FakeWorker({ hello, digest: () => never }), new FakeWorker({ hello, digest: () => Promise.resolve('again') })];
+    const workers = [
+      new FakeWorker({ hello, digest: () => never }),
+      new FakeWorker({ hello, digest: () => Promise.resolve('again') }),
+    ];
     const started = workers.values();
     const client = connect(() => started.next().value ?? new FakeWorker({ hello }));
     await client.simulator.hello(CONTRACT_VERSION);

@@ -1,7 +1,26 @@
-/** The page's end of the worker. Calls into a dead worker would hang for ever, so every call is raced against its death. */
+/**
+ * The page's end of the worker. Calls into a dead worker would hang for ever, so every call is raced against its death.
+ */
 import type { Scenario } from '../../workers/model/scenario.ts';
 import { releaseProxy, transfer, wrap, type Remote } from 'comlink';
-import { CONTRACT_VERSION, type Alive, type Answer, type BranchInfo, type Counterexample, type Explored, type FileSummary, type HuntOutcome, type PacketList, type Recording, type Reel, type ReelPart, type ReelRequest, type ReelSlot, type RunInfo, type Simulator } from '../../workers/contract.ts';
+import {
+  CONTRACT_VERSION,
+  type Alive,
+  type Answer,
+  type BranchInfo,
+  type Counterexample,
+  type Explored,
+  type FileSummary,
+  type HuntOutcome,
+  type PacketList,
+  type Recording,
+  type Reel,
+  type ReelPart,
+  type ReelRequest,
+  type ReelSlot,
+  type RunInfo,
+  type Simulator,
+} from '../../workers/contract.ts';
 
 /** What a call is answered with when the worker has died. */
 export class WorkerDied extends Error {
@@ -23,7 +42,10 @@ class Connection {
   private readonly worker: Worker;
   private readonly remote: Remote<Simulator>;
   private readonly onDeath: (reason: WorkerDied) => void;
-  /** Whoever waits for an answer. Not a race with one promise of its death: that would keep every answer for as long as it lives. */
+  /**
+   * Whoever waits for an answer. Not a race with one promise of its death: that would keep every answer for as long as
+   * it lives.
+   */
   private readonly waiting = new Set<(reason: WorkerDied) => void>();
   dead: WorkerDied | null = null;
 
@@ -38,7 +60,9 @@ class Connection {
       this.die(new WorkerDied('The worker sent what cannot be read'));
     });
     worker.addEventListener('message', ({ data }: MessageEvent<Partial<Alive> | null>) => {
-      if (data?.lock !== undefined) void navigator.locks.request(data.lock, () => this.die(new WorkerDied('The worker ended')));
+      if (data?.lock !== undefined) {
+        void navigator.locks.request(data.lock, () => this.die(new WorkerDied('The worker ended')));
+      }
     });
   }
 
@@ -62,7 +86,8 @@ class Connection {
         ask(this.remote).then(resolve, reject);
       });
     } catch (error) {
-      const reason = error instanceof WorkerDied ? error : new WorkerDied(error instanceof Error ? error.message : String(error));
+      const reason =
+        error instanceof WorkerDied ? error : new WorkerDied(error instanceof Error ? error.message : String(error));
       this.die(reason);
       throw reason;
     } finally {
@@ -136,10 +161,14 @@ export function connect(start: () => Worker): SimulatorClient {
     return connection.call(question);
   };
 
-  // What follows from a late answer may still ask about a run that has been closed. The worker would throw, and be given up with all other runs.
+  // What follows from a late answer may still ask about a run that has been closed. The worker would throw, and be
+  // given up with all other runs.
   const closed = new Set<string>();
-  const askOf = <Value>(run: string, question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => (closed.has(run) ? new Promise(() => {}) : ask(question));
-  const askToOpen = async (question: (remote: Remote<Simulator>) => Promise<Answer<RunInfo>>): Promise<Answer<RunInfo>> => {
+  const askOf = <Value>(run: string, question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> =>
+    closed.has(run) ? new Promise(() => {}) : ask(question);
+  const askToOpen = async (
+    question: (remote: Remote<Simulator>) => Promise<Answer<RunInfo>>,
+  ): Promise<Answer<RunInfo>> => {
     const answer = await ask(question);
     // A new worker uses the names of the old one again.
     if (answer.ok) closed.delete(answer.value.run);
@@ -162,13 +191,15 @@ export function connect(start: () => Worker): SimulatorClient {
       branch: (run, parent, edit) => askOf<Answer<BranchInfo>>(run, (remote) => remote.branch(run, parent, edit)),
       index: (run, branch) => askOf(run, (remote) => remote.index(run, branch)),
       computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),
-      inspect: (run, branch, event, node, process) => askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
+      inspect: (run, branch, event, node, process) =>
+        askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
       measure: (run, branch, event, where) => askOf(run, (remote) => remote.measure(run, branch, event, where)),
       detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
       why: (run, branch, event, missing) => askOf(run, (remote) => remote.why(run, branch, event, missing)),
       trials: (run, branch, loss, cause) => askOf(run, (remote) => remote.trials(run, branch, loss, cause)),
       operations: (run, branch) => askOf(run, (remote) => remote.operations(run, branch)),
-      packets: (run, branch, filter, first, fields) => askOf<Answer<PacketList>>(run, (remote) => remote.packets(run, branch, filter, first, fields)),
+      packets: (run, branch, filter, first, fields) =>
+        askOf<Answer<PacketList>>(run, (remote) => remote.packets(run, branch, filter, first, fields)),
       packet: (run, branch, packet, event) => askOf(run, (remote) => remote.packet(run, branch, packet, event)),
       simulate: (run) => askOf<Answer<Scenario>>(run, (remote) => remote.simulate(run)),
       capture: (run, branch, form) => askOf(run, (remote) => remote.capture(run, branch, form)),
@@ -181,7 +212,8 @@ export function connect(start: () => Worker): SimulatorClient {
       readRecording: (recording) => ask<Answer<Recording>>((remote) => remote.readRecording(recording)),
       save: (document) => ask<Answer<Uint8Array<ArrayBuffer>>>((remote) => remote.save(document)),
       hunt: (request, seeds) => ask<Answer<readonly HuntOutcome[]>>((remote) => remote.hunt(request, seeds)),
-      counterexample: (request, seed, small) => ask<Answer<Counterexample | null>>((remote) => remote.counterexample(request, seed, small)),
+      counterexample: (request, seed, small) =>
+        ask<Answer<Counterexample | null>>((remote) => remote.counterexample(request, seed, small)),
       explore: (request, states) => ask<Answer<Explored>>((remote) => remote.explore(request, states)),
       exploredWay: () => ask((remote) => remote.exploredWay()),
       close(run) {

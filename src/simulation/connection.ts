@@ -1,4 +1,7 @@
-/** What is cut, and what links still hold together: one answer for islands, cracks, lifelines and the order in which nodes are read. */
+/**
+ * What is cut, and what links still hold together: one answer for islands, cracks, lifelines and the order in which
+ * nodes are read.
+ */
 import type { LinkState } from '../../workers/model/event.ts';
 import type { Cut, Intervention } from '../../workers/model/intervention.ts';
 import type { LinkId, LinkSpec, NodeId } from '../../workers/model/topology.ts';
@@ -75,7 +78,9 @@ export class CutLinks {
   }
 
   private take({ link, from }: Cut): void {
-    for (const side of [0, 1] as const) if (from === undefined || this.ends.get(link)?.[side] === from) this.cut.add(`${link} ${side}`);
+    for (const side of [0, 1] as const) {
+      if (from === undefined || this.ends.get(link)?.[side] === from) this.cut.add(`${link} ${side}`);
+    }
   }
 
   private mend(link: LinkId): void {

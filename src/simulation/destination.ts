@@ -1,4 +1,7 @@
-/** Where the runs on one clock are to go. Some have stops of their own, the others go along; the last picture stays until all reels are there. */
+/**
+ * Where the runs on one clock are to go. Some have stops of their own, the others go along; the last picture stays
+ * until all reels are there.
+ */
 import type { BranchId } from '../../workers/contract.ts';
 import type { Nanoseconds } from '../../workers/model/time.ts';
 import type { Screen } from './screen.ts';
@@ -17,7 +20,9 @@ export class Destination {
   constructor(stops: ReadonlyMap<Screen, Stop>, ask: Ask) {
     this.stops = new Map(stops);
     this.ask = ask;
-    for (const [run, { branch, event, time }] of stops) if (event === null && time !== null) this.locate(run, branch, time, time);
+    for (const [run, { branch, event, time }] of stops) {
+      if (event === null && time !== null) this.locate(run, branch, time, time);
+    }
   }
 
   /** The event on which a run is to stand; undefined where that is not known yet, or it goes along. */
@@ -50,7 +55,13 @@ export class Destination {
       if (event === null) return [];
       // After the last event of all time goes on, and nothing changes.
       const until = run.reels.timeAfter(branch, event) ?? Infinity;
-      return [{ run, branch, playhead: { event, time: Math.min(until, Math.max(run.reels.timeOf(branch, event) ?? 0, time)) } }];
+      return [
+        {
+          run,
+          branch,
+          playhead: { event, time: Math.min(until, Math.max(run.reels.timeOf(branch, event) ?? 0, time)) },
+        },
+      ];
     });
   }
 
@@ -69,7 +80,10 @@ export class Destination {
   /** Sends a run to where it stands when the others have come to their stops at `time`. */
   private goAlong(runs: readonly Screen[], run: Screen, time: Nanoseconds): void {
     const [lead, stop] = [...this.stops].find(([, { event }]) => event !== null) ?? [];
-    const until = lead && stop && stop.event !== null ? passedUntil(runs, run, { lead, branch: stop.branch, event: stop.event, time }) : time;
+    const until =
+      lead && stop && stop.event !== null
+        ? passedUntil(runs, run, { lead, branch: stop.branch, event: stop.event, time })
+        : time;
     this.locate(run, run.store.getState().branch, until, time);
   }
 

@@ -78,20 +78,37 @@ class FlightRecorder {
   }
 
   /** A packet is put on a link by the process that made it, or by a node on its way (then it keeps its process). */
-  private send({ packet, to, bytes, message }: Extract<Effect, { kind: 'send' }>, flight: Flight, event: TapeEvent): void {
+  private send(
+    { packet, to, bytes, message }: Extract<Effect, { kind: 'send' }>,
+    flight: Flight,
+    event: TapeEvent,
+  ): void {
     const process = this.processes.get(packet) ?? event.process ?? '';
     this.depart({ packet, process, to, bytes, message, flight, sent: event.event }, event.event);
   }
 
   /** A packet goes on at other instants, or a copy of one begins. */
-  private flight({ packet, process, to, bytes, message, flight }: Extract<Effect, { kind: 'flight' }>, event: TapeEvent): void {
+  private flight(
+    { packet, process, to, bytes, message, flight }: Extract<Effect, { kind: 'flight' }>,
+    event: TapeEvent,
+  ): void {
     const before = this.end(packet, event.event);
     this.depart({ packet, process, to, bytes, message, flight, sent: before?.sent ?? event.event }, event.event);
   }
 
   private lose(lost: PacketInFlight, event: TapeEvent, link: string, position: number, reason: DropReason): void {
     const { packet, process, message, flight } = lost;
-    this.losses.push({ packet, process, message, link, from: flight.from, position, reason, event: event.event, time: event.time });
+    this.losses.push({
+      packet,
+      process,
+      message,
+      link,
+      from: flight.from,
+      position,
+      reason,
+      event: event.event,
+      time: event.time,
+    });
   }
 }
 
@@ -99,7 +116,9 @@ export function indexFlights(reel: Reel): FlightIndex {
   const recorder = new FlightRecorder();
   const first = reel.opening.event + 1;
   // By age, so that the order of drawing does not change where one reel hands over to the next.
-  for (const packet of [...reel.opening.flights].sort((a, b) => a.sent - b.sent)) recorder.depart(packet, reel.opening.event);
+  for (const packet of [...reel.opening.flights].sort((a, b) => a.sent - b.sent)) {
+    recorder.depart(packet, reel.opening.event);
+  }
   const startsBefore: number[] = [];
   for (const event of reel.events) {
     startsBefore.push(recorder.spans.length);

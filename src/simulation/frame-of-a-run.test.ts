@@ -18,7 +18,10 @@ const actions: readonly Intervention[] = [
   { kind: 'cut', link: first!.id },
   { kind: 'crash', node: router },
   { kind: 'add-node', node: { id: 'new', label: 'NEW' } },
-  { kind: 'add-link', link: { id: 'new-link', ends: ['new', other], directions: [direction, direction], detection: 10 * MILLISECOND } },
+  {
+    kind: 'add-link',
+    link: { id: 'new-link', ends: ['new', other], directions: [direction, direction], detection: 10 * MILLISECOND },
+  },
   { kind: 'restore', link: first!.id },
   { kind: 'restart', node: router },
   { kind: 'set-link', link: second!.id, set: { cost: 1 } },
@@ -29,7 +32,13 @@ const actions: readonly Intervention[] = [
 const START = 100 * MILLISECOND;
 const LENGTH = 3_000;
 
-async function reelFrom(simulator: Simulator, run: string, branch: BranchId, from: number, length: number): Promise<Reel> {
+async function reelFrom(
+  simulator: Simulator,
+  run: string,
+  branch: BranchId,
+  from: number,
+  length: number,
+): Promise<Reel> {
   const reel = await simulator.reel({ run, branch, first: from, length, watch: router }, 'current');
   if (!reel) throw new Error(`There are no events from ${from} on`);
   return reel;
@@ -46,17 +55,27 @@ describe('the picture of a run', () => {
     if (!opened.ok) throw new Error(opened.problem.key);
     run = opened.value.run;
     for (const [at, action] of actions.entries()) {
-      const made = await simulator.branch(run, branch, { kind: 'add', at: { time: START + at * 60 * MILLISECOND, done: 0, order: 0 }, do: action });
+      const made = await simulator.branch(run, branch, {
+        kind: 'add',
+        at: { time: START + at * 60 * MILLISECOND, done: 0, order: 0 },
+        do: action,
+      });
       if (!made.ok) throw new Error(made.problem.key);
       branch = made.value.branch;
     }
     // Packets that are really on their way are dropped, held and doubled, too.
     for (const kind of ['drop', 'delay', 'duplicate'] as const) {
       const reel = await reelFrom(simulator, run, branch, 0, LENGTH);
-      const sends = reel.events.flatMap((event) => event.effects.flatMap((effect) => (effect.kind === 'send' && effect.flight ? [effect] : [])));
+      const sends = reel.events.flatMap((event) =>
+        event.effects.flatMap((effect) => (effect.kind === 'send' && effect.flight ? [effect] : [])),
+      );
       const { packet, flight } = sends[Math.floor(sends.length / 3)]!;
       const at = { time: flight!.transmitEnd + 1_000, done: 0, order: 0 };
-      const made = await simulator.branch(run, branch, { kind: 'add', at, do: kind === 'delay' ? { kind, packet, by: 5 * MILLISECOND } : { kind, packet } });
+      const made = await simulator.branch(run, branch, {
+        kind: 'add',
+        at,
+        do: kind === 'delay' ? { kind, packet, by: 5 * MILLISECOND } : { kind, packet },
+      });
       if (!made.ok) throw new Error(made.problem.key);
       branch = made.value.branch;
     }
@@ -65,7 +84,9 @@ describe('the picture of a run', () => {
   }, 60_000);
 
   test('holds every kind of action, each with an effect', () => {
-    const done = whole.events.flatMap(({ input }) => (input.kind === 'intervention' ? [[input.intervention.do.kind, input.applied]] : []));
+    const done = whole.events.flatMap(({ input }) =>
+      input.kind === 'intervention' ? [[input.intervention.do.kind, input.applied]] : [],
+    );
     expect(new Map(done.map(([kind, applied]) => [String(kind), applied]))).toEqual(
       new Map([...actions.map(({ kind }) => kind), 'drop', 'delay', 'duplicate'].map((kind) => [kind, true])),
     );

@@ -14,7 +14,14 @@ function playheadIn(reel: Reel, event: number, part: number): Playhead {
   return { event: reel.opening.event + at, time: time + Math.floor((next - time) * part) };
 }
 
-const tapes = fc.record({ seed: fc.integer(), first: fc.nat(200), walk: fc.array(fc.record({ event: fc.nat(400), part: fc.double({ min: 0, max: 1, noNaN: true }) }), { minLength: 1, maxLength: 20 }) });
+const tapes = fc.record({
+  seed: fc.integer(),
+  first: fc.nat(200),
+  walk: fc.array(fc.record({ event: fc.nat(400), part: fc.double({ min: 0, max: 1, noNaN: true }) }), {
+    minLength: 1,
+    maxLength: 20,
+  }),
+});
 
 describe('frameAt', () => {
   test('after any walk of the playhead equals a fresh one', () => {
@@ -69,10 +76,13 @@ describe('frameAt', () => {
   test('shows a packet torn for 40 ms of virtual time where it was lost, and no longer', () => {
     const tape = makeTape(5, 400, drawsFrom(3));
     const reel = reelOf(tape, 0, 400);
-    const losses = tape.events.flatMap((event) => event.effects.flatMap((effect) => (effect.kind === 'lost' ? [{ event, effect }] : [])));
+    const losses = tape.events.flatMap((event) =>
+      event.effects.flatMap((effect) => (effect.kind === 'lost' ? [{ event, effect }] : [])),
+    );
     expect(losses.length).toBeGreaterThan(3);
     for (const { event, effect } of losses) {
-      const find = (time: number) => frameAt(reel, { event: event.event, time }).torn.find((torn) => torn.packet === effect.packet);
+      const find = (time: number) =>
+        frameAt(reel, { event: event.event, time }).torn.find((torn) => torn.packet === effect.packet);
       expect(find(event.time)).toMatchObject({ link: effect.link, position: effect.position, age: 0 });
       expect(find(event.time + TORN_FOR - 1)?.age).toBe(TORN_FOR - 1);
       expect(find(event.time + TORN_FOR)).toBeUndefined();

@@ -5,7 +5,9 @@ import { indexFlights, packetsAfter, tornAt, type FlightIndex } from './flights.
 import { indexNetwork, networkAfter, type NetworkIndex } from './network-index.ts';
 import type { Frame, Playhead } from './types.ts';
 
-type Still = Pick<Frame, 'topology' | 'nodes' | 'links' | 'flights' | 'panels' | 'current'> & { readonly event: number };
+type Still = Pick<Frame, 'topology' | 'nodes' | 'links' | 'flights' | 'panels' | 'current'> & {
+  readonly event: number;
+};
 
 type ReelIndex = {
   readonly network: NetworkIndex;
@@ -30,9 +32,14 @@ export function prepare(reel: Reel): void {
   indexOf(reel);
 }
 
-/** The list that was given last time where it holds the same things: whoever compares by identity has nothing to do then. */
+/**
+ * The list that was given last time where it holds the same things: whoever compares by identity has nothing to do
+ * then.
+ */
 function reuse<Item>(previous: readonly Item[] | undefined, next: readonly Item[]): readonly Item[] {
-  return previous !== next && previous?.length === next.length && previous.every((item, at) => item === next[at]) ? previous : next;
+  return previous !== next && previous?.length === next.length && previous.every((item, at) => item === next[at])
+    ? previous
+    : next;
 }
 
 function stillAt(index: ReelIndex, reel: Reel, event: number): Still {

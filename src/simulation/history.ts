@@ -1,4 +1,7 @@
-/** What was done to one run: each action makes a branch, and undoing turns to its parent. It says where to look, and moves no playhead. */
+/**
+ * What was done to one run: each action makes a branch, and undoing turns to its parent. It says where to look, and
+ * moves no playhead.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { BranchEdit, BranchId, BranchInfo, Reel, Simulator } from '../../workers/contract.ts';
 import type { Intervention } from '../../workers/model/intervention.ts';
@@ -22,11 +25,17 @@ function paceOf({ edit, facts }: BranchInfo): Partial<SessionState> {
   return facts && edit?.kind === 'draw' && edit.do.kind === 'run' ? { speed: facts.scenario.opening.speed } : {};
 }
 
-/** What an action changes of the beginning of a run, if anything: the network, or on a sheet the node that has the first part. */
+/**
+ * What an action changes of the beginning of a run, if anything: the network, or on a sheet the node that has the first
+ * part.
+ */
 function drawingOf(action: Intervention, { runs, parameters }: Scenario): Drawing | null {
   if (isDrawn(action)) return action;
   if (!runs || action.kind !== 'configure') return null;
-  const chosen = parameters.filter(({ type }) => type === 'node').flatMap(({ sets }) => sets).find(({ protocol, config }) => protocol === action.process && config in action.set);
+  const chosen = parameters
+    .filter(({ type }) => type === 'node')
+    .flatMap(({ sets }) => sets)
+    .find(({ protocol, config }) => protocol === action.process && config in action.set);
   const first = chosen && action.set[chosen.config];
   return typeof first === 'string' ? { kind: 'run', runs: { ...runs, first }, changes: [] } : null;
 }
@@ -47,8 +56,8 @@ export class RunHistory {
   }
 
   /**
-   * Does something to the run at its playhead. What the network is made of, before anything has happened in it, is what the
-   * run begins with. @returns where to look at it
+   * Does something to the run at its playhead. What the network is made of, before anything has happened in it, is what
+   * the run begins with. @returns where to look at it
    */
   async act(intervention: Intervention): Promise<Stop | null> {
     const { screen, load } = this.options;
@@ -73,7 +82,9 @@ export class RunHistory {
     const info = findBranch(branches, branch);
     if (!info || info.parent === null) return null;
     this.turnTo(info.parent, { undone: [...undone, branch] });
-    return isRenaming(info) ? this.here() : { branch: info.parent, event: info.early ? null : info.forkEvent - 1, time: info.forkTime };
+    return isRenaming(info)
+      ? this.here()
+      : { branch: info.parent, event: info.early ? null : info.forkEvent - 1, time: info.forkTime };
   }
 
   redo(): Stop | null {

@@ -56,5 +56,11 @@ export class IndexWatch {
 
 /** Whether nothing has come to the index: a tape only grows. */
 function sameIndex(before: TapeIndex | null, now: TapeIndex): boolean {
-  return before !== null && before.branch === now.branch && before.events === now.events && before.time === now.time && before.computing === now.computing;
+  return (
+    before !== null &&
+    before.branch === now.branch &&
+    before.events === now.events &&
+    before.time === now.time &&
+    before.computing === now.computing
+  );
 }

@@ -5,8 +5,13 @@ import type { Road } from './travel.ts';
 /** How far each tape has been played: the number of its last event (−1: none). */
 export type Place = readonly number[];
 
-/** Whose event comes next after a place, and when: at one instant the earlier tape's. Null where none is known to come. */
-export function nextAfter(roads: readonly Road[], place: Place): { readonly tape: number; readonly time: Nanoseconds } | null {
+/**
+ * Whose event comes next after a place, and when: at one instant the earlier tape's. Null where none is known to come.
+ */
+export function nextAfter(
+  roads: readonly Road[],
+  place: Place,
+): { readonly tape: number; readonly time: Nanoseconds } | null {
   let next: { tape: number; time: Nanoseconds } | null = null;
   for (const [tape, road] of roads.entries()) {
     const time = road.timeAfter(place[tape] ?? -1);
@@ -48,7 +53,9 @@ export class MergedRoad implements Road {
   }
 
   timeAfter(step: number): Nanoseconds | null {
-    return step < this.passed.length ? (this.times[step + 1] ?? null) : (nextAfter(this.roads, this.place)?.time ?? null);
+    return step < this.passed.length
+      ? (this.times[step + 1] ?? null)
+      : (nextAfter(this.roads, this.place)?.time ?? null);
   }
 
   stopsAt(step: number): boolean {

@@ -20,13 +20,22 @@ export function stepDuration(gap: Nanoseconds): number {
 }
 
 /** A playhead on its way: forward or back, with an instant on the wall at which it began (ms). */
-export type Tween = { readonly from: Playhead; readonly to: Playhead; readonly began: number; readonly duration: number };
+export type Tween = {
+  readonly from: Playhead;
+  readonly to: Playhead;
+  readonly began: number;
+  readonly duration: number;
+};
 
 /**
  * Where the playhead of a tween is. `locate` gives the last event at or before a time; of events at one instant, those
  * outside the tween are not passed.
  */
-export function tweenAt(tween: Tween, now: number, locate: (time: Nanoseconds) => number | null): { readonly playhead: Playhead; readonly done: boolean } {
+export function tweenAt(
+  tween: Tween,
+  now: number,
+  locate: (time: Nanoseconds) => number | null,
+): { readonly playhead: Playhead; readonly done: boolean } {
   const part = (now - tween.began) / tween.duration;
   if (part >= 1) return { playhead: tween.to, done: true };
   const { from, to } = tween;

@@ -1,4 +1,7 @@
-/** Nodes, links and processes through one reel: what each of them is after any event, found by a search instead of an inverse. */
+/**
+ * Nodes, links and processes through one reel: what each of them is after any event, found by a search instead of an
+ * inverse.
+ */
 import type { ProcessPanels, Reel } from '../../workers/contract.ts';
 import { clockOf, isTrue, type Clock } from '../../workers/model/clock.ts';
 import type { Effect, LinkState, TapeEvent } from '../../workers/model/event.ts';
@@ -12,13 +15,21 @@ import type { LinkAt, NodeAt } from './types.ts';
 type Track<Value> = { readonly events: number[]; readonly values: Value[] };
 
 /** The set of nodes and links from an event on. */
-type Epoch = { readonly event: number; readonly nodes: readonly Track<NodeAt>[]; readonly links: readonly Track<LinkAt>[] };
+type Epoch = {
+  readonly event: number;
+  readonly nodes: readonly Track<NodeAt>[];
+  readonly links: readonly Track<LinkAt>[];
+};
 
 /** What all of some tracks hold after an event. */
 type Reading<Value> = (event: number) => readonly Value[];
 
 export type NetworkIndex = {
-  readonly epochs: readonly { readonly event: number; readonly nodes: Reading<NodeAt>; readonly links: Reading<LinkAt> }[];
+  readonly epochs: readonly {
+    readonly event: number;
+    readonly nodes: Reading<NodeAt>;
+    readonly links: Reading<LinkAt>;
+  }[];
   /** One a process of the watched node. */
   readonly panels: readonly Track<ProcessPanels | null>[];
 };
@@ -100,9 +111,15 @@ class NetworkRecorder {
       case 'clock':
         return this.setClock(event, effect.node, effect.clock);
       case 'added-node':
-        return this.addNode(event, withClock({ spec: effect.node, up: true, processes: [] }, clockOf(effect.node.clock, time)));
+        return this.addNode(
+          event,
+          withClock({ spec: effect.node, up: true, processes: [] }, clockOf(effect.node.clock, time)),
+        );
       case 'added-link':
-        return this.addLink(event, { spec: effect.link, state: { cut: [null, null], directions: effect.link.directions } });
+        return this.addLink(event, {
+          spec: effect.link,
+          state: { cut: [null, null], directions: effect.link.directions },
+        });
       case 'removed-node':
         return this.removeNode(effect.node);
       case 'removed-link':
@@ -138,14 +155,19 @@ class NetworkRecorder {
 
 /** Events after which the watched node's processes are gone: it crashed, or was removed. */
 function endsOfWatched({ watch, events }: Reel): readonly number[] {
-  const ends = (effect: Effect): boolean => (effect.kind === 'node' && !effect.up ? effect.node === watch : effect.kind === 'removed-node' && effect.node === watch);
+  const ends = (effect: Effect): boolean =>
+    effect.kind === 'node' && !effect.up
+      ? effect.node === watch
+      : effect.kind === 'removed-node' && effect.node === watch;
   return events.filter(({ effects }) => effects.some(ends)).map(({ event }) => event);
 }
 
 function indexPanels(reel: Reel): Track<ProcessPanels | null>[] {
   const tracks = reel.opening.panels.map((panels) => startTrack<ProcessPanels | null>(reel.opening.event, panels));
   const trackOf = new Map(reel.opening.panels.map(({ process }, at) => [process, tracks[at]!]));
-  const changes = [...reel.panels, ...endsOfWatched(reel).map((event) => ({ event, panels: null }))].sort((a, b) => a.event - b.event);
+  const changes = [...reel.panels, ...endsOfWatched(reel).map((event) => ({ event, panels: null }))].sort(
+    (a, b) => a.event - b.event,
+  );
   for (const { event, panels } of changes) {
     const track = panels && trackOf.get(panels.process);
     if (track) record(track, event, panels);
@@ -165,7 +187,14 @@ export function indexNetwork(reel: Reel): NetworkIndex {
   for (const link of opening.links) recorder.addLink(opening.event, link);
   recorder.closeEpoch(opening.event);
   for (const event of reel.events) recorder.event(event);
-  return { epochs: recorder.epochs.map(({ event, nodes, links }) => ({ event, nodes: readingOf(nodes), links: readingOf(links) })), panels: indexPanels(reel) };
+  return {
+    epochs: recorder.epochs.map(({ event, nodes, links }) => ({
+      event,
+      nodes: readingOf(nodes),
+      links: readingOf(links),
+    })),
+    panels: indexPanels(reel),
+  };
 }
 
 /** Within a reel most of a large network stays as it is: only the rest is searched. */
@@ -192,7 +221,12 @@ function valuesAt<Value>(tracks: readonly Track<Value | null>[], event: number):
 export function networkAfter(
   index: NetworkIndex,
   event: number,
-): { readonly topology: number; readonly nodes: readonly NodeAt[]; readonly links: readonly LinkAt[]; readonly panels: ProcessPanels[] } {
+): {
+  readonly topology: number;
+  readonly nodes: readonly NodeAt[];
+  readonly links: readonly LinkAt[];
+  readonly panels: ProcessPanels[];
+} {
   const topology = lastIndexWhere(index.epochs, (epoch) => epoch.event <= event);
   const epoch = index.epochs[topology];
   return {

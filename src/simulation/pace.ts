@@ -25,7 +25,9 @@ function travel(road: Road, from: Playhead, rest: number, { speed, still, elapse
   if (still) {
     // One step each interval, and nothing moves in between.
     const steps = rest + elapsed / STILL_INTERVAL;
-    return steps < 1 ? { playhead: from, rest: steps, halt: null } : { ...travelEvents(road, from, 1), rest: steps - 1 };
+    return steps < 1
+      ? { playhead: from, rest: steps, halt: null }
+      : { ...travelEvents(road, from, 1), rest: steps - 1 };
   }
   if (speed === 'even') return travelEvents(road, from, rest + elapsed / EVEN_INTERVAL);
   // Virtual time is whole nanoseconds; at 0.001× the fraction of a picture would be lost.

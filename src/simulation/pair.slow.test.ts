@@ -59,7 +59,11 @@ beforeEach(async () => {
     return worker;
   });
   const options = { clock: runningClock(), reducedMotion: () => false };
-  const opened = await createSession(client, { kind: 'scenario', request: { scenario: id, set: { requests: 80 } } }, options);
+  const opened = await createSession(
+    client,
+    { kind: 'scenario', request: { scenario: id, set: { requests: 80 } } },
+    options,
+  );
   if (!opened.ok) throw new Error(opened.problem.key);
   a = opened.value;
   a.player.pause();
@@ -91,14 +95,20 @@ async function digests(run: OpenSession): Promise<readonly (string | null)[]> {
 
 describe('two runs side by side', () => {
   test('are the scenario and the same with other values, at one time', () => {
-    expect([a, b].map((run) => run.store.getState().info.scenario.processes[0]?.config['policy'])).toEqual(['round-robin', 'power-of-two']);
+    expect([a, b].map((run) => run.store.getState().info.scenario.processes[0]?.config['policy'])).toEqual([
+      'round-robin',
+      'power-of-two',
+    ]);
     expect(a.player.playhead.time).toBe(b.player.playhead.time);
   });
 
   test('have the same faults: what is done to the network or the servers is done to both, at the same time', async () => {
     await a.act(crash);
     await idle();
-    expect([a, b].map((run) => run.player.frame()?.nodes.find(({ spec }) => spec.id === 'S1')?.up)).toEqual([false, false]);
+    expect([a, b].map((run) => run.player.frame()?.nodes.find(({ spec }) => spec.id === 'S1')?.up)).toEqual([
+      false,
+      false,
+    ]);
     expect(a.player.playhead.time).toBe(b.player.playhead.time);
     expect(done(a)).toEqual(done(b));
   });
@@ -170,7 +180,10 @@ describe('two runs side by side', () => {
 
   test('drop the same request in both', async () => {
     const asked = (run: OpenSession): readonly string[] =>
-      run.player.frame()?.flights.flatMap(({ message, packet: sent }) => (JSON.stringify(message).includes('"leg":1') ? [sent] : [])) ?? [];
+      run.player
+        .frame()
+        ?.flights.flatMap(({ message, packet: sent }) => (JSON.stringify(message).includes('"leg":1') ? [sent] : [])) ??
+      [];
     const inBoth = (): string | undefined => asked(a).find((packet) => asked(b).includes(packet));
     for (let steps = 0; steps < 60 && inBoth() === undefined; steps++) {
       a.player.step(1);
@@ -179,7 +192,9 @@ describe('two runs side by side', () => {
     const packet = inBoth() ?? '';
     await a.act({ kind: 'drop', packet });
     await idle();
-    for (const run of [a, b]) expect(run.player.frame()?.current?.input).toMatchObject({ kind: 'intervention', applied: true });
+    for (const run of [a, b]) {
+      expect(run.player.frame()?.current?.input).toMatchObject({ kind: 'intervention', applied: true });
+    }
   });
 
   test('look at the same node', () => {
@@ -216,7 +231,11 @@ describe('two runs side by side', () => {
   test('begin with what was done before', async () => {
     pair.end(b);
     const options = { clock: runningClock(), reducedMotion: () => false };
-    const opened = await createSession(client, { kind: 'scenario', request: { scenario: id, set: { requests: 80 } } }, options);
+    const opened = await createSession(
+      client,
+      { kind: 'scenario', request: { scenario: id, set: { requests: 80 } } },
+      options,
+    );
     if (!opened.ok) throw new Error(opened.problem.key);
     a = opened.value;
     a.player.pause();
@@ -242,9 +261,21 @@ describe('two runs side by side', () => {
 test('a node that is drawn in mid-run joins a cluster: both runs begin again, each with its own protocol', async () => {
   a.close();
   await bringViews();
-  const topology = { nodes: [{ id: 'n1', label: 'n1' }, { id: 'n2', label: 'n2' }], links: [link('n1', 'n2', { latency: MILLISECOND })] };
-  const scenario = JSON.parse(JSON.stringify(sheetOf('sheet-two', { en: 'Two', zh: '两个' }, topology, { what: 'link-state' })));
-  const opened = await createSession(client, { kind: 'scenario', request: { scenario } }, { clock: runningClock(), reducedMotion: () => false });
+  const topology = {
+    nodes: [
+      { id: 'n1', label: 'n1' },
+      { id: 'n2', label: 'n2' },
+    ],
+    links: [link('n1', 'n2', { latency: MILLISECOND })],
+  };
+  const scenario = JSON.parse(
+    JSON.stringify(sheetOf('sheet-two', { en: 'Two', zh: '两个' }, topology, { what: 'link-state' })),
+  );
+  const opened = await createSession(
+    client,
+    { kind: 'scenario', request: { scenario } },
+    { clock: runningClock(), reducedMotion: () => false },
+  );
   if (!opened.ok) throw new Error(opened.problem.key);
   a = opened.value;
   const made = await createPair(a, { runs: { what: 'raft' } }, { isAlone });
@@ -254,6 +285,9 @@ test('a node that is drawn in mid-run joins a cluster: both runs begin again, ea
   await a.act({ kind: 'add-node', node: { id: 'n3', label: 'n3' } });
   await idle();
   const sheets = [a, b].map((run) => run.store.getState().info.scenario);
-  expect(sheets.map(({ runs, topology: { nodes } }) => [runs?.what, nodes.length])).toEqual([['link-state', 3], ['raft', 3]]);
+  expect(sheets.map(({ runs, topology: { nodes } }) => [runs?.what, nodes.length])).toEqual([
+    ['link-state', 3],
+    ['raft', 3],
+  ]);
   expect(a.player.playhead.time).toBe(b.player.playhead.time);
 });

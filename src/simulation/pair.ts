@@ -26,14 +26,23 @@ type Turned = readonly [run: OpenSession, stop: Stop | null];
  * Opens a second run of a session's scenario beside it, with other values of its parameters, and does to it what was
  * done to the first. It goes to where the first one stands.
  */
-export async function createPair(session: OpenSession, other: Pick<OpenRequest, 'set' | 'runs'>, options: PairOptions): Promise<Answer<Pair>> {
+export async function createPair(
+  session: OpenSession,
+  other: Pick<OpenRequest, 'set' | 'runs'>,
+  options: PairOptions,
+): Promise<Answer<Pair>> {
   const { scenario, branches } = session.store.getState().info;
   const { beside: _, ...opening } = scenario.opening;
   // A recording may have more in its first branch than its scenario does itself.
   const own = new Set(scenario.interventions.map(({ id }) => id));
-  const interventions = branches[0]?.interventions.filter(({ id, do: action }) => own.has(id) || !options.isAlone(action, scenario)) ?? [];
+  const interventions =
+    branches[0]?.interventions.filter(({ id, do: action }) => own.has(id) || !options.isAlone(action, scenario)) ?? [];
   const request: OpenRequest = { scenario: { ...scenario, opening, interventions }, ...other };
-  const answer = await createSession(session.client, { kind: 'scenario', request }, { ...session.options, waits: true });
+  const answer = await createSession(
+    session.client,
+    { kind: 'scenario', request },
+    { ...session.options, waits: true },
+  );
   if (!answer.ok) return answer;
   const pair = new Pair(session, answer.value, options);
   await pair.begin();
@@ -41,14 +50,21 @@ export async function createPair(session: OpenSession, other: Pick<OpenRequest, 
 }
 
 /** Opens the run that was recorded with the one of a session: both are as they were. */
-export async function createPairFrom(session: OpenSession, source: Source, options: PairOptions): Promise<Answer<Pair>> {
+export async function createPairFrom(
+  session: OpenSession,
+  source: Source,
+  options: PairOptions,
+): Promise<Answer<Pair>> {
   const { scenario } = session.store.getState().info;
   const answer = await createSession(session.client, source, { ...session.options, waits: true });
   if (!answer.ok) return answer;
   const second = answer.value;
   const { info, problem } = second.store.getState();
   // Two runs of different networks could not be compared: nobody shares such, but a link may hold anything.
-  if (problem?.key === 'share.unreadable' || JSON.stringify(info.scenario.topology) !== JSON.stringify(scenario.topology)) {
+  if (
+    problem?.key === 'share.unreadable' ||
+    JSON.stringify(info.scenario.topology) !== JSON.stringify(scenario.topology)
+  ) {
     second.close();
     return { ok: false, problem: problem ?? { key: 'share.unreadable', args: {} } };
   }
@@ -75,7 +91,10 @@ export class Pair implements Together {
     this.made = new Map(this.runs.map((run) => [run, new Map()]));
   }
 
-  /** Does to the second run what was done to the first before, as far as it concerns both, and puts the two on one clock. */
+  /**
+   * Does to the second run what was done to the first before, as far as it concerns both, and puts the two on one
+   * clock.
+   */
   async begin(): Promise<void> {
     const [first, second] = this.runs;
     const { branches, branch } = first.store.getState();
@@ -187,13 +206,20 @@ export class Pair implements Together {
     this.go(turned.map((each) => (each[1] ? each : this.follow(lead))));
   }
 
-  /** Shows both runs where they turned to. One that did not turn stays where it stands, if that is the time of the others. */
+  /**
+   * Shows both runs where they turned to. One that did not turn stays where it stands, if that is the time of the
+   * others.
+   */
   private go(turned: readonly Turned[]): void {
     const stops = new Map<Screen, Stop>();
     for (const [run, stop] of turned) if (stop) stops.set(run.player.screen, stop);
     const [first] = stops.values();
     if (!first) return;
-    for (const { player: { screen } } of this.runs) if (!stops.has(screen) && screen.playhead.time === first.time) stops.set(screen, standing(screen));
+    for (const {
+      player: { screen },
+    } of this.runs) {
+      if (!stops.has(screen) && screen.playhead.time === first.time) stops.set(screen, standing(screen));
+    }
     this.runs[0].player.playback.goTo(stops);
   }
 
@@ -249,7 +275,9 @@ export class Pair implements Together {
     const made = branches.find(({ edit }) => edit?.kind === 'add' && edit.id === id);
     const number = made && this.numberOf(run, made.branch);
     const other = this.other(run);
-    const twin = other.store.getState().branches.find((each) => number !== undefined && this.numberOf(other, each.branch) === number);
+    const twin = other.store
+      .getState()
+      .branches.find((each) => number !== undefined && this.numberOf(other, each.branch) === number);
     return twin?.edit?.kind === 'add' ? (twin.edit.id ?? null) : null;
   }
 
@@ -266,7 +294,9 @@ export class Pair implements Together {
     this.sharing = false;
     // Where playing stops at what is wrong, that is what one wants to read about.
     const { event } = run.player.playhead;
-    if (before.playing && !now.playing && now.index?.violations.some((violation) => violation.event === event)) this.focus(run);
+    if (before.playing && !now.playing && now.index?.violations.some((violation) => violation.event === event)) {
+      this.focus(run);
+    }
   }
 
   private twinSelection(run: OpenSession, selection: Selection | null): Selection | null {
@@ -286,6 +316,7 @@ function twinPacket(packet: PacketId, here: Frame | null, there: Frame | null): 
   const flight = here?.flights.find((each) => each.packet === packet);
   if (!flight) return null;
   const message = JSON.stringify(flight.message);
-  const twins = there?.flights.filter((each) => each.process === flight.process && JSON.stringify(each.message) === message) ?? [];
+  const twins =
+    there?.flights.filter((each) => each.process === flight.process && JSON.stringify(each.message) === message) ?? [];
   return (twins.find((each) => each.packet === packet) ?? twins[0])?.packet ?? null;
 }

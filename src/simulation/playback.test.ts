@@ -19,15 +19,41 @@ const info: RunInfo = { run: 'run', scenario: ringScenario(3), branches: [], beh
 function track(tape: Tape, clock: FakeClock, reducedMotion: boolean): Track {
   const fake = new FakeReels(new Map([[0, tape]]));
   const store = createStore<SessionState>(() => ({
-    info, branches: [], branch: 0, index: null, playing: false, speed: 1, selection: null, positions: {}, hover: null, tool: 'select', drawer: 'closed', idle: false, problem: null, stoppedAt: null,
+    info,
+    branches: [],
+    branch: 0,
+    index: null,
+    playing: false,
+    speed: 1,
+    selection: null,
+    positions: {},
+    hover: null,
+    tool: 'select',
+    drawer: 'closed',
+    idle: false,
+    problem: null,
+    stoppedAt: null,
   }));
-  const reels = new Reels({ run: 'run', ask: fake.ask, length: 50, keep: 6, changed: () => player.playback.reelsChanged() });
-  const locate = (_branch: number, time: number): Promise<number> => Promise.resolve(tape.events.filter((event) => event.time <= time).length - 1);
+  const reels = new Reels({
+    run: 'run',
+    ask: fake.ask,
+    length: 50,
+    keep: 6,
+    changed: () => player.playback.reelsChanged(),
+  });
+  const locate = (_branch: number, time: number): Promise<number> =>
+    Promise.resolve(tape.events.filter((event) => event.time <= time).length - 1);
   const player = new TapePlayer({ clock, store, reels, locate, reducedMotion: () => reducedMotion });
   return { player, fake, tape };
 }
 
-type Bench = { readonly clock: FakeClock; readonly a: Track; readonly b: Track; readonly heads: () => readonly [Playhead, Playhead]; readonly load: () => Promise<void> };
+type Bench = {
+  readonly clock: FakeClock;
+  readonly a: Track;
+  readonly b: Track;
+  readonly heads: () => readonly [Playhead, Playhead];
+  readonly load: () => Promise<void>;
+};
 
 async function opened(seedA: number, seedB: number, reducedMotion = true): Promise<Bench> {
   const clock = new FakeClock();
@@ -56,7 +82,9 @@ function merged(a: Tape, b: Tape): readonly (readonly [time: number, run: number
   return all.toSorted((x, y) => x[0] - y[0] || x[1] - y[1] || x[2] - y[2]);
 }
 
-/** The last event of a tape that comes before the event after `event` of the other one, and not later than that itself. */
+/**
+ * The last event of a tape that comes before the event after `event` of the other one, and not later than that itself.
+ */
 function passed(tape: Tape, other: Tape, event: number, lead: 0 | 1): number {
   const { time } = other.events[event]!;
   const more = other.events[event + 1]?.time === time;
@@ -79,34 +107,40 @@ describe('two runs on one clock', () => {
     expect(road.timeOf(241)).toBeNull();
   });
 
-  test.each(seeds)('step by the events of the one that is stepped, and back is forward reversed (tapes %i, %i)', async (seedA, seedB) => {
-    const { a, b, heads, load } = await opened(seedA, seedB);
-    for (const lead of [0, 1] as const) {
-      const { player, tape } = [a, b][lead]!;
-      player.seekEvent(-1);
-      await load();
-      const forward = [heads()];
-      for (const { event, time } of tape.events) {
-        player.step(1);
+  test.each(seeds)(
+    'step by the events of the one that is stepped, and back is forward reversed (tapes %i, %i)',
+    async (seedA, seedB) => {
+      const { a, b, heads, load } = await opened(seedA, seedB);
+      for (const lead of [0, 1] as const) {
+        const { player, tape } = [a, b][lead]!;
+        player.seekEvent(-1);
         await load();
-        expect(heads()[lead]).toEqual({ event, time });
-        expect(heads()[1 - lead]).toEqual({ event: passed([a, b][1 - lead]!.tape, tape, event, lead), time });
-        forward.push(heads());
+        const forward = [heads()];
+        for (const { event, time } of tape.events) {
+          player.step(1);
+          await load();
+          expect(heads()[lead]).toEqual({ event, time });
+          expect(heads()[1 - lead]).toEqual({ event: passed([a, b][1 - lead]!.tape, tape, event, lead), time });
+          forward.push(heads());
+        }
+        const back = [heads()];
+        for (let count = 0; count < tape.events.length; count++) {
+          player.step(-1);
+          await load();
+          back.push(heads());
+        }
+        expect(back).toEqual(forward.toReversed());
       }
-      const back = [heads()];
-      for (let count = 0; count < tape.events.length; count++) {
-        player.step(-1);
-        await load();
-        back.push(heads());
-      }
-      expect(back).toEqual(forward.toReversed());
-    }
-  });
+    },
+  );
 
   test('stay where nothing comes any more, and where nothing was before', async () => {
     const { a, b, heads, load } = await opened(1, 2);
     a.player.step(-1);
-    expect(heads()).toEqual([{ event: -1, time: 0 }, { event: -1, time: 0 }]);
+    expect(heads()).toEqual([
+      { event: -1, time: 0 },
+      { event: -1, time: 0 },
+    ]);
     a.player.seekTime(1e15);
     await load();
     const end = heads();
@@ -130,7 +164,10 @@ describe('two runs on one clock', () => {
     }
     b.player.seekEvent(-1);
     await load();
-    expect(heads()).toEqual([{ event: -1, time: 0 }, { event: -1, time: 0 }]);
+    expect(heads()).toEqual([
+      { event: -1, time: 0 },
+      { event: -1, time: 0 },
+    ]);
   });
 
   test('show the last event of each at a time', async () => {
@@ -139,7 +176,10 @@ describe('two runs on one clock', () => {
     b.player.seekTime(time);
     await load();
     const last = (tape: Tape): number => tape.events.filter((event) => event.time <= time).length - 1;
-    expect(heads()).toEqual([{ event: last(a.tape), time }, { event: last(b.tape), time }]);
+    expect(heads()).toEqual([
+      { event: last(a.tape), time },
+      { event: last(b.tape), time },
+    ]);
   });
 
   test('wait for each other’s reels: while one is not there, none moves', async () => {
@@ -191,8 +231,24 @@ describe('two runs on one clock', () => {
   test('stop both on a violation in either', async () => {
     const { clock, a, b, heads } = await opened(7, 8, false);
     const event = 30;
-    const index = { branch: 0, events: 0, time: 0, computing: false, ended: false, bucket: 1, sent: [], dropped: [], eventsBefore: [], marks: [], moments: [], invariants: [], problem: null };
-    b.player.screen.store.setState({ index: { ...index, violations: [{ invariant: 'safe', event, time: b.tape.events[event]!.time, args: {} }] } });
+    const index = {
+      branch: 0,
+      events: 0,
+      time: 0,
+      computing: false,
+      ended: false,
+      bucket: 1,
+      sent: [],
+      dropped: [],
+      eventsBefore: [],
+      marks: [],
+      moments: [],
+      invariants: [],
+      problem: null,
+    };
+    b.player.screen.store.setState({
+      index: { ...index, violations: [{ invariant: 'safe', event, time: b.tape.events[event]!.time, args: {} }] },
+    });
     a.player.play();
     clock.run(3_000);
     expect(heads()[1].event).toBe(event);

@@ -22,12 +22,17 @@ export type AnimationClock = {
 export type PlaybackOptions = { readonly clock: AnimationClock; readonly reducedMotion: () => boolean };
 
 /** Playheads on their way from one place to another, both with the same times. */
-type Glide = { readonly from: readonly Playhead[]; readonly to: readonly Playhead[]; readonly began: number; readonly duration: number };
+type Glide = {
+  readonly from: readonly Playhead[];
+  readonly to: readonly Playhead[];
+  readonly began: number;
+  readonly duration: number;
+};
 
 /**
- * All its playheads stand at the same time, and pass events in the order of (time, run). Where one run stands on an event
- * of its own, the others have passed what comes at that time before its next event. What was done by hand at one instant
- * in several runs is shown done in all of them.
+ * All its playheads stand at the same time, and pass events in the order of (time, run). Where one run stands on an
+ * event of its own, the others have passed what comes at that time before its next event. What was done by hand at one
+ * instant in several runs is shown done in all of them.
  */
 export class Playback {
   readonly turns = new Turns(() => this.arrived());
@@ -112,7 +117,8 @@ export class Playback {
   passTo(run: Screen, { event, time }: Playhead, duration: number): void {
     this.beginStep(1);
     const { branch } = run;
-    const place = branch === null || this.target || event < run.playhead.event ? null : placeWith(this.runs, run, branch, event);
+    const place =
+      branch === null || this.target || event < run.playhead.event ? null : placeWith(this.runs, run, branch, event);
     if (place) this.moveTo(place, time, duration);
     else this.goTo(new Map([[run, { branch: run.store.getState().branch, event, time }]]));
   }
@@ -125,8 +131,15 @@ export class Playback {
   seekMark(direction: 1 | -1): void {
     const [first] = this.runs;
     const nearest = nearestMarks(this.runs, direction, (run) => this.target?.eventOf(run) ?? run.playhead.event);
-    if (nearest.length > 0) this.goTo(new Map(nearest.map(({ run, mark }) => [run, { branch: run.store.getState().branch, event: mark.event, time: null }])));
-    else if (direction === -1 && first) this.goTo(new Map([[first, { branch: first.store.getState().branch, event: -1, time: null }]]));
+    if (nearest.length > 0) {
+      this.goTo(
+        new Map(
+          nearest.map(({ run, mark }) => [run, { branch: run.store.getState().branch, event: mark.event, time: null }]),
+        ),
+      );
+    } else if (direction === -1 && first) {
+      this.goTo(new Map([[first, { branch: first.store.getState().branch, event: -1, time: null }]]));
+    }
   }
 
   /** Goes where the stops say; without a tween, and at once where all of it is loaded. */
@@ -182,7 +195,9 @@ export class Playback {
   }
 
   private tellArrived(): void {
-    if (this.target === null && this.runs.every((run) => run.branch !== null)) for (const tell of this.arrivals.splice(0)) tell();
+    if (this.target === null && this.runs.every((run) => run.branch !== null)) {
+      for (const tell of this.arrivals.splice(0)) tell();
+    }
   }
 
   /** A reel of one of the runs has come, or is known not to exist. */
@@ -229,7 +244,11 @@ export class Playback {
   }
 
   private stepTowards(place: Place, atOnce: boolean): void {
-    const time = timeOfPlace(this.runs.map((run) => run.road()), place) ?? 0;
+    const time =
+      timeOfPlace(
+        this.runs.map((run) => run.road()),
+        place,
+      ) ?? 0;
     this.moveTo(place, time, atOnce ? 0 : stepDuration(Math.abs(time - (this.runs[0]?.playhead.time ?? time))));
   }
 
@@ -273,7 +292,9 @@ export class Playback {
   private moveGlide({ from, to, began, duration }: Glide, now: number): void {
     const playheads = this.runs.map((run, at) => {
       const here = run.playhead;
-      return tweenAt({ from: from[at] ?? here, to: to[at] ?? here, began, duration }, now, (time) => run.reels.locate(run.branch ?? 0, time));
+      return tweenAt({ from: from[at] ?? here, to: to[at] ?? here, began, duration }, now, (time) =>
+        run.reels.locate(run.branch ?? 0, time),
+      );
     });
     if (playheads.every(({ done }) => done)) this.glide = null;
     this.showAll(playheads.map(({ playhead }) => playhead));

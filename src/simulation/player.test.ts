@@ -74,8 +74,15 @@ function bench(tape: Tape, reducedMotion = false): Bench {
     problem: null,
     stoppedAt: null,
   }));
-  const reels = new Reels({ run: 'run', ask: fake.ask, length: 100, keep: 6, changed: () => player.playback.reelsChanged() });
-  const locate = (_branch: number, time: number): Promise<number> => Promise.resolve(tape.events.filter((event) => event.time <= time).length - 1);
+  const reels = new Reels({
+    run: 'run',
+    ask: fake.ask,
+    length: 100,
+    keep: 6,
+    changed: () => player.playback.reelsChanged(),
+  });
+  const locate = (_branch: number, time: number): Promise<number> =>
+    Promise.resolve(tape.events.filter((event) => event.time <= time).length - 1);
   const player: TapePlayer = new TapePlayer({ clock, store, reels, locate, reducedMotion: () => reducedMotion });
   const drawn: Frame[] = [];
   player.onFrame((frame) => drawn.push(frame));
@@ -93,7 +100,9 @@ async function opened(tape: Tape, event: number, reducedMotion = false): Promise
 const tape = makeTape(4, 350, drawsFrom(5));
 const timeOf = (event: number): number => tape.events[event]?.time ?? 0;
 /** Events with some time before and after them, so that something moves. */
-const spaced = tape.events.filter((event) => event.event > 5 && timeOf(event.event) > timeOf(event.event - 1) && timeOf(event.event + 1) > event.time);
+const spaced = tape.events.filter(
+  (event) => event.event > 5 && timeOf(event.event) > timeOf(event.event - 1) && timeOf(event.event + 1) > event.time,
+);
 const somewhere = spaced[10]?.event ?? 0;
 
 describe('stepping', () => {
@@ -211,7 +220,9 @@ describe('seeking', () => {
   });
 
   test('after any walk the picture is that of a fresh reel', async () => {
-    const walk = fc.array(fc.oneof(fc.constantFrom('forward', 'back', 'wait'), fc.integer({ min: -1, max: 349 })), { maxLength: 30 });
+    const walk = fc.array(fc.oneof(fc.constantFrom('forward', 'back', 'wait'), fc.integer({ min: -1, max: 349 })), {
+      maxLength: 30,
+    });
     await fc.assert(
       fc.asyncProperty(walk, async (moves) => {
         const { clock, fake, player } = await opened(tape, 0);
@@ -249,7 +260,13 @@ describe('playing', () => {
 
   test('stops on the first violation', async () => {
     const { clock, player, set, state } = await opened(tape, 0);
-    set({ speed: 1, index: { ...emptyIndex, violations: [{ invariant: 'safe', event: somewhere, time: timeOf(somewhere), args: {} }] } });
+    set({
+      speed: 1,
+      index: {
+        ...emptyIndex,
+        violations: [{ invariant: 'safe', event: somewhere, time: timeOf(somewhere), args: {} }],
+      },
+    });
     player.play();
     clock.run(2_000);
     expect(player.playhead.event).toBe(somewhere);

@@ -76,7 +76,10 @@ export class TapePlayer implements Player {
     this.shared.seekMark(direction);
   }
 
-  /** Goes to an event, or to the last one at or before a time, of a branch; without a tween, and at once where it is loaded. */
+  /**
+   * Goes to an event, or to the last one at or before a time, of a branch; without a tween, and at once where it is
+   * loaded.
+   */
   goTo(branch: BranchId, event: number | null, time: Nanoseconds | null): void {
     this.shared.goTo(new Map([[this.screen, { branch, event, time }]]));
   }

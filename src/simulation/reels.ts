@@ -1,4 +1,6 @@
-/** The few reels that the page holds: the one under the playhead, and what lies ahead of it in the direction of travel. */
+/**
+ * The few reels that the page holds: the one under the playhead, and what lies ahead of it in the direction of travel.
+ */
 import type { BranchId, Reel, ReelRequest, RunId, Simulator } from '../../workers/contract.ts';
 import type { Nanoseconds } from '../../workers/model/time.ts';
 import type { NodeId } from '../../workers/model/topology.ts';
@@ -6,7 +8,6 @@ import { eventAt, prepare } from './frame.ts';
 import { lastIndexWhere } from './search.ts';
 
 type Slot = 'current' | 'ahead';
-
 
 export type ReelsOptions = {
   readonly run: RunId;
@@ -50,7 +51,9 @@ export class Reels {
     this.asked.ahead = null;
   }
 
-  /** Waits no longer for the reel under the playhead: the worker's answer, null, does not mean that the tape ends there. */
+  /**
+   * Waits no longer for the reel under the playhead: the worker's answer, null, does not mean that the tape ends there.
+   */
   giveUp(): void {
     this.asked.current = null;
     for (const { resolve } of this.waiting.splice(0)) resolve();
@@ -93,8 +96,15 @@ export class Reels {
     return reel && (eventAt(reel, event + 1)?.time ?? reel.nextTime);
   }
 
-  /** The next event of a node from `from` on (not that one itself), or else the first that is not there to be looked at. */
-  findOf(branch: BranchId, node: NodeId, from: number, direction: 1 | -1): { readonly event: number; readonly found: boolean } {
+  /**
+   * The next event of a node from `from` on (not that one itself), or else the first that is not there to be looked at.
+   */
+  findOf(
+    branch: BranchId,
+    node: NodeId,
+    from: number,
+    direction: 1 | -1,
+  ): { readonly event: number; readonly found: boolean } {
     for (let event = from + direction; ; event += direction) {
       const reel = event < 0 ? null : this.get(branch, event);
       if (!reel) return { event, found: false };
@@ -122,7 +132,9 @@ export class Reels {
       return false;
     }
     const ahead = number + direction;
-    if (ahead >= 0 && !this.isBeyondEnd(branch, ahead * this.options.length) && !this.fresh(branch, ahead)) this.request('ahead', branch, ahead);
+    if (ahead >= 0 && !this.isBeyondEnd(branch, ahead * this.options.length) && !this.fresh(branch, ahead)) {
+      this.request('ahead', branch, ahead);
+    }
     return true;
   }
 
@@ -180,11 +192,15 @@ export class Reels {
       this.loaded.delete(key);
       this.loaded.set(key, reel);
       // A short reel is the last one.
-      if (reel.nextTime === null || reel.events.length < request.length) this.ends.set(reel.branch, lastEvent(reel) + 1);
+      if (reel.nextTime === null || reel.events.length < request.length) {
+        this.ends.set(reel.branch, lastEvent(reel) + 1);
+      }
     } else {
       this.ends.set(request.branch, Math.min(request.first, this.ends.get(request.branch) ?? Infinity));
     }
-    for (const key of [...this.loaded.keys()].slice(0, Math.max(0, this.loaded.size - this.options.keep))) this.loaded.delete(key);
+    for (const key of [...this.loaded.keys()].slice(0, Math.max(0, this.loaded.size - this.options.keep))) {
+      this.loaded.delete(key);
+    }
     for (const { resolve } of this.waiting.splice(0)) resolve();
     this.options.changed();
   }

@@ -71,16 +71,21 @@ export class Screen {
 
   /** Whether what was asked for is there, and, where nothing moves by itself, has been drawn. */
   isSettled(moving: boolean): boolean {
-    // Whoever waits for the end of a step or a seek waits until it is seen; while playing there is always a next picture.
+    // Whoever waits for the end of a step or a seek waits until it is seen; while playing there is always a next
+    // picture.
     return this.shown !== null && this.fresh && (moving || (this.picture !== null && this.picture === this.drawn));
   }
 
-  /** Shows the picture at a playhead, if its reel is there, and has what follows fetched. @returns whether it is another picture */
+  /**
+   * Shows the picture at a playhead, if its reel is there, and has what follows fetched.
+   * @returns whether it is another picture
+   */
   show(branch: BranchId, playhead: Playhead, direction: 1 | -1): boolean {
     const reel = this.reels.get(branch, playhead.event);
     if (!reel) return false;
     const before = this.shown;
-    const same = before?.reel === reel && before.playhead.event === playhead.event && before.playhead.time === playhead.time;
+    const same =
+      before?.reel === reel && before.playhead.event === playhead.event && before.playhead.time === playhead.time;
     if (!same) {
       this.shown = { branch, playhead, reel };
       this.picture = null;
@@ -100,12 +105,19 @@ export class Screen {
   /** What is loaded of the tape under the playhead. */
   road(branch = this.branch ?? 0): Road {
     const { reels } = this;
-    return { timeOf: (event) => reels.timeOf(branch, event), timeAfter: (event) => reels.timeAfter(branch, event), stopsAt: (event) => this.stopsAt(event) };
+    return {
+      timeOf: (event) => reels.timeOf(branch, event),
+      timeAfter: (event) => reels.timeAfter(branch, event),
+      stopsAt: (event) => this.stopsAt(event),
+    };
   }
 
   /** Playing stops on the first violation of each invariant. */
   private stopsAt(event: number): boolean {
     const violations = this.store.getState().index?.violations ?? [];
-    return violations.some((violation, at) => violation.event === event && violations.findIndex((other) => other.invariant === violation.invariant) === at);
+    return violations.some(
+      (violation, at) =>
+        violation.event === event && violations.findIndex((other) => other.invariant === violation.invariant) === at,
+    );
   }
 }

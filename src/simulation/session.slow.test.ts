@@ -32,7 +32,11 @@ const open: Session[] = [];
 async function sessionAt(event: number): Promise<{ session: Session; workers: readonly FakeWorker[] }> {
   const { client, workers } = localClient();
   const clock = runningClock();
-  const answer = await createSession(client, { kind: 'scenario', request: { scenario: scenario.id } }, { clock, reducedMotion: () => false });
+  const answer = await createSession(
+    client,
+    { kind: 'scenario', request: { scenario: scenario.id } },
+    { clock, reducedMotion: () => false },
+  );
   if (!answer.ok) throw new Error(answer.problem.key);
   const session = answer.value;
   open.push(session);
@@ -74,7 +78,11 @@ test('a reel is read for whoever draws more than the playhead needs, and the pla
 
 describe('a session', () => {
   test('opens at the scenario’s opening, playing at its speed', async () => {
-    const answer = await createSession(localClient().client, { kind: 'scenario', request: { scenario: scenario.id } }, { clock: new FakeClock(), reducedMotion: () => false });
+    const answer = await createSession(
+      localClient().client,
+      { kind: 'scenario', request: { scenario: scenario.id } },
+      { clock: new FakeClock(), reducedMotion: () => false },
+    );
     if (!answer.ok) throw new Error(answer.problem.key);
     open.push(answer.value);
     expect(answer.value.store.getState()).toMatchObject({ playing: true, speed: 1, branch: 0 });
@@ -83,7 +91,11 @@ describe('a session', () => {
   });
 
   test('answers with what is wrong when there is no such scenario', async () => {
-    const answer = await createSession(localClient().client, { kind: 'scenario', request: { scenario: 'nothing' } }, { clock: new FakeClock() });
+    const answer = await createSession(
+      localClient().client,
+      { kind: 'scenario', request: { scenario: 'nothing' } },
+      { clock: new FakeClock() },
+    );
     expect(answer).toMatchObject({ ok: false, problem: { key: 'scenario.unknown' } });
   });
 
@@ -93,12 +105,20 @@ describe('a session', () => {
     await session.act(cut('l2'));
     await idle(session);
     expect(session.player.playhead).toEqual({ event: 41, time });
-    expect(current(session)?.input).toMatchObject({ kind: 'intervention', applied: true, intervention: { do: cut('l2'), at: { time } } });
+    expect(current(session)?.input).toMatchObject({
+      kind: 'intervention',
+      applied: true,
+      intervention: { do: cut('l2'), at: { time } },
+    });
     expect(session.player.frame()?.links.find((link) => link.spec.id === 'l2')?.state.cut).toEqual([0.5, 0.5]);
   });
 
   test('does what is asked for before there is a picture, and one thing after the other', async () => {
-    const answer = await createSession(localClient().client, { kind: 'scenario', request: { scenario: scenario.id } }, { clock: runningClock(), reducedMotion: () => false });
+    const answer = await createSession(
+      localClient().client,
+      { kind: 'scenario', request: { scenario: scenario.id } },
+      { clock: runningClock(), reducedMotion: () => false },
+    );
     if (!answer.ok) throw new Error(answer.problem.key);
     const session = answer.value;
     open.push(session);
@@ -107,7 +127,9 @@ describe('a session', () => {
     expect(session.player.frame()).toBeNull();
     await Promise.all(actions.map((action) => session.act(action)));
     const { branches, branch } = session.store.getState();
-    expect(branches.find((info) => info.branch === branch)?.interventions.map(({ do: action }) => action)).toEqual(actions);
+    expect(branches.find((info) => info.branch === branch)?.interventions.map(({ do: action }) => action)).toEqual(
+      actions,
+    );
     expect(current(session)?.input).toMatchObject({ kind: 'intervention', intervention: { do: actions[2] } });
   });
 
@@ -130,7 +152,9 @@ describe('a session', () => {
     await Promise.all(done);
     await idle(session);
     const { branches, branch } = session.store.getState();
-    expect(branches.find((info) => info.branch === branch)?.interventions.map(({ do: action }) => action)).toEqual([cut('l2')]);
+    expect(branches.find((info) => info.branch === branch)?.interventions.map(({ do: action }) => action)).toEqual([
+      cut('l2'),
+    ]);
   });
 
   test('keeps both futures when something else is done before: the first is not in the second', async () => {
@@ -143,7 +167,9 @@ describe('a session', () => {
     await idle(session);
     const { branches, branch } = session.store.getState();
     expect(branches.map((info) => info.parent)).toEqual([null, 0, 0]);
-    expect(branches.find((info) => info.branch === branch)?.interventions.map(({ do: action }) => action)).toEqual([cut('l4')]);
+    expect(branches.find((info) => info.branch === branch)?.interventions.map(({ do: action }) => action)).toEqual([
+      cut('l4'),
+    ]);
   });
 
   test('undo goes to the step that it touches in the parent, redo comes back', async () => {
@@ -208,7 +234,11 @@ describe('a shared run', () => {
   }
 
   async function opened(link: string, id: string = scenario.id) {
-    return createSession(localClient().client, { kind: 'link', link, scenario: id }, { clock: runningClock(), reducedMotion: () => false });
+    return createSession(
+      localClient().client,
+      { kind: 'link', link, scenario: id },
+      { clock: runningClock(), reducedMotion: () => false },
+    );
   }
 
   async function sessionOf(link: string): Promise<Session> {
@@ -237,13 +267,22 @@ describe('a shared run', () => {
   });
 
   test('whose recorded violation no longer happens says so, also where its events are the same', async () => {
-    const session = await sessionOf((await shared({ violations: [{ invariant: 'one-token', event: 50, time: 1e9 }] })).link);
-    expect(await told(session)).toMatchObject({ key: 'share.checks-changed', findings: [{ key: 'replay.gone', args: { invariant: 'one-token' } }] });
+    const session = await sessionOf(
+      (await shared({ violations: [{ invariant: 'one-token', event: 50, time: 1e9 }] })).link,
+    );
+    expect(await told(session)).toMatchObject({
+      key: 'share.checks-changed',
+      findings: [{ key: 'replay.gone', args: { invariant: 'one-token' } }],
+    });
   });
 
   test('that cannot be read is replaced by its scenario, and what is wrong is told', async () => {
     const session = await sessionOf((await shared()).link.slice(0, -8));
-    expect(session.store.getState()).toMatchObject({ problem: { key: 'share.unreadable', because: { key: 'link.damaged' } }, branches: [{ branch: 0 }], playing: true });
+    expect(session.store.getState()).toMatchObject({
+      problem: { key: 'share.unreadable', because: { key: 'link.damaged' } },
+      branches: [{ branch: 0 }],
+      playing: true,
+    });
     expect(await opened('#/nowhere?r=eJw', 'nowhere')).toMatchObject({ ok: false, problem: { key: 'link.damaged' } });
   });
 

@@ -1,6 +1,18 @@
 /** Everything of one run on the page: what is open, where the playhead is, what was done to it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Answer, BranchEdit, BranchId, BranchInfo, Recorded, Reel, ReelRequest, ReelSlot, RunInfo, Simulator, Task } from '../../workers/contract.ts';
+import type {
+  Answer,
+  BranchEdit,
+  BranchId,
+  BranchInfo,
+  Recorded,
+  Reel,
+  ReelRequest,
+  ReelSlot,
+  RunInfo,
+  Simulator,
+  Task,
+} from '../../workers/contract.ts';
 import type { Intervention } from '../../workers/model/intervention.ts';
 import type { Scenario } from '../../workers/model/scenario.ts';
 import { senderOf } from '../../workers/model/packet.ts';
@@ -48,12 +60,18 @@ function prefersStill(): boolean {
 }
 
 /** Opens a run, goes to its opening and lets it play. */
-export async function createSession(client: SimulatorClient, source: Source, options: SessionOptions = {}): Promise<Answer<OpenSession>> {
+export async function createSession(
+  client: SimulatorClient,
+  source: Source,
+  options: SessionOptions = {},
+): Promise<Answer<OpenSession>> {
   const opened = await openRun(client.simulator, source);
   if (opened.ok) return { ok: true, value: new OpenSession(client, source, opened.value, options) };
   if (source.kind === 'recording' && source.instead) {
     const original = await createSession(client, source.instead, options);
-    if (original.ok) original.value.store.setState({ problem: { key: 'app.kept-unreadable', args: {}, because: opened.problem } });
+    if (original.ok) {
+      original.value.store.setState({ problem: { key: 'app.kept-unreadable', args: {}, because: opened.problem } });
+    }
     return original;
   }
   if (source.kind !== 'link') return opened;
@@ -115,9 +133,13 @@ export class OpenSession implements Session {
     this.source = source;
     this.simulator = client.simulator;
     const { opening, topology } = info.scenario;
-    const recorded = info.recorded && { ...info.recorded, ...(source.kind === 'recording' && source.own && { own: true }) };
+    const recorded = info.recorded && {
+      ...info.recorded,
+      ...(source.kind === 'recording' && source.own && { own: true }),
+    };
     const story = storyOf(source, recorded);
-    const opened: Selection | null = opening.select === undefined || story ? null : { kind: 'node', id: opening.select };
+    const opened: Selection | null =
+      opening.select === undefined || story ? null : { kind: 'node', id: opening.select };
     const branches = withFacts(info);
     const current = recorded?.branch ?? branches[0]?.branch ?? 0;
     this.store = createStore<SessionState>(() => ({
@@ -141,12 +163,25 @@ export class OpenSession implements Session {
     }));
     const size = reelSize(topology.nodes.length);
     this.reelLength = size.length;
-    this.reels = new Reels({ run: info.run, ask: (request, slot) => this.askReel(request, slot), ...size, changed: () => this.player.playback.reelsChanged() });
+    this.reels = new Reels({
+      run: info.run,
+      ask: (request, slot) => this.askReel(request, slot),
+      ...size,
+      changed: () => this.player.playback.reelsChanged(),
+    });
     const locate: ScreenOptions['locate'] = (branch, time) => this.simulator.locate(this.run, branch, time);
     this.player = new TapePlayer({ clock, store: this.store, reels: this.reels, locate, reducedMotion });
-    this.history = new RunHistory({ simulator: this.simulator, screen: this.player.screen, load: (branch, event) => this.reels.load(branch, event), bring: options.bring });
+    this.history = new RunHistory({
+      simulator: this.simulator,
+      screen: this.player.screen,
+      load: (branch, event) => this.reels.load(branch, event),
+      bring: options.bring,
+    });
     this.index = new IndexWatch(this.simulator, this.store);
-    this.unsubscribe = [client.onDeath(() => this.stop()), this.store.subscribe((now, before) => this.stateChanged(now, before))];
+    this.unsubscribe = [
+      client.onDeath(() => this.stop()),
+      this.store.subscribe((now, before) => this.stateChanged(now, before)),
+    ];
     this.reels.setWatch(this.watched(this.store.getState()));
     this.select(recorded?.selection === undefined ? opened : recorded.selection);
     if (recorded) this.standWhereRecorded(recorded);
@@ -174,7 +209,10 @@ export class OpenSession implements Session {
     this.whenComputed(recorded.branch, recorded.playhead, () => void report().catch(() => {}));
   }
 
-  /** Waits until a branch has been computed as far as the reel of an event, or to its end: after Stop, nothing shall compute it unasked. */
+  /**
+   * Waits until a branch has been computed as far as the reel of an event, or to its end: after Stop, nothing shall
+   * compute it unasked.
+   */
   private whenComputed(branch: BranchId, event: number, work: () => void): void {
     const unsubscribe = this.store.subscribe(({ index }) => {
       if (index?.branch !== branch || (index.events + this.reelLength <= event && !index.ended)) return;
@@ -184,7 +222,9 @@ export class OpenSession implements Session {
   }
 
   act(intervention: Intervention): Promise<void> {
-    return this.inTurn(async () => (this.pair ? this.pair.act(this, intervention) : this.go(await this.record(intervention))));
+    return this.inTurn(async () =>
+      this.pair ? this.pair.act(this, intervention) : this.go(await this.record(intervention)),
+    );
   }
 
   /** Makes the branch in which something is done, in this run alone. @returns where to go on */
@@ -200,7 +240,11 @@ export class OpenSession implements Session {
     if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(intervention)) return null;
     // Two runs have one clock: where one has to begin again, both do.
     const processes = this.runs.flatMap((run) => run.state.info.scenario.processes);
-    return (await insist(() => import('../draw/newcomers.ts'))).restartWith(intervention, { ...scenario, processes }, frame);
+    return (await insist(() => import('../draw/newcomers.ts'))).restartWith(
+      intervention,
+      { ...scenario, processes },
+      frame,
+    );
   }
 
   edit(edit: BranchEdit): Promise<void> {
@@ -216,7 +260,9 @@ export class OpenSession implements Session {
   }
 
   switchBranch(branch: BranchId): void {
-    this.player.playback.turns.now(() => (this.pair ? this.pair.switchBranch(this, branch) : this.go(this.history.switchTo(branch))));
+    this.player.playback.turns.now(() =>
+      this.pair ? this.pair.switchBranch(this, branch) : this.go(this.history.switchTo(branch)),
+    );
   }
 
   async stay(): Promise<void> {
@@ -246,7 +292,10 @@ export class OpenSession implements Session {
 
   async readReel(branch: BranchId, number: number, slot: ReelSlot = 'window'): Promise<Reel | null> {
     const first = number * this.reelLength;
-    return this.reels.get(branch, first) ?? this.askReel({ run: this.run, branch, first, length: this.reelLength, watch: null }, slot);
+    return (
+      this.reels.get(branch, first) ??
+      this.askReel({ run: this.run, branch, first, length: this.reelLength, watch: null }, slot)
+    );
   }
 
   async restartWorker(): Promise<void> {
@@ -265,13 +314,17 @@ export class OpenSession implements Session {
     this.index.close();
     for (const stop of this.unsubscribe) stop();
     this.player.dispose();
-    // A browser keeps single elements long after they are gone, and with them the session that their handlers know: it holds no reels then.
-    // Whoever closes a page still writes down where it stood, so that is later. Nobody is left to be told that the worker died while saying goodbye.
+    // A browser keeps single elements long after they are gone, and with them the session that their handlers know: it
+    // holds no reels then. Whoever closes a page still writes down where it stood, so that is later. Nobody is left to
+    // be told that the worker died while saying goodbye.
     const forget = (): void => this.player.screen.forget();
     this.simulator.close(this.run).then(forget, forget);
   }
 
-  /** A closed run is asked for nothing more: the worker has forgotten it, and an answer to `locate` may still be on its way here. */
+  /**
+   * A closed run is asked for nothing more: the worker has forgotten it, and an answer to `locate` may still be on its
+   * way here.
+   */
   private askReel(request: ReelRequest, slot: ReelSlot): Promise<Reel | null> {
     return this.closed ? new Promise(() => {}) : this.simulator.reel(request, slot);
   }
@@ -316,7 +369,12 @@ export class OpenSession implements Session {
       if (answer.ok) made.push(answer.value);
     }
     this.reels.reopen(info.run);
-    this.store.setState({ info: { ...info, ...factsOf(made, branch) }, branches: made, stoppedAt: null, problem: null });
+    this.store.setState({
+      info: { ...info, ...factsOf(made, branch) },
+      branches: made,
+      stoppedAt: null,
+      problem: null,
+    });
     this.player.goTo(branch, stoppedAt ?? this.player.playhead.event, null);
     this.index.poll();
   }
@@ -347,8 +405,8 @@ export class OpenSession implements Session {
   }
 
   /**
-   * Whose panels are shown: those of the node that is looked at, or of the sender of a packet where that plays a role. A story opens no inspector,
-   * but the stage shows what the scenario's own node sees.
+   * Whose panels are shown: those of the node that is looked at, or of the sender of a packet where that plays a role.
+   * A story opens no inspector, but the stage shows what the scenario's own node sees.
    */
   private watched({ selection, story, info }: SessionState): NodeId | null {
     if (selection?.kind === 'node') return selection.id;

@@ -7,7 +7,8 @@ export function sightOf({ store, player }: Session): Sight {
   const { info, selection, speed, positions, undone = [], story } = store.getState();
   const { opening } = info.scenario;
   const { time } = player.playhead;
-  const asOpened = selection === null ? opening.select === undefined : selection.kind === 'node' && selection.id === opening.select;
+  const asOpened =
+    selection === null ? opening.select === undefined : selection.kind === 'node' && selection.id === opening.select;
   return {
     ...(time === (player.frame()?.current?.time ?? 0) ? {} : { time }),
     ...(asOpened ? {} : { selection }),
@@ -18,7 +19,10 @@ export function sightOf({ store, player }: Session): Sight {
   };
 }
 
-/** The event at which a file or a link of a session opens: that under the playhead, or the last that a recording may have. */
+/**
+ * The event at which a file or a link of a session opens: that under the playhead, or the last that a recording may
+ * have.
+ */
 export function sharedEvent({ player }: Session): number {
   return Math.min(player.playhead.event, EVENTS_MAX - 1);
 }
@@ -43,5 +47,8 @@ export async function besidesOf(first: Session, second: Session | undefined, com
   const besides = { ...sharedSight(first), ...(comment.trim() !== '' && { comment: comment.trim() }) };
   if (!second) return besides;
   const { info, branch } = second.store.getState();
-  return { ...besides, beside: await second.simulator.export(info.run, branch, sharedEvent(second), sharedSight(second)) };
+  return {
+    ...besides,
+    beside: await second.simulator.export(info.run, branch, sharedEvent(second), sharedSight(second)),
+  };
 }

@@ -7,12 +7,21 @@ export type Source =
   | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly story?: string }
   | { readonly kind: 'file'; readonly request: OpenFileRequest }
   /**
-   * A share link, and the built-in scenario that is shown in its place where it cannot be read. `beside`: a link to a second
-   * run, as older links to two runs have it.
+   * A share link, and the built-in scenario that is shown in its place where it cannot be read. `beside`: a link to a
+   * second run, as older links to two runs have it.
    */
   | { readonly kind: 'link'; readonly link: string; readonly scenario: string; readonly beside?: string }
-  /** `own`: of what one did oneself. `kept`: the record that it goes on with. `instead`: what is opened where it cannot be read. */
-  | { readonly kind: 'recording'; readonly recording: Recording; readonly own?: boolean; readonly kept?: KeptRun; readonly instead?: Source };
+  /**
+   * `own`: of what one did oneself. `kept`: the record that it goes on with. `instead`: what is opened where it cannot
+   * be read.
+   */
+  | {
+      readonly kind: 'recording';
+      readonly recording: Recording;
+      readonly own?: boolean;
+      readonly kept?: KeptRun;
+      readonly instead?: Source;
+    };
 
 export function openRun(simulator: Simulator, source: Source): Promise<Answer<RunInfo>> {
   switch (source.kind) {

@@ -16,8 +16,8 @@ export function standing(run: Screen): Stop {
 type Lead = { readonly lead: Screen; readonly branch: BranchId; readonly event: number; readonly time: Nanoseconds };
 
 /**
- * Up to which time a run has passed its events while another one stands on one of its own: what comes at that time before
- * the lead's next event, in the order of (time, run).
+ * Up to which time a run has passed its events while another one stands on one of its own: what comes at that time
+ * before the lead's next event, in the order of (time, run).
  */
 export function passedUntil(runs: readonly Screen[], run: Screen, { lead, branch, event, time }: Lead): Nanoseconds {
   // Before everything are all of them before everything.
@@ -41,7 +41,9 @@ export function placeWith(runs: readonly Screen[], lead: Screen, branch: BranchI
   return place;
 }
 
-/** The next or previous marks of the timeline, seen from where the runs stand: of each run that has one at that time. */
+/**
+ * The next or previous marks of the timeline, seen from where the runs stand: of each run that has one at that time.
+ */
 export function nearestMarks(
   runs: readonly Screen[],
   direction: 1 | -1,
@@ -51,7 +53,10 @@ export function nearestMarks(
     const here = eventOf(run);
     const { time } = run.playhead;
     const all = (run.store.getState().index?.marks ?? []).toSorted((a, b) => a.event - b.event);
-    const mark = direction === 1 ? all.find(({ event }) => event > here) : all.findLast((each) => each.event < here || (each.event === here && each.time < time));
+    const mark =
+      direction === 1
+        ? all.find(({ event }) => event > here)
+        : all.findLast((each) => each.event < here || (each.event === here && each.time < time));
     return mark ? [{ run, mark }] : [];
   });
   const times = marks.map(({ mark }) => mark.time);

@@ -46,8 +46,13 @@ function isBeyond(sought: Stop | undefined, index: TapeIndex): boolean {
   return sought.event === null ? (sought.time ?? 0) > index.time : sought.event >= index.events;
 }
 
-/** Where one run stays; another one goes along. Null where none is on its way, or the first picture is about to come. */
-function refugeOf(computed: readonly Computed[], isFar: boolean): { readonly run: OpenSession; readonly stop: Stop } | null {
+/**
+ * Where one run stays; another one goes along. Null where none is on its way, or the first picture is about to come.
+ */
+function refugeOf(
+  computed: readonly Computed[],
+  isFar: boolean,
+): { readonly run: OpenSession; readonly stop: Stop } | null {
   // Where the other run is further, this one would have to be computed up to there.
   const [behind] = computed.toSorted((a, b) => a.index.time - b.index.time);
   if (!behind || computed.every(({ sought }) => !sought)) return null;

@@ -21,7 +21,12 @@ export class Steps {
   /** Steps of a run that were asked for while a target was waited for. */
   private owed: { readonly run: Screen; readonly steps: number } | null = null;
   /** A search for a node's next event that has left the loaded reels. */
-  private search: { readonly run: Screen; readonly node: NodeId; readonly direction: 1 | -1; readonly from: number } | null = null;
+  private search: {
+    readonly run: Screen;
+    readonly node: NodeId;
+    readonly direction: 1 | -1;
+    readonly from: number;
+  } | null = null;
 
   constructor(mover: Mover) {
     this.mover = mover;

@@ -42,7 +42,13 @@ export function travelEvents(road: Road, from: Playhead, events: number): Travel
   let rest = events;
   for (; rest >= 1; rest--) {
     const next = road.timeOf(event + 1);
-    if (next === null) return { playhead: event === from.event ? from : { event, time: road.timeOf(event) ?? from.time }, rest: 0, halt: 'edge' };
+    if (next === null) {
+      return {
+        playhead: event === from.event ? from : { event, time: road.timeOf(event) ?? from.time },
+        rest: 0,
+        halt: 'edge',
+      };
+    }
     event++;
     if (road.stopsAt(event)) return { playhead: { event, time: next }, rest: 0, halt: 'stop' };
   }

@@ -1,5 +1,21 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { BranchEdit, BranchId, BranchInfo, LinkFrame, NodeFrame, PacketInFlight, Problem, Reel, ReelSlot, RunInfo, Selection, Sight, Simulator, TapeIndex, Task } from '../../workers/contract.ts';
+import type {
+  BranchEdit,
+  BranchId,
+  BranchInfo,
+  LinkFrame,
+  NodeFrame,
+  PacketInFlight,
+  Problem,
+  Reel,
+  ReelSlot,
+  RunInfo,
+  Selection,
+  Sight,
+  Simulator,
+  TapeIndex,
+  Task,
+} from '../../workers/contract.ts';
 import type { TapeEvent } from '../../workers/model/event.ts';
 import type { Intervention } from '../../workers/model/intervention.ts';
 import type { Violation } from '../../workers/model/invariant.ts';
@@ -31,11 +47,16 @@ export type LinkAt = LinkFrame;
 /** The picture at a playhead: a pure function of (reel, playhead). Arrays are in the order of the network. */
 export type Frame = {
   readonly playhead: Playhead;
-  /** Changes when the set of nodes or links does: only then the drawing joins anew. Same number, same set (within a reel). */
+  /**
+   * Changes when the set of nodes or links does: only then the drawing joins anew. Same number, same set (within a
+   * reel).
+   */
   readonly topology: number;
   readonly nodes: readonly NodeAt[];
   readonly links: readonly LinkAt[];
-  /** The same list from one event to the next. Where each stands follows from its flight and the time (`positionAt`). */
+  /**
+   * The same list from one event to the next. Where each stands follows from its flight and the time (`positionAt`).
+   */
   readonly flights: readonly PacketInFlight[];
   readonly torn: readonly TornPacket[];
   /** The event under the playhead; null before the first. */
@@ -46,8 +67,14 @@ export type Frame = {
 
 export type { Selection } from '../../workers/contract.ts';
 
-/** A line that is being drawn through the network: the links it crosses so far, and the nodes on both of its sides, as far as that can be told. */
-export type Stroke = { readonly links: readonly LinkId[]; readonly sides: readonly [readonly NodeId[], readonly NodeId[]] | null };
+/**
+ * A line that is being drawn through the network: the links it crosses so far, and the nodes on both of its sides, as
+ * far as that can be told.
+ */
+export type Stroke = {
+  readonly links: readonly LinkId[];
+  readonly sides: readonly [readonly NodeId[], readonly NodeId[]] | null;
+};
 
 /** An event, and what a statement says of it that was false there. */
 export type Asked = { readonly event: number; readonly violation?: Violation };
@@ -82,7 +109,22 @@ export type SessionState = {
   readonly previewed?: readonly LinkId[];
   readonly tool: Tool;
   readonly stroke?: Stroke | null;
-  readonly drawer: 'closed' | 'search' | 'activity' | 'streams' | 'charts' | 'logs' | 'moments' | 'layers' | 'spacetime' | 'operations' | 'events' | 'branches' | 'checks' | 'metrics' | 'packets';
+  readonly drawer:
+    | 'closed'
+    | 'search'
+    | 'activity'
+    | 'streams'
+    | 'charts'
+    | 'logs'
+    | 'moments'
+    | 'layers'
+    | 'spacetime'
+    | 'operations'
+    | 'events'
+    | 'branches'
+    | 'checks'
+    | 'metrics'
+    | 'packets';
   /** The story that is told in this run. */
   readonly story?: StoryAt | null;
   /** A display filter, and the packets that match it; null while that is not known. */
@@ -96,14 +138,16 @@ export type SessionState = {
   /** Computing was stopped at this event, before the place that was sought; `resume` goes on to there. */
   readonly interrupted?: { readonly event: number; readonly resume: () => void } | null;
   /** One sentence that the user should read; null when there is none. */
-  readonly problem: (Problem & {
-    /** Said after it: what it comes from. */
-    readonly because?: Problem;
-    /** Said after it: what has become of a recording. */
-    readonly findings?: readonly Problem[];
-    /** The run can be saved as a file instead. */
-    readonly save?: boolean;
-  }) | null;
+  readonly problem:
+    | (Problem & {
+        /** Said after it: what it comes from. */
+        readonly because?: Problem;
+        /** Said after it: what has become of a recording. */
+        readonly findings?: readonly Problem[];
+        /** The run can be saved as a file instead. */
+        readonly save?: boolean;
+      })
+    | null;
   /** The worker died at this event; the stage stays, and the run can be restarted from there. */
   readonly stoppedAt: number | null;
 };
@@ -111,12 +155,18 @@ export type SessionState = {
 /** The one clock of the page: moves playheads, and tells who draws. */
 export interface Player {
   readonly playhead: Playhead;
-  /** The picture under the playhead; null until the first reel has come. The same object until the playhead or reel changes. */
+  /**
+   * The picture under the playhead; null until the first reel has come. The same object until the playhead or reel
+   * changes.
+   */
   frame(): Frame | null;
   reel(): Reel | null;
   /** Called at most once an animation frame, when the picture changed. @returns unsubscribes. */
   onFrame(draw: (frame: Frame) => void): () => void;
-  /** Has something done once, in the next animation frame, whether that brings another picture or not. @returns calls it off. */
+  /**
+   * Has something done once, in the next animation frame, whether that brings another picture or not.
+   * @returns calls it off.
+   */
   inNextFrame(work: () => void): () => void;
   play(): void;
   pause(): void;
@@ -125,7 +175,10 @@ export interface Player {
   seekTime(time: Nanoseconds): void;
   /** @param time after the event and before the next; the event's own where none is given */
   seekEvent(event: number, time?: Nanoseconds): void;
-  /** To a later event, so that what lies between is seen to pass within `duration` (ms); where that is not loaded, at once. */
+  /**
+   * To a later event, so that what lies between is seen to pass within `duration` (ms); where that is not loaded, at
+   * once.
+   */
   passTo(event: number, time: Nanoseconds, duration: number): void;
   /** To the next or previous mark of the timeline. */
   seekMark(direction: 1 | -1): void;
@@ -139,8 +192,9 @@ export interface Session {
   /** Events a reel: all reels begin at multiples of it. */
   readonly reelLength: number;
   /**
-   * The reel of this number (0 begins with the first event), for a drawing of more than the playhead needs, or for a search. One
-   * at a time: a newer request for the same calls the older one off. @returns null when it was called off, or lies beyond the end.
+   * The reel of this number (0 begins with the first event), for a drawing of more than the playhead needs, or for a
+   * search. One at a time: a newer request for the same calls the older one off. @returns null when it was called off,
+   * or lies beyond the end.
    */
   readReel(branch: BranchId, number: number, slot?: ReelSlot): Promise<Reel | null>;
   /** Does something to the run at the playhead: makes a branch and goes on in it. */

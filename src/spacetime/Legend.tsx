@@ -6,7 +6,10 @@ import { Glyph } from '../kit/Glyph.tsx';
 import type { Session } from '../simulation/types.ts';
 import { piecesOf } from './pieces.ts';
 
-/** What arrows mean: the kinds of messages that this run has had so far, requests by their names and replies by their shape. What holds for all kinds comes first, as the room may end before the list does. */
+/**
+ * What arrows mean: the kinds of messages that this run has had so far, requests by their names and replies by their
+ * shape. What holds for all kinds comes first, as the room may end before the list does.
+ */
 export function Legend({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const kinds = useStore(piecesOf(session).kinds);

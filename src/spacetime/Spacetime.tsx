@@ -25,14 +25,29 @@ export function Spacetime({ session }: { readonly session: Session }): ReactNode
       diagram.destroy();
     };
   }, [session]);
-  const answer = useAnswer(session, useStore(session.store, ({ asked }) => asked ?? null));
+  const answer = useAnswer(
+    session,
+    useStore(session.store, ({ asked }) => asked ?? null),
+  );
   useEffect(() => mounted.current?.explain(answer ? wayIn(answer) : []), [answer]);
   return (
     <section className="spacetime" aria-label={text('spacetime.title')}>
       <div ref={root} className="stdiagram" />
       <div className="stzoom">
-        <IconButton icon="minus" name={text('spacetime.zoom-out')} shortcut="⇧Z" size={14} onClick={() => mounted.current?.zoom(STEP)} />
-        <IconButton icon="plus" name={text('spacetime.zoom-in')} shortcut="Z" size={14} onClick={() => mounted.current?.zoom(1 / STEP)} />
+        <IconButton
+          icon="minus"
+          name={text('spacetime.zoom-out')}
+          shortcut="⇧Z"
+          size={14}
+          onClick={() => mounted.current?.zoom(STEP)}
+        />
+        <IconButton
+          icon="plus"
+          name={text('spacetime.zoom-in')}
+          shortcut="Z"
+          size={14}
+          onClick={() => mounted.current?.zoom(1 / STEP)}
+        />
       </div>
     </section>
   );

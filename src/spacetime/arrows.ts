@@ -28,7 +28,9 @@ export function arrowsInView(pieces: readonly Piece[], kind: AxisKind, span: Spa
       if (startOf(arrow, kind) <= span.end) found.push(arrow);
     }
   }
-  for (const arrow of pieces.at(-1)?.open ?? []) if (startOf(arrow, kind) <= span.end && endOf(arrow, kind) >= span.start) found.push(arrow);
+  for (const arrow of pieces.at(-1)?.open ?? []) {
+    if (startOf(arrow, kind) <= span.end && endOf(arrow, kind) >= span.start) found.push(arrow);
+  }
   return found;
 }
 
@@ -68,22 +70,43 @@ export function lineOf(arrow: Arrow, kind: AxisKind, plan: Plan, cracks: readonl
 }
 
 /** Where across a packet ended that did not arrive: at the crack that stopped it, or as far as it came. */
-function acrossAt(arrow: Arrow, kind: AxisKind, from: number, to: number, plan: Plan, cracks: readonly Crack[]): number {
+function acrossAt(
+  arrow: Arrow,
+  kind: AxisKind,
+  from: number,
+  to: number,
+  plan: Plan,
+  cracks: readonly Crack[],
+): number {
   const at = endOf(arrow, kind);
   const direction = to > from ? 1 : -1;
   if (arrow.lost === 'cut') {
     for (let lane = from; lane !== to; lane += direction) {
       const gap = direction === 1 ? lane : lane - 1;
-      if (cracks.some((crack) => crack.gap === gap && crack.start <= at && crack.end >= at)) return gapPlace(plan, gap) - direction * BEFORE_CRACK;
+      if (cracks.some((crack) => crack.gap === gap && crack.start <= at && crack.end >= at)) {
+        return gapPlace(plan, gap) - direction * BEFORE_CRACK;
+      }
     }
   }
   return plan.places[from]! + (plan.places[to]! - plan.places[from]!) * arrow.reached;
 }
 
-/** The part of a segment that lies between two places along the axis; null where none does. Dashes beyond the picture cost time. */
-export function clipped(a: readonly [number, number], b: readonly [number, number], low: number, high: number): readonly [readonly [number, number], readonly [number, number]] | null {
+/**
+ * The part of a segment that lies between two places along the axis; null where none does. Dashes beyond the picture
+ * cost time.
+ */
+export function clipped(
+  a: readonly [number, number],
+  b: readonly [number, number],
+  low: number,
+  high: number,
+): readonly [readonly [number, number], readonly [number, number]] | null {
   if ((a[0] < low && b[0] < low) || (a[0] > high && b[0] > high)) return null;
-  const at = (place: number): readonly [number, number] => [place, a[1] + ((place - a[0]) / (b[0] - a[0])) * (b[1] - a[1])];
-  const cut = (point: readonly [number, number]): readonly [number, number] => (point[0] < low ? at(low) : point[0] > high ? at(high) : point);
+  const at = (place: number): readonly [number, number] => [
+    place,
+    a[1] + ((place - a[0]) / (b[0] - a[0])) * (b[1] - a[1]),
+  ];
+  const cut = (point: readonly [number, number]): readonly [number, number] =>
+    point[0] < low ? at(low) : point[0] > high ? at(high) : point;
   return [cut(a), cut(b)];
 }

@@ -1,4 +1,6 @@
-/** The diagram on its canvas: paper that is painted when it changes, and what lies over it, painted with every picture. */
+/**
+ * The diagram on its canvas: paper that is painted when it changes, and what lies over it, painted with every picture.
+ */
 import type { Reason } from '../../workers/contract.ts';
 import type { Violation } from '../../workers/model/invariant.ts';
 import type { PacketId } from '../../workers/model/packet.ts';
@@ -95,7 +97,8 @@ export class Painter {
   }
 
   private penOn(canvas: HTMLCanvasElement, { view, font }: Picture): Pen | null {
-    // In plain memory, as the packets on the stage: a graphics card emulated in software would take a hundred times as long.
+    // In plain memory, as the packets on the stage: a graphics card emulated in software would take a hundred times as
+    // long.
     const context = canvas.getContext('2d', { willReadFrequently: true });
     return context && { context, plan: view.plan, ratio: this.ratio, font };
   }
@@ -160,20 +163,33 @@ export class Painter {
   private paintInk(pen: Pen, { view, colours, followed, matching, hidden, selected, strengths }: Picture): void {
     const { context, plan } = pen;
     const { kind, story } = view;
-    const arrows = hidden.length === 0 ? view.arrows : view.arrows.filter((arrow) => !hidden.includes(arrow.kind.layer));
+    const arrows =
+      hidden.length === 0 ? view.arrows : view.arrows.filter((arrow) => !hidden.includes(arrow.kind.layer));
     context.save();
     this.clipToLanes(pen);
     const options = { kind, cracks: story.cracks, colours };
     if (arrows.length > ARROWS_MAX) paintDensity(pen, densityOf(arrows, kind, plan), colours);
     else if (followed === null && matching === null) paintArrows(pen, arrows, options);
     else {
-      const isOf = (arrow: Arrow): boolean => (followed === null || arrow.from === followed || arrow.to === followed) && (matching === null || matching.has(arrow.packet));
+      const isOf = (arrow: Arrow): boolean =>
+        (followed === null || arrow.from === followed || arrow.to === followed) &&
+        (matching === null || matching.has(arrow.packet));
       context.globalAlpha = strengths.dim;
-      paintArrows(pen, arrows.filter((arrow) => !isOf(arrow)), options);
+      paintArrows(
+        pen,
+        arrows.filter((arrow) => !isOf(arrow)),
+        options,
+      );
       context.globalAlpha = 1;
       paintArrows(pen, arrows.filter(isOf), options);
     }
-    if (selected !== null) paintArrows(pen, arrows.filter(({ packet }) => packet === selected), { ...options, heavy: true });
+    if (selected !== null) {
+      paintArrows(
+        pen,
+        arrows.filter(({ packet }) => packet === selected),
+        { ...options, heavy: true },
+      );
+    }
     paintLives(pen, story, colours);
     paintCrosses(pen, stopsOf(view), colours);
     paintRoles(pen, story.roles, colours);
@@ -200,7 +216,9 @@ function stopsOf({ chain, kind, plan }: View): readonly (readonly [number, numbe
     stops.flatMap(({ node, time, event }) => {
       const lane = plan.laneOf.get(node);
       const along = toPlace(plan, kind === 'time' ? time : event);
-      return lane === undefined || along < plan.along.start || along > plan.edge ? [] : [[along, plan.places[lane]!] as const];
+      return lane === undefined || along < plan.along.start || along > plan.edge
+        ? []
+        : [[along, plan.places[lane]!] as const];
     }),
   );
 }

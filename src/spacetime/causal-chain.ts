@@ -19,14 +19,20 @@ const MARGIN = 0.08;
 export function spanOfSteps(steps: readonly Reason[], kind: AxisKind, extent: Extent): Span | null {
   const values = steps.map(({ event }) => valueOf(kind, event));
   const [start, end] = [Math.min(...values), Math.max(...values)];
-  return end > start ? moved({ start: start - MARGIN * (end - start), end: end + MARGIN * (end - start) }, extent, 0) : null;
+  return end > start
+    ? moved({ start: start - MARGIN * (end - start), end: end + MARGIN * (end - start) }, extent, 0)
+    : null;
 }
 
 /** Each packet that ends at a step, or between two, is lit on all its hops: a lost one too. */
 export function litBySteps(arrows: readonly Arrow[], steps: readonly Reason[], hidden: readonly string[]): Lit {
   const events = new Set(steps.flatMap(({ event, via = [] }) => [event.event, ...via]));
   const packets = new Set(arrows.filter(({ ended }) => events.has(ended)).map(({ packet }) => packet));
-  return { events: [], arrows: arrows.filter(({ packet, kind }) => packets.has(packet) && !hidden.includes(kind.layer)), dims: true };
+  return {
+    events: [],
+    arrows: arrows.filter(({ packet, kind }) => packets.has(packet) && !hidden.includes(kind.layer)),
+    dims: true,
+  };
 }
 
 /** A lost packet ends between two lifelines, and an intervention happens on none. */
@@ -51,6 +57,10 @@ export function paintSteps(pen: Pen, steps: readonly Reason[], view: View, colou
     context.fillStyle = event.input.kind === 'intervention' ? colours.cut : colours.ink;
     context.fill();
     // Digits are written on their baseline, which lies 4 px below the middle whichever way time runs.
-    write(pen, String(at + 1), along + (plan.vertical ? 4 : 0), across + (plan.vertical ? 0 : 4), { weight: 640, colour: colours.onInk, align: 'center' });
+    write(pen, String(at + 1), along + (plan.vertical ? 4 : 0), across + (plan.vertical ? 0 : 4), {
+      weight: 640,
+      colour: colours.onInk,
+      align: 'center',
+    });
   }
 }

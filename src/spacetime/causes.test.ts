@@ -27,12 +27,15 @@ function standingOn(event: number): { readonly session: Session; readonly here: 
       here = to;
     },
   };
-  const state: Partial<SessionState> = { branches: [{ branch: 0, parent: null, forkEvent: 0, forkTime: 0, edit: null, interventions: [] }] };
+  const state: Partial<SessionState> = {
+    branches: [{ branch: 0, parent: null, forkEvent: 0, forkTime: 0, edit: null, interventions: [] }],
+  };
   const session: Partial<Session> = {
     player: player as Player,
     store: createStore(() => state as SessionState),
     reelLength: LENGTH,
-    readReel: async (_branch, number) => (number * LENGTH < tape.events.length ? reelOf(tape, number * LENGTH, LENGTH) : null),
+    readReel: async (_branch, number) =>
+      number * LENGTH < tape.events.length ? reelOf(tape, number * LENGTH, LENGTH) : null,
   };
   return { session: session as Session, here: () => here };
 }

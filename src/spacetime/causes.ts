@@ -37,7 +37,10 @@ export function effectsAmong(pieces: readonly Piece[], event: number): readonly 
 }
 
 /** The way that has been walked from effect to cause, so that one can walk back on it, and where it has led to. */
-const trails = new WeakMap<Session, { readonly branch: BranchId; readonly events: readonly number[]; readonly end: number }>();
+const trails = new WeakMap<
+  Session,
+  { readonly branch: BranchId; readonly events: readonly number[]; readonly end: number }
+>();
 
 /** Goes to the event that caused the one under the playhead. */
 export function goToCause(session: Session): void {

@@ -11,7 +11,11 @@ const tape = makeTape(5, 400, drawsFrom(3));
 const all = Array.from({ length: 10 }, (_, number) => pieceOf(reelOf(tape, number * LENGTH, LENGTH), LENGTH));
 
 /** Loads what is wanted until nothing is. @returns the numbers in the order in which they were asked for. */
-function loadAll(window: Span, kind: AxisKind, anchor: number): { readonly asked: readonly number[]; readonly pieces: readonly Piece[] } {
+function loadAll(
+  window: Span,
+  kind: AxisKind,
+  anchor: number,
+): { readonly asked: readonly number[]; readonly pieces: readonly Piece[] } {
   const there = new Map<number, Piece>();
   const asked: number[] = [];
   for (;;) {
@@ -52,7 +56,14 @@ describe('the pieces of a window', () => {
 });
 
 test('a piece that lies before a fork is that of the branch that it was forked from', () => {
-  const branch = (number: number, parent: number | null, forkEvent: number): BranchInfo => ({ branch: number, parent, forkEvent, forkTime: 0, edit: null, interventions: [] });
+  const branch = (number: number, parent: number | null, forkEvent: number): BranchInfo => ({
+    branch: number,
+    parent,
+    forkEvent,
+    forkTime: 0,
+    edit: null,
+    interventions: [],
+  });
   const branches = [branch(0, null, 0), branch(1, 0, 100), branch(2, 1, 50)];
   expect(ownerOf(branches, 1, 99)).toBe(0);
   expect(ownerOf(branches, 1, 100)).toBe(1);

@@ -23,7 +23,13 @@ function stretchOf(piece: Piece, kind: AxisKind): Span {
  * Goes from a piece near the window into it, and from there outwards.
  * @param at gives a piece that is there; @param end is the first number that is known not to exist.
  */
-export function chainOf(window: Span, kind: AxisKind, anchor: number, at: (number: number) => Piece | undefined, end: number): Chain {
+export function chainOf(
+  window: Span,
+  kind: AxisKind,
+  anchor: number,
+  at: (number: number) => Piece | undefined,
+  end: number,
+): Chain {
   const missing = (wanted: number): Chain => ({ pieces: [], wanted, crowded: false });
   let number = Math.max(0, Math.min(anchor, end - 1));
   let piece = at(number);
@@ -40,7 +46,13 @@ export function chainOf(window: Span, kind: AxisKind, anchor: number, at: (numbe
   return outwards(window, kind, piece, at, end);
 }
 
-function outwards(window: Span, kind: AxisKind, middle: Piece, at: (number: number) => Piece | undefined, end: number): Chain {
+function outwards(
+  window: Span,
+  kind: AxisKind,
+  middle: Piece,
+  at: (number: number) => Piece | undefined,
+  end: number,
+): Chain {
   const pieces = [middle];
   let wanted: number | null = null;
   let ahead = true;

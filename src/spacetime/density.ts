@@ -1,4 +1,7 @@
-/** Where there are more arrows than can be told apart, each lifeline is as busy as its node: pure counting, and its drawing. */
+/**
+ * Where there are more arrows than can be told apart, each lifeline is as busy as its node: pure counting, and its
+ * drawing.
+ */
 import type { MessageGlyph } from '../../workers/model/looks.ts';
 import type { AxisKind } from '../timeline/axis.ts';
 import { endOf, startOf } from './arrows.ts';

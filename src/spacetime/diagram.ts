@@ -68,7 +68,10 @@ export class Diagram implements KeyActs {
   draw(frame: Frame): void {
     const { width, height, vertical } = this.#shape;
     if (width === 0 || height === 0) return;
-    this.#shape = { ...this.#shape, gutter: this.#gutter([vertical, frame.topology, this.session.player.reel()], () => gutterOf(frame, vertical)) };
+    this.#shape = {
+      ...this.#shape,
+      gutter: this.#gutter([vertical, frame.topology, this.session.player.reel()], () => gutterOf(frame, vertical)),
+    };
     const view = this.viewer.at(frame, this.#shape);
     this.view = view;
     if (!view) return;
@@ -166,7 +169,10 @@ export class Diagram implements KeyActs {
       matching: filter?.packets ?? null,
       hidden: hidden ?? nothingHidden,
       selected: selection?.kind === 'packet' ? selection.id : null,
-      lit: steps.length === 0 || pointer.points ? lit : this.#litChain([arrows, steps, hidden], () => litBySteps(arrows, steps, hidden ?? nothingHidden)),
+      lit:
+        steps.length === 0 || pointer.points
+          ? lit
+          : this.#litChain([arrows, steps, hidden], () => litBySteps(arrows, steps, hidden ?? nothingHidden)),
       steps,
       pulled: pulled && { ...pulled, action: actionAt(pulled.arrow, pulled.place, plan, kind) },
     });

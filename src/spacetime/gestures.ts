@@ -1,10 +1,16 @@
-/** What a pointer does at the diagram: looks at events, goes to them, moves and zooms the picture, scrubs, and takes arrows by their heads. */
+/**
+ * What a pointer does at the diagram: looks at events, goes to them, moves and zooms the picture, scrubs, and takes
+ * arrows by their heads.
+ */
 import type { Arrow } from './piece.ts';
 
 export type Place = { readonly along: number; readonly across: number };
 
 /** What a pointer can take hold of. */
-export type Grip = { readonly kind: 'paper' } | { readonly kind: 'time' } | { readonly kind: 'arrow'; readonly arrow: Arrow };
+export type Grip =
+  | { readonly kind: 'paper' }
+  | { readonly kind: 'time' }
+  | { readonly kind: 'arrow'; readonly arrow: Arrow };
 
 export type GestureTarget = {
   /** A place of the window (px) as a place of the diagram. */
@@ -30,27 +36,40 @@ export function mountGestures(element: HTMLElement, target: GestureTarget): () =
   const listening = new AbortController();
   const options = { signal: listening.signal };
   const hand = new Hand(target);
-  element.addEventListener('pointerdown', (event) => {
-    if (event.button !== 0 || (event.target instanceof Element && event.target.closest('button') !== null)) return;
-    element.setPointerCapture(event.pointerId);
-    hand.down(event);
-  }, options);
+  element.addEventListener(
+    'pointerdown',
+    (event) => {
+      if (event.button !== 0 || (event.target instanceof Element && event.target.closest('button') !== null)) return;
+      element.setPointerCapture(event.pointerId);
+      hand.down(event);
+    },
+    options,
+  );
   element.addEventListener('pointermove', (event) => hand.move(event), options);
   element.addEventListener('pointerup', (event) => hand.up(event, false), options);
   element.addEventListener('pointercancel', (event) => hand.up(event, true), options);
   element.addEventListener('pointerleave', () => target.hover(null), options);
   // The pointer holds the arrow, wherever the keyboard is.
-  document.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape' || !hand.giveUp()) return;
-    event.preventDefault();
-    event.stopPropagation();
-  }, { ...options, capture: true });
-  element.addEventListener('wheel', (event) => {
-    event.preventDefault();
-    const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.shiftKey ? event.deltaY : 0;
-    if (sideways !== 0) target.pan(-sideways, 0);
-    else target.zoom(2 ** (event.deltaY / 240), target.placeOf(event).along);
-  }, { ...options, passive: false });
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key !== 'Escape' || !hand.giveUp()) return;
+      event.preventDefault();
+      event.stopPropagation();
+    },
+    { ...options, capture: true },
+  );
+  element.addEventListener(
+    'wheel',
+    (event) => {
+      event.preventDefault();
+      const sideways =
+        Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.shiftKey ? event.deltaY : 0;
+      if (sideways !== 0) target.pan(-sideways, 0);
+      else target.zoom(2 ** (event.deltaY / 240), target.placeOf(event).along);
+    },
+    { ...options, passive: false },
+  );
   return () => listening.abort();
 }
 
@@ -74,7 +93,12 @@ class Hand {
       this.#held = null;
       return;
     }
-    this.#held = { pointer: event.pointerId, from: place, grip: target.gripAt(place, event.pointerType === 'touch'), moved: false };
+    this.#held = {
+      pointer: event.pointerId,
+      from: place,
+      grip: target.gripAt(place, event.pointerType === 'touch'),
+      moved: false,
+    };
     if (this.#held.grip.kind === 'time') target.scrub(place.along);
   }
 

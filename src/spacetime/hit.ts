@@ -6,15 +6,30 @@ import type { Arrow, Piece } from './piece.ts';
 import { toPlace, toValue, type Plan } from './plan.ts';
 import type { Crack } from './story.ts';
 
-export type EventHit = { readonly event: number; readonly lane: number; readonly along: number; readonly across: number };
+export type EventHit = {
+  readonly event: number;
+  readonly lane: number;
+  readonly along: number;
+  readonly across: number;
+};
 
 /** The event nearest to a place, within `reach` px of it; of several at one place the last. */
-export function eventAt(pieces: readonly Piece[], kind: AxisKind, plan: Plan, along: number, across: number, reach: number): EventHit | null {
+export function eventAt(
+  pieces: readonly Piece[],
+  kind: AxisKind,
+  plan: Plan,
+  along: number,
+  across: number,
+  reach: number,
+): EventHit | null {
   const [low, high] = [toValue(plan, along - reach), toValue(plan, along + reach)];
   let best: EventHit | null = null;
   let least = reach;
   for (const piece of pieces) {
-    const start = kind === 'time' ? lastIndexWhere(piece.times, (time) => time < low) + 1 : Math.max(0, Math.ceil(low) - piece.first);
+    const start =
+      kind === 'time'
+        ? lastIndexWhere(piece.times, (time) => time < low) + 1
+        : Math.max(0, Math.ceil(low) - piece.first);
     for (let at = start; at < piece.count; at++) {
       const event = piece.first + at;
       const value = kind === 'time' ? piece.times[at]! : event;
@@ -42,13 +57,26 @@ export function placeOfEvent(pieces: readonly Piece[], kind: AxisKind, plan: Pla
   if (!piece) return null;
   const lane = laneOfEvent(piece, event - piece.first, plan);
   if (lane === null) return null;
-  return { event, lane, along: toPlace(plan, kind === 'time' ? piece.times[event - piece.first]! : event), across: plan.places[lane]! };
+  return {
+    event,
+    lane,
+    along: toPlace(plan, kind === 'time' ? piece.times[event - piece.first]! : event),
+    across: plan.places[lane]!,
+  };
 }
 
 export type ArrowHit = { readonly arrow: Arrow; readonly tip: boolean };
 
 /** The arrow nearest to a place, within `reach` px of its line; its tip is grabbed from further away. */
-export function arrowAt(arrows: readonly Arrow[], kind: AxisKind, plan: Plan, cracks: readonly Crack[], along: number, across: number, reach: number): ArrowHit | null {
+export function arrowAt(
+  arrows: readonly Arrow[],
+  kind: AxisKind,
+  plan: Plan,
+  cracks: readonly Crack[],
+  along: number,
+  across: number,
+  reach: number,
+): ArrowHit | null {
   let best: ArrowHit | null = null;
   let least = reach;
   for (const arrow of arrows) {

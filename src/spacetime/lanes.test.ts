@@ -4,9 +4,14 @@ import { orderLanes, placeLanes } from './lanes.ts';
 
 const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const mesh = nodes.flatMap((a, at) => nodes.slice(at + 1).map((b) => ({ id: `${a}-${b}`, ends: [a, b] as const })));
-const between = (side: readonly string[]): string[] => mesh.filter(({ ends }) => side.includes(ends[0]) !== side.includes(ends[1])).map(({ id }) => id);
-const did = (...actions: readonly Intervention[]): AddressedIntervention[] => actions.map((action, at) => ({ id: `i${at}`, at: { time: at, done: 0, order: 0 }, do: action }));
-const partition = (side: readonly string[]): Intervention => ({ kind: 'partition', cuts: between(side).map((link) => ({ link })) });
+const between = (side: readonly string[]): string[] =>
+  mesh.filter(({ ends }) => side.includes(ends[0]) !== side.includes(ends[1])).map(({ id }) => id);
+const did = (...actions: readonly Intervention[]): AddressedIntervention[] =>
+  actions.map((action, at) => ({ id: `i${at}`, at: { time: at, done: 0, order: 0 }, do: action }));
+const partition = (side: readonly string[]): Intervention => ({
+  kind: 'partition',
+  cuts: between(side).map((link) => ({ link })),
+});
 
 describe('the order of the lifelines', () => {
   test('is the network’s as long as nothing parts it', () => {
@@ -21,7 +26,11 @@ describe('the order of the lifelines', () => {
   });
 
   test('stays when the cut is healed, and parts the sides again at the next one', () => {
-    const order = orderLanes(nodes, mesh, did(partition(['S2', 'S4']), { kind: 'heal', links: between(['S2', 'S4']) }, partition(['S1', 'S2'])));
+    const order = orderLanes(
+      nodes,
+      mesh,
+      did(partition(['S2', 'S4']), { kind: 'heal', links: between(['S2', 'S4']) }, partition(['S1', 'S2'])),
+    );
     expect(order.nodes).toEqual(['S1', 'S3', 'S5', 'S2', 'S4']);
     expect(order.parted).toEqual([true, false, true, true]);
   });
@@ -33,7 +42,10 @@ describe('the order of the lifelines', () => {
   });
 
   test('is not changed by a cut of one direction', () => {
-    expect(orderLanes(nodes, mesh, did({ kind: 'partition', cuts: between(['S5']).map((link) => ({ link, from: 'S5' })) })).parted).toEqual([false, false, false, false]);
+    expect(
+      orderLanes(nodes, mesh, did({ kind: 'partition', cuts: between(['S5']).map((link) => ({ link, from: 'S5' })) }))
+        .parted,
+    ).toEqual([false, false, false, false]);
   });
 });
 

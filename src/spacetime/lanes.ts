@@ -1,4 +1,7 @@
-/** Where each node's lifeline lies: those on one side of a cut stand together, with room for the crack between the sides. */
+/**
+ * Where each node's lifeline lies: those on one side of a cut stand together, with room for the crack between the
+ * sides.
+ */
 import type { AddressedIntervention } from '../../workers/model/intervention.ts';
 import type { LinkSpec, NodeId } from '../../workers/model/topology.ts';
 import { CutLinks, partsOf } from '../simulation/connection.ts';
@@ -12,12 +15,19 @@ export type LaneOrder = { readonly nodes: readonly NodeId[]; readonly parted: re
  * Orders the lifelines by the sides of every cut that the branch holds, the first cut first; within a side they stay in
  * the order of the network. It follows from the branch alone, so that nothing changes places while one looks.
  */
-export function orderLanes(nodes: readonly NodeId[], links: readonly LinkEnds[], interventions: readonly AddressedIntervention[]): LaneOrder {
+export function orderLanes(
+  nodes: readonly NodeId[],
+  links: readonly LinkEnds[],
+  interventions: readonly AddressedIntervention[],
+): LaneOrder {
   const cuts = new CutLinks(links);
   const sides: (readonly number[])[] = [];
   for (const { do: action } of interventions) {
     if (!cuts.do(action)) continue;
-    const parts = partsOf(nodes, links.filter(({ id }) => cuts.joins(id)));
+    const parts = partsOf(
+      nodes,
+      links.filter(({ id }) => cuts.joins(id)),
+    );
     if (parts.some((part) => part > 0)) sides.push(parts);
   }
   const compare = (a: number, b: number): number => {
@@ -42,7 +52,13 @@ export type PlacedLanes = {
 };
 
 /** Spreads lifelines over the room from `start` on, no closer than `closest` (px). */
-export function placeLanes({ parted }: LaneOrder, count: number, start: number, room: number, closest: number): PlacedLanes {
+export function placeLanes(
+  { parted }: LaneOrder,
+  count: number,
+  start: number,
+  room: number,
+  closest: number,
+): PlacedLanes {
   const units = parted.reduce((sum, wide) => sum + (wide ? PARTED : 1), 0);
   const gap = units === 0 ? 0 : Math.max(closest, room / units);
   const places: number[] = [];

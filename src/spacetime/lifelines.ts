@@ -93,12 +93,21 @@ export function mountLifelines(parent: HTMLElement, { follow, light }: LifelineA
 /** Nearer to each other than this (px), names are written smaller. */
 const TIGHT = 15;
 
-function write(button: HTMLButtonElement, plan: Plan, across: number, { label, name }: LifelineWords, followed: boolean, seen: boolean): void {
+function write(
+  button: HTMLButtonElement,
+  plan: Plan,
+  across: number,
+  { label, name }: LifelineWords,
+  followed: boolean,
+  seen: boolean,
+): void {
   const [first = 0, second = Infinity] = plan.places;
   button.classList.toggle('tight', !plan.vertical && second - first < TIGHT);
   const [x, y] = turned(plan.vertical, 0, across);
   // A long name stays within the edges.
-  const transform = plan.vertical ? `translateX(clamp(0px, ${x.toFixed(1)}px - 50%, ${plan.width}px - 100%))` : `translate(0, ${y.toFixed(1)}px) translateY(-50%)`;
+  const transform = plan.vertical
+    ? `translateX(clamp(0px, ${x.toFixed(1)}px - 50%, ${plan.width}px - 100%))`
+    : `translate(0, ${y.toFixed(1)}px) translateY(-50%)`;
   if (button.style.transform !== transform) button.style.transform = transform;
   if (button.textContent !== label) button.textContent = label;
   if (button.ariaLabel !== name) button.ariaLabel = name;

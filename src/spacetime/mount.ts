@@ -38,5 +38,9 @@ export function mountSpacetime(root: HTMLElement, session: Session): MountedSpac
 
 /** Whether something has changed that the diagram shows. */
 function isRedrawNeeded(state: SessionState, before: SessionState): boolean {
-  return (['selection', 'hover', 'playing', 'index', 'speed', 'hidden'] as const).some((key) => state[key] !== before[key]) || state.filter?.packets !== before.filter?.packets;
+  return (
+    (['selection', 'hover', 'playing', 'index', 'speed', 'hidden'] as const).some(
+      (key) => state[key] !== before[key],
+    ) || state.filter?.packets !== before.filter?.packets
+  );
 }

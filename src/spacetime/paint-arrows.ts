@@ -7,7 +7,13 @@ import type { Pen } from './pen.ts';
 import type { Arrow } from './piece.ts';
 import type { Crack } from './story.ts';
 
-const dashes: { readonly [line in LineStyle]: readonly number[] } = { solid: [], dashed: [6, 3], dotted: [1.5, 3], 'dash-dot': [7, 3, 1.5, 3], reply: [3, 2.5] };
+const dashes: { readonly [line in LineStyle]: readonly number[] } = {
+  solid: [],
+  dashed: [6, 3],
+  dotted: [1.5, 3],
+  'dash-dot': [7, 3, 1.5, 3],
+  reply: [3, 2.5],
+};
 
 /** Strength of what says little: replies, and what carries nothing. */
 const REPLY_ALPHA = 0.62;
@@ -17,7 +23,11 @@ const SMALL_ALPHA = 0.8;
 const MARGIN = 60;
 
 type Point = readonly [number, number];
-type Batch = { readonly kind: ArrowKind; readonly segments: (readonly [Point, Point])[]; readonly heads: { readonly tip: Point; readonly angle: number; readonly size: number }[] };
+type Batch = {
+  readonly kind: ArrowKind;
+  readonly segments: (readonly [Point, Point])[];
+  readonly heads: { readonly tip: Point; readonly angle: number; readonly size: number }[];
+};
 
 export type ArrowOptions = {
   readonly kind: AxisKind;
@@ -45,7 +55,9 @@ export function paintArrows(pen: Pen, arrows: readonly Arrow[], options: ArrowOp
     const tip = points[points.length - 1]!;
     if (tip[0] < low || tip[0] > high || points.length < 2) continue;
     if (arrow.lost !== null) losses.push(tip);
-    else if (arrow.ended !== Infinity || options.kind === 'time') batch.heads.push(headOf(tip, points[points.length - 2]!));
+    else if (arrow.ended !== Infinity || options.kind === 'time') {
+      batch.heads.push(headOf(tip, points[points.length - 2]!));
+    }
   }
   for (const batch of batches.values()) paintBatch(pen, batch, options);
   paintHeld(pen, held, options.colours);
@@ -66,7 +78,11 @@ function headOf(tip: Point, from: Point): Batch['heads'][number] {
   return { tip, angle: Math.atan2(across, along), size: Math.min(1, Math.hypot(along, across) / 10) };
 }
 
-function paintBatch({ context }: Pen, { kind, segments, heads }: Batch, { colours, heavy = false }: ArrowOptions): void {
+function paintBatch(
+  { context }: Pen,
+  { kind, segments, heads }: Batch,
+  { colours, heavy = false }: ArrowOptions,
+): void {
   const colour = colours[kind.glyph.hue];
   const reply = kind.line === 'reply';
   const before = context.globalAlpha;
@@ -92,9 +108,16 @@ function paintBatch({ context }: Pen, { kind, segments, heads }: Batch, { colour
   context.stroke();
 }
 
-function traceHead(context: CanvasRenderingContext2D, { tip, angle, size }: Batch['heads'][number], hollow: boolean): void {
+function traceHead(
+  context: CanvasRenderingContext2D,
+  { tip, angle, size }: Batch['heads'][number],
+  hollow: boolean,
+): void {
   const [cos, sin] = [Math.cos(angle) * size, Math.sin(angle) * size];
-  const corner = (along: number, across: number): Point => [tip[0] + along * cos - across * sin, tip[1] + along * sin + across * cos];
+  const corner = (along: number, across: number): Point => [
+    tip[0] + along * cos - across * sin,
+    tip[1] + along * sin + across * cos,
+  ];
   const half = hollow ? 3.2 : 3.4;
   const [a, b, c] = [corner(-0.5, 0), corner(-8, half), corner(-8, -half)];
   context.moveTo(a[0], a[1]);

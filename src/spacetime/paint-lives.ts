@@ -61,11 +61,22 @@ export function paintRoles(pen: Pen, roles: readonly RoleStart[], colours: Space
     const key = `role.${life.role ?? ''}`;
     if (plan.vertical || !hasText(key) || place - (named.get(lane) ?? -Infinity) < NAMES_APART) continue;
     named.set(lane, place);
-    write(pen, translate(key), place - 9, plan.places[lane]! - 8, { colour: colours.ink2, weight: 540, align: 'right', halo: colours.sheet });
+    write(pen, translate(key), place - 9, plan.places[lane]! - 8, {
+      colour: colours.ink2,
+      weight: 540,
+      align: 'right',
+      halo: colours.sheet,
+    });
   }
 }
 
-export function paintCircle({ context }: Pen, along: number, across: number, radius: number, colours: SpacetimeColours): void {
+export function paintCircle(
+  { context }: Pen,
+  along: number,
+  across: number,
+  radius: number,
+  colours: SpacetimeColours,
+): void {
   context.beginPath();
   context.arc(along, across, radius, 0, 2 * Math.PI);
   context.fillStyle = colours.sheet;
@@ -76,7 +87,12 @@ export function paintCircle({ context }: Pen, along: number, across: number, rad
 }
 
 /** The bar of terms: how many nodes are in which, the newest on top, and who leads. */
-export function paintTerms(pen: Pen, { terms, reigns }: Story, colours: SpacetimeColours, nameOf: (node: string) => string): void {
+export function paintTerms(
+  pen: Pen,
+  { terms, reigns }: Story,
+  colours: SpacetimeColours,
+  nameOf: (node: string) => string,
+): void {
   const { context, plan } = pen;
   const { bar, along, edge } = plan;
   if (!bar) return;
@@ -90,7 +106,13 @@ export function paintTerms(pen: Pen, { terms, reigns }: Story, colours: Spacetim
     }
   }
   for (const { reign, along: start, across, room } of reignLabels(terms, reigns, plan)) {
-    const text = fitted(pen, translate('spacetime.term', { term: String(reign.term), node: nameOf(reign.node) }), room - 2 * INSET, 11, 560);
+    const text = fitted(
+      pen,
+      translate('spacetime.term', { term: String(reign.term), node: nameOf(reign.node) }),
+      room - 2 * INSET,
+      11,
+      560,
+    );
     if (text !== '') write(pen, text, start + INSET, across + 4, { colour: colours.ink, weight: 560 });
   }
 }

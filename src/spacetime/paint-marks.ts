@@ -14,7 +14,12 @@ import { ticksOf, writtenAt } from './ticks.ts';
 import type { View } from './view.ts';
 
 /** From each action a dotted line leads to what it was done to. */
-export function paintActions({ context, plan }: Pen, { actions, cracks }: Story, kind: AxisKind, colours: SpacetimeColours): void {
+export function paintActions(
+  { context, plan }: Pen,
+  { actions, cracks }: Story,
+  kind: AxisKind,
+  colours: SpacetimeColours,
+): void {
   const top = plan.across.start - 4;
   for (const action of actions) {
     const along = toPlace(plan, kind === 'time' ? action.time : action.event);
@@ -40,15 +45,25 @@ export function paintActions({ context, plan }: Pen, { actions, cracks }: Story,
   }
 }
 
-/** Where across something was done: at the crack that it opened or closed, at its node, or between the ends of its link. */
+/**
+ * Where across something was done: at the crack that it opened or closed, at its node, or between the ends of its link.
+ */
 function targetOf(action: Action, along: number, plan: Plan, cracks: Story['cracks']): number | null {
-  const crack = cracks.find(({ start, end }) => Math.abs(toPlace(plan, start) - along) < 0.5 || Math.abs(toPlace(plan, end) - along) < 0.5);
+  const crack = cracks.find(
+    ({ start, end }) => Math.abs(toPlace(plan, start) - along) < 0.5 || Math.abs(toPlace(plan, end) - along) < 0.5,
+  );
   if (crack) return gapPlace(plan, crack.gap);
   const lanes = action.nodes.flatMap((node) => plan.laneOf.get(node) ?? []).map((lane) => plan.places[lane]!);
   return lanes.length === 0 ? null : lanes.reduce((sum, place) => sum + place, 0) / lanes.length;
 }
 
-export function paintViolations({ context, plan }: Pen, violations: readonly Violation[], pieces: readonly Piece[], kind: AxisKind, colours: SpacetimeColours): void {
+export function paintViolations(
+  { context, plan }: Pen,
+  violations: readonly Violation[],
+  pieces: readonly Piece[],
+  kind: AxisKind,
+  colours: SpacetimeColours,
+): void {
   for (const violation of violations) {
     const place = placeOfEvent(pieces, kind, plan, violation.event);
     const along = place?.along ?? toPlace(plan, kind === 'time' ? violation.time : violation.event);
@@ -69,7 +84,14 @@ export function paintViolations({ context, plan }: Pen, violations: readonly Vio
 }
 
 /** An arrow as it would be if its head were let go here: in the colour of your hand where that does something. */
-export function paintPulled({ context, plan }: Pen, arrow: Arrow, place: Place, { kind, story }: View, does: boolean, colours: SpacetimeColours): void {
+export function paintPulled(
+  { context, plan }: Pen,
+  arrow: Arrow,
+  place: Place,
+  { kind, story }: View,
+  does: boolean,
+  colours: SpacetimeColours,
+): void {
   const [start] = lineOf(arrow, kind, plan, story.cracks)?.points ?? [];
   if (!start) return;
   context.strokeStyle = does ? colours.cut : colours.ink3;
@@ -82,7 +104,10 @@ export function paintPulled({ context, plan }: Pen, arrow: Arrow, place: Place, 
   context.setLineDash([]);
 }
 
-/** The values of the axis at its foot, but for those that the playhead covers. @param now where the playhead is on the axis. */
+/**
+ * The values of the axis at its foot, but for those that the playhead covers.
+ * @param now where the playhead is on the axis.
+ */
 export function paintValues(pen: Pen, now: number, kind: AxisKind, colours: SpacetimeColours): void {
   const { plan } = pen;
   if (plan.vertical) return;

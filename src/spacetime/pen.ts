@@ -14,10 +14,22 @@ export function turn({ context, plan, ratio }: Pen): void {
   else context.setTransform(ratio, 0, 0, ratio, 0, 0);
 }
 
-export type Writing = { readonly size?: number; readonly weight?: number; readonly colour: string; readonly align?: CanvasTextAlign; readonly halo?: string };
+export type Writing = {
+  readonly size?: number;
+  readonly weight?: number;
+  readonly colour: string;
+  readonly align?: CanvasTextAlign;
+  readonly halo?: string;
+};
 
 /** Writes a text upright at a place given along and across (its baseline). */
-export function write(pen: Pen, text: string, along: number, across: number, { size = 11, weight = 400, colour, align = 'left', halo }: Writing): void {
+export function write(
+  pen: Pen,
+  text: string,
+  along: number,
+  across: number,
+  { size = 11, weight = 400, colour, align = 'left', halo }: Writing,
+): void {
   const { context, plan, ratio, font } = pen;
   const [x, y] = plan.vertical ? [across, along] : [along, across];
   context.setTransform(ratio, 0, 0, ratio, 0, 0);

@@ -5,7 +5,10 @@ import { causeIn, effectsAmong } from './causes.ts';
 import { pieceOf, type Arrow, type Piece } from './piece.ts';
 
 const tape = makeTape(6, 600, drawsFrom(11));
-const piecesOf = (length: number): Piece[] => Array.from({ length: Math.ceil(tape.events.length / length) }, (_, number) => pieceOf(reelOf(tape, number * length, length), length));
+const piecesOf = (length: number): Piece[] =>
+  Array.from({ length: Math.ceil(tape.events.length / length) }, (_, number) =>
+    pieceOf(reelOf(tape, number * length, length), length),
+  );
 const whole = piecesOf(600)[0]!;
 
 describe('pieces of a tape', () => {
@@ -36,7 +39,9 @@ describe('pieces of a tape', () => {
     const events = tape.events.slice(111, 148);
     expect([...piece.times]).toEqual(events.map(({ time }) => time));
     expect(piece.nodes).toEqual(events.map(({ node }) => node));
-    expect(piece.actions.map(({ event }) => event)).toEqual(events.filter(({ input }) => input.kind === 'intervention').map(({ event }) => event));
+    expect(piece.actions.map(({ event }) => event)).toEqual(
+      events.filter(({ input }) => input.kind === 'intervention').map(({ event }) => event),
+    );
   });
 
   test('show the arrows of a stretch, found by search, as looking at all of them would', () => {
@@ -45,8 +50,12 @@ describe('pieces of a tape', () => {
       const end = kind === 'time' ? tape.events.at(-1)!.time : 600;
       for (let part = 0; part < 20; part++) {
         const span = { start: (end * part) / 21, end: (end * (part + 2)) / 21 };
-        const all = [...whole.arrows, ...whole.open].filter((arrow) => startOf(arrow, kind) <= span.end && endOf(arrow, kind) >= span.start);
-        expect(arrowsInView(pieces, kind, span).map(({ packet, sent }) => `${packet} ${sent}`)).toEqual(all.map(({ packet, sent }) => `${packet} ${sent}`));
+        const all = [...whole.arrows, ...whole.open].filter(
+          (arrow) => startOf(arrow, kind) <= span.end && endOf(arrow, kind) >= span.start,
+        );
+        expect(arrowsInView(pieces, kind, span).map(({ packet, sent }) => `${packet} ${sent}`)).toEqual(
+          all.map(({ packet, sent }) => `${packet} ${sent}`),
+        );
       }
     }
   });

@@ -47,12 +47,33 @@ export type Life = {
 };
 
 /** Something that is so from an event on. A life of null: the node is gone. */
-export type LifeChange = { readonly event: number; readonly time: Nanoseconds; readonly node: NodeId; readonly life: Life | null };
-export type LinkChange = { readonly event: number; readonly time: Nanoseconds; readonly link: LinkId; readonly ends: readonly [NodeId, NodeId]; readonly joins: boolean };
+export type LifeChange = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly node: NodeId;
+  readonly life: Life | null;
+};
+export type LinkChange = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly link: LinkId;
+  readonly ends: readonly [NodeId, NodeId];
+  readonly joins: boolean;
+};
 /** An intervention, with the nodes that it was done to: the ends of the link that it cut or restored. */
-export type Action = { readonly event: number; readonly time: Nanoseconds; readonly do: Intervention; readonly nodes: readonly NodeId[] };
+export type Action = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly do: Intervention;
+  readonly nodes: readonly NodeId[];
+};
 /** A packet that ended in a node, without having come from a link. */
-export type Stop = { readonly event: number; readonly time: Nanoseconds; readonly node: NodeId; readonly reason: DropReason };
+export type Stop = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly node: NodeId;
+  readonly reason: DropReason;
+};
 
 export type Piece = {
   /** Reels are numbered from 0; this one holds the events from `first` on. */
@@ -84,7 +105,13 @@ export type Piece = {
 function lifeOf(up: boolean, processes: readonly Shown[]): Life {
   const role = processes.findLast(({ view }) => view.role !== undefined);
   const term = processes.findLast((each) => termOf(each) !== undefined);
-  return { up, role: role?.view.role ?? null, process: role?.process ?? null, leads: role !== undefined && leads(role), term: (term && termOf(term)) ?? null };
+  return {
+    up,
+    role: role?.view.role ?? null,
+    process: role?.process ?? null,
+    leads: role !== undefined && leads(role),
+    term: (term && termOf(term)) ?? null,
+  };
 }
 
 function sameLife(a: Life, b: Life): boolean {
@@ -118,7 +145,9 @@ class LifeRecorder {
     const now = node === null ? undefined : this.now.get(node);
     if (node === null || process === null || !view || !now) return;
     const known = now.processes.some((each) => each.process === process);
-    const processes = known ? now.processes.map((each) => (each.process === process ? { process, view } : each)) : [...now.processes, { process, view }];
+    const processes = known
+      ? now.processes.map((each) => (each.process === process ? { process, view } : each))
+      : [...now.processes, { process, view }];
     this.live(event, node, now.up, processes);
   }
 
@@ -168,7 +197,10 @@ class ArrowRecorder {
   readonly arrows: Arrow[] = [];
   readonly stops: Stop[] = [];
   readonly longest = { time: 0, events: 0 };
-  private readonly flying = new Map<PacketId, { readonly kind: ArrowKind; readonly flight: Flight; readonly sent: number }>();
+  private readonly flying = new Map<
+    PacketId,
+    { readonly kind: ArrowKind; readonly flight: Flight; readonly sent: number }
+  >();
   /** The process that made a packet, which forwarding nodes do not know. */
   private readonly processes = new Map<PacketId, string>();
 
@@ -182,21 +214,35 @@ class ArrowRecorder {
     if (input.kind === 'receive' || input.kind === 'hop') this.end(event, input.packet, 1, null);
     if (input.kind === 'drop') {
       const flew = this.end(event, input.packet, input.position ?? 1, input.reason);
-      if (!flew && event.node !== null) this.stops.push({ event: event.event, time: event.time, node: event.node, reason: input.reason });
+      if (!flew && event.node !== null) {
+        this.stops.push({ event: event.event, time: event.time, node: event.node, reason: input.reason });
+      }
     }
     for (const effect of event.effects) this.effect(effect, event);
   }
 
   /** What flies on after the last event. */
   open(): Arrow[] {
-    return [...this.flying].map(([packet, { kind, flight, sent }]) => ({ ...hop(packet, kind, flight, sent), ended: Infinity, endedAt: arrival(flight), reached: 1, lost: null }));
+    return [...this.flying].map(([packet, { kind, flight, sent }]) => ({
+      ...hop(packet, kind, flight, sent),
+      ended: Infinity,
+      endedAt: arrival(flight),
+      reached: 1,
+      lost: null,
+    }));
   }
 
   private effect(effect: Effect, event: TapeEvent): void {
     switch (effect.kind) {
       case 'send':
         if (!effect.flight) return;
-        return this.depart({ packet: effect.packet, process: this.processes.get(effect.packet) ?? event.process ?? '', message: effect.message, flight: effect.flight, sent: event.event });
+        return this.depart({
+          packet: effect.packet,
+          process: this.processes.get(effect.packet) ?? event.process ?? '',
+          message: effect.message,
+          flight: effect.flight,
+          sent: event.event,
+        });
       case 'flight':
         // Delayed by hand, it keeps where it was sent; a copy begins here.
         return this.depart({ ...effect, sent: this.flying.get(effect.packet)?.sent ?? event.event });
@@ -219,9 +265,23 @@ class ArrowRecorder {
   }
 }
 
-function hop(packet: PacketId, kind: ArrowKind, flight: Flight, sent: number): Omit<Arrow, 'ended' | 'endedAt' | 'reached' | 'lost'> {
+function hop(
+  packet: PacketId,
+  kind: ArrowKind,
+  flight: Flight,
+  sent: number,
+): Omit<Arrow, 'ended' | 'endedAt' | 'reached' | 'lost'> {
   const { from, to, queuedAt, transmitStart, held } = flight;
-  return { packet, kind, from, to, sent, queuedAt, left: transmitStart, held: held ? { at: held.at, for: held.for ?? Infinity, where: positionAt(flight, held.at).head } : null };
+  return {
+    packet,
+    kind,
+    from,
+    to,
+    sent,
+    queuedAt,
+    left: transmitStart,
+    held: held ? { at: held.at, for: held.for ?? Infinity, where: positionAt(flight, held.at).head } : null,
+  };
 }
 
 /** @param length Events of a whole reel: a shorter one is the last. */
@@ -236,7 +296,14 @@ export function pieceOf(reel: Reel, length: number): Piece {
     lives.event(event);
     arrows.event(event);
     const { input } = event;
-    if (input.kind === 'intervention' && input.applied) actions.push({ event: event.event, time: event.time, do: input.intervention.do, nodes: lives.nodesOf(input.intervention.do) });
+    if (input.kind === 'intervention' && input.applied) {
+      actions.push({
+        event: event.event,
+        time: event.time,
+        do: input.intervention.do,
+        nodes: lives.nodesOf(input.intervention.do),
+      });
+    }
   }
   return {
     number: Math.floor(first / length),

@@ -12,8 +12,8 @@ import { pieceOf, type Piece } from './piece.ts';
 const KEPT_MAX = PIECES_MAX + 64;
 
 /**
- * The branch whose tape a piece is: what lies before a fork is the parent's. `end` is the first event after the piece, which
- * is the same, too: the piece says when it comes.
+ * The branch whose tape a piece is: what lies before a fork is the parent's. `end` is the first event after the piece,
+ * which is the same, too: the piece says when it comes.
  */
 export function ownerOf(branches: readonly BranchInfo[], branch: BranchId, end: number): BranchId {
   let info = findBranch(branches, branch);
@@ -54,7 +54,10 @@ class Pieces {
     return () => this.listeners.delete(changed);
   }
 
-  /** What is there of a window, beginning at the piece `anchor`; what is missing is asked for, one piece after the other. */
+  /**
+   * What is there of a window, beginning at the piece `anchor`; what is missing is asked for, one piece after the
+   * other.
+   */
   chain(branch: BranchId, window: Span, kind: AxisKind, anchor: number): Chain {
     const chain = chainOf(window, kind, anchor, (number) => this.at(branch, number), this.ends.get(branch) ?? Infinity);
     if (chain.wanted !== null) void this.fill(branch, chain.wanted);

@@ -45,7 +45,13 @@ export function planOf(input: PlanInput): Plan {
   const { vertical, width, height, span, order, scroll } = input;
   const room = vertical ? roomDown(width, height) : roomAcross(input);
   const length = room.across.end - room.across.start;
-  const { places, extent } = placeLanes(order, order.nodes.length, room.across.start, length, vertical ? CLOSEST.down : CLOSEST.across);
+  const { places, extent } = placeLanes(
+    order,
+    order.nodes.length,
+    room.across.start,
+    length,
+    vertical ? CLOSEST.down : CLOSEST.across,
+  );
   const overflow = Math.max(0, Math.ceil(extent - length));
   const shift = Math.min(overflow, Math.max(0, scroll));
   return {
@@ -75,7 +81,13 @@ function roomAcross({ width, height, terms, gutter }: PlanInput): Room {
 }
 
 function roomDown(width: number, height: number): Room {
-  return { along: { start: 30, end: Math.max(70, height - 10) }, edge: height, bar: null, across: { start: 30, end: Math.max(60, width - 25) }, foot: width - 8 };
+  return {
+    along: { start: 30, end: Math.max(70, height - 10) },
+    edge: height,
+    bar: null,
+    across: { start: 30, end: Math.max(60, width - 25) },
+    foot: width - 8,
+  };
 }
 
 /** Where a value of the axis lies along it (px). */

@@ -1,4 +1,7 @@
-/** What a mouse or a finger does in the diagram: what it points at, pulls and lights, and how it moves paper and playhead. */
+/**
+ * What a mouse or a finger does in the diagram: what it points at, pulls and lights, and how it moves paper and
+ * playhead.
+ */
 import type { Frame, Session } from '../simulation/types.ts';
 import { moved, valueOf } from '../timeline/axis.ts';
 import { actionAt, doToPacket } from './actions.ts';
@@ -43,11 +46,19 @@ export class Pointer implements GestureTarget {
   /** Looks at what lies under it now, and lights that on the stage too. */
   point(view: View): void {
     const { tips, session } = this.#diagram;
-    const found = this.#under([view.paper, this.#place, this.pulled], () => (this.#place && !this.pulled ? pointedAt(view, this.#place, false) : null));
+    const found = this.#under([view.paper, this.#place, this.pulled], () =>
+      this.#place && !this.pulled ? pointedAt(view, this.#place, false) : null,
+    );
     if (found === this.#pointed) return;
     this.#pointed = found;
     if (!this.pulled) tips.point(found);
-    session.store.setState({ hover: found && ('event' in found ? { kind: 'node', id: view.plan.order.nodes[found.lane]! } : { kind: 'packet', id: found.arrow.packet }) });
+    session.store.setState({
+      hover:
+        found &&
+        ('event' in found
+          ? { kind: 'node', id: view.plan.order.nodes[found.lane]! }
+          : { kind: 'packet', id: found.arrow.packet }),
+    });
   }
 
   /** What is pulled or pointed at is lit, otherwise the event under the playhead while one can look at it. */
@@ -56,9 +67,20 @@ export class Pointer implements GestureTarget {
     const pointed = this.#pointed;
     const { hover, playing, index } = this.#diagram.session.store.getState();
     return this.#lit([view.arrows, pointed, hover, pointed || playing ? -1 : playhead.event], () => {
-      if (pointed) return 'event' in pointed ? litByEvent(view, pointed.event, true) : view.arrows.includes(pointed.arrow) ? litByArrow(pointed.arrow) : null;
+      if (pointed) {
+        return 'event' in pointed
+          ? litByEvent(view, pointed.event, true)
+          : view.arrows.includes(pointed.arrow)
+            ? litByArrow(pointed.arrow)
+            : null;
+      }
       // What is pointed at on the stage is on its way here.
-      const flying = hover?.kind === 'packet' ? view.arrows.find(({ packet, sent, ended }) => packet === hover.id && sent <= playhead.event && ended > playhead.event) : undefined;
+      const flying =
+        hover?.kind === 'packet'
+          ? view.arrows.find(
+              ({ packet, sent, ended }) => packet === hover.id && sent <= playhead.event && ended > playhead.event,
+            )
+          : undefined;
       if (flying) return { ...litByArrow(flying), dims: false };
       // What breaks a check stands out from all that is unrelated to it.
       const wrong = index?.violations.some(({ event }) => event === playhead.event) === true;
@@ -83,7 +105,8 @@ export class Pointer implements GestureTarget {
     this.#place = place;
     this.#diagram.redraw();
     const { root, view, session } = this.#diagram;
-    root.style.cursor = place && view ? cursorAt(view, place, this.#pointed !== null, valueOf(view.kind, session.player.playhead)) : '';
+    root.style.cursor =
+      place && view ? cursorAt(view, place, this.#pointed !== null, valueOf(view.kind, session.player.playhead)) : '';
   }
 
   click(place: Place, touch: boolean): void {
@@ -95,8 +118,9 @@ export class Pointer implements GestureTarget {
     if ('event' in found) return player.seekEvent(found.event);
     // There the packet is on its way, just where it was pointed at.
     const { queuedAt, endedAt, packet, sent } = found.arrow;
-    if (view.kind === 'time') player.seekTime(Math.round(Math.min(endedAt - 1, Math.max(queuedAt, toValue(view.plan, place.along)))));
-    else player.seekEvent(sent);
+    if (view.kind === 'time') {
+      player.seekTime(Math.round(Math.min(endedAt - 1, Math.max(queuedAt, toValue(view.plan, place.along)))));
+    } else player.seekEvent(sent);
     session.select({ kind: 'packet', id: packet });
   }
 
@@ -112,7 +136,9 @@ export class Pointer implements GestureTarget {
 
   zoom(factor: number, along: number): void {
     const plan = this.#diagram.view?.plan;
-    if (plan) this.#diagram.zoomAround(factor, toValue(plan, Math.min(plan.along.end, Math.max(plan.along.start, along))));
+    if (plan) {
+      this.#diagram.zoomAround(factor, toValue(plan, Math.min(plan.along.end, Math.max(plan.along.start, along))));
+    }
   }
 
   scrub(along: number): void {

@@ -15,17 +15,30 @@ const FOOT = 14;
 /** An event or an arrow, and where it was met. */
 export type Pointed = ({ readonly event: number; readonly lane: number } | { readonly arrow: Arrow }) & Place;
 
-export function pointedAt({ chain, kind, plan, story, arrows }: View, { along, across }: Place, touch: boolean): Pointed | null {
+export function pointedAt(
+  { chain, kind, plan, story, arrows }: View,
+  { along, across }: Place,
+  touch: boolean,
+): Pointed | null {
   if (along < plan.along.start - 4) return null;
   const event = eventAt(chain.pieces, kind, plan, along, across, touch ? REACH.eventTouch : REACH.event);
   if (event) return event;
-  const found = arrows.length > ARROWS_MAX ? null : arrowAt(arrows, kind, plan, story.cracks, along, across, touch ? REACH.arrowTouch : REACH.arrow);
+  const found =
+    arrows.length > ARROWS_MAX
+      ? null
+      : arrowAt(arrows, kind, plan, story.cracks, along, across, touch ? REACH.arrowTouch : REACH.arrow);
   return found && { arrow: found.arrow, along, across };
 }
 
-/** What a press takes hold of. With a finger arrows are not pulled: there are too many under it, and there is the packet’s menu. */
+/**
+ * What a press takes hold of. With a finger arrows are not pulled: there are too many under it, and there is the
+ * packet’s menu.
+ */
 export function gripAt({ plan, kind, arrows, story }: View, place: Place, touch: boolean, now: number): Grip {
-  const head = touch || arrows.length > ARROWS_MAX ? null : arrowAt(arrows, kind, plan, story.cracks, place.along, place.across, REACH.head);
+  const head =
+    touch || arrows.length > ARROWS_MAX
+      ? null
+      : arrowAt(arrows, kind, plan, story.cracks, place.along, place.across, REACH.head);
   if (head?.tip === true && head.arrow.lost === null) return { kind: 'arrow', arrow: head.arrow };
   const onPlayhead = Math.abs(toPlace(plan, now) - place.along) <= (touch ? REACH.playheadTouch : REACH.playhead);
   const onAxis = !plan.vertical && place.across > plan.across.end + FOOT;

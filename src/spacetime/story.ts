@@ -12,7 +12,11 @@ export type LifeSpan = { readonly start: number; readonly end: number; readonly 
 export type Crack = { readonly gap: number; readonly start: number; readonly end: number };
 
 /** How many nodes were in which term, oldest term first, on a stretch of the axis. */
-export type TermSpan = { readonly start: number; readonly end: number; readonly shares: readonly { readonly term: number; readonly count: number }[] };
+export type TermSpan = {
+  readonly start: number;
+  readonly end: number;
+  readonly shares: readonly { readonly term: number; readonly count: number }[];
+};
 
 export type Reign = { readonly node: NodeId; readonly term: number; readonly start: number; readonly end: number };
 
@@ -47,7 +51,11 @@ export function storyOf(pieces: readonly Piece[], kind: AxisKind, lanes: readonl
 
 type Place = (change: { readonly event: number; readonly time: Nanoseconds }) => number;
 
-function livesOf(first: Piece | undefined, changes: readonly LifeChange[], place: Place): ReadonlyMap<NodeId, readonly LifeSpan[]> {
+function livesOf(
+  first: Piece | undefined,
+  changes: readonly LifeChange[],
+  place: Place,
+): ReadonlyMap<NodeId, readonly LifeSpan[]> {
   const spans = new Map<NodeId, { start: number; end: number; life: Life }[]>();
   for (const [node, life] of first?.lives ?? []) spans.set(node, [{ start: -Infinity, end: Infinity, life }]);
   for (const change of changes) {
@@ -91,7 +99,9 @@ function cracksOf(pieces: readonly Piece[], lanes: readonly NodeId[], place: Pla
   return cracks.filter(({ start, end }) => end > start);
 }
 
-function* joining(links: ReadonlyMap<LinkId, { readonly ends: readonly [NodeId, NodeId]; readonly joins: boolean }>): Iterable<{ readonly ends: readonly [NodeId, NodeId] }> {
+function* joining(
+  links: ReadonlyMap<LinkId, { readonly ends: readonly [NodeId, NodeId]; readonly joins: boolean }>,
+): Iterable<{ readonly ends: readonly [NodeId, NodeId] }> {
   for (const link of links.values()) if (link.joins) yield link;
 }
 
@@ -106,7 +116,11 @@ function byEvent(changes: readonly LinkChange[]): readonly (readonly LinkChange[
   return groups;
 }
 
-function termsOf(first: Piece | undefined, changes: readonly LifeChange[], place: Place): Pick<Story, 'terms' | 'reigns'> {
+function termsOf(
+  first: Piece | undefined,
+  changes: readonly LifeChange[],
+  place: Place,
+): Pick<Story, 'terms' | 'reigns'> {
   const terms: { start: number; end: number; shares: TermSpan['shares'] }[] = [];
   const reigns: { node: NodeId; term: number; start: number; end: number }[] = [];
   const ruling = new Map<NodeId, { node: NodeId; term: number; start: number; end: number }>();
@@ -162,6 +176,8 @@ function rolesOf(first: Piece | undefined, changes: readonly LifeChange[], place
     const before = roles.get(node);
     roles.set(node, life?.role ?? null);
     // What a node begins with is no news, and neither is that it is none of the others any more.
-    return life && life.role !== null && before !== undefined && before !== null && before !== life.role ? [{ node, event, at: place(change), life }] : [];
+    return life && life.role !== null && before !== undefined && before !== null && before !== life.role
+      ? [{ node, event, at: place(change), life }]
+      : [];
   });
 }

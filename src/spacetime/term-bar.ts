@@ -17,13 +17,22 @@ export function bandsOf({ shares }: TermSpan, bar: { readonly start: number; rea
 }
 
 /** Where a reign is named: the middle of its term's band, and the room there (px). */
-export type ReignLabel = { readonly reign: Reign; readonly along: number; readonly room: number; readonly across: number };
+export type ReignLabel = {
+  readonly reign: Reign;
+  readonly along: number;
+  readonly room: number;
+  readonly across: number;
+};
 
 /** A line of text needs so much of the bar (px). */
 const LINE = 12;
 
 /** One label a reign, where its term is broad enough to be written in, from there as far as it stays so. */
-export function reignLabels(terms: readonly TermSpan[], reigns: readonly Reign[], plan: Pick<Plan, 'bar' | 'along' | 'edge' | 'span'>): readonly ReignLabel[] {
+export function reignLabels(
+  terms: readonly TermSpan[],
+  reigns: readonly Reign[],
+  plan: Pick<Plan, 'bar' | 'along' | 'edge' | 'span'>,
+): readonly ReignLabel[] {
   const { bar, along, edge } = plan;
   if (!bar) return [];
   const end = edge - 14;
@@ -37,8 +46,9 @@ export function reignLabels(terms: readonly TermSpan[], reigns: readonly Reign[]
       const band = bandsOf(span, bar).find(({ term }) => term === reign.term);
       const middle = band ? (band.top + band.bottom) / 2 : 0;
       if (!label && band && band.bottom - band.top >= LINE) label = { start: from, end: to, across: middle };
-      else if (label && band && band.top <= label.across - LINE / 2 && band.bottom >= label.across + LINE / 2) label.end = to;
-      else if (label) break;
+      else if (label && band && band.top <= label.across - LINE / 2 && band.bottom >= label.across + LINE / 2) {
+        label.end = to;
+      } else if (label) break;
     }
     if (label) labels.push({ reign, along: label.start, room: label.end - label.start, across: label.across });
   }

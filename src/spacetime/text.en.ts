@@ -2,7 +2,8 @@
 export const texts = {
   'spacetime.title': 'Space-time',
   'spacetime.group': 'Space–time diagram',
-  'spacetime.keys': 'The up and down arrows move between the lifelines, and Enter follows one. Comma goes to the cause of a step, full stop to its effect. The Events tab lists the same as text.',
+  'spacetime.keys':
+    'The up and down arrows move between the lifelines, and Enter follows one. Comma goes to the cause of a step, full stop to its effect. The Events tab lists the same as text.',
   'spacetime.lifeline': '{label}, {role}',
   'spacetime.term': 'Term {term}, led by {node}',
   'spacetime.packet': '{message}, {from} to {to}, {time}',

@@ -1,7 +1,8 @@
 export const texts = {
   'spacetime.title': '时空图',
   'spacetime.group': '时空图，每个节点一条生命线',
-  'spacetime.keys': '上下方向键在生命线之间移动，回车键跟随其中一条。逗号键跳到这一步的原因，句号键跳到它的结果。“事件”页用文字列出同样的内容。',
+  'spacetime.keys':
+    '上下方向键在生命线之间移动，回车键跟随其中一条。逗号键跳到这一步的原因，句号键跳到它的结果。“事件”页用文字列出同样的内容。',
   'spacetime.lifeline': '{label}，{role}',
   'spacetime.term': '任期 {term}，领导者 {node}',
   'spacetime.packet': '{message}，{from} 发往 {to}，{time}',

@@ -25,7 +25,9 @@ export function ticksOf(kind: AxisKind, span: Span, length: number, apart: numbe
 
 /** The value under the playhead: fine enough to tell a pixel from the next. */
 export function writtenAt(kind: AxisKind, value: number, span: Span, length: number): string {
-  return kind === 'events' ? formatCount(value) : seconds(value, stepFrom((span.end - span.start) / Math.max(1, length)));
+  return kind === 'events'
+    ? formatCount(value)
+    : seconds(value, stepFrom((span.end - span.start) / Math.max(1, length)));
 }
 
 /** In seconds, with as many decimals as tell values apart that differ by `step` ns. */

@@ -54,7 +54,14 @@ export function mountTips(root: HTMLElement, session: Session): Tips {
       else tip.hidden = true;
     },
     pull(arrow, place, action) {
-      show(action === null ? translate('spacetime.pull', { message: arrow.kind.name }) : action.kind === 'delay' ? translate('spacetime.pull.delay', { time: formatDuration(action.by) }) : translate('spacetime.pull.drop'), place);
+      show(
+        action === null
+          ? translate('spacetime.pull', { message: arrow.kind.name })
+          : action.kind === 'delay'
+            ? translate('spacetime.pull.delay', { time: formatDuration(action.by) })
+            : translate('spacetime.pull.drop'),
+        place,
+      );
     },
     draw(view) {
       ({ plan } = view);
@@ -65,7 +72,12 @@ export function mountTips(root: HTMLElement, session: Session): Tips {
 
 /** What is not there of the stretch in view, before and after what is (px along). */
 function missing({ known, plan: { along, span }, plan }: View): readonly (readonly [number, number])[] {
-  if (!known) return [[along.start, along.end], [0, 0]];
+  if (!known) {
+    return [
+      [along.start, along.end],
+      [0, 0],
+    ];
+  }
   return [
     known.start > span.start ? [along.start, Math.min(along.end, toPlace(plan, known.start))] : [0, 0],
     known.end < span.end ? [Math.max(along.start, toPlace(plan, known.end)), along.end] : [0, 0],
@@ -96,6 +108,11 @@ function sentence(session: Session, event: number): string {
 
 function packetText(session: Session, { kind, from, to, queuedAt, endedAt, lost }: Arrow): string {
   const names = sessionNames(session);
-  const text = translate('spacetime.packet', { message: kind.name, from: names.node(from), to: names.node(to), time: formatDuration(endedAt - queuedAt) });
+  const text = translate('spacetime.packet', {
+    message: kind.name,
+    from: names.node(from),
+    to: names.node(to),
+    time: formatDuration(endedAt - queuedAt),
+  });
   return lost === null ? text : `${text} · ${translate(`drop.${lost}`)}`;
 }

@@ -1,4 +1,7 @@
-/** Everything that the diagram shows at a playhead, from the tape and the stretch in view: what did not change is the same object. */
+/**
+ * Everything that the diagram shows at a playhead, from the tape and the stretch in view: what did not change is the
+ * same object.
+ */
 import type { BranchInfo, Reel } from '../../workers/contract.ts';
 import type { NodeId } from '../../workers/model/topology.ts';
 import { findBranch } from '../simulation/branches.ts';
@@ -14,7 +17,12 @@ import { piecesOf } from './pieces.ts';
 import { planOf, type Plan } from './plan.ts';
 import { storyOf, type Story } from './story.ts';
 
-export type Shape = { readonly vertical: boolean; readonly width: number; readonly height: number; readonly gutter: number };
+export type Shape = {
+  readonly vertical: boolean;
+  readonly width: number;
+  readonly height: number;
+  readonly gutter: number;
+};
 
 export type View = {
   readonly kind: AxisKind;
@@ -57,7 +65,12 @@ export class Viewer {
   private seen: number | null = null;
   private paper = 0;
   private papers: Inputs = [];
-  private order: { readonly branch: BranchInfo | undefined; readonly network: string; readonly seen: Inputs; readonly value: LaneOrder } | null = null;
+  private order: {
+    readonly branch: BranchInfo | undefined;
+    readonly network: string;
+    readonly seen: Inputs;
+    readonly value: LaneOrder;
+  } | null = null;
   private readonly story = remembered<Story>();
   private readonly plan = remembered<Plan>();
   private readonly arrows = remembered<readonly Arrow[]>();
@@ -82,9 +95,13 @@ export class Viewer {
     const value = valueOf(kind, this.session.player.playhead);
     const extent = this.extent();
     if (this.camera?.kind !== kind) {
-      const length = drawerWindow(this.session).getState().lengths[kind] ?? firstLength(kind, this.session.store.getState().info.scenario, this.room);
+      const length =
+        drawerWindow(this.session).getState().lengths[kind] ??
+        firstLength(kind, this.session.store.getState().info.scenario, this.room);
       this.camera = { kind, span: around(value, Math.min(length, extent.end), extent) };
-    } else if (value !== this.seen) this.camera = { kind, span: followed(this.camera.span, value, extent, this.crowded ? 0.3 : 1 / this.room) };
+    } else if (value !== this.seen) {
+      this.camera = { kind, span: followed(this.camera.span, value, extent, this.crowded ? 0.3 : 1 / this.room) };
+    }
     this.seen = value;
     return this.camera.span;
   }
@@ -102,7 +119,9 @@ export class Viewer {
   home(): void {
     this.camera = null;
     const { scenario } = this.session.store.getState().info;
-    drawerWindow(this.session).setState(({ lengths }) => ({ lengths: { ...lengths, [this.kind]: firstLength(this.kind, scenario, this.room) } }));
+    drawerWindow(this.session).setState(({ lengths }) => ({
+      lengths: { ...lengths, [this.kind]: firstLength(this.kind, scenario, this.room) },
+    }));
   }
 
   at(frame: Frame, shape: Shape): View | null {
@@ -117,7 +136,9 @@ export class Viewer {
     const story = this.story([kind, order, ...chain.pieces], () => storyOf(chain.pieces, kind, order.nodes));
     const terms = story.terms.length > 0;
     const { vertical, width, height, gutter } = shape;
-    const plan = this.plan([vertical, width, height, gutter, span, order, terms, this.scroll], () => planOf({ ...shape, span, order, terms, scroll: this.scroll }));
+    const plan = this.plan([vertical, width, height, gutter, span, order, terms, this.scroll], () =>
+      planOf({ ...shape, span, order, terms, scroll: this.scroll }),
+    );
     this.scroll = Math.min(this.scroll, plan.overflow);
     const arrows = this.arrows([kind, span, ...chain.pieces], () => arrowsInView(chain.pieces, kind, span));
     this.crowded = arrows.length > ARROWS_MAX;
@@ -134,18 +155,28 @@ export class Viewer {
     const network = [...frame.nodes, ...frame.links].map(({ spec }) => spec.id).join(' ');
     const before = this.order?.network === network && this.order.branch === branch ? this.order.value : null;
     const nodes: readonly NodeId[] = frame.nodes.map(({ spec }) => spec.id);
-    const value = before ?? orderLanes(nodes, frame.links.map(({ spec }) => spec), branch?.interventions ?? []);
+    const value =
+      before ??
+      orderLanes(
+        nodes,
+        frame.links.map(({ spec }) => spec),
+        branch?.interventions ?? [],
+      );
     this.order = { branch, network, seen, value };
     return value;
   }
 
-  /** A piece near the window: the one under the playhead where that is in view, otherwise by what is known of the tape. */
+  /**
+   * A piece near the window: the one under the playhead where that is in view, otherwise by what is known of the tape.
+   */
   private anchor(span: Span, { playhead }: Frame): number {
     const { reelLength, store } = this.session;
     const value = valueOf(this.kind, playhead);
     const middle = (span.start + span.end) / 2;
     const { index } = store.getState();
-    if (!index || (value >= span.start && value <= span.end)) return Math.floor(Math.max(0, playhead.event) / reelLength);
+    if (!index || (value >= span.start && value <= span.end)) {
+      return Math.floor(Math.max(0, playhead.event) / reelLength);
+    }
     if (this.kind === 'events') return Math.floor(middle / reelLength);
     const bucket = Math.min(index.eventsBefore.length - 1, Math.floor(middle / index.bucket));
     return Math.floor(Math.max(0, Math.min(index.events - 1, index.eventsBefore[bucket] ?? 0)) / reelLength);

@@ -13,8 +13,15 @@ export class Words {
     const key = `${currentLanguage()} ${spec.label} ${up} ${role ?? ''}`;
     const before = this.known.get(spec.id);
     if (before?.key === key) return before.words;
-    const said = !up ? translate('node.crashed') : role !== undefined && hasText(`role.${role}`) ? translate(`role.${role}`) : null;
-    const words = { label: spec.label, name: said === null ? spec.label : translate('spacetime.lifeline', { label: spec.label, role: said }) };
+    const said = !up
+      ? translate('node.crashed')
+      : role !== undefined && hasText(`role.${role}`)
+        ? translate(`role.${role}`)
+        : null;
+    const words = {
+      label: spec.label,
+      name: said === null ? spec.label : translate('spacetime.lifeline', { label: spec.label, role: said }),
+    };
     this.known.set(spec.id, { key, words });
     return words;
   }

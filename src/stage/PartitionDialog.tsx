@@ -20,12 +20,16 @@ function first(box: HTMLInputElement | null): void {
   box?.setAttribute('autofocus', '');
 }
 
-/** The partition for whoever does not draw it: the nodes of one side are ticked, the links between the sides are cut. */
+/**
+ * The partition for whoever does not draw it: the nodes of one side are ticked, the links between the sides are cut.
+ */
 export function PartitionDialog({ session, close, preview, scene }: Props): ReactNode {
   const text = useText();
   const frame = session.player.frame();
   const selection = session.store.getState().selection;
-  const [side, setSide] = useState<ReadonlySet<NodeId>>(() => new Set(selection?.kind === 'node' ? [selection.id] : []));
+  const [side, setSide] = useState<ReadonlySet<NodeId>>(
+    () => new Set(selection?.kind === 'node' ? [selection.id] : []),
+  );
   if (!frame) return null;
   const links = linksBetween(frame, side);
   const toggle = (node: NodeId, chosen: boolean): void => {
@@ -48,7 +52,12 @@ export function PartitionDialog({ session, close, preview, scene }: Props): Reac
           {frame.nodes.map(({ spec }, at) => (
             <li key={spec.id}>
               <label>
-                <input ref={at === 0 ? first : undefined} type="checkbox" checked={side.has(spec.id)} onChange={(event) => toggle(spec.id, event.target.checked)} />
+                <input
+                  ref={at === 0 ? first : undefined}
+                  type="checkbox"
+                  checked={side.has(spec.id)}
+                  onChange={(event) => toggle(spec.id, event.target.checked)}
+                />
                 {spec.label}
               </label>
             </li>

@@ -13,21 +13,53 @@ import { mountStage, type MountedStage } from './mount.ts';
 import './stage.css';
 
 // Few runs search step by step.
-const SearchStrip = part(() => import('../search/SearchStrip.tsx'), (module) => module.SearchStrip);
+const SearchStrip = part(
+  () => import('../search/SearchStrip.tsx'),
+  (module) => module.SearchStrip,
+);
 
-const StageDelay = part(() => import('../delays/StageDelay.tsx'), (module) => module.StageDelay);
-const StageLoads = part(() => import('./StageLoads.tsx'), (module) => module.StageLoads);
-const StageWay = part(() => import('../why/StageWay.tsx'), (module) => module.StageWay);
-const Hints = part(() => import('../draw/Hints.tsx'), (module) => module.Hints);
+const StageDelay = part(
+  () => import('../delays/StageDelay.tsx'),
+  (module) => module.StageDelay,
+);
+const StageLoads = part(
+  () => import('./StageLoads.tsx'),
+  (module) => module.StageLoads,
+);
+const StageWay = part(
+  () => import('../why/StageWay.tsx'),
+  (module) => module.StageWay,
+);
+const Hints = part(
+  () => import('../draw/Hints.tsx'),
+  (module) => module.Hints,
+);
 
 type OpenMenu = { readonly menu: StageMenu; readonly at: Point };
 
-const unknown: StageDescription = { spreads: false, root: null, empty: false, cluster: false, searches: false, hears: false, lanes: null };
+const unknown: StageDescription = {
+  spreads: false,
+  root: null,
+  empty: false,
+  cluster: false,
+  searches: false,
+  hears: false,
+  lanes: null,
+};
 
-type Props = { readonly session: Session; readonly around: Pick<typeof Around, 'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'StageTools'>; /** Stands before the chips. */ readonly children?: ReactNode };
+type Props = {
+  readonly session: Session;
+  readonly around: Pick<typeof Around, 'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'StageTools'>;
+  /** Stands before the chips. */
+  readonly children?: ReactNode;
+};
 
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
-export function Stage({ session, around: { mountGestures, mountKeyboard, StageChips, StageKey, StageTools }, children }: Props): ReactNode {
+export function Stage({
+  session,
+  around: { mountGestures, mountKeyboard, StageChips, StageKey, StageTools },
+  children,
+}: Props): ReactNode {
   const language = useLanguage();
   const element = useRef<HTMLDivElement>(null);
   const stage = useRef<MountedStage | null>(null);
@@ -39,9 +71,14 @@ export function Stage({ session, around: { mountGestures, mountKeyboard, StageCh
 
   useEffect(() => {
     if (!element.current) return;
-    const mounted = mountStage(element.current, session, { openMenu: (menu, at) => setOpened({ menu, at }), described: setDescription });
+    const mounted = mountStage(element.current, session, {
+      openMenu: (menu, at) => setOpened({ menu, at }),
+      described: setDescription,
+    });
     stage.current = mounted;
-    const stop = session.store.subscribe(({ previewed }, before) => previewed === before.previewed || mounted.preview(previewed ?? []));
+    const stop = session.store.subscribe(
+      ({ previewed }, before) => previewed === before.previewed || mounted.preview(previewed ?? []),
+    );
     return () => {
       stop();
       stage.current = null;
@@ -66,19 +103,53 @@ export function Stage({ session, around: { mountGestures, mountKeyboard, StageCh
       </svg>
       <div ref={element} className="sheetview" />
       {description.empty ? <EmptyNote /> : null}
-      {session.store.getState().info.scenario.runs ? <Suspense fallback={null}><Hints session={session} /></Suspense> : null}
-      {session.store.getState().info.loads ? <Suspense fallback={null}><StageLoads session={session} stage={element} /></Suspense> : null}
-      {asks ? <Suspense fallback={null}><StageWay session={session} stage={element} /></Suspense> : null}
+      {session.store.getState().info.scenario.runs ? (
+        <Suspense fallback={null}>
+          <Hints session={session} />
+        </Suspense>
+      ) : null}
+      {session.store.getState().info.loads ? (
+        <Suspense fallback={null}>
+          <StageLoads session={session} stage={element} />
+        </Suspense>
+      ) : null}
+      {asks ? (
+        <Suspense fallback={null}>
+          <StageWay session={session} stage={element} />
+        </Suspense>
+      ) : null}
       <div className="stagetop">
         <div className="stagestate">
           {children}
           <StageChips session={session} agreement={() => stage.current?.agreement() ?? null} />
         </div>
-        <StageTools session={session} fit={() => stage.current?.fit()} preview={(links) => stage.current?.preview(links)} scene={() => stage.current?.scene ?? null} />
+        <StageTools
+          session={session}
+          fit={() => stage.current?.fit()}
+          preview={(links) => stage.current?.preview(links)}
+          scene={() => stage.current?.scene ?? null}
+        />
       </div>
-      {description.searches ? <Suspense fallback={null}><SearchStrip session={session} /></Suspense> : null}
-      <StageKey session={session} root={description.root} spreads={description.spreads} cluster={description.cluster} searches={description.searches} hears={description.hears} lanes={description.lanes} measured={setKey} />
-      {looked ? <Suspense fallback={null}><StageDelay session={session} /></Suspense> : null}
+      {description.searches ? (
+        <Suspense fallback={null}>
+          <SearchStrip session={session} />
+        </Suspense>
+      ) : null}
+      <StageKey
+        session={session}
+        root={description.root}
+        spreads={description.spreads}
+        cluster={description.cluster}
+        searches={description.searches}
+        hears={description.hears}
+        lanes={description.lanes}
+        measured={setKey}
+      />
+      {looked ? (
+        <Suspense fallback={null}>
+          <StageDelay session={session} />
+        </Suspense>
+      ) : null}
       {opened ? (
         <Menu
           title={opened.menu.title}

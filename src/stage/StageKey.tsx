@@ -15,16 +15,44 @@ import type { LanesDescription } from './description.ts';
 import type { Size } from './layers.ts';
 import { RingKey } from './RingKey.tsx';
 
-const LaneKey = part(() => import('./lanes/LaneKey.tsx'), (module) => module.LaneKey);
+const LaneKey = part(
+  () => import('./lanes/LaneKey.tsx'),
+  (module) => module.LaneKey,
+);
 
-const HearsayKey = part(() => import('../hearsay/HearsayKey.tsx'), (module) => module.HearsayKey);
+const HearsayKey = part(
+  () => import('../hearsay/HearsayKey.tsx'),
+  (module) => module.HearsayKey,
+);
 
-const SearchKey = part(() => import('../search/SearchKey.tsx'), (module) => module.SearchKey);
+const SearchKey = part(
+  () => import('../search/SearchKey.tsx'),
+  (module) => module.SearchKey,
+);
 
-type Props = { readonly session: Session; readonly root: string | null; readonly spreads: boolean; readonly cluster: boolean; readonly searches: boolean; readonly hears: boolean; readonly lanes: LanesDescription | null; /** Is told how far it reaches from the lower left corner. */ readonly measured: (size: Size) => void };
+type Props = {
+  readonly session: Session;
+  readonly root: string | null;
+  readonly spreads: boolean;
+  readonly cluster: boolean;
+  readonly searches: boolean;
+  readonly hears: boolean;
+  readonly lanes: LanesDescription | null;
+  /** Is told how far it reaches from the lower left corner. */
+  readonly measured: (size: Size) => void;
+};
 
 /** What the marks mean, beside the drawing: the kinds of messages of this scenario, the tree, the news. */
-export function StageKey({ session, root, spreads: canSpread, cluster, searches, hears, lanes, measured }: Props): ReactNode {
+export function StageKey({
+  session,
+  root,
+  spreads: canSpread,
+  cluster,
+  searches,
+  hears,
+  lanes,
+  measured,
+}: Props): ReactNode {
   const text = useText();
   const seen = useSeen(session);
   const spreads = canSpread && seen.news;
@@ -51,7 +79,13 @@ export function StageKey({ session, root, spreads: canSpread, cluster, searches,
   // In columns the last line stays free where there are few: there it is told how islands stand.
   const rows = Math.max(4, Math.ceil(count / 2));
   return (
-    <div ref={ref} className={`mapkey ${shapeOf(cluster, count)}`} {...(cluster ? { style: { gridTemplateRows: `repeat(${rows}, auto)` } } : {})} role="note" aria-label={text('stage.key')}>
+    <div
+      ref={ref}
+      className={`mapkey ${shapeOf(cluster, count)}`}
+      {...(cluster ? { style: { gridTemplateRows: `repeat(${rows}, auto)` } } : {})}
+      role="note"
+      aria-label={text('stage.key')}
+    >
       {lines.map(({ process, kind, glyph, marks }) => (
         <span key={`${kind} ${marks.small}`}>
           <Glyph glyph={glyph} marks={marks} />
@@ -113,7 +147,12 @@ function shapeOf(cluster: boolean, lines: number): string {
 /** @returns an end to it */
 function watchReach(key: HTMLElement, measured: (size: Size) => void): () => void {
   // One that is not shown has no parent to be measured from.
-  const observer = new ResizeObserver(() => measured({ width: key.offsetLeft + key.offsetWidth, height: (key.offsetParent?.clientHeight ?? 0) - key.offsetTop }));
+  const observer = new ResizeObserver(() =>
+    measured({
+      width: key.offsetLeft + key.offsetWidth,
+      height: (key.offsetParent?.clientHeight ?? 0) - key.offsetTop,
+    }),
+  );
   observer.observe(key);
   return () => {
     observer.disconnect();
@@ -138,7 +177,14 @@ function NodeKey(): ReactNode {
 }
 
 /** Kinds of messages that have been met of a run so far, apart from those of them with nothing in them. */
-type Seen = { readonly kinds: ReadonlySet<string>; readonly empty: ReadonlySet<string>; readonly replies: ReadonlySet<string>; readonly refused: ReadonlySet<string>; /** Whether one of them carried something that spreads. */ readonly news: boolean };
+type Seen = {
+  readonly kinds: ReadonlySet<string>;
+  readonly empty: ReadonlySet<string>;
+  readonly replies: ReadonlySet<string>;
+  readonly refused: ReadonlySet<string>;
+  /** Whether one of them carried something that spreads. */
+  readonly news: boolean;
+};
 
 const nothing: Seen = { kinds: new Set(), empty: new Set(), replies: new Set(), refused: new Set(), news: false };
 
@@ -190,7 +236,12 @@ function withReel(before: Seen, reel: Reel): Seen {
   for (const { process, effects } of reel.events) {
     for (const effect of effects) if (effect.kind === 'send' && process !== null) meet(effect.message, process);
   }
-  return kinds.size === before.kinds.size && empty.size === before.empty.size && refused.size === before.refused.size && news === before.news ? before : { kinds, empty, replies, refused, news };
+  return kinds.size === before.kinds.size &&
+    empty.size === before.empty.size &&
+    refused.size === before.refused.size &&
+    news === before.news
+    ? before
+    : { kinds, empty, replies, refused, news };
 }
 
 const bars: MessageMarks = { entries: 1 };
@@ -207,25 +258,33 @@ const replyGlyph: MessageGlyph = { shape: 'triangle', hue: 'orange', hollow: tru
 /** Beside lanes one answer stands for all, and one that refuses has a line of its own, once it has been met. */
 function laneLinesOf(lines: readonly KeyLine[], { refused }: Seen): readonly KeyLine[] {
   const answer = lines.find(({ glyph }) => glyph.hollow);
-  return lines.filter((line) => !line.glyph.hollow || line === answer).flatMap((line) => (refused.has(line.kind) ? [line, { ...line, marks: { refused: true } }] : [line]));
+  return lines
+    .filter((line) => !line.glyph.hollow || line === answer)
+    .flatMap((line) => (refused.has(line.kind) ? [line, { ...line, marks: { refused: true } }] : [line]));
 }
 
 /**
- * One line for kinds that look alike, in the order of their protocols; a kind that was met both with and without something in it has two.
+ * One line for kinds that look alike, in the order of their protocols; a kind that was met both with and without
+ * something in it has two.
  * @param cluster where requests and replies come in pairs: one line tells what is hollow.
  */
 function linesOf(session: Session, { kinds, empty }: Seen, cluster: boolean): readonly KeyLine[] {
   const { processes } = session.store.getState().info.scenario;
   const lines = new Map<string, readonly KeyLine[]>();
   // Where there is no room for all, what a run is about comes before the connections that carry it.
-  const protocols = [...new Set(processes.map((process) => process.protocol))].toSorted((a, b) => Number(viewOf(a)?.streams ?? false) - Number(viewOf(b)?.streams ?? false));
+  const protocols = [...new Set(processes.map((process) => process.protocol))].toSorted(
+    (a, b) => Number(viewOf(a)?.streams ?? false) - Number(viewOf(b)?.streams ?? false),
+  );
   for (const protocol of protocols) {
     for (const [kind, glyph] of Object.entries(viewOf(protocol)?.glyphs ?? {})) {
       const look = JSON.stringify(glyph);
       const name = `${protocol} ${kind}`;
       const met = [...(kinds.has(name) ? [empty.has(name) ? bars : plain] : []), ...(empty.has(name) ? [small] : [])];
       if (met.length === 0 || lines.has(look) || (cluster && glyph.hollow)) continue;
-      lines.set(look, met.map((marks) => ({ process: protocol, kind, glyph, marks })));
+      lines.set(
+        look,
+        met.map((marks) => ({ process: protocol, kind, glyph, marks })),
+      );
     }
   }
   return [...lines.values()].flat();

@@ -10,10 +10,16 @@ import { preferences } from '../stores/preferences.ts';
 import { useIsSheet } from './useIsSheet.ts';
 import type { PartitionDialog } from './PartitionDialog.tsx';
 
-const LazyPartition = part(() => import('./PartitionDialog.tsx'), (module) => module.PartitionDialog);
+const LazyPartition = part(
+  () => import('./PartitionDialog.tsx'),
+  (module) => module.PartitionDialog,
+);
 
 // Only where somebody draws.
-const ShapesButton = part(() => import('../draw/ShapesButton.tsx'), (module) => module.ShapesButton);
+const ShapesButton = part(
+  () => import('../draw/ShapesButton.tsx'),
+  (module) => module.ShapesButton,
+);
 
 const tools: readonly { readonly tool: Tool; readonly icon: IconName; readonly shortcut: string }[] = [
   { tool: 'select', icon: 'select', shortcut: 'V' },
@@ -21,7 +27,10 @@ const tools: readonly { readonly tool: Tool; readonly icon: IconName; readonly s
   { tool: 'add', icon: 'plus', shortcut: 'N' },
 ];
 
-type Props = { readonly session: Session; readonly fit: () => void } & Pick<ComponentProps<typeof PartitionDialog>, 'preview' | 'scene'>;
+type Props = { readonly session: Session; readonly fit: () => void } & Pick<
+  ComponentProps<typeof PartitionDialog>,
+  'preview' | 'scene'
+>;
 
 /** What the pointer does on the stage. */
 export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
@@ -33,7 +42,15 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   useEffect(() => {
     const listen = (event: KeyboardEvent): void => {
       const pressed = event.key === 'P' && event.shiftKey && !event.metaKey && !event.ctrlKey && !event.altKey;
-      if (!pressed || fixed || event.defaultPrevented || keepsKeys(event.target) || !preferences.getState().singleKeys) return;
+      if (
+        !pressed ||
+        fixed ||
+        event.defaultPrevented ||
+        keepsKeys(event.target) ||
+        !preferences.getState().singleKeys
+      ) {
+        return;
+      }
       event.preventDefault();
       setDividing(true);
     };
@@ -42,7 +59,11 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   }, [fixed]);
   return (
     <div className="tools" role="toolbar" aria-label={text('stage.tools')}>
-      {drawing ? <Suspense fallback={null}><ShapesButton session={session} fit={fit} /></Suspense> : null}
+      {drawing ? (
+        <Suspense fallback={null}>
+          <ShapesButton session={session} fit={fit} />
+        </Suspense>
+      ) : null}
       {(fixed ? tools.slice(0, 1) : tools).map(({ tool, icon, shortcut }) => (
         <IconButton
           key={tool}
@@ -54,7 +75,9 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
           onClick={() => session.store.setState({ tool: current === tool ? 'select' : tool })}
         />
       ))}
-      {fixed ? null : <IconButton icon="divide" name={text('stage.tool.partition')} shortcut="⇧P" onClick={() => setDividing(true)} />}
+      {fixed ? null : (
+        <IconButton icon="divide" name={text('stage.tool.partition')} shortcut="⇧P" onClick={() => setDividing(true)} />
+      )}
       <IconButton className="fit" icon="fit" name={text('stage.tool.fit')} shortcut="0" onClick={fit} />
       {dividing ? (
         <Suspense fallback={null}>

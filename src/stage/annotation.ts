@@ -14,5 +14,10 @@ export function packetName(frame: Frame, packet: PacketId, scene: Scene): string
   if (isInHand(flight.flight)) return translate('stage.packet.in-hand', { message, to });
   const { time } = frame.playhead;
   if (isWaiting(flight.flight, time)) return translate('stage.packet.waiting', { message, to });
-  return translate('stage.packet', { message, to, percent: Math.round(positionAt(flight.flight, time).head * 100), time: formatDuration(flight.flight.arrive - time) });
+  return translate('stage.packet', {
+    message,
+    to,
+    percent: Math.round(positionAt(flight.flight, time).head * 100),
+    time: formatDuration(flight.flight.arrive - time),
+  });
 }

@@ -72,7 +72,11 @@ export class Arrangement {
   private known: Kinds = new Map();
   /** The nodes as they were when their marks were given their kinds. */
   private outlined: Frame['nodes'] = [];
-  private stops: { layout: () => void; land: () => void; join: () => void } = { layout: () => {}, land: () => {}, join: () => {} };
+  private stops: { layout: () => void; land: () => void; join: () => void } = {
+    layout: () => {},
+    land: () => {},
+    join: () => {},
+  };
 
   constructor(parts: ArrangementParts) {
     this.parts = parts;
@@ -91,7 +95,10 @@ export class Arrangement {
     }
   }
 
-  /** Where something else runs on the same nodes, they are taken up anew: they look like what they will be, also before it starts. */
+  /**
+   * Where something else runs on the same nodes, they are taken up anew: they look like what they will be, also before
+   * it starts.
+   */
   private followProtocols(): void {
     const { processes } = this.parts.scenario();
     if (processes === this.processes) return;
@@ -103,17 +110,22 @@ export class Arrangement {
     this.reel = null;
   }
 
-  /** Distances need room in the nodes: where a search begins or ends, everything is placed anew. What it needs is loaded with the first one. */
+  /**
+   * Distances need room in the nodes: where a search begins or ends, everything is placed anew. What it needs is loaded
+   * with the first one.
+   */
   private followSearch(frame: Frame): void {
     const found = searchIn(frame);
     if (found && this.drawSearch === null) {
       this.drawSearch = () => null;
-      void insist(async () => (await Promise.all([import('../search/kit.ts'), bringProblems()]))[0]).then(({ mountSearch }) => {
-        this.drawSearch = mountSearch(this.parts.layers);
-        const now = this.parts.frame();
-        if (now) this.follow(now);
-        this.parts.redraw();
-      });
+      void insist(async () => (await Promise.all([import('../search/kit.ts'), bringProblems()]))[0]).then(
+        ({ mountSearch }) => {
+          this.drawSearch = mountSearch(this.parts.layers);
+          const now = this.parts.frame();
+          if (now) this.follow(now);
+          this.parts.redraw();
+        },
+      );
     }
     const began = this.search === null;
     this.search = this.drawSearch?.(found) ?? null;
@@ -144,24 +156,44 @@ export class Arrangement {
     if (this.awaitsKit()) return;
     if ((!sheet.moved || !sheet.lanes) && this.layLanes(links)) {
       sheet.restore();
-      placeBesideNeighbours(nodes.map((node) => node.id), links, sheet.positions, BESIDE);
+      placeBesideNeighbours(
+        nodes.map((node) => node.id),
+        links,
+        sheet.positions,
+        BESIDE,
+      );
       this.takeUp(new Scene(nodes, links, sheet.positions), this.scene.nodes.length === 0);
       return;
     }
     if (unplaced > nodes.length / 2) {
-      this.stops.layout = layOut(nodes, links, ({ positions, places }) => {
-        for (const [id, point] of positions) sheet.positions.set(id, point);
-        sheet.restore();
-        sheet.places = places;
-        this.takeUp(new Scene(nodes, links, sheet.positions), true);
-      }, new Set([...this.known].flatMap(([id, { end }]) => (end ? [id] : []))));
+      this.stops.layout = layOut(
+        nodes,
+        links,
+        ({ positions, places }) => {
+          for (const [id, point] of positions) sheet.positions.set(id, point);
+          sheet.restore();
+          sheet.places = places;
+          this.takeUp(new Scene(nodes, links, sheet.positions), true);
+        },
+        new Set([...this.known].flatMap(([id, { end }]) => (end ? [id] : []))),
+      );
       return;
     }
-    if (unplaced > 0) placeBesideNeighbours(nodes.map((node) => node.id), links, sheet.positions, BESIDE);
+    if (unplaced > 0) {
+      placeBesideNeighbours(
+        nodes.map((node) => node.id),
+        links,
+        sheet.positions,
+        BESIDE,
+      );
+    }
     this.takeUp(new Scene(nodes, links, sheet.positions), this.scene.nodes.length === 0 && this.parts.camera().fitted);
   }
 
-  /** What columns need is loaded when the first node is seen that stands in one. @returns whether the network is taken up only then. */
+  /**
+   * What columns need is loaded when the first node is seen that stands in one.
+   * @returns whether the network is taken up only then.
+   */
   private awaitsKit(): boolean {
     if (this.kit || ![...this.known.values()].some(({ column }) => column !== undefined)) return false;
     let stopped = false;
@@ -179,7 +211,14 @@ export class Arrangement {
   /** Puts those who stand in lanes where the stage has room for them. @returns false where there are none. */
   private layLanes(links: readonly LinkSpec[]): boolean {
     const { sheet } = this.parts;
-    const plan = this.kit?.lay(this.parts.scenario(), this.known, links, this.size, this.kit.rowsIn(this.parts.frame(), this.parts.reel())) ?? null;
+    const plan =
+      this.kit?.lay(
+        this.parts.scenario(),
+        this.known,
+        links,
+        this.size,
+        this.kit.rowsIn(this.parts.frame(), this.parts.reel()),
+      ) ?? null;
     sheet.lanes = plan;
     this.tellWords();
     for (const [id, point] of plan?.positions ?? []) sheet.positions.set(id, point);
@@ -199,7 +238,8 @@ export class Arrangement {
   private takeUp(scene: Scene, first: boolean): void {
     this.scene = scene;
     this.outlined = [];
-    this.lanes = this.kit && this.parts.sheet.lanes ? (this.lanes ?? this.kit.mountLanes(this.parts.layers.nodes)) : null;
+    this.lanes =
+      this.kit && this.parts.sheet.lanes ? (this.lanes ?? this.kit.mountLanes(this.parts.layers.nodes)) : null;
     scene.lanes = this.parts.sheet.lanes?.lanes ?? null;
     this.updateKinds();
     if (first || this.parts.camera().fitted) this.fit();
@@ -209,16 +249,23 @@ export class Arrangement {
     let joined = 0;
     const most = Math.max(scene.nodes.length, scene.links.length);
     const portion = Math.max(PORTION, Math.ceil(most / PORTIONS_MAX));
-    this.stops.join = inSlices(() => {
-      joined += portion;
-      this.parts.join(scene, joined);
-      this.parts.redraw();
-      return joined >= most;
-    }, this.parts.complete, first && most > PORTION);
+    this.stops.join = inSlices(
+      () => {
+        joined += portion;
+        this.parts.join(scene, joined);
+        this.parts.redraw();
+        return joined >= most;
+      },
+      this.parts.complete,
+      first && most > PORTION,
+    );
   }
 
   private drawLand(): void {
-    const { sheet: { places }, layers } = this.parts;
+    const {
+      sheet: { places },
+      layers,
+    } = this.parts;
     if (!places || layers.land.hasAttribute('d')) return;
     this.stops.land();
     let stop = (): void => {};
@@ -228,9 +275,12 @@ export class Arrangement {
       stop();
     };
     // Where it cannot be had, the network is drawn without land under it.
-    void bring(() => import('./land.ts')).then(({ drawLand }) => {
-      if (!stopped) stop = drawLand(places, (path) => layers.land.setAttribute('d', path));
-    }, () => {});
+    void bring(() => import('./land.ts')).then(
+      ({ drawLand }) => {
+        if (!stopped) stop = drawLand(places, (path) => layers.land.setAttribute('d', path));
+      },
+      () => {},
+    );
   }
 
   /** @returns whether some node has got another outline. */
@@ -267,7 +317,8 @@ export class Arrangement {
     this.parts.layers.all.style.transform = '';
     // A small network keeps its detail, however near one goes; of a large one, as much as can be seen counts.
     const seen = nodes.length <= LABELLED_MAX ? nodes.length : nodes.filter((node) => this.isInView(node, EDGE)).length;
-    this.scene.detail = this.scene.lanes?.scaled(transform.k) ?? detailFor(Math.max(seen, 1), this.size.width, this.size.height);
+    this.scene.detail =
+      this.scene.lanes?.scaled(transform.k) ?? detailFor(Math.max(seen, 1), this.size.width, this.size.height);
     this.search?.resize(nodes, transform.k, this.size);
     this.scene.faces = this.search;
     this.scene.place(transform);
@@ -283,7 +334,9 @@ export class Arrangement {
     const { nodes } = this.scene;
     if (isCramped(this.size) && nodes.some(({ outline }) => outline === 'disc')) return true;
     if (this.parts.sheet.moved && !this.parts.camera().fitted) return false;
-    return anyOverlap(nodes.map(({ box, round, disc }) => (round ? { ...box, halfWidth: disc, halfHeight: disc } : box)));
+    return anyOverlap(
+      nodes.map(({ box, round, disc }) => (round ? { ...box, halfWidth: disc, halfHeight: disc } : box)),
+    );
   }
 
   /** Whether no node is cut off by the edge. */
@@ -313,12 +366,20 @@ export class Arrangement {
       this.parts.camera().rest();
       return;
     }
-    this.parts.camera().fit(nodes.map((node) => node.home), insetsOf(this.scene, this.size, this.search), nodes.length > LABELLED_MAX ? Infinity : CLOSEST);
+    this.parts.camera().fit(
+      nodes.map((node) => node.home),
+      insetsOf(this.scene, this.size, this.search),
+      nodes.length > LABELLED_MAX ? Infinity : CLOSEST,
+    );
   }
 
   /** Shows some nodes, not too near. */
   fitTo(nodes: readonly NodeMark[]): void {
-    this.parts.camera().fit(nodes.map((node) => node.home), insetsOf(this.scene, this.size, this.search), 4);
+    this.parts.camera().fit(
+      nodes.map((node) => node.home),
+      insetsOf(this.scene, this.size, this.search),
+      4,
+    );
   }
 
   destroy(): void {

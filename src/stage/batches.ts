@@ -4,11 +4,32 @@ import type { Point } from './geometry.ts';
 import { outline } from './glyphs.ts';
 
 /** What is drawn alike is drawn at once: canvases are fast with few, long paths. */
-export type Batch = { readonly look: MessageGlyph; readonly marks: MessageMarks; readonly redundant: boolean; readonly copy: boolean; readonly spots: { x: number; y: number; angle: number; comet: number; way: readonly Point[] | null }[] };
+export type Batch = {
+  readonly look: MessageGlyph;
+  readonly marks: MessageMarks;
+  readonly redundant: boolean;
+  readonly copy: boolean;
+  readonly spots: { x: number; y: number; angle: number; comet: number; way: readonly Point[] | null }[];
+};
 
 /** Messages with the same key are drawn alike. */
-export function keyOf(look: MessageGlyph, { small, refused, entries = 0, attempt = 1 }: MessageMarks, redundant: boolean, copy: boolean): string {
-  return [look.shape, look.hue, look.hollow === true, small === true, refused === true, Math.min(3, entries), attempt, redundant, copy].join();
+export function keyOf(
+  look: MessageGlyph,
+  { small, refused, entries = 0, attempt = 1 }: MessageMarks,
+  redundant: boolean,
+  copy: boolean,
+): string {
+  return [
+    look.shape,
+    look.hue,
+    look.hollow === true,
+    small === true,
+    refused === true,
+    Math.min(3, entries),
+    attempt,
+    redundant,
+    copy,
+  ].join();
 }
 
 /** Strength of what is paler than the rest. */
@@ -18,7 +39,12 @@ const REDUNDANT_ALPHA = 0.8;
 /** A message that carries nothing is so much smaller. */
 const SMALL = 0.62;
 
-export function drawBatch(context: CanvasRenderingContext2D, { look, marks, redundant, copy, spots }: Batch, colours: Colours, full: number): void {
+export function drawBatch(
+  context: CanvasRenderingContext2D,
+  { look, marks, redundant, copy, spots }: Batch,
+  colours: Colours,
+  full: number,
+): void {
   const hue = colours.hues[look.hue];
   const hollow = look.hollow === true || redundant;
   const radius = (hollow ? full * 0.84 : full) * (marks.small ? SMALL : 1);
@@ -45,11 +71,19 @@ export function drawBatch(context: CanvasRenderingContext2D, { look, marks, redu
     if (marks.refused) strike(context, spots, radius);
     if (marks.entries) drawEntries(context, spots, Math.min(3, marks.entries), colours.on[look.hue], radius);
   }
-  if (marks.attempt !== undefined && marks.attempt > 1) drawAttempt(context, spots, marks.attempt, hue, colours.sheet, radius);
+  if (marks.attempt !== undefined && marks.attempt > 1) {
+    drawAttempt(context, spots, marks.attempt, hue, colours.sheet, radius);
+  }
 }
 
 /** Bars for what a message carries: one, two, or three for any more. */
-function drawEntries(context: CanvasRenderingContext2D, spots: Batch['spots'], entries: number, colour: string, radius: number): void {
+function drawEntries(
+  context: CanvasRenderingContext2D,
+  spots: Batch['spots'],
+  entries: number,
+  colour: string,
+  radius: number,
+): void {
   context.strokeStyle = colour;
   context.lineWidth = radius > 7 ? 1.6 : 1.2;
   context.lineCap = 'round';
@@ -65,9 +99,17 @@ function drawEntries(context: CanvasRenderingContext2D, spots: Batch['spots'], e
 }
 
 /** A copy of another packet has its outline behind it. */
-function drawEchoes(context: CanvasRenderingContext2D, look: MessageGlyph, spots: Batch['spots'], colours: Colours, radius: number): void {
+function drawEchoes(
+  context: CanvasRenderingContext2D,
+  look: MessageGlyph,
+  spots: Batch['spots'],
+  colours: Colours,
+  radius: number,
+): void {
   context.beginPath();
-  for (const { x, y, angle } of spots) outline(context, look.shape, x - radius * 0.6, y - radius * 0.6, radius * 0.9, angle);
+  for (const { x, y, angle } of spots) {
+    outline(context, look.shape, x - radius * 0.6, y - radius * 0.6, radius * 0.9, angle);
+  }
   context.fillStyle = colours.sheet;
   context.fill();
   context.strokeStyle = colours.hues[look.hue];
@@ -76,7 +118,14 @@ function drawEchoes(context: CanvasRenderingContext2D, look: MessageGlyph, spots
 }
 
 /** The number of the attempt, in a circle at the upper right. */
-function drawAttempt(context: CanvasRenderingContext2D, spots: Batch['spots'], attempt: number, hue: string, sheet: string, radius: number): void {
+function drawAttempt(
+  context: CanvasRenderingContext2D,
+  spots: Batch['spots'],
+  attempt: number,
+  hue: string,
+  sheet: string,
+  radius: number,
+): void {
   context.lineWidth = 1.2;
   context.font = `700 ${Math.max(8, radius * 1.15).toFixed(1)}px sans-serif`;
   context.textAlign = 'center';

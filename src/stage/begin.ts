@@ -6,9 +6,16 @@ import type { NodeMark } from './scene.ts';
 import { nodeAt, selectionOf, type Under } from './under.ts';
 
 /** What a press at this place begins. */
-export function begin(context: StageContext, thing: Under, at: Point, { shift, finger }: { readonly shift: boolean; readonly finger: boolean }): Gesture {
+export function begin(
+  context: StageContext,
+  thing: Under,
+  at: Point,
+  { shift, finger }: { readonly shift: boolean; readonly finger: boolean },
+): Gesture {
   const tool = context.tool();
-  if (tool === 'scissors' || (shift && !thing)) return coming(insist(() => import('./hands.ts')).then(({ drawPen }) => drawPen(context, thing, at, finger)));
+  if (tool === 'scissors' || (shift && !thing)) {
+    return coming(insist(() => import('./hands.ts')).then(({ drawPen }) => drawPen(context, thing, at, finger)));
+  }
   if (thing?.kind === 'rim' || (tool === 'add' && thing?.kind === 'node')) {
     const { id } = thing;
     return coming(insist(() => import('./hands.ts')).then(({ drawWire }) => drawWire(context, id)));
@@ -43,7 +50,10 @@ function coming(gesture: Promise<Gesture>): Gesture {
 }
 
 function dragNode(context: StageContext, node: NodeMark, at: Point): Gesture {
-  const { home, spec: { id } } = node;
+  const {
+    home,
+    spec: { id },
+  } = node;
   const grip = { x: node.box.x - at.x, y: node.box.y - at.y };
   return {
     move: (to) => context.carryNode(node, context.camera.unproject({ x: to.x + grip.x, y: to.y + grip.y })),
@@ -52,7 +62,9 @@ function dragNode(context: StageContext, node: NodeMark, at: Point): Gesture {
       // Whoever draws, and drops a node on another one, has missed its rim by a little.
       const target = context.session.store.getState().info.scenario.runs ? nodeAt(context, to, id) : undefined;
       context.moveNode(node, target ? home : node.home);
-      if (target && !node.links.some(({ spec }) => spec.ends.includes(target.spec.id))) context.addLink(id, target.spec.id);
+      if (target && !node.links.some(({ spec }) => spec.ends.includes(target.spec.id))) {
+        context.addLink(id, target.spec.id);
+      }
     },
     cancel() {
       if (node.home !== home) context.moveNode(node, home);

@@ -1,4 +1,7 @@
-/** The nodes or the links of one frame after another, by id. Of thousands, only a few differ from those of the frame before. */
+/**
+ * The nodes or the links of one frame after another, by id. Of thousands, only a few differ from those of the frame
+ * before.
+ */
 export class ById<Item extends { readonly spec: { readonly id: string } }> {
   private list: readonly Item[] = [];
   private readonly items = new Map<string, Item>();

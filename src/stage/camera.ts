@@ -92,7 +92,12 @@ export function mountCamera(element: HTMLElement, { moving, moved }: Following):
     resize(width, height) {
       const middle = transform.invert([size.width / 2, size.height / 2]);
       size = { width, height };
-      go(zoomIdentity.translate(width / 2, height / 2).scale(transform.k).translate(-middle[0], -middle[1]));
+      go(
+        zoomIdentity
+          .translate(width / 2, height / 2)
+          .scale(transform.k)
+          .translate(-middle[0], -middle[1]),
+      );
     },
     unproject({ x, y }) {
       const place = transform.invert([x, y]);
@@ -104,7 +109,12 @@ export function mountCamera(element: HTMLElement, { moving, moved }: Following):
   };
 }
 
-function fitting(points: readonly Point[], insets: Insets, size: { readonly width: number; readonly height: number }, closest: number): ZoomTransform | null {
+function fitting(
+  points: readonly Point[],
+  insets: Insets,
+  size: { readonly width: number; readonly height: number },
+  closest: number,
+): ZoomTransform | null {
   if (points.length === 0) return null;
   const xs = points.map((point) => point.x);
   const ys = points.map((point) => point.y);
@@ -112,7 +122,10 @@ function fitting(points: readonly Point[], insets: Insets, size: { readonly widt
   const top = Math.min(...ys);
   const width = Math.max(...xs) - left;
   const height = Math.max(...ys) - top;
-  const room = { width: Math.max(40, size.width - insets.left - insets.right), height: Math.max(40, size.height - insets.top - insets.bottom) };
+  const room = {
+    width: Math.max(40, size.width - insets.left - insets.right),
+    height: Math.max(40, size.height - insets.top - insets.bottom),
+  };
   const scale = Math.min(room.width / (width || 1), room.height / (height || 1), closest);
   return zoomIdentity
     .translate(insets.left + (room.width - width * scale) / 2, insets.top + (room.height - height * scale) / 2)

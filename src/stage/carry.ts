@@ -27,7 +27,8 @@ export type Carrier = {
 
 export function carrierOf(context: StageContext): Carrier {
   let carried: { readonly id: NodeId; readonly home: Point } | null = null;
-  const explain = ({ box }: NodeMark): void => context.over.tip({ x: box.x, y: box.y + box.halfHeight }, translate('stage.carry'));
+  const explain = ({ box }: NodeMark): void =>
+    context.over.tip({ x: box.x, y: box.y + box.halfHeight }, translate('stage.carry'));
 
   function putDown(back: boolean): void {
     const node = carried && context.scene().node(carried.id);
@@ -51,7 +52,10 @@ export function carrierOf(context: StageContext): Carrier {
       const arrow = arrows.get(key);
       if (arrow) {
         const far = shiftKey ? NUDGE_FAR : NUDGE;
-        context.moveNode(node, context.camera.unproject({ x: node.box.x + arrow.x * far, y: node.box.y + arrow.y * far }));
+        context.moveNode(
+          node,
+          context.camera.unproject({ x: node.box.x + arrow.x * far, y: node.box.y + arrow.y * far }),
+        );
         explain(node);
       } else if (key === 'Enter' || key === 'Escape') putDown(key === 'Escape');
       else return false;

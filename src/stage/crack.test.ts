@@ -3,7 +3,11 @@ import { sheetCrack, type CrackRoom } from './crack.ts';
 import type { Point } from './geometry.ts';
 
 const room: CrackRoom = { width: 1000, height: 500, nodes: [] };
-const column: readonly Point[] = [{ x: 410, y: 330 }, { x: 400, y: 120 }, { x: 396, y: 240 }];
+const column: readonly Point[] = [
+  { x: 410, y: 330 },
+  { x: 400, y: 120 },
+  { x: 396, y: 240 },
+];
 
 describe('a crack in the sheet', () => {
   test('leads through every cut, from the top to the bottom of the stage', () => {
@@ -18,7 +22,14 @@ describe('a crack in the sheet', () => {
   });
 
   test('goes from left to right through cuts that lie side by side', () => {
-    const crack = sheetCrack([{ x: 300, y: 200 }, { x: 700, y: 210 }], true, room);
+    const crack = sheetCrack(
+      [
+        { x: 300, y: 200 },
+        { x: 700, y: 210 },
+      ],
+      true,
+      room,
+    );
     expect([crack?.line[0]?.x, crack?.line.at(-1)?.x]).toEqual([-10, 1010]);
   });
 
@@ -41,7 +52,12 @@ describe('a crack in the sheet', () => {
   });
 
   test('is none where the cuts lie on no line, as around a node', () => {
-    const around = [{ x: 400, y: 200 }, { x: 440, y: 240 }, { x: 400, y: 280 }, { x: 360, y: 240 }];
+    const around = [
+      { x: 400, y: 200 },
+      { x: 440, y: 240 },
+      { x: 400, y: 280 },
+      { x: 360, y: 240 },
+    ];
     expect(sheetCrack(around, true, room)).toBeNull();
   });
 

@@ -54,7 +54,10 @@ export function sheetCrack(cuts: readonly Point[], through: boolean, room: Crack
 /** The narrowest that a crack is drawn (px). */
 const HALF_WIDTH_MIN = 4;
 
-/** A crack on a way that is given, through the sheet from left to right. `room`: how far it is from frames where it is nearest (px). */
+/**
+ * A crack on a way that is given, through the sheet from left to right. `room`: how far it is from frames where it is
+ * nearest (px).
+ */
 export function crackOn(way: readonly Point[], room: number): SheetCrack {
   const half = Math.min(HALF_WIDTH, Math.max(HALF_WIDTH_MIN, room - 2));
   const line = jagged(way, Math.max(1.5, Math.min(TOOTH_DEPTH, room - half)));
@@ -81,11 +84,16 @@ function lengthOfWay(points: readonly Point[]): number {
   return points.slice(1).reduce((sum, point, at) => sum + distance(points[at] ?? point, point), 0);
 }
 
-/** Where a crack that goes on from a place leaves the stage: straight on, or turned aside by a node that is in the way. */
+/**
+ * Where a crack that goes on from a place leaves the stage: straight on, or turned aside by a node that is in the way.
+ */
 function wayOut(from: Point, direction: Point, room: CrackRoom): Point | null {
   for (const turn of [0, 10, -10, 20, -20, 32, -32, 45, -45, 60, -60]) {
     const angle = (turn * Math.PI) / 180;
-    const turned = { x: direction.x * Math.cos(angle) - direction.y * Math.sin(angle), y: direction.x * Math.sin(angle) + direction.y * Math.cos(angle) };
+    const turned = {
+      x: direction.x * Math.cos(angle) - direction.y * Math.sin(angle),
+      y: direction.x * Math.sin(angle) + direction.y * Math.cos(angle),
+    };
     const to = leaves(from, turned, room);
     // It will not go quite straight.
     if (!touches([from, to], room.nodes, CLEAR + TOOTH_DEPTH)) return to;
@@ -123,7 +131,10 @@ function jagged(points: readonly Point[], depthMax = TOOTH_DEPTH): readonly Poin
         // Neither depth nor side repeats too soon.
         const depth = depthMax * side * (tooth % 3 === 0 ? 0.6 : 1);
         side = -side;
-        line.push({ x: before.x + (point.x - before.x) * share + normal.x * depth, y: before.y + (point.y - before.y) * share + normal.y * depth });
+        line.push({
+          x: before.x + (point.x - before.x) * share + normal.x * depth,
+          y: before.y + (point.y - before.y) * share + normal.y * depth,
+        });
       }
     }
     line.push(point);
@@ -134,11 +145,20 @@ function jagged(points: readonly Point[], depthMax = TOOTH_DEPTH): readonly Poin
 function touches(line: readonly Point[], nodes: readonly Box[], clear: number): boolean {
   return line.slice(1).some((point, at) => {
     const before = line[at] ?? point;
-    return nodes.some((box) => lengthInside({ ...box, halfWidth: box.halfWidth + clear, halfHeight: box.halfHeight + clear }, before, point) > 0);
+    return nodes.some(
+      (box) =>
+        lengthInside({ ...box, halfWidth: box.halfWidth + clear, halfHeight: box.halfHeight + clear }, before, point) >
+        0,
+    );
   });
 }
 
-function drawn(line: readonly Point[], axis: Point, through: boolean, half = HALF_WIDTH): Pick<SheetCrack, 'gap' | 'edges' | 'middle'> {
+function drawn(
+  line: readonly Point[],
+  axis: Point,
+  through: boolean,
+  half = HALF_WIDTH,
+): Pick<SheetCrack, 'gap' | 'edges' | 'middle'> {
   const normal = { x: axis.y, y: -axis.x };
   const shifted = (by: number): readonly Point[] =>
     line.map((point, at) => {
@@ -147,7 +167,11 @@ function drawn(line: readonly Point[], axis: Point, through: boolean, half = HAL
       return tip ? point : { x: point.x + normal.x * by, y: point.y + normal.y * by };
     });
   const [left, right] = [shifted(-half), shifted(half)];
-  return { gap: `${pathThrough([...left, ...right.toReversed()])}z`, edges: [pathThrough(left), pathThrough(right)], middle: pathThrough(line) };
+  return {
+    gap: `${pathThrough([...left, ...right.toReversed()])}z`,
+    edges: [pathThrough(left), pathThrough(right)],
+    middle: pathThrough(line),
+  };
 }
 
 function pathThrough(points: readonly Point[]): string {
@@ -161,7 +185,12 @@ export function boxesAlong({ line }: SheetCrack): readonly Box[] {
     const steps = Math.max(1, Math.round(distance(before, point) / 24));
     return Array.from({ length: steps }, (_, step): Box => {
       const share = (step + 0.5) / steps;
-      return { x: before.x + (point.x - before.x) * share, y: before.y + (point.y - before.y) * share, halfWidth: HALF_WIDTH + 8, halfHeight: 14 };
+      return {
+        x: before.x + (point.x - before.x) * share,
+        y: before.y + (point.y - before.y) * share,
+        halfWidth: HALF_WIDTH + 8,
+        halfHeight: 14,
+      };
     });
   });
 }

@@ -19,11 +19,18 @@ export function mountCracks(svg: SVGSVGElement): CrackLayer {
   const written = new WeakMap<SVGGElement, SheetCrack>();
   return {
     draw(splits, opening) {
-      const drawn = splits.flatMap(({ group, crack }): Drawn[] => (crack ? [{ key: group.key, crack, links: group.links }] : []));
+      const drawn = splits.flatMap(({ group, crack }): Drawn[] =>
+        crack ? [{ key: group.key, crack, links: group.links }] : [],
+      );
       layer
         .selectAll<SVGGElement, Drawn>('g.sheetcrack')
         .data(drawn, ({ key }) => key)
-        .join((enter) => enter.append('g').attr('class', 'sheetcrack').attr('data-crack', ({ key }) => key))
+        .join((enter) =>
+          enter
+            .append('g')
+            .attr('class', 'sheetcrack')
+            .attr('data-crack', ({ key }) => key),
+        )
         .each(function drawAnew({ crack, links }) {
           if (written.get(this) === crack) return;
           const isNew = !written.has(this);
@@ -49,7 +56,12 @@ function drawCrack(element: SVGGElement, { gap, edges, middle, line }: SheetCrac
   clips += 1;
   const id = `crack-opens-${clips}`;
   const clip = group.append('clipPath').attr('id', id);
-  clip.append('circle').attr('class', 'crackopens').attr('cx', from.x).attr('cy', from.y).attr('r', reachOf(line, from));
+  clip
+    .append('circle')
+    .attr('class', 'crackopens')
+    .attr('cx', from.x)
+    .attr('cy', from.y)
+    .attr('r', reachOf(line, from));
   body.attr('clip-path', `url(#${id})`);
   clip.select('circle').on('animationend', () => {
     body.attr('clip-path', null);

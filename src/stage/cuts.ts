@@ -26,7 +26,14 @@ export function mountCuts(links: SVGSVGElement): Cuts {
 const PILLS_MAX = 3;
 
 /** The labels of cuts that are to be seen: the newest where there is room, and always that of the selected link. */
-function pillsOf(frame: Frame, session: SessionState, scene: Scene, splits: Splits, size: Size, covered: readonly Box[]): readonly Pill[] {
+function pillsOf(
+  frame: Frame,
+  session: SessionState,
+  scene: Scene,
+  splits: Splits,
+  size: Size,
+  covered: readonly Box[],
+): readonly Pill[] {
   const taken = splits.inSheet.size === 0 ? [] : [...covered, ...scene.nodes.map(({ box }) => box)];
   const selected = session.selection?.kind === 'link' ? session.selection.id : null;
   return splits.list.flatMap(({ group, crack }, rank) => {

@@ -5,8 +5,18 @@ import { bringViews } from '../kit/views.ts';
 import { areAlike, bandsOf } from './density.ts';
 import { Scene } from './scene.ts';
 
-const link = (a: string, b: string): LinkSpec => ({ id: a + b, ends: [a, b], directions: [defaultDirection, defaultDirection], detection: null });
-const sceneOfThree = (): Scene => new Scene(['a', 'b', 'c'].map((id) => ({ id, label: id })), [link('a', 'b'), link('b', 'c')], new Map());
+const link = (a: string, b: string): LinkSpec => ({
+  id: a + b,
+  ends: [a, b],
+  directions: [defaultDirection, defaultDirection],
+  detection: null,
+});
+const sceneOfThree = (): Scene =>
+  new Scene(
+    ['a', 'b', 'c'].map((id) => ({ id, label: id })),
+    [link('a', 'b'), link('b', 'c')],
+    new Map(),
+  );
 const probe = (on: string) => ({ flight: { link: on }, process: 'probe', message: { kind: 'Probe' } });
 const update = (on: string) => ({ flight: { link: on }, process: 'link-state', message: { kind: 'LinkStateUpdate' } });
 
@@ -14,7 +24,10 @@ beforeAll(() => bringViews());
 
 test('a band has the hue of most of its packets, and grows with their number', () => {
   const bands = bandsOf([update('ab'), probe('ab'), probe('ab'), update('bc')], sceneOfThree());
-  expect(bands.map(({ hue, width }) => [hue, width])).toEqual([['blue', 4.5], ['teal', 3]]);
+  expect(bands.map(({ hue, width }) => [hue, width])).toEqual([
+    ['blue', 4.5],
+    ['teal', 3],
+  ]);
 });
 
 test('the picture is the same with other packets in the same numbers, and another after a node has moved', () => {

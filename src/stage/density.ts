@@ -10,7 +10,12 @@ import { lineOf, traceCurve, type Curve } from './geometry.ts';
 import type { Scene } from './scene.ts';
 
 /** The traffic of one link; its width in px. */
-export type Band = { readonly link: LinkId; readonly curve: Curve; readonly hue: MessageGlyph['hue']; readonly width: number };
+export type Band = {
+  readonly link: LinkId;
+  readonly curve: Curve;
+  readonly hue: MessageGlyph['hue'];
+  readonly width: number;
+};
 
 type Carried = Pick<PacketInFlight, 'message' | 'process'> & { readonly flight: { readonly link: LinkId } };
 
@@ -20,7 +25,13 @@ export type Density = {
    * @param lifted links that are being dragged
    * @param alone nothing else is to be painted
    */
-  rests(flights: readonly Carried[], scene: Scene, colours: Colours, lifted: ReadonlySet<LinkId>, alone: boolean): boolean;
+  rests(
+    flights: readonly Carried[],
+    scene: Scene,
+    colours: Colours,
+    lifted: ReadonlySet<LinkId>,
+    alone: boolean,
+  ): boolean;
   paint(context: CanvasRenderingContext2D, colours: Colours): void;
   /** The canvas shows something else from now on. */
   leave(): void;
@@ -38,7 +49,10 @@ export function mountDensity(canvas: HTMLCanvasElement, moving: SVGSVGElement): 
   return {
     rests(flights, scene, colours, lifted, alone) {
       const all = bandsOf(flights, scene);
-      drawMoving(all.filter(({ link }) => lifted.has(link)), colours.hues);
+      drawMoving(
+        all.filter(({ link }) => lifted.has(link)),
+        colours.hues,
+      );
       const next = all.filter(({ link }) => !lifted.has(link));
       const same = alone && shown === colours && areAlike(bands, next);
       bands = next;
@@ -73,14 +87,22 @@ export function bandsOf(flights: readonly Carried[], scene: Pick<Scene, 'links'>
   const bands: Band[] = [];
   for (const { spec, curve } of scene.links) {
     const votes = busy.get(spec.id);
-    if (votes) bands.push({ link: spec.id, curve, hue: votes.hue, width: Math.min(9, 1.5 + 1.5 * Math.log2(votes.count + 1)) });
+    if (votes) {
+      bands.push({ link: spec.id, curve, hue: votes.hue, width: Math.min(9, 1.5 + 1.5 * Math.log2(votes.count + 1)) });
+    }
   }
   return bands;
 }
 
 /** Whether both give the same picture. */
 export function areAlike(some: readonly Band[], others: readonly Band[]): boolean {
-  return some.length === others.length && some.every(({ curve, hue, width }, at) => curve === others[at]?.curve && hue === others[at].hue && width === others[at].width);
+  return (
+    some.length === others.length &&
+    some.every(
+      ({ curve, hue, width }, at) =>
+        curve === others[at]?.curve && hue === others[at].hue && width === others[at].width,
+    )
+  );
 }
 
 function paintBands(context: CanvasRenderingContext2D, bands: readonly Band[], colours: Colours): void {
@@ -97,7 +119,10 @@ function paintBands(context: CanvasRenderingContext2D, bands: readonly Band[], c
   context.globalAlpha = 1;
 }
 
-/** Draws the bands of links that are being dragged into their layer, so that the canvas with all others can stay as it is. */
+/**
+ * Draws the bands of links that are being dragged into their layer, so that the canvas with all others can stay as it
+ * is.
+ */
 function mountMovingBands(layer: SVGSVGElement): (bands: readonly Band[], hues: Partial<Colours['hues']>) => void {
   const group = select(layer).append('g').attr('fill', 'none').attr('stroke-opacity', ALPHA);
   let drawn: { readonly bands: readonly Band[]; readonly looks: string } = { bands: [], looks: '' };
@@ -107,7 +132,13 @@ function mountMovingBands(layer: SVGSVGElement): (bands: readonly Band[], hues: 
     const looks = bands.map(({ curve, hue, width }) => `${curve.straight} ${hues[hue]} ${width}`).join();
     if (looks !== drawn.looks) {
       group.selectChildren().remove();
-      lines = bands.map(({ curve, hue, width }) => group.append<SVGElement>(lineOf(curve).tag).attr('stroke', hues[hue] ?? null).attr('stroke-width', width).node());
+      lines = bands.map(({ curve, hue, width }) =>
+        group
+          .append<SVGElement>(lineOf(curve).tag)
+          .attr('stroke', hues[hue] ?? null)
+          .attr('stroke-width', width)
+          .node(),
+      );
     }
     drawn = { bands, looks };
     bands.forEach(({ curve }, at) => {

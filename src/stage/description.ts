@@ -18,10 +18,21 @@ export type StageDescription = {
   readonly lanes: LanesDescription | null;
 };
 
-export type LanesDescription = { /** Somebody waits in a line, or may. */ readonly waits: boolean; /** Somebody chooses among several lanes. */ readonly chooses: boolean; /** A balancer has looked at servers that it did not take. */ readonly looksAround: boolean; /** Somebody watches a ticket. */ readonly watches: boolean };
+export type LanesDescription = {
+  /** Somebody waits in a line, or may. */
+  readonly waits: boolean;
+  /** Somebody chooses among several lanes. */
+  readonly chooses: boolean;
+  /** A balancer has looked at servers that it did not take. */
+  readonly looksAround: boolean;
+  /** Somebody watches a ticket. */
+  readonly watches: boolean;
+};
 
 /** Tells what is drawn whenever that has changed. What was once to be seen on the lanes stays explained. */
-export function describer(described: (description: StageDescription) => void): (seen: Omit<StageDescription, 'lanes'>, lanes: LaneView | null) => void {
+export function describer(
+  described: (description: StageDescription) => void,
+): (seen: Omit<StageDescription, 'lanes'>, lanes: LaneView | null) => void {
   let last = '';
   let chooses = false;
   let looksAround = false;
@@ -30,7 +41,10 @@ export function describer(described: (description: StageDescription) => void): (
     chooses ||= lanes?.chooses ?? false;
     looksAround ||= lanes?.looksAround ?? false;
     watches ||= lanes?.watches ?? false;
-    const description: StageDescription = { ...seen, lanes: lanes && { waits: lanes.waits, chooses, looksAround, watches } };
+    const description: StageDescription = {
+      ...seen,
+      lanes: lanes && { waits: lanes.waits, chooses, looksAround, watches },
+    };
     const next = JSON.stringify(description);
     if (next === last) return;
     last = next;

@@ -1,7 +1,7 @@
 /**
  * How much is drawn of a node, by how many there are to see and how wide the stage is:
- * `full` a box with its label in it and its name beside; `compact` a small box with the label beside; `small` a small box,
- * labelled only when pointed at, focused or selected; `dot` a dot, labelled likewise.
+ * `full` a box with its label in it and its name beside; `compact` a small box with the label beside; `small` a small
+ * box, labelled only when pointed at, focused or selected; `dot` a dot, labelled likewise.
  */
 export type Detail = 'full' | 'compact' | 'small' | 'dot';
 

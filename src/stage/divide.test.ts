@@ -18,32 +18,61 @@ function scene(): Scene {
 
 describe('links between two sides that were chosen', () => {
   const drawn = scene();
-  const between = links.filter(({ ends: [a, b] }) => ['S1', 'S2'].includes(a) !== ['S1', 'S2'].includes(b)).map(({ id }) => id);
+  const between = links
+    .filter(({ ends: [a, b] }) => ['S1', 'S2'].includes(a) !== ['S1', 'S2'].includes(b))
+    .map(({ id }) => id);
   const cuts = dividingCuts(between, new Set(['S1', 'S2']), drawn);
 
   test('are cut on one straight line', () => {
-    const places = cuts.flatMap(({ link, position }) => {
-      const curve = drawn.link(link)?.curve;
-      return curve && position !== undefined ? [pointAt(curve, position)] : [];
-    }).toSorted((a, b) => a.y - b.y);
+    const places = cuts
+      .flatMap(({ link, position }) => {
+        const curve = drawn.link(link)?.curve;
+        return curve && position !== undefined ? [pointAt(curve, position)] : [];
+      })
+      .toSorted((a, b) => a.y - b.y);
     expect(places).toHaveLength(6);
     const [first, last] = [places[0], places.at(-1)];
     if (!first || !last) return;
-    const aside = places.map(({ x, y }) => Math.abs((last.x - first.x) * (y - first.y) - (last.y - first.y) * (x - first.x)) / distance(first, last));
+    const aside = places.map(
+      ({ x, y }) =>
+        Math.abs((last.x - first.x) * (y - first.y) - (last.y - first.y) * (x - first.x)) / distance(first, last),
+    );
     expect(Math.max(...aside)).toBeLessThan(2);
   });
 
   test('are cut in their middles where no line keeps the sides apart', () => {
     const across = links.filter(({ ends }) => ends.includes('S1') !== ends.includes('S4')).map(({ id }) => id);
-    expect(dividingCuts(across, new Set(['S1', 'S4']), drawn).every(({ position }) => position === undefined)).toBe(true);
+    expect(dividingCuts(across, new Set(['S1', 'S4']), drawn).every(({ position }) => position === undefined)).toBe(
+      true,
+    );
   });
 });
 
 test('a line keeps as far from one side as from the other', () => {
-  const line = dividingLine([{ x: 0, y: 0 }, { x: 0, y: 10 }], [{ x: 40, y: 0 }, { x: 40, y: 10 }]);
+  const line = dividingLine(
+    [
+      { x: 0, y: 0 },
+      { x: 0, y: 10 },
+    ],
+    [
+      { x: 40, y: 0 },
+      { x: 40, y: 10 },
+    ],
+  );
   expect(line?.map(({ x }) => Math.round(x))).toEqual([20, 20]);
 });
 
 test('no line lies between places that are mixed', () => {
-  expect(dividingLine([{ x: 0, y: 0 }, { x: 10, y: 10 }], [{ x: 10, y: 0 }, { x: 0, y: 10 }])).toBeNull();
+  expect(
+    dividingLine(
+      [
+        { x: 0, y: 0 },
+        { x: 10, y: 10 },
+      ],
+      [
+        { x: 10, y: 0 },
+        { x: 0, y: 10 },
+      ],
+    ),
+  ).toBeNull();
 });

@@ -10,9 +10,9 @@ const DIRECTIONS = 36;
 const FAR = 4000;
 
 /**
- * Where links are cut that lead from one side to the other, when the sides were chosen and no line was drawn: on the straight
- * line that keeps farthest from the nodes of both sides, so that one crack goes through all of them. Where there is no such
- * line, each in its middle.
+ * Where links are cut that lead from one side to the other, when the sides were chosen and no line was drawn: on the
+ * straight line that keeps farthest from the nodes of both sides, so that one crack goes through all of them. Where
+ * there is no such line, each in its middle.
  */
 export function dividingCuts(links: readonly LinkId[], side: ReadonlySet<NodeId>, scene: Scene): readonly Cut[] {
   const line = dividingLine(
@@ -43,7 +43,10 @@ export function dividingLine(some: readonly Point[], others: readonly Point[]): 
     const middle = middleOf([...some, ...others]);
     const shift = (from + to) / 2 - on(middle);
     const foot = { x: middle.x + across.x * shift, y: middle.y + across.y * shift };
-    line = [{ x: foot.x - along.x * FAR, y: foot.y - along.y * FAR }, { x: foot.x + along.x * FAR, y: foot.y + along.y * FAR }];
+    line = [
+      { x: foot.x - along.x * FAR, y: foot.y - along.y * FAR },
+      { x: foot.x + along.x * FAR, y: foot.y + along.y * FAR },
+    ];
   }
   return line;
 }

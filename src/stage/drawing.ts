@@ -2,7 +2,10 @@ import type { NodeId, NodeSpec } from '../../workers/model/topology.ts';
 import { MAP_HEIGHT, MAP_WIDTH, PLACED_SHARE } from './geographic.ts';
 import type { Point } from './geometry.ts';
 
-/** Where the file of a network draws its nodes, fitted to the sheet; null where too few have a place, or all have the same. */
+/**
+ * Where the file of a network draws its nodes, fitted to the sheet; null where too few have a place, or all have the
+ * same.
+ */
 export function drawingOf(nodes: readonly NodeSpec[]): Map<NodeId, Point> | null {
   const points = nodes.flatMap(({ id, drawn }) => (drawn ? [{ id, ...drawn }] : []));
   if (points.length === 0 || points.length < nodes.length * PLACED_SHARE) return null;

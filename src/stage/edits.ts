@@ -8,7 +8,10 @@ import type { StageContext } from './context.ts';
 import type { Sheet } from './positions.ts';
 
 /** @param stage the context of which they are a part */
-export function editsOf(sheet: Sheet, stage: () => StageContext): Pick<StageContext, 'addNode' | 'addLink' | 'write' | 'join'> {
+export function editsOf(
+  sheet: Sheet,
+  stage: () => StageContext,
+): Pick<StageContext, 'addNode' | 'addLink' | 'write' | 'join'> {
   /** Links that were drawn, whether they are in the picture yet or not. */
   const joined = new Set<LinkId>();
 
@@ -35,7 +38,10 @@ export function editsOf(sheet: Sheet, stage: () => StageContext): Pick<StageCont
       const link = freshLink((id) => scene().link(id) !== undefined || joined.has(id), from, to);
       joined.add(link.id);
       const at = { x: (a.box.x + b.box.x) / 2, y: (a.box.y + b.box.y) / 2 };
-      write({ kind: 'link', id: link.id }, { at, value: String(link.directions[0].cost), there: session.act({ kind: 'add-link', link }) });
+      write(
+        { kind: 'link', id: link.id },
+        { at, value: String(link.directions[0].cost), there: session.act({ kind: 'add-link', link }) },
+      );
     },
     write,
     join: (from) => void insist(() => import('../draw/join.ts')).then(({ beginLink }) => beginLink(stage(), from)),

@@ -36,20 +36,28 @@ export function mountFocus(root: HTMLElement, marks: Focusable, changed: () => v
     if (node !== null) marks.node(node)?.setAttribute('tabindex', '0');
   };
 
-  root.addEventListener('focusin', (event) => {
-    const element = event.target instanceof Element ? event.target : null;
-    target = element && targetOf(element);
-    visible = element?.matches(':focus-visible') ?? false;
-    if (target?.kind === 'node') enterAt(target.id);
-    changed();
-  }, { signal: listening.signal });
+  root.addEventListener(
+    'focusin',
+    (event) => {
+      const element = event.target instanceof Element ? event.target : null;
+      target = element && targetOf(element);
+      visible = element?.matches(':focus-visible') ?? false;
+      if (target?.kind === 'node') enterAt(target.id);
+      changed();
+    },
+    { signal: listening.signal },
+  );
 
-  root.addEventListener('focusout', (event) => {
-    // Where the focus only goes on within the stage, what takes it says so.
-    if (event.relatedTarget instanceof Node && root.contains(event.relatedTarget)) return;
-    target = null;
-    changed();
-  }, { signal: listening.signal });
+  root.addEventListener(
+    'focusout',
+    (event) => {
+      // Where the focus only goes on within the stage, what takes it says so.
+      if (event.relatedTarget instanceof Node && root.contains(event.relatedTarget)) return;
+      target = null;
+      changed();
+    },
+    { signal: listening.signal },
+  );
 
   return {
     get target() {
@@ -73,7 +81,9 @@ export function mountFocus(root: HTMLElement, marks: Focusable, changed: () => v
     enterAt,
     packetGone() {
       target = null;
-      if (document.activeElement === marks.packetButton && entrance !== null) marks.node(entrance)?.focus({ preventScroll: true });
+      if (document.activeElement === marks.packetButton && entrance !== null) {
+        marks.node(entrance)?.focus({ preventScroll: true });
+      }
     },
     destroy: () => listening.abort(),
   };

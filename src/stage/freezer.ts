@@ -1,6 +1,6 @@
 /**
- * Whenever anything on the page is painted, Chromium copies each 2D canvas that is visible, touched or not. A bitmap it does not copy:
- * one stands in for a canvas that stays the same.
+ * Whenever anything on the page is painted, Chromium copies each 2D canvas that is visible, touched or not. A bitmap it
+ * does not copy: one stands in for a canvas that stays the same.
  */
 export type Freezer = {
   /** The canvas shows in this frame what it showed in the last one. */
@@ -21,7 +21,12 @@ export function freezerOf(canvas: HTMLCanvasElement): Freezer {
     standIn = next;
     const bitmap = await createImageBitmap(canvas);
     if (standIn !== next) return bitmap.close();
-    Object.assign(next, { className: canvas.className, ariaHidden: 'true', width: bitmap.width, height: bitmap.height });
+    Object.assign(next, {
+      className: canvas.className,
+      ariaHidden: 'true',
+      width: bitmap.width,
+      height: bitmap.height,
+    });
     next.getContext('bitmaprenderer')?.transferFromImageBitmap(bitmap);
     canvas.after(next);
     canvas.style.visibility = 'hidden';

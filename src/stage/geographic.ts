@@ -5,7 +5,10 @@ import type { Point } from './geometry.ts';
 export const MAP_WIDTH = 1000;
 export const MAP_HEIGHT = 640;
 
-/** Nodes stand where their file places them where at least this share has a place; the others are put beside their neighbours. */
+/**
+ * Nodes stand where their file places them where at least this share has a place; the others are put beside their
+ * neighbours.
+ */
 export const PLACED_SHARE = 0.6;
 
 /** The positions that a network has, where they make a map: enough of them, and not all at one place. */
@@ -19,7 +22,10 @@ export function mappable(nodes: readonly NodeSpec[]): readonly GeographicPositio
  * The middle of the smallest arc of longitude that holds all positions, and its width: a network across the Pacific is
  * not drawn around the whole world.
  */
-export function longitudes(positions: readonly GeographicPosition[]): { readonly middle: number; readonly span: number } {
+export function longitudes(positions: readonly GeographicPosition[]): {
+  readonly middle: number;
+  readonly span: number;
+} {
   const sorted = positions.map((position) => position.longitude).toSorted((a, b) => a - b);
   let widest = -Infinity;
   let start = 0;
@@ -38,7 +44,12 @@ export function longitudes(positions: readonly GeographicPosition[]): { readonly
 export type Flattening =
   | { readonly kind: 'equal-earth' | 'mercator'; readonly middle: number }
   /** Albers' cone, which cuts the Earth at two parallels. */
-  | { readonly kind: 'cone'; readonly middle: number; readonly latitude: number; readonly parallels: readonly [south: number, north: number] };
+  | {
+      readonly kind: 'cone';
+      readonly middle: number;
+      readonly latitude: number;
+      readonly parallels: readonly [south: number, north: number];
+    };
 
 /** What suits the part of the world where these positions are. Degrees. */
 export function flatteningFor(positions: readonly GeographicPosition[]): Flattening {
@@ -56,20 +67,24 @@ export function flatteningFor(positions: readonly GeographicPosition[]): Flatten
 const RADIANS = Math.PI / 180;
 
 /**
- * Where places are drawn on a map that is fitted to the sheet. The land is drawn by D3 (land.ts), which comes after the first picture;
- * a test holds both together.
+ * Where places are drawn on a map that is fitted to the sheet. The land is drawn by D3 (land.ts), which comes after the
+ * first picture; a test holds both together.
  */
 export function mapFor(positions: readonly GeographicPosition[]): (position: GeographicPosition) => Point {
   const flattening = flatteningFor(positions);
   const flatten = formulaOf(flattening);
-  const flat = ({ longitude, latitude }: GeographicPosition): Point => flatten((((longitude - flattening.middle + 900) % 360) - 180) * RADIANS, latitude * RADIANS);
+  const flat = ({ longitude, latitude }: GeographicPosition): Point =>
+    flatten((((longitude - flattening.middle + 900) % 360) - 180) * RADIANS, latitude * RADIANS);
   const points = positions.map(flat);
   const [left, right] = [Math.min(...points.map(({ x }) => x)), Math.max(...points.map(({ x }) => x))];
   const [bottom, top] = [Math.min(...points.map(({ y }) => y)), Math.max(...points.map(({ y }) => y))];
   const scale = Math.min(MAP_WIDTH / (right - left), MAP_HEIGHT / (top - bottom));
   return (position) => {
     const { x, y } = flat(position);
-    return { x: MAP_WIDTH / 2 + (x - (left + right) / 2) * scale, y: MAP_HEIGHT / 2 - (y - (bottom + top) / 2) * scale };
+    return {
+      x: MAP_WIDTH / 2 + (x - (left + right) / 2) * scale,
+      y: MAP_HEIGHT / 2 - (y - (bottom + top) / 2) * scale,
+    };
   };
 }
 

@@ -1,5 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { bowedCurve, crossing, crossSegments, laneCurve, lengthInside, lengthOf, loopCurve, nearestOn, pathOf, piece, pointAt, rimPoint, straightCurve } from './geometry.ts';
+import {
+  bowedCurve,
+  crossing,
+  crossSegments,
+  laneCurve,
+  lengthInside,
+  lengthOf,
+  loopCurve,
+  nearestOn,
+  pathOf,
+  piece,
+  pointAt,
+  rimPoint,
+  straightCurve,
+} from './geometry.ts';
 
 const level = straightCurve({ x: 0, y: 0 }, { x: 100, y: 0 });
 
@@ -56,9 +70,17 @@ describe('curves', () => {
       expect(pointAt(lane, (1 + share) / 2).x).toBeCloseTo(200);
     });
 
-    test.each([[0.1, 0.2], [0.1, 0.9], [0.7, 0.9]])('from %f to %f is a piece of it', (start, end) => {
+    test.each([
+      [0.1, 0.2],
+      [0.1, 0.9],
+      [0.7, 0.9],
+    ])('from %f to %f is a piece of it', (start, end) => {
       const part = piece(lane, start, end);
-      for (const [at, of] of [[0, start], [1, end], [0.5, (start + end) / 2]] as const) {
+      for (const [at, of] of [
+        [0, start],
+        [1, end],
+        [0.5, (start + end) / 2],
+      ] as const) {
         expect(pointAt(part, at).x).toBeCloseTo(pointAt(lane, of).x);
         expect(pointAt(part, at).y).toBeCloseTo(pointAt(lane, of).y);
       }

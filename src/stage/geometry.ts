@@ -14,7 +14,10 @@ export type Curve = {
   readonly second: Point;
   readonly to: Point;
   readonly straight: boolean;
-  /** Where it has bent far enough and leads straight on to its end: the place, and the fraction of the whole that lies before it. */
+  /**
+   * Where it has bent far enough and leads straight on to its end: the place, and the fraction of the whole that lies
+   * before it.
+   */
   readonly bend?: Bend;
 };
 
@@ -43,7 +46,13 @@ export function bowedCurve(from: Point, to: Point, bow: number): Curve {
 /** A lane of a road: level out of `from`, in an S to the height of `to` within `reach` px, and then straight on. */
 export function laneCurve(from: Point, to: Point, reach: number): Curve {
   const at = { x: from.x + reach, y: to.y };
-  const bent: Curve = { from, first: { x: from.x + reach * 0.54, y: from.y }, second: { x: from.x + reach * 0.44, y: to.y }, to: at, straight: false };
+  const bent: Curve = {
+    from,
+    first: { x: from.x + reach * 0.54, y: from.y },
+    second: { x: from.x + reach * 0.44, y: to.y },
+    to: at,
+    straight: false,
+  };
   const [before, after] = [lengthOf(bent), distance(at, to)];
   return after < 1 ? bent : { ...bent, to, bend: { at, share: before / (before + after) } };
 }
@@ -64,7 +73,9 @@ export function pointAt(curve: Curve, fraction: number): Point {
   if (curve.straight) return between(curve.from, curve.to, fraction);
   const { bend } = curve;
   if (!bend) return cubicAt(curve, curve.to, fraction);
-  return fraction < bend.share ? cubicAt(curve, bend.at, fraction / bend.share) : between(bend.at, curve.to, (fraction - bend.share) / (1 - bend.share));
+  return fraction < bend.share
+    ? cubicAt(curve, bend.at, fraction / bend.share)
+    : between(bend.at, curve.to, (fraction - bend.share) / (1 - bend.share));
 }
 
 function cubicAt(curve: Curve, to: Point, fraction: number): Point {
@@ -112,7 +123,9 @@ export function piece(curve: Curve, start: number, end: number): Curve {
     const { from, first, second } = curve;
     const bent: Curve = { from, first, second, to: bend.at, straight: false };
     const part = piece(bent, start / bend.share, Math.min(1, end / bend.share));
-    return end <= bend.share ? part : { ...part, to: pointAt(curve, end), bend: { at: bend.at, share: (bend.share - start) / (end - start) } };
+    return end <= bend.share
+      ? part
+      : { ...part, to: pointAt(curve, end), bend: { at: bend.at, share: (bend.share - start) / (end - start) } };
   }
   const tail = splitAfter(curve, start);
   return splitBefore(tail, start >= 1 ? 1 : (end - start) / (1 - start));
@@ -145,7 +158,10 @@ export function pathOf(curve: Curve): string {
 }
 
 /** Draws a curve on a canvas. */
-export function traceCurve(pen: Pick<CanvasPath, 'moveTo' | 'lineTo' | 'bezierCurveTo'>, { from, first, second, to, straight, bend }: Curve): void {
+export function traceCurve(
+  pen: Pick<CanvasPath, 'moveTo' | 'lineTo' | 'bezierCurveTo'>,
+  { from, first, second, to, straight, bend }: Curve,
+): void {
   const end = bend?.at ?? to;
   pen.moveTo(from.x, from.y);
   if (!straight) pen.bezierCurveTo(first.x, first.y, second.x, second.y, end.x, end.y);
@@ -163,7 +179,13 @@ export function nearestOn(curve: Curve, point: Point): { readonly fraction: numb
   return best;
 }
 
-type Segment = { readonly from: Point; readonly to: Point; /** The fractions of the curve at which it begins and ends. */ readonly start: number; readonly end: number };
+type Segment = {
+  readonly from: Point;
+  readonly to: Point;
+  /** The fractions of the curve at which it begins and ends. */
+  readonly start: number;
+  readonly end: number;
+};
 
 function segmentsOf(curve: Curve): readonly Segment[] {
   const fractions = fractionsOf(curve);
@@ -260,8 +282,13 @@ export function anyOverlap(boxes: readonly Box[]): boolean {
   return boxes.some((box, at) => boxes.slice(0, at).some((other) => overlap(box, other) > 0));
 }
 
-/** A curve as an element of SVG. The points of a polyline are no property of its style, as the `d` of a path is: it moves without the browser finding its style anew. */
+/**
+ * A curve as an element of SVG. The points of a polyline are no property of its style, as the `d` of a path is: it
+ * moves without the browser finding its style anew.
+ */
 export function lineOf(curve: Curve): { readonly tag: string; readonly attribute: string; readonly value: string } {
   const path = pathOf(curve);
-  return curve.straight ? { tag: 'polyline', attribute: 'points', value: path.slice(1).replace('L', ' ') } : { tag: 'path', attribute: 'd', value: path };
+  return curve.straight
+    ? { tag: 'polyline', attribute: 'points', value: path.slice(1).replace('L', ' ') }
+    : { tag: 'path', attribute: 'd', value: path };
 }

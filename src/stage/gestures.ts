@@ -21,46 +21,70 @@ export function mountGestures(context: StageContext): () => void {
 
 function listenToPresses(root: HTMLElement, press: Press, signal: AbortSignal): void {
   root.addEventListener('pointerdown', (event) => press.down(event), { signal });
-  // Moves of a pointer that holds something end here, before React looks twice at each of them for handlers that it does not have.
+  // Moves of a pointer that holds something end here, before React looks twice at each of them for handlers that it
+  // does not have.
   window.addEventListener('mousemove', (event) => press.holds && event.stopPropagation(), { signal, capture: true });
   window.addEventListener('pointermove', (event) => press.move(event), { signal, capture: true });
   root.addEventListener('pointerup', (event) => press.up(event), { signal });
   root.addEventListener('pointercancel', () => press.cancel(), { signal });
   root.addEventListener('dblclick', (event) => press.doubleClick(event), { signal });
-  document.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape' || !press.isDown) return;
-    event.preventDefault();
-    event.stopPropagation();
-    press.cancel();
-  }, { signal, capture: true });
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key !== 'Escape' || !press.isDown) return;
+      event.preventDefault();
+      event.stopPropagation();
+      press.cancel();
+    },
+    { signal, capture: true },
+  );
 }
 
 /** What means something without holding it: hovering, asking for its menu, and the click of assistive technology. */
 function listenToPointing(context: StageContext, press: Press, signal: AbortSignal): void {
   const { root } = context;
-  root.addEventListener('pointermove', (event) => {
-    if (!press.isDown) hover(context, isControl(event.target) ? null : selectionOf(under(context, event.target, placeOf(context, event), isFinger(event))));
-  }, { signal });
+  root.addEventListener(
+    'pointermove',
+    (event) => {
+      if (!press.isDown) {
+        hover(
+          context,
+          isControl(event.target)
+            ? null
+            : selectionOf(under(context, event.target, placeOf(context, event), isFinger(event))),
+        );
+      }
+    },
+    { signal },
+  );
   root.addEventListener('pointerleave', () => hover(context, null), { signal });
 
-  root.addEventListener('contextmenu', (event) => {
-    if (isControl(event.target)) return;
-    event.preventDefault();
-    // A finger that is held is timed by `Press`.
-    if (isFinger(event)) return;
-    press.cancel();
-    // A keyboard's menu key points at nothing: it means what has the focus.
-    const focused = event.button === 2 || event.ctrlKey ? null : context.focus();
-    const at = placeOf(context, event);
-    context.openMenu(focused ?? selectionOf(under(context, event.target, at, false)), at);
-  }, { signal });
+  root.addEventListener(
+    'contextmenu',
+    (event) => {
+      if (isControl(event.target)) return;
+      event.preventDefault();
+      // A finger that is held is timed by `Press`.
+      if (isFinger(event)) return;
+      press.cancel();
+      // A keyboard's menu key points at nothing: it means what has the focus.
+      const focused = event.button === 2 || event.ctrlKey ? null : context.focus();
+      const at = placeOf(context, event);
+      context.openMenu(focused ?? selectionOf(under(context, event.target, at, false)), at);
+    },
+    { signal },
+  );
 
   // Assistive technology presses buttons without a pointer.
-  root.addEventListener('click', (event) => {
-    if (event.detail !== 0 || isControl(event.target)) return;
-    const thing = selectionOf(under(context, event.target, { x: -1000, y: -1000 }, false));
-    if (thing) context.session.select(thing);
-  }, { signal });
+  root.addEventListener(
+    'click',
+    (event) => {
+      if (event.detail !== 0 || isControl(event.target)) return;
+      const thing = selectionOf(under(context, event.target, { x: -1000, y: -1000 }, false));
+      if (thing) context.session.select(thing);
+    },
+    { signal },
+  );
 }
 
 function hover(context: StageContext, thing: Selection | null): void {

@@ -14,16 +14,39 @@ export function carriedOf(process: string, message: Json): readonly Version[] {
 
 /** Corners of the shapes about (0, 0), pointing to the right, for a radius of 1. The round ones are not here. */
 const corners: { readonly [shape in MessageGlyph['shape']]?: readonly (readonly [number, number])[] } = {
-  triangle: [[1.28, 0], [-0.82, 0.84], [-0.82, -0.84]],
-  hexagon: [[1, 0], [0.5, 0.87], [-0.5, 0.87], [-1, 0], [-0.5, -0.87], [0.5, -0.87]],
-  diamond: [[1.08, 0], [0, 1.08], [-1.08, 0], [0, -1.08]],
+  triangle: [
+    [1.28, 0],
+    [-0.82, 0.84],
+    [-0.82, -0.84],
+  ],
+  hexagon: [
+    [1, 0],
+    [0.5, 0.87],
+    [-0.5, 0.87],
+    [-1, 0],
+    [-0.5, -0.87],
+    [0.5, -0.87],
+  ],
+  diamond: [
+    [1.08, 0],
+    [0, 1.08],
+    [-1.08, 0],
+    [0, -1.08],
+  ],
 };
 
 /** The part of a canvas context that a shape needs. */
 export type Pen = Pick<CanvasPath, 'moveTo' | 'lineTo' | 'arc' | 'roundRect' | 'closePath'>;
 
 /** Adds a glyph's outline to a path. Only a triangle turns with its direction of travel. */
-export function outline(pen: Pen, shape: MessageGlyph['shape'], x: number, y: number, radius: number, angle: number): void {
+export function outline(
+  pen: Pen,
+  shape: MessageGlyph['shape'],
+  x: number,
+  y: number,
+  radius: number,
+  angle: number,
+): void {
   if (shape === 'square') {
     const half = radius * 0.82;
     pen.roundRect(x - half, y - half, 2 * half, 2 * half, radius * 0.32);

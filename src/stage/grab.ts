@@ -11,8 +11,8 @@ const REACH = 28;
 const FORWARD: ReadonlySet<string> = new Set(['ArrowRight', ' ', 'End', ']']);
 
 /**
- * Grabbing a message stops time. Off its link it is lost when it is let go; nearer, it springs back. Whoever lets time go on
- * meanwhile, by a key or with another finger, holds it in the hand: put back, it is late by exactly that time.
+ * Grabbing a message stops time. Off its link it is lost when it is let go; nearer, it springs back. Whoever lets time
+ * go on meanwhile, by a key or with another finger, holds it in the hand: put back, it is late by exactly that time.
  */
 export function grabPacket(context: StageContext, packet: PacketId): Gesture {
   const { session, over } = context;
@@ -33,7 +33,9 @@ export function grabPacket(context: StageContext, packet: PacketId): Gesture {
     const time = since === null ? 0 : session.player.playhead.time - since;
     if (away(pointer)) over.tip(pointer, translate('stage.grab.drop'));
     else if (since === null) over.tip(pointer, translate('stage.grab.back'), translate('stage.grab.wait'));
-    else over.tip(pointer, translate('stage.grab.held', { time: formatDuration(time) }), translate('stage.grab.put-back'));
+    else {
+      over.tip(pointer, translate('stage.grab.held', { time: formatDuration(time) }), translate('stage.grab.put-back'));
+    }
   };
   /** Takes it into the hand before time goes on, then lets that happen. */
   const hold = (event: Event, goOn: () => void): void => {
@@ -43,15 +45,27 @@ export function grabPacket(context: StageContext, packet: PacketId): Gesture {
     since = session.player.playhead.time;
     void session.act({ kind: 'hold', packet }).then(goOn);
   };
-  document.addEventListener('keydown', (event) => {
-    if (!FORWARD.has(event.key) || event.metaKey || event.ctrlKey || event.altKey) return;
-    const { key, code, shiftKey } = event;
-    hold(event, () => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, code, shiftKey, bubbles: true, cancelable: true })));
-  }, { signal: listening.signal, capture: true });
-  document.addEventListener('click', (event) => {
-    const control = event.target instanceof Element ? event.target.closest<HTMLElement>('.transport button') : null;
-    if (control) hold(event, () => control.click());
-  }, { signal: listening.signal, capture: true });
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      if (!FORWARD.has(event.key) || event.metaKey || event.ctrlKey || event.altKey) return;
+      const { key, code, shiftKey } = event;
+      hold(event, () =>
+        document.body.dispatchEvent(
+          new KeyboardEvent('keydown', { key, code, shiftKey, bubbles: true, cancelable: true }),
+        ),
+      );
+    },
+    { signal: listening.signal, capture: true },
+  );
+  document.addEventListener(
+    'click',
+    (event) => {
+      const control = event.target instanceof Element ? event.target.closest<HTMLElement>('.transport button') : null;
+      if (control) hold(event, () => control.click());
+    },
+    { signal: listening.signal, capture: true },
+  );
   const stopFrames = session.player.onFrame(() => {
     if (since !== null) show();
   });

@@ -24,8 +24,15 @@ export function drawWire(context: StageContext, from: NodeId): Gesture {
       if (!start) return;
       const target = nodeAt(context, at);
       if (target === start) return stop();
-      over.wire(rimPoint(start.box, target?.box ?? at, start.round), target ? rimPoint(target.box, start.box, target.round) : at);
-      over.tip(target ? at : null, translate('draw.wire', { from: start.spec.label, to: target?.spec.label ?? '' }), translate('draw.wire.then'));
+      over.wire(
+        rimPoint(start.box, target?.box ?? at, start.round),
+        target ? rimPoint(target.box, start.box, target.round) : at,
+      );
+      over.tip(
+        target ? at : null,
+        translate('draw.wire', { from: start.spec.label, to: target?.spec.label ?? '' }),
+        translate('draw.wire.then'),
+      );
     },
     end: (at, moved) => {
       stop();
@@ -58,13 +65,20 @@ export function drawPen(context: StageContext, thing: Under, at: Point, finger: 
         if (fraction !== null) crossed.set(id, fraction);
       }
       stroke.push(to);
-      over.pen(stroke, [...crossed].flatMap(([id, fraction]) => {
-        const link = context.scene().link(id);
-        return link ? [[link, fraction] as const] : [];
-      }));
+      over.pen(
+        stroke,
+        [...crossed].flatMap(([id, fraction]) => {
+          const link = context.scene().link(id);
+          return link ? [[link, fraction] as const] : [];
+        }),
+      );
       const count = crossed.size;
       tellStroke(context, stroke, [...crossed.keys()]);
-      over.tip(to, count === 0 ? translate('stage.pen.none') : translate('stage.pen.cuts', { count }), translate(finger ? 'stage.pen.how.finger' : 'stage.pen.how'));
+      over.tip(
+        to,
+        count === 0 ? translate('stage.pen.none') : translate('stage.pen.cuts', { count }),
+        translate(finger ? 'stage.pen.how.finger' : 'stage.pen.how'),
+      );
     },
     end: (end, moved) => {
       stop();
@@ -82,9 +96,13 @@ export function drawPen(context: StageContext, thing: Under, at: Point, finger: 
 /** Tells what is being cut to whoever says it in words; only what is new is told. */
 function tellStroke(context: StageContext, stroke: readonly Point[], links: readonly LinkId[]): void {
   const { session } = context;
-  const nodes = context.scene().nodes.filter(({ kind }) => !kind.end).map(({ spec, box }) => ({ id: spec.id, at: box }));
+  const nodes = context
+    .scene()
+    .nodes.filter(({ kind }) => !kind.end)
+    .map(({ spec, box }) => ({ id: spec.id, at: box }));
   const sides = sidesOfStroke(stroke, nodes);
-  const next: Stroke | null = links.length === 0 ? null : { links, sides: sides && parts(context, sides, links) ? sides : null };
+  const next: Stroke | null =
+    links.length === 0 ? null : { links, sides: sides && parts(context, sides, links) ? sides : null };
   const before = session.store.getState().stroke ?? null;
   if (JSON.stringify(before) !== JSON.stringify(next)) session.store.setState({ stroke: next });
 }
@@ -92,7 +110,8 @@ function tellStroke(context: StageContext, stroke: readonly Point[], links: read
 /** Whether no other link joins the two sides: only then are they told. */
 function parts(context: StageContext, [one, other]: NonNullable<Stroke['sides']>, cut: readonly LinkId[]): boolean {
   return context.scene().links.every(({ spec: { id, ends } }) => {
-    const joins = (one.includes(ends[0]) && other.includes(ends[1])) || (one.includes(ends[1]) && other.includes(ends[0]));
+    const joins =
+      (one.includes(ends[0]) && other.includes(ends[1])) || (one.includes(ends[1]) && other.includes(ends[0]));
     return !joins || cut.includes(id) || isWhollyCut(context, id);
   });
 }
@@ -115,5 +134,7 @@ function snip(context: StageContext, thing: Under, at: Point): void {
   if (!link) return;
   const state = context.looks.linkAt(thing.id)?.state;
   if (state && cutOf(state)) context.act({ kind: 'restore', link: thing.id });
-  else context.act({ kind: 'cut', link: thing.id, position: cutPosition(nearestOn(link.curve, at).fraction) }, [thing.id]);
+  else {
+    context.act({ kind: 'cut', link: thing.id, position: cutPosition(nearestOn(link.curve, at).fraction) }, [thing.id]);
+  }
 }

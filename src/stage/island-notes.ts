@@ -2,7 +2,10 @@ import { select } from 'd3';
 import { translate } from '../i18n/text.ts';
 import type { IslandNote } from './split.ts';
 
-/** How many of the voters each island has, in words and in dots: those it has are filled, a bar tells where a majority begins. */
+/**
+ * How many of the voters each island has, in words and in dots: those it has are filled, a bar tells where a majority
+ * begins.
+ */
 export function drawIslands(parent: HTMLElement, notes: readonly IslandNote[], short: boolean): void {
   select(parent)
     .selectAll<HTMLDivElement, IslandNote>('div.islandnote')
@@ -47,7 +50,12 @@ function drawDots(svg: SVGSVGElement | null, { island: { up }, of, majority }: I
   }
   drawing.attr('width', of * PITCH + BAR);
   for (let at = 0; at < of; at += 1) {
-    drawing.append('circle').attr('class', at < up ? 'has' : '').attr('cx', 4.5 + at * PITCH + (at >= majority ? BAR : 0)).attr('cy', 8).attr('r', 3.2);
+    drawing
+      .append('circle')
+      .attr('class', at < up ? 'has' : '')
+      .attr('cx', 4.5 + at * PITCH + (at >= majority ? BAR : 0))
+      .attr('cy', 8)
+      .attr('r', 3.2);
   }
   drawing.append('path').attr('d', `M${(majority * PITCH + 2.2).toFixed(1)} 0v16`);
 }

@@ -43,7 +43,11 @@ type Ground = {
  * The islands of a picture; null where no majority decides.
  * @param voters those whose majority decides: where nothing is said, as the node has them that is furthest ahead
  */
-export function islandsOf(nodes: readonly NodeAt[], links: readonly LinkAt[], voters = votersOf(nodes)): Islands | null {
+export function islandsOf(
+  nodes: readonly NodeAt[],
+  links: readonly LinkAt[],
+  voters = votersOf(nodes),
+): Islands | null {
   if (new Set(voters.flat()).size < 2) return null;
   const at = new Map(nodes.map((node) => [node.spec.id, node]));
   return islandsOn({
@@ -106,12 +110,19 @@ function islandsOn({ nodes, carries, up, whole, voters }: Ground): Islands {
   }
   const list = [...groups.values()].flatMap((voting): Island[] => {
     const running = voting.filter(up);
-    return running.length === 0 ? [] : [{ voters: voting, up: running.length, majority: haveMajority(running, voters) }];
+    return running.length === 0
+      ? []
+      : [{ voters: voting, up: running.length, majority: haveMajority(running, voters) }];
   });
   const place = new Map(nodes.map((node, index) => [node, index]));
   list.sort((a, b) => (place.get(a.voters[0] ?? '') ?? 0) - (place.get(b.voters[0] ?? '') ?? 0));
   const majority = Math.floor(Math.max(...voters.map((group) => group.length)) / 2) + 1;
-  return { voters: deciding.size, majority, list, of: new Map(list.flatMap((island) => island.voters.map((node) => [node, island] as const))) };
+  return {
+    voters: deciding.size,
+    majority,
+    list,
+    of: new Map(list.flatMap((island) => island.voters.map((node) => [node, island] as const))),
+  };
 }
 
 /** Nodes that lead without a majority in reach, of the voters that they know themselves. */
@@ -135,14 +146,23 @@ function votersKnownTo({ processes }: NodeAt): Voters | null {
  * Since when a node has had no majority in reach: what was done to the network up to now is gone through again.
  * @returns the time of the action that took it; null where none of them did.
  */
-export function withoutMajoritySince(node: NodeId, nodes: readonly NodeAt[], links: readonly LinkAt[], done: readonly AddressedIntervention[], now: Nanoseconds): Nanoseconds | null {
+export function withoutMajoritySince(
+  node: NodeId,
+  nodes: readonly NodeAt[],
+  links: readonly LinkAt[],
+  done: readonly AddressedIntervention[],
+  now: Nanoseconds,
+): Nanoseconds | null {
   const at = new Map(nodes.map((each) => [each.spec.id, each]));
   const leader = at.get(node);
   const voters = (leader && votersKnownTo(leader)) ?? votersOf(nodes);
   const cuts = new CutLinks(links.map(({ spec }) => spec));
   const down = new Set<NodeId>();
   let since: Nanoseconds | null = null;
-  for (const { at: { time }, do: action } of done) {
+  for (const {
+    at: { time },
+    do: action,
+  } of done) {
     if (time > now) break;
     if (action.kind === 'crash') down.add(action.node);
     else if (action.kind === 'restart') down.delete(action.node);

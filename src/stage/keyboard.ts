@@ -23,12 +23,23 @@ export function mountKeyboard(context: StageContext): () => void {
   const carrier = carrierOf(context);
   const walk = walkerOf(context, signal);
 
-  root.addEventListener('keydown', offered((event) => {
-    if (carrier.press(event)) return true;
-    const focus = context.focus();
-    return focus !== null && (walk(event, focus) || draw(context, carrier, event, focus) || enterOrLeave(context, event, focus, signal));
-  }), { signal });
-  document.addEventListener('keydown', offered((event) => preferences.getState().singleKeys && (view(context, event) || action(context, event))), { signal });
+  root.addEventListener(
+    'keydown',
+    offered((event) => {
+      if (carrier.press(event)) return true;
+      const focus = context.focus();
+      return (
+        focus !== null &&
+        (walk(event, focus) || draw(context, carrier, event, focus) || enterOrLeave(context, event, focus, signal))
+      );
+    }),
+    { signal },
+  );
+  document.addEventListener(
+    'keydown',
+    offered((event) => preferences.getState().singleKeys && (view(context, event) || action(context, event))),
+    { signal },
+  );
   root.addEventListener('focusout', () => carrier.putDown(false), { signal });
   return () => listening.abort();
 }
@@ -36,7 +47,16 @@ export function mountKeyboard(context: StageContext): () => void {
 /** A listener that offers `take` each plain key that nobody else has a claim to. What it takes goes no further. */
 function offered(take: (event: KeyboardEvent) => boolean): (event: KeyboardEvent) => void {
   return (event) => {
-    if (event.defaultPrevented || event.metaKey || event.ctrlKey || event.altKey || keepsKeys(event.target) || !take(event)) return;
+    if (
+      event.defaultPrevented ||
+      event.metaKey ||
+      event.ctrlKey ||
+      event.altKey ||
+      keepsKeys(event.target) ||
+      !take(event)
+    ) {
+      return;
+    }
     event.preventDefault();
     event.stopPropagation();
   };
@@ -51,25 +71,33 @@ function enterOrLeave(context: StageContext, { key }: KeyboardEvent, focus: Sele
   return true;
 }
 
-/** Selects something. If it is selected already, the keyboard goes to the inspector, past all that lies between, and Esc brings it back. */
+/**
+ * Selects something. If it is selected already, the keyboard goes to the inspector, past all that lies between, and Esc
+ * brings it back.
+ */
 function inspect(context: StageContext, from: Selection, signal: AbortSignal): void {
   const { selection } = context.session.store.getState();
   if (selection?.kind !== from.kind || selection.id !== from.id) return context.session.select(from);
   const inspector = document.querySelector<HTMLElement>('.inspectorbody');
   inspector?.focus();
-  inspector?.addEventListener('keydown', function back(event) {
-    if (event.key !== 'Escape' || keepsKeys(event.target)) return;
-    event.preventDefault();
-    inspector.removeEventListener('keydown', back);
-    context.focusOn(from);
-  }, { signal });
+  inspector?.addEventListener(
+    'keydown',
+    function back(event) {
+      if (event.key !== 'Escape' || keepsKeys(event.target)) return;
+      event.preventDefault();
+      inspector.removeEventListener('keydown', back);
+      context.focusOn(from);
+    },
+    { signal },
+  );
 }
 
 /** Keys that draw: F2 writes a name or a cost, L begins a link, M picks a node up. */
 function draw(context: StageContext, carrier: Carrier, { key, shiftKey }: KeyboardEvent, focus: Selection): boolean {
   const letter = preferences.getState().singleKeys ? key.toLowerCase() : null;
   // After its cost was written a link has the keyboard: the next one begins where it ended.
-  const from = focus.kind === 'node' ? focus.id : focus.kind === 'link' ? context.scene().link(focus.id)?.spec.ends[1] : undefined;
+  const from =
+    focus.kind === 'node' ? focus.id : focus.kind === 'link' ? context.scene().link(focus.id)?.spec.ends[1] : undefined;
   if (key === 'F2' && focus.kind !== 'packet') context.write(focus);
   else if (letter === 'l' && !shiftKey && from !== undefined) context.join(from);
   else return letter === 'm' && focus.kind === 'node' && carrier.pickUp(focus.id);
@@ -102,8 +130,12 @@ function view(context: StageContext, event: KeyboardEvent): boolean {
 /** Where a node has the most room, among places on an oval: no link between two of them runs through a third. */
 function freePlace({ root, scene }: StageContext): Point {
   const { clientWidth: width, clientHeight: height } = root;
-  const places = Array.from({ length: 24 }, (_, at) => (at * Math.PI) / 12).map((angle) => ({ x: width * (0.5 - 0.3 * Math.cos(angle)), y: height * (0.48 - 0.27 * Math.sin(angle)) }));
-  const room = ({ x, y }: Point): number => Math.min(width, ...scene().nodes.map(({ box }) => Math.hypot(box.x - x, box.y - y)));
+  const places = Array.from({ length: 24 }, (_, at) => (at * Math.PI) / 12).map((angle) => ({
+    x: width * (0.5 - 0.3 * Math.cos(angle)),
+    y: height * (0.48 - 0.27 * Math.sin(angle)),
+  }));
+  const room = ({ x, y }: Point): number =>
+    Math.min(width, ...scene().nodes.map(({ box }) => Math.hypot(box.x - x, box.y - y)));
   return places.reduce((best, place) => (room(place) > room(best) + 1 ? place : best));
 }
 

@@ -9,17 +9,27 @@ import type { Scene } from './scene.ts';
 
 export type Kinds = ReadonlyMap<NodeId, NodeKind>;
 
-/** What each node is, by what runs on it, or is to run on it, or starts in what is loaded: that may be its lowest layer alone. */
+/**
+ * What each node is, by what runs on it, or is to run on it, or starts in what is loaded: that may be its lowest layer
+ * alone.
+ */
 export function kindsOf(nodes: readonly NodeAt[], known: Kinds, reel: Reel | null, scenario: Scenario): Kinds {
-  const starting = new Map((reel?.events ?? []).flatMap(({ process, view, node }): [NodeId, NodeKind][] => {
-    const kind = view && process !== null && kindOf({ process, view });
-    return kind && node !== null ? [[node, kind]] : [];
-  }));
+  const starting = new Map(
+    (reel?.events ?? []).flatMap(({ process, view, node }): [NodeId, NodeKind][] => {
+      const kind = view && process !== null && kindOf({ process, view });
+      return kind && node !== null ? [[node, kind]] : [];
+    }),
+  );
   const planned = kindsIn(scenario);
-  return new Map(nodes.flatMap((at): [NodeId, NodeKind][] => {
-    const kind = at.processes.length > 0 ? kindOfNode(at.processes) : (known.get(at.spec.id) ?? planned.get(at.spec.id) ?? starting.get(at.spec.id));
-    return kind ? [[at.spec.id, kind]] : [];
-  }));
+  return new Map(
+    nodes.flatMap((at): [NodeId, NodeKind][] => {
+      const kind =
+        at.processes.length > 0
+          ? kindOfNode(at.processes)
+          : (known.get(at.spec.id) ?? planned.get(at.spec.id) ?? starting.get(at.spec.id));
+      return kind ? [[at.spec.id, kind]] : [];
+    }),
+  );
 }
 
 /** Gives the marks of these nodes their kinds. @returns whether one of them has got another. */
@@ -28,7 +38,12 @@ export function giveKinds(scene: Scene, nodes: readonly NodeAt[], known: Kinds, 
   for (const at of nodes) {
     const mark = scene.node(at.spec.id);
     // A machine that is down, or has not started yet, looks like what it will be.
-    const kind = at.processes.length > 0 ? kindOfNode(at.processes) : mark?.kind === plainNode ? (known.get(at.spec.id) ?? firstKind(reel)) : mark?.kind;
+    const kind =
+      at.processes.length > 0
+        ? kindOfNode(at.processes)
+        : mark?.kind === plainNode
+          ? (known.get(at.spec.id) ?? firstKind(reel))
+          : mark?.kind;
     if (!mark || !kind || mark.kind === kind) continue;
     mark.kind = kind;
     changed = true;

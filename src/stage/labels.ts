@@ -20,7 +20,11 @@ function badness(box: Box, { boxes, segments, width, height }: Obstacles): numbe
   let bad = 0;
   for (const other of boxes) bad += overlap(box, other) * 0.4;
   for (const [a, b] of segments) bad += lengthInside(box, a, b);
-  const outside = Math.max(0, box.halfWidth - box.x) + Math.max(0, box.x + box.halfWidth - width) + Math.max(0, box.halfHeight - box.y) + Math.max(0, box.y + box.halfHeight - height);
+  const outside =
+    Math.max(0, box.halfWidth - box.x) +
+    Math.max(0, box.x + box.halfWidth - width) +
+    Math.max(0, box.halfHeight - box.y) +
+    Math.max(0, box.y + box.halfHeight - height);
   return bad + outside * 8;
 }
 
@@ -33,7 +37,12 @@ function candidatesBeside(node: Box, textWidth: number): readonly Candidate[] {
   const down = node.halfHeight + LINE;
   const at = (dx: number, dy: number, anchor: Beside['anchor']): Candidate => {
     const shift = anchor === 'middle' ? 0 : anchor === 'start' ? textWidth / 2 : -textWidth / 2;
-    return { dx, dy, anchor, box: { x: node.x + dx + shift, y: node.y + dy - BASELINE, halfWidth: textWidth / 2 + 2, halfHeight: LINE / 2 } };
+    return {
+      dx,
+      dy,
+      anchor,
+      box: { x: node.x + dx + shift, y: node.y + dy - BASELINE, halfWidth: textWidth / 2 + 2, halfHeight: LINE / 2 },
+    };
   };
   const corner = node.halfWidth * 0.7;
   return [
@@ -51,13 +60,23 @@ function candidatesBeside(node: Box, textWidth: number): readonly Candidate[] {
 }
 
 /** Several lines that stand beside a node as one. `lower`: how far their middle lies below the node's (px). */
-export type BlockSize = { readonly width: number; readonly halfHeight: number; readonly lower: number; readonly outward: 'left' | 'right' };
+export type BlockSize = {
+  readonly width: number;
+  readonly halfHeight: number;
+  readonly lower: number;
+  readonly outward: 'left' | 'right';
+};
 
 /** On the side that looks away from the others first, then on the other one, above and below. */
 function candidatesOfBlock(node: Box, { width, halfHeight, lower, outward }: BlockSize): readonly Candidate[] {
   const at = (dx: number, dy: number, anchor: Beside['anchor']): Candidate => {
     const shift = anchor === 'middle' ? 0 : anchor === 'start' ? width / 2 : -width / 2;
-    return { dx, dy, anchor, box: { x: node.x + dx + shift, y: node.y + dy + lower, halfWidth: width / 2 + 2, halfHeight } };
+    return {
+      dx,
+      dy,
+      anchor,
+      box: { x: node.x + dx + shift, y: node.y + dy + lower, halfWidth: width / 2 + 2, halfHeight },
+    };
   };
   // An outline around several nodes passes between them and their blocks.
   const side = node.halfWidth + 14;
@@ -76,7 +95,10 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower, outward }: Blo
 }
 
 /** Finds each text a place beside its node, one after the other; each becomes an obstacle to the next. */
-export function placeBeside(texts: readonly { readonly node: Box; readonly width: number; readonly block?: BlockSize | null }[], obstacles: Obstacles): readonly (Beside & { readonly box: Box })[] {
+export function placeBeside(
+  texts: readonly { readonly node: Box; readonly width: number; readonly block?: BlockSize | null }[],
+  obstacles: Obstacles,
+): readonly (Beside & { readonly box: Box })[] {
   const boxes = [...obstacles.boxes];
   return texts.map(({ node, width, block }) => {
     const candidates = block ? candidatesOfBlock(node, block) : candidatesBeside(node, width);
@@ -87,13 +109,21 @@ export function placeBeside(texts: readonly { readonly node: Box; readonly width
 }
 
 /** Finds each text a place on its curve, near the middle; where the curve is too short for it, beside. */
-export function placeOn(texts: readonly { readonly curve: Curve; readonly length: number; readonly width: number }[], obstacles: Obstacles): readonly Box[] {
+export function placeOn(
+  texts: readonly { readonly curve: Curve; readonly length: number; readonly width: number }[],
+  obstacles: Obstacles,
+): readonly Box[] {
   const boxes = [...obstacles.boxes];
   return texts.map(({ curve, length, width }) => {
     const room = length > width + 24 ? 0 : 13;
     const spots = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73].flatMap((fraction) => {
       const point = pointAt(curve, fraction);
-      const boxAt = (dx: number, dy: number): Box => ({ x: point.x + dx, y: point.y + dy, halfWidth: width / 2 + 2, halfHeight: LINE / 2 });
+      const boxAt = (dx: number, dy: number): Box => ({
+        x: point.x + dx,
+        y: point.y + dy,
+        halfWidth: width / 2 + 2,
+        halfHeight: LINE / 2,
+      });
       if (room === 0) return [boxAt(0, 0)];
       return [boxAt(-width / 2 - room, 0), boxAt(width / 2 + room, 0), boxAt(0, -room), boxAt(0, room)];
     });
@@ -104,19 +134,41 @@ export function placeOn(texts: readonly { readonly curve: Curve; readonly length
 }
 
 /** Finds a box of this size a place around a point, below it if possible, and farther off where all is taken. */
-export function placeAround(point: Point, size: { readonly width: number; readonly height: number }, away: number, obstacles: Obstacles): Box {
-  const boxAt = (dx: number, dy: number): Box => ({ x: point.x + dx, y: point.y + dy, halfWidth: size.width / 2, halfHeight: size.height / 2 });
+export function placeAround(
+  point: Point,
+  size: { readonly width: number; readonly height: number },
+  away: number,
+  obstacles: Obstacles,
+): Box {
+  const boxAt = (dx: number, dy: number): Box => ({
+    x: point.x + dx,
+    y: point.y + dy,
+    halfWidth: size.width / 2,
+    halfHeight: size.height / 2,
+  });
   const side = size.width / 2 + away / 2;
-  const around = (far: number): readonly Box[] => [boxAt(0, far), boxAt(0, -far), ...[0, far, -far].flatMap((dy) => [boxAt(side + far - away, dy), boxAt(away - side - far, dy)])];
+  const around = (far: number): readonly Box[] => [
+    boxAt(0, far),
+    boxAt(0, -far),
+    ...[0, far, -far].flatMap((dy) => [boxAt(side + far - away, dy), boxAt(away - side - far, dy)]),
+  ];
   const all = [...around(away), ...around(1.7 * away)];
   // It hides what it lies on: rather many links than one node.
   const covered = all.map((box) => obstacles.boxes.reduce((sum, other) => sum + overlap(box, other), 0));
   const least = Math.min(...covered);
-  return best(all.filter((_box, at) => covered[at] === least), (box) => box, obstacles);
+  return best(
+    all.filter((_box, at) => covered[at] === least),
+    (box) => box,
+    obstacles,
+  );
 }
 
 /** The best of some candidates; of nearly equal ones, the earlier. */
-function best<Item extends object>(candidates: readonly Item[], boxOf: (item: Item) => Box, obstacles: Obstacles): Item {
+function best<Item extends object>(
+  candidates: readonly Item[],
+  boxOf: (item: Item) => Box,
+  obstacles: Obstacles,
+): Item {
   const [first, ...others] = candidates;
   if (first === undefined) throw new RangeError('no place to choose from');
   let found = { item: first, bad: badness(boxOf(first), obstacles) };

@@ -11,18 +11,21 @@ import { inSlices } from './slices.ts';
 const BEYOND = 1;
 
 /**
- * The outline of the land under a map of these places, as one SVG path in layout units. The atlas is loaded when the first map is shown;
- * its outline is projected in slices.
+ * The outline of the land under a map of these places, as one SVG path in layout units. The atlas is loaded when the
+ * first map is shown; its outline is projected in slices.
  * @returns gives the work up.
  */
 export function drawLand(places: readonly GeographicPosition[], draw: (path: string) => void): () => void {
   let stop = (): void => {};
   let stopped = false;
-  void loadPolygons().then((polygons) => {
-    if (!stopped) stop = outline(polygons, projectionFor(places), draw);
-  }, () => {
-    // Offline and never loaded before: the network is drawn without land under it.
-  });
+  void loadPolygons().then(
+    (polygons) => {
+      if (!stopped) stop = outline(polygons, projectionFor(places), draw);
+    },
+    () => {
+      // Offline and never loaded before: the network is drawn without land under it.
+    },
+  );
   return () => {
     stopped = true;
     stop();
@@ -31,7 +34,10 @@ export function drawLand(places: readonly GeographicPosition[], draw: (path: str
 
 /** The projection of the map that `mapFor` puts places on. */
 export function projectionFor(places: readonly GeographicPosition[]): GeoProjection {
-  const points: MultiPoint = { type: 'MultiPoint', coordinates: places.map(({ longitude, latitude }) => [longitude, latitude]) };
+  const points: MultiPoint = {
+    type: 'MultiPoint',
+    coordinates: places.map(({ longitude, latitude }) => [longitude, latitude]),
+  };
   return projectionOf(flatteningFor(places)).fitSize([MAP_WIDTH, MAP_HEIGHT], points);
 }
 
@@ -64,7 +70,9 @@ function polygonsOf(atlas: unknown): Polygon[] {
   const topology = atlas as Topology<{ land: GeometryCollection }>;
   return feature(topology, topology.objects.land).features.flatMap(({ geometry }): Polygon[] => {
     if (geometry.type === 'Polygon') return [geometry];
-    return geometry.type === 'MultiPolygon' ? geometry.coordinates.map((coordinates) => ({ type: 'Polygon', coordinates })) : [];
+    return geometry.type === 'MultiPolygon'
+      ? geometry.coordinates.map((coordinates) => ({ type: 'Polygon', coordinates }))
+      : [];
   });
 }
 
@@ -85,8 +93,11 @@ function outline(polygons: readonly Polygon[], projection: GeoProjection, draw: 
       const polygon = polygons[at];
       at += 1;
       const rings = polygon?.coordinates.map((ring) => thinned(ring, isNear)) ?? [];
-      // An island of which nothing is near is left out; a continent is always tried, because one may stand in its middle.
-      if ((polygon?.coordinates[0]?.length ?? 0) > CONTINENT || rings[0]?.some(isNear)) parts.push(path({ type: 'Polygon', coordinates: rings }) ?? '');
+      // An island of which nothing is near is left out; a continent is always tried, because one may stand in its
+      // middle.
+      if ((polygon?.coordinates[0]?.length ?? 0) > CONTINENT || rings[0]?.some(isNear)) {
+        parts.push(path({ type: 'Polygon', coordinates: rings }) ?? '');
+      }
       return at >= polygons.length;
     },
     // Whoever may still give the work up keeps what is in here: the parts are let go as soon as they are drawn.
@@ -103,17 +114,30 @@ const THIN = 8;
 function nearness(projection: GeoProjection): (place: Position) => boolean {
   const middle = -projection.rotate()[0];
   const fromMiddle = (longitude: number): number => ((longitude - middle + 540) % 360) - 180;
-  const corners = [-0.5, 0, 0.5, 1, 1.5].flatMap((x) => [-0.5, 0, 0.5, 1, 1.5].map((y) => projection.invert?.([x * MAP_WIDTH, y * MAP_HEIGHT])));
-  const known = corners.flatMap((corner) => (corner && Number.isFinite(corner[0]) && Number.isFinite(corner[1]) ? [corner] : []));
+  const corners = [-0.5, 0, 0.5, 1, 1.5].flatMap((x) =>
+    [-0.5, 0, 0.5, 1, 1.5].map((y) => projection.invert?.([x * MAP_WIDTH, y * MAP_HEIGHT])),
+  );
+  const known = corners.flatMap((corner) =>
+    corner && Number.isFinite(corner[0]) && Number.isFinite(corner[1]) ? [corner] : [],
+  );
   // Where part of the sheet is off the Earth, everything on it may be seen.
   if (known.length < corners.length) return () => true;
   const longitudes = known.map(([longitude]) => fromMiddle(longitude));
   const latitudes = known.map(([, latitude]) => latitude);
-  const [west, east, south, north] = [Math.min(...longitudes), Math.max(...longitudes), Math.min(...latitudes), Math.max(...latitudes)];
-  return ([longitude = 0, latitude = 0]) => latitude >= south && latitude <= north && fromMiddle(longitude) >= west && fromMiddle(longitude) <= east;
+  const [west, east, south, north] = [
+    Math.min(...longitudes),
+    Math.max(...longitudes),
+    Math.min(...latitudes),
+    Math.max(...latitudes),
+  ];
+  return ([longitude = 0, latitude = 0]) =>
+    latitude >= south && latitude <= north && fromMiddle(longitude) >= west && fromMiddle(longitude) <= east;
 }
 
-/** A ring with all its points near the sheet, and few of the others: those are clipped away in the end, but cost as much. */
+/**
+ * A ring with all its points near the sheet, and few of the others: those are clipped away in the end, but cost as
+ * much.
+ */
 function thinned(ring: readonly Position[], isNear: (place: Position) => boolean): Position[] {
   if (ring.length < 4 * THIN) return [...ring];
   return ring.filter((place, at) => at % THIN === 0 || at === ring.length - 1 || isNear(place));

@@ -25,7 +25,12 @@ export class LateLayer {
     this.layer?.draw(scene, frame);
     const before = this.nodes;
     this.nodes = frame.nodes;
-    if (this.wanted || !frame.nodes.some((node, at) => node !== before[at] && node.processes.some(({ view }) => this.holds(view)))) return;
+    if (
+      this.wanted ||
+      !frame.nodes.some((node, at) => node !== before[at] && node.processes.some(({ view }) => this.holds(view)))
+    ) {
+      return;
+    }
     this.wanted = true;
     void insist(this.load).then((layer) => {
       this.layer = layer;

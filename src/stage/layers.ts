@@ -49,12 +49,14 @@ export function buildLayers(root: HTMLElement): Layers {
 }
 
 /**
- * An area without a colour, under all marks. Chromium adds up, mark by mark, where a finger or the wheel must not scroll the page: with
- * thousands that takes seconds a picture, unless all of them lie in an area that comes first.
+ * An area without a colour, under all marks. Chromium adds up, mark by mark, where a finger or the wheel must not
+ * scroll the page: with thousands that takes seconds a picture, unless all of them lie in an area that comes first.
  */
 function ground(): SVGRectElement {
   const rect = document.createElementNS(SVG, 'rect');
-  for (const [name, value] of Object.entries({ x: -FAR, y: -FAR, width: 2 * FAR, height: 2 * FAR })) rect.setAttribute(name, String(value));
+  for (const [name, value] of Object.entries({ x: -FAR, y: -FAR, width: 2 * FAR, height: 2 * FAR })) {
+    rect.setAttribute(name, String(value));
+  }
   rect.setAttribute('fill', 'none');
   return rect;
 }
@@ -66,6 +68,14 @@ export function cornerOf(key: Size, { height }: Size): Box {
 
 /** Where chips and tools lie over the stage: words keep clear of them. */
 export function coveredBy({ width }: Size, detail: Detail): readonly Box[] {
-  if (detail === 'full') return [{ x: 160, y: 24, halfWidth: 160, halfHeight: 20 }, { x: width - 90, y: 28, halfWidth: 90, halfHeight: 24 }];
-  return [{ x: 75, y: 24, halfWidth: 75, halfHeight: 18 }, { x: width - 56, y: 30, halfWidth: 56, halfHeight: 24 }];
+  if (detail === 'full') {
+    return [
+      { x: 160, y: 24, halfWidth: 160, halfHeight: 20 },
+      { x: width - 90, y: 28, halfWidth: 90, halfHeight: 24 },
+    ];
+  }
+  return [
+    { x: 75, y: 24, halfWidth: 75, halfHeight: 18 },
+    { x: width - 56, y: 30, halfWidth: 56, halfHeight: 24 },
+  ];
 }

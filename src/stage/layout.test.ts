@@ -32,22 +32,36 @@ describe('a network without coordinates', () => {
     const ids = ['a', 'b', 'c', 'd', 'e'];
     const links = ids.map((id, at) => link(id, ids[(at + 1) % ids.length] ?? ''));
     const orders = [ids, ['a', 'c', 'e', 'b', 'd'], ['e', 'a', 'd', 'b', 'c']];
-    const layouts = await Promise.all(orders.map((order) => laidOut(order.map((id) => node(id)), links)));
+    const layouts = await Promise.all(
+      orders.map((order) =>
+        laidOut(
+          order.map((id) => node(id)),
+          links,
+        ),
+      ),
+    );
     const crossings = layouts.flatMap(({ positions }) => {
       const places = ids.map((id) => positions.get(id) ?? { x: NaN, y: NaN });
       const sides = places.map((place, at) => [place, places[(at + 1) % places.length] ?? place] as const);
-      const apart = sides.flatMap((side, at) => sides.slice(at + 2, at === 0 ? -1 : undefined).map((other) => [side, other] as const));
+      const apart = sides.flatMap((side, at) =>
+        sides.slice(at + 2, at === 0 ? -1 : undefined).map((other) => [side, other] as const),
+      );
       return apart.map(([[from, to], [otherFrom, otherTo]]) => crossSegments(from, to, otherFrom, otherTo));
     });
     expect(crossings).toHaveLength(3 * 5);
     expect(crossings.every((crossing) => crossing === null)).toBe(true);
   });
 
-  test.each([[10, 10], [20, 8]])('that is a grid of %i by %i is not folded', async (columns, rows) => {
+  test.each([
+    [10, 10],
+    [20, 8],
+  ])('that is a grid of %i by %i is not folded', async (columns, rows) => {
     const { nodes, links } = grid(columns, rows);
     const { positions } = await laidOut(nodes, links);
     const lines = links.map(({ ends }) => [positions.get(ends[0])!, positions.get(ends[1])!] as const);
-    const crossed = lines.filter((line) => lines.some((other) => new Set([...line, ...other]).size === 4 && crossSegments(...line, ...other) !== null));
+    const crossed = lines.filter((line) =>
+      lines.some((other) => new Set([...line, ...other]).size === 4 && crossSegments(...line, ...other) !== null),
+    );
     expect(crossed).toHaveLength(0);
   });
 
@@ -60,7 +74,10 @@ describe('a network without coordinates', () => {
 
 describe('a network with coordinates', () => {
   test('lies as on a map: west is left, north is up', async () => {
-    const { positions, places } = await laidOut([node('STTL', seattle), node('DNVR', denver), node('NYCM', newYork)], [link('STTL', 'DNVR'), link('DNVR', 'NYCM')]);
+    const { positions, places } = await laidOut(
+      [node('STTL', seattle), node('DNVR', denver), node('NYCM', newYork)],
+      [link('STTL', 'DNVR'), link('DNVR', 'NYCM')],
+    );
     const [west, middle, east] = ['STTL', 'DNVR', 'NYCM'].map((id) => positions.get(id) ?? { x: NaN, y: NaN });
     expect(places).not.toBeNull();
     expect(west?.x).toBeLessThan(middle?.x ?? NaN);
@@ -69,13 +86,19 @@ describe('a network with coordinates', () => {
   });
 
   test('puts nodes at one place a little apart', async () => {
-    const { positions } = await laidOut([node('a', denver), node('b', denver), node('c', newYork)], [link('a', 'b'), link('b', 'c')]);
+    const { positions } = await laidOut(
+      [node('a', denver), node('b', denver), node('c', newYork)],
+      [link('a', 'b'), link('b', 'c')],
+    );
     const [a, b] = [positions.get('a'), positions.get('b')];
     expect(a && b ? distance(a, b) : 0).toBeGreaterThan(20);
   });
 
   test('puts a node without coordinates beside its neighbours', async () => {
-    const { positions } = await laidOut([node('a', denver), node('b', seattle), node('c', newYork), node('lost')], [link('a', 'lost')]);
+    const { positions } = await laidOut(
+      [node('a', denver), node('b', seattle), node('c', newYork), node('lost')],
+      [link('a', 'lost')],
+    );
     const [near, lost, far] = ['a', 'lost', 'c'].map((id) => positions.get(id) ?? { x: NaN, y: NaN });
     expect(near && lost && far && distance(near, lost) < distance(far, lost)).toBe(true);
   });
@@ -86,7 +109,10 @@ describe('a network with coordinates', () => {
   });
 
   test('across the Pacific, the middle is the Pacific', () => {
-    const { middle, span } = longitudes([{ longitude: 140, latitude: 35 }, { longitude: -122, latitude: 37 }]);
+    const { middle, span } = longitudes([
+      { longitude: 140, latitude: 35 },
+      { longitude: -122, latitude: 37 },
+    ]);
     expect(span).toBeCloseTo(98);
     expect(Math.abs(middle)).toBeCloseTo(171);
   });
@@ -96,13 +122,23 @@ describe('a network that its file draws', () => {
   const drawn = (id: string, x: number, y: number): NodeSpec => ({ ...node(id), drawn: { x, y } });
 
   test('is drawn so, as large as the sheet', async () => {
-    const { positions, places } = await laidOut([drawn('a', -200, 0), drawn('b', 100, -300), drawn('c', 400, 0)], [link('a', 'b')]);
+    const { positions, places } = await laidOut(
+      [drawn('a', -200, 0), drawn('b', 100, -300), drawn('c', 400, 0)],
+      [link('a', 'b')],
+    );
     expect(places).toBeNull();
-    expect([...positions.values()].map(({ x, y }) => [Math.round(x), Math.round(y)])).toEqual([[0, 500], [500, 0], [1000, 500]]);
+    expect([...positions.values()].map(({ x, y }) => [Math.round(x), Math.round(y)])).toEqual([
+      [0, 500],
+      [500, 0],
+      [1000, 500],
+    ]);
   });
 
   test('has a node without a place beside its neighbours', async () => {
-    const { positions } = await laidOut([drawn('a', 0, 0), drawn('b', 10, 0), drawn('c', 10, 6), node('lost')], [link('a', 'lost')]);
+    const { positions } = await laidOut(
+      [drawn('a', 0, 0), drawn('b', 10, 0), drawn('c', 10, 6), node('lost')],
+      [link('a', 'lost')],
+    );
     const [near, lost, far] = ['a', 'lost', 'c'].map((id) => positions.get(id) ?? { x: NaN, y: NaN });
     expect(near && lost && far && distance(near, lost) < distance(far, lost)).toBe(true);
   });

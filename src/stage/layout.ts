@@ -1,4 +1,13 @@
-import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY, type Simulation, type SimulationNodeDatum } from 'd3';
+import {
+  forceCollide,
+  forceLink,
+  forceManyBody,
+  forceSimulation,
+  forceX,
+  forceY,
+  type Simulation,
+  type SimulationNodeDatum,
+} from 'd3';
 import type { GeographicPosition, LinkSpec, NodeId, NodeSpec } from '../../workers/model/topology.ts';
 import { BOXED_MAX } from './detail.ts';
 import { drawingOf } from './drawing.ts';
@@ -15,13 +24,18 @@ type Body = SimulationNodeDatum & { readonly id: NodeId; readonly home: Point | 
 type Wire = { source: Body; target: Body };
 
 /**
- * Lays a network out: on a map where it has coordinates, as its file draws it, a full mesh on an oval, otherwise by forces. The same network always
- * comes out the same.
+ * Lays a network out: on a map where it has coordinates, as its file draws it, a full mesh on an oval, otherwise by
+ * forces. The same network always comes out the same.
  * Small networks are done before this returns; large ones are worked on in slices.
  * @param clients nodes that are known to be no members of a cluster.
  * @returns gives the work up.
  */
-export function layOut(nodes: readonly NodeSpec[], links: readonly LinkSpec[], done: (layout: Layout) => void, clients: ReadonlySet<NodeId> = new Set()): () => void {
+export function layOut(
+  nodes: readonly NodeSpec[],
+  links: readonly LinkSpec[],
+  done: (layout: Layout) => void,
+  clients: ReadonlySet<NodeId> = new Set(),
+): () => void {
   const places = mappable(nodes);
   const placed = places ? onMap(nodes, places) : drawingOf(nodes);
   const mesh = placed ? null : meshLayout(nodes, links, clients);
@@ -53,10 +67,15 @@ function positionsOf(bodies: readonly Body[]): Map<NodeId, Point> {
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
 /**
- * Gives every node without a place one beside the mean of its placed neighbours, in rounds; what hangs on no placed node
- * stands in a row below. Adds to `placed`.
+ * Gives every node without a place one beside the mean of its placed neighbours, in rounds; what hangs on no placed
+ * node stands in a row below. Adds to `placed`.
  */
-export function placeBesideNeighbours(nodes: readonly NodeId[], links: readonly LinkSpec[], placed: Map<NodeId, Point>, step: number): void {
+export function placeBesideNeighbours(
+  nodes: readonly NodeId[],
+  links: readonly LinkSpec[],
+  placed: Map<NodeId, Point>,
+  step: number,
+): void {
   const neighbours = neighboursOf(links);
   let waiting = nodes.filter((node) => !placed.has(node));
   let turn = 0;
@@ -98,14 +117,22 @@ function onMap(nodes: readonly NodeSpec[], places: readonly GeographicPosition[]
 
 /** Nodes at their places, and those without one beside their neighbours. */
 function standing(nodes: readonly NodeSpec[], links: readonly LinkSpec[], placed: Map<NodeId, Point>): Body[] {
-  placeBesideNeighbours(nodes.map((node) => node.id), links, placed, spacing(nodes.length));
+  placeBesideNeighbours(
+    nodes.map((node) => node.id),
+    links,
+    placed,
+    spacing(nodes.length),
+  );
   return nodes.map(({ id }) => {
     const home = placed.get(id) ?? { x: 0, y: 0 };
     return { id, home, x: home.x, y: home.y };
   });
 }
 
-/** How far apart nodes with a place must be at least (layout units): room for a box where there are few, for a dot where there are many. */
+/**
+ * How far apart nodes with a place must be at least (layout units): room for a box where there are few, for a dot where
+ * there are many.
+ */
 function spacing(count: number): number {
   return Math.min(56, 0.28 * Math.sqrt((MAP_WIDTH * MAP_HEIGHT) / Math.max(1, count)));
 }
@@ -148,7 +175,9 @@ function unfolded(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[
   const hopsFromFarthest = (...others: readonly (readonly number[])[]): readonly number[] => {
     const away = nodes.map((_, at) => others.reduce((product, hops) => product * hops[at]!, 1));
     const hops = new Map([[nodes[away.indexOf(Math.max(...away))]!.id, 0]]);
-    for (const [id, count] of hops) for (const next of neighbours.get(id) ?? []) if (!hops.has(next)) hops.set(next, count + 1);
+    for (const [id, count] of hops) {
+      for (const next of neighbours.get(id) ?? []) if (!hops.has(next)) hops.set(next, count + 1);
+    }
     return nodes.map(({ id }) => hops.get(id) ?? 0);
   };
   const left = hopsFromFarthest(hopsFromFarthest());
@@ -156,7 +185,11 @@ function unfolded(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[
   const top = hopsFromFarthest(hopsFromFarthest(left, right));
   const bottom = hopsFromFarthest(top);
   // A little of the scatter keeps nodes with the same hops apart.
-  return scatter(nodes).map((body, at) => ({ ...body, x: body.x / 20 + (LINK_LENGTH / 2) * (left[at]! - right[at]!), y: body.y / 20 + (LINK_LENGTH / 2) * (top[at]! - bottom[at]!) }));
+  return scatter(nodes).map((body, at) => ({
+    ...body,
+    x: body.x / 20 + (LINK_LENGTH / 2) * (left[at]! - right[at]!),
+    y: body.y / 20 + (LINK_LENGTH / 2) * (top[at]! - bottom[at]!),
+  }));
 }
 
 /** On a circle in the order of a walk along the links: a ring comes out as one. */
@@ -179,11 +212,20 @@ function circle(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[] 
 function crossingsOf(bodies: readonly Body[], links: readonly LinkSpec[]): number {
   const at = new Map(bodies.map((body) => [body.id, body]));
   let crossings = 0;
-  for (const [index, { ends: [a, b] }] of links.entries()) {
-    for (const { ends: [c, d] } of links.slice(index + 1)) {
+  for (const [
+    index,
+    {
+      ends: [a, b],
+    },
+  ] of links.entries()) {
+    for (const {
+      ends: [c, d],
+    } of links.slice(index + 1)) {
       const [from, to, otherFrom, otherTo] = [at.get(a), at.get(b), at.get(c), at.get(d)];
       const shared = a === c || a === d || b === c || b === d;
-      if (!shared && from && to && otherFrom && otherTo && crossSegments(from, to, otherFrom, otherTo) !== null) crossings += 1;
+      if (!shared && from && to && otherFrom && otherTo && crossSegments(from, to, otherFrom, otherTo) !== null) {
+        crossings += 1;
+      }
     }
   }
   return crossings;
@@ -196,14 +238,16 @@ function forces(bodies: Body[], links: readonly LinkSpec[]): Simulation<Body, un
     const target = byId.get(ends[1]);
     return source && target && source !== target ? [{ source, target }] : [];
   });
-  return forceSimulation(bodies)
-    .stop()
-    .force('charge', forceManyBody<Body>().strength(-320).distanceMax(900))
-    .force('links', forceLink<Body, Wire>(wires).distance(LINK_LENGTH))
-    .force('apart', forceCollide<Body>(24))
-    // Parts that hang together by nothing must not drift away from each other.
-    .force('x', forceX<Body>().strength(0.035))
-    .force('y', forceY<Body>().strength(0.05));
+  return (
+    forceSimulation(bodies)
+      .stop()
+      .force('charge', forceManyBody<Body>().strength(-320).distanceMax(900))
+      .force('links', forceLink<Body, Wire>(wires).distance(LINK_LENGTH))
+      .force('apart', forceCollide<Body>(24))
+      // Parts that hang together by nothing must not drift away from each other.
+      .force('x', forceX<Body>().strength(0.035))
+      .force('y', forceY<Body>().strength(0.05))
+  );
 }
 
 /** Turns the picture so that it fills a wide sheet best: a grid comes out upright, a chain lies. */

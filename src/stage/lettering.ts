@@ -26,8 +26,19 @@ export type Lettering = {
   readonly obstacles: Obstacles;
 };
 
-/** Writes the words anew when they, or what they stand beside, have changed. They keep clear of what is `taken`, and of where the sheet is `cracked`. */
-export function letterer(looks: Looks): (scene: Scene, version: number, size: { readonly width: number; readonly height: number }, taken: readonly Box[], cracked: readonly Box[]) => Lettering {
+/**
+ * Writes the words anew when they, or what they stand beside, have changed. They keep clear of what is `taken`, and of
+ * where the sheet is `cracked`.
+ */
+export function letterer(
+  looks: Looks,
+): (
+  scene: Scene,
+  version: number,
+  size: { readonly width: number; readonly height: number },
+  taken: readonly Box[],
+  cracked: readonly Box[],
+) => Lettering {
   let key = '';
   let lettering: Lettering | null = null;
   const spoken = new Words(looks);
@@ -37,7 +48,8 @@ export function letterer(looks: Looks): (scene: Scene, version: number, size: { 
       const said = spoken.of(node, scene.detail);
       if (said) words.set(node.spec.id, said);
     }
-    const roomy = scene.detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
+    const roomy =
+      scene.detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
     const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, looks) : [];
     const nextKey = `${version}|${looks.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${widthOf(block)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, looks)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
     if (lettering && nextKey === key) return { ...lettering, words };
@@ -47,7 +59,10 @@ export function letterer(looks: Looks): (scene: Scene, version: number, size: { 
   };
 }
 
-/** A block has the same room whatever it says, so that it stays where it is; only words that are too long for that may move it. */
+/**
+ * A block has the same room whatever it says, so that it stays where it is; only words that are too long for that may
+ * move it.
+ */
 function widthOf({ says }: Block): number {
   return Math.max(BLOCK_WIDTH, textWidth(says, 12));
 }
@@ -65,20 +80,37 @@ function pricesOf(scene: Scene, looks: Looks): readonly Price[] {
     // A cut link costs nothing, and what is being tried has its cost in the sum.
     if (cutOf(state)?.oneWay === null || looks.search?.classOfLink(link.spec.id) === 'trying') return [];
     const loss = Math.max(...state.directions.map((direction) => direction.loss));
-    const parts = [looks.search?.sumOf(link.spec, state.directions) ?? (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))), loss > 0 ? `${Math.round(loss * 100)}%` : ''];
+    const parts = [
+      looks.search?.sumOf(link.spec, state.directions) ??
+        (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
+      loss > 0 ? `${Math.round(loss * 100)}%` : '',
+    ];
     const text = parts.filter((part) => part !== '').join(', ');
     return text ? [{ link, text, strong: looks.isOnWay(link.spec.id) }] : [];
   });
 }
 
 function cracksKey(scene: Scene, looks: Looks): string {
-  return !labelsAll(scene.detail) || scene.links.length > 400 ? '' : scene.links.map(({ spec }) => looks.linkAt(spec.id)?.state.cut.join() ?? '').join(';');
+  return !labelsAll(scene.detail) || scene.links.length > 400
+    ? ''
+    : scene.links.map(({ spec }) => looks.linkAt(spec.id)?.state.cut.join() ?? '').join(';');
 }
 
-function write(scene: Scene, looks: Looks, words: ReadonlyMap<NodeId, NodeWords>, priced: readonly Price[], room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] }): Lettering {
+function write(
+  scene: Scene,
+  looks: Looks,
+  words: ReadonlyMap<NodeId, NodeWords>,
+  priced: readonly Price[],
+  room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] },
+): Lettering {
   if (!labelsAll(scene.detail)) return writeFew(scene, words, room);
   const segments = scene.links.flatMap(segmentsOf);
-  const boxes = [...scene.nodes.map((node) => padded(node.box, 3)), ...scene.nodes.flatMap((node) => placesOf(node, looks)), ...cracks(scene, looks), ...room.taken];
+  const boxes = [
+    ...scene.nodes.map((node) => padded(node.box, 3)),
+    ...scene.nodes.flatMap((node) => placesOf(node, looks)),
+    ...cracks(scene, looks),
+    ...room.taken,
+  ];
   const spoken = scene.nodes.flatMap((node) => {
     const said = words.get(node.spec.id);
     return said ? [{ node, said }] : [];
@@ -88,7 +120,14 @@ function write(scene: Scene, looks: Looks, words: ReadonlyMap<NodeId, NodeWords>
     spoken.map(({ node, said }) => ({
       node: looks.selectedNode === node.spec.id ? padded(node.box, 5) : node.box,
       width: textWidth(`${said.text} `, 12) + textWidth(said.value, 12, true),
-      block: said.block ? { width: widthOf(said.block), halfHeight: BLOCK_HALF_HEIGHT, lower: BLOCK_LOWER, outward: outward(node, scene) } : null,
+      block: said.block
+        ? {
+            width: widthOf(said.block),
+            halfHeight: BLOCK_HALF_HEIGHT,
+            lower: BLOCK_LOWER,
+            outward: outward(node, scene),
+          }
+        : null,
     })),
     { boxes, segments, ...room },
   );
@@ -102,7 +141,9 @@ function write(scene: Scene, looks: Looks, words: ReadonlyMap<NodeId, NodeWords>
   return {
     words,
     places: new Map(spoken.flatMap(({ node }, at) => (beside[at] ? [[node.spec.id, beside[at]]] : []))),
-    costs: priced.flatMap((price, at) => (costs[at] && isClear(costs[at], scene) ? [{ ...price, size, place: costs[at] }] : [])),
+    costs: priced.flatMap((price, at) =>
+      costs[at] && isClear(costs[at], scene) ? [{ ...price, size, place: costs[at] }] : [],
+    ),
     obstacles: { boxes: [...taken, ...costs], segments, ...room },
   };
 }
@@ -111,7 +152,11 @@ function write(scene: Scene, looks: Looks, words: ReadonlyMap<NodeId, NodeWords>
 const COVERED_MAX = 0.35;
 
 function isClear(text: Box, { nodes }: Scene): boolean {
-  return nodes.every(({ box, round, disc }) => overlap(text, round ? { ...box, halfWidth: disc, halfHeight: disc } : box) <= COVERED_MAX * 4 * text.halfWidth * text.halfHeight);
+  return nodes.every(
+    ({ box, round, disc }) =>
+      overlap(text, round ? { ...box, halfWidth: disc, halfHeight: disc } : box) <=
+      COVERED_MAX * 4 * text.halfWidth * text.halfHeight,
+  );
 }
 
 /** Who has messages in places at its right keeps them clear of its label (px). */
@@ -129,13 +174,29 @@ function outward(node: NodeMark, { nodes }: Scene): 'left' | 'right' {
 }
 
 /** Only nodes that somebody looks at have words: above them, over whatever is there. */
-function writeFew(scene: Scene, words: ReadonlyMap<NodeId, NodeWords>, room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] }): Lettering {
+function writeFew(
+  scene: Scene,
+  words: ReadonlyMap<NodeId, NodeWords>,
+  room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] },
+): Lettering {
   const places = new Map<NodeId, Beside>();
   for (const id of words.keys()) {
     const box = scene.node(id)?.box;
-    if (box) places.set(id, box.y < 40 ? { dx: 0, dy: box.halfHeight + 16, anchor: 'middle' } : { dx: 0, dy: -box.halfHeight - 8, anchor: 'middle' });
+    if (box) {
+      places.set(
+        id,
+        box.y < 40
+          ? { dx: 0, dy: box.halfHeight + 16, anchor: 'middle' }
+          : { dx: 0, dy: -box.halfHeight - 8, anchor: 'middle' },
+      );
+    }
   }
-  return { words, places, costs: [], obstacles: { boxes: [...room.taken], segments: [], width: room.width, height: room.height } };
+  return {
+    words,
+    places,
+    costs: [],
+    obstacles: { boxes: [...room.taken], segments: [], width: room.width, height: room.height },
+  };
 }
 
 function segmentsOf({ curve }: LinkMark): (readonly [Point, Point])[] {

@@ -32,7 +32,10 @@ function sameFacts(a: LinkFacts, b: LinkFacts): boolean {
 /** Finds how links look, besides their places. What has not changed is the same object as before. */
 export class LinkLooks {
   private readonly looks: Looks;
-  private readonly known = new Map<LinkId, { readonly key: string; readonly look: LinkLook; readonly link: LinkMark; readonly facts: LinkFacts }>();
+  private readonly known = new Map<
+    LinkId,
+    { readonly key: string; readonly look: LinkLook; readonly link: LinkMark; readonly facts: LinkFacts }
+  >();
 
   constructor(looks: Looks) {
     this.looks = looks;
@@ -48,21 +51,37 @@ export class LinkLooks {
     const costs = state?.directions.map((direction) => direction.cost) ?? [];
     const lossy = state?.directions.some((direction) => direction.loss > 0) ?? false;
     const key = JSON.stringify([endsOf(link), cut, costs, lossy, lane, search, flags]);
-    const look: LinkLook = last?.key === key ? last.look : {
-      className: classes('ln', lane ?? '', search, { tree: facts.tree, lossy, faint: facts.faint, lit: facts.lit, preview: facts.preview, cut: cut !== null, sel: facts.selected }),
-      name: [nameOfLink(link, cut, costs), ...(lane ? [translate(`stage.lane.${lane}`)] : [])].join(translate('stage.separator')),
-      cut: cut?.at ?? null,
-      oneWay: cut?.oneWay ?? null,
-      selected: facts.selected,
-      focused: facts.focused,
-      opening: cut !== null && opening(id),
-    };
+    const look: LinkLook =
+      last?.key === key
+        ? last.look
+        : {
+            className: classes('ln', lane ?? '', search, {
+              tree: facts.tree,
+              lossy,
+              faint: facts.faint,
+              lit: facts.lit,
+              preview: facts.preview,
+              cut: cut !== null,
+              sel: facts.selected,
+            }),
+            name: [nameOfLink(link, cut, costs), ...(lane ? [translate(`stage.lane.${lane}`)] : [])].join(
+              translate('stage.separator'),
+            ),
+            cut: cut?.at ?? null,
+            oneWay: cut?.oneWay ?? null,
+            selected: facts.selected,
+            focused: facts.focused,
+            opening: cut !== null && opening(id),
+          };
     this.known.set(id, { key, look, link, facts });
     return look;
   }
 
   private factsOf(link: LinkMark): LinkFacts {
-    const { spec: { id }, ends } = link;
+    const {
+      spec: { id },
+      ends,
+    } = link;
     const { looks } = this;
     return {
       state: looks.linkAt(id)?.state,
@@ -71,7 +90,9 @@ export class LinkLooks {
       tree: looks.search ? false : looks.onTree(id),
       search: looks.search?.classOfLink(id) ?? '',
       // What clients say and hear is not what holds a cluster together.
-      faint: ends.some(({ kind }) => kind.end) && (looks.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc')),
+      faint:
+        ends.some(({ kind }) => kind.end) &&
+        (looks.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc')),
       lane: looks.attention.lanes?.roleOf(link) ?? null,
       language: currentLanguage(),
     };

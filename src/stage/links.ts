@@ -21,19 +21,39 @@ export type LinkLook = {
 };
 
 /** A cost or a loss rate written on a link. */
-export type LinkText = { readonly link: LinkMark; readonly text: string; readonly strong: boolean; /** Of its letters (px). */ readonly size: number; readonly place: Box };
+export type LinkText = {
+  readonly link: LinkMark;
+  readonly text: string;
+  readonly strong: boolean;
+  /** Of its letters (px). */
+  readonly size: number;
+  readonly place: Box;
+};
 
-type Written = { readonly look: LinkLook; readonly curve: Curve; readonly scale: number; readonly inSheet: number | null; readonly until: number };
+type Written = {
+  readonly look: LinkLook;
+  readonly curve: Curve;
+  readonly scale: number;
+  readonly inSheet: number | null;
+  readonly until: number;
+};
 
 /** The layer of the links. */
 export type LinkLayer = {
   join(scene: Scene, count: number): void;
   /**
-   * @param inSheet links that are cut by a crack of the whole sheet, which is drawn elsewhere, and where it crosses them.
+   * @param inSheet links that are cut by a crack of the whole sheet, which is drawn elsewhere, and where it crosses
+   *   them.
    * @param touched the only marks that can look otherwise than before; null: all
    * @param deadline when the time for what the camera has moved is up
    */
-  draw(scene: Scene, lookOf: (link: LinkMark) => LinkLook, inSheet: ReadonlyMap<LinkId, number>, touched: ReadonlySet<string> | null, deadline: number): void;
+  draw(
+    scene: Scene,
+    lookOf: (link: LinkMark) => LinkLook,
+    inSheet: ReadonlyMap<LinkId, number>,
+    touched: ReadonlySet<string> | null,
+    deadline: number,
+  ): void;
   readonly marks: Portions<LinkMark>;
   drawTexts(texts: readonly LinkText[]): void;
   element(index: number): SVGGElement | undefined;
@@ -50,7 +70,13 @@ const CRACK_LINE = 'M0-24l2 13-6 13 6 13-1 11';
 export function mountLinks(svg: SVGSVGElement): LinkLayer {
   const links = select(svg).append('g');
   const texts = select(svg).append('g').attr('aria-hidden', 'true');
-  const marks = new Portions<LinkMark>(links.node()!, ({ spec }) => select(document.createElementNS(svg.namespaceURI, 'g') as SVGGElement).attr('role', 'button').attr('tabindex', -1).attr('data-link', spec.id).node()!);
+  const marks = new Portions<LinkMark>(links.node()!, ({ spec }) =>
+    select(document.createElementNS(svg.namespaceURI, 'g') as SVGGElement)
+      .attr('role', 'button')
+      .attr('tabindex', -1)
+      .attr('data-link', spec.id)
+      .node()!,
+  );
   const written = new WeakMap<SVGGElement, Written>();
   let shown: readonly LinkText[] = [];
 
@@ -66,13 +92,28 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
         const before = written.get(element);
         const inSheet = sheet.get(link.spec.id) ?? null;
         const until = link.line?.until ?? 1;
-        if (before?.look === look && before.curve === link.curve && before.scale === scale && before.inSheet === inSheet && before.until === until) return;
+        if (
+          before?.look === look &&
+          before.curve === link.curve &&
+          before.scale === scale &&
+          before.inSheet === inSheet &&
+          before.until === until
+        ) {
+          return;
+        }
         if (look.className !== before?.look.className) element.setAttribute('class', look.className);
         if (look.name !== before?.look.name) element.setAttribute('aria-label', look.name);
-        // Once open, a crack is open: it does not open again when it is dragged. Nor does one move among hundreds of links, all
-        // of which the browser would have to put together anew for it.
+        // Once open, a crack is open: it does not open again when it is dragged. Nor does one move among hundreds of
+        // links, all of which the browser would have to put together anew for it.
         const opens = look.opening && before?.look !== look && scene.detail !== 'dot';
-        drawBody(element, link.curve, until, inSheet === null ? look : { ...look, cut: inSheet }, scale, inSheet !== null ? null : opens ? 'opening' : 'open');
+        drawBody(
+          element,
+          link.curve,
+          until,
+          inSheet === null ? look : { ...look, cut: inSheet },
+          scale,
+          inSheet !== null ? null : opens ? 'opening' : 'open',
+        );
         written.set(element, { look, curve: link.curve, scale, inSheet, until });
       });
     },
@@ -105,7 +146,14 @@ export function crackScale(scene: Scene): number {
  * @param until where what waits at its end begins, as a fraction
  * @param crack how its own crack is drawn; null where it has none
  */
-function drawBody(element: SVGGElement, curve: Curve, until: number, look: LinkLook, scale: number, crack: 'opening' | 'open' | null): void {
+function drawBody(
+  element: SVGGElement,
+  curve: Curve,
+  until: number,
+  look: LinkLook,
+  scale: number,
+  crack: 'opening' | 'open' | null,
+): void {
   if (look.cut === null && !look.selected && !look.focused) {
     drawWhole(element, curve, until);
     return;
@@ -122,17 +170,28 @@ function drawBody(element: SVGGElement, curve: Curve, until: number, look: LinkL
     group.append('path').attr('class', 'selring').attr('d', left);
     group.append('path').attr('class', 'selgap').attr('d', left);
   }
-  group.append('path').attr('class', 'net').attr('d', gap ? left + looseEnd(curve, gap.start) + looseEnd(curve, gap.end) : seen);
+  group
+    .append('path')
+    .attr('class', 'net')
+    .attr('d', gap ? left + looseEnd(curve, gap.start) + looseEnd(curve, gap.end) : seen);
   if (cut) {
     const angle = upright(angleAt(curve, cut.at));
     const place = pointAt(curve, cut.at);
     if (look.oneWay === null && crack) drawCrack(element, place, angle, scale, crack === 'opening');
-    else if (look.oneWay !== null) drawOneWay(element, place, angleAt(curve, cut.at) + (look.oneWay === 1 ? Math.PI : 0), scale);
+    else if (look.oneWay !== null) {
+      drawOneWay(element, place, angleAt(curve, cut.at) + (look.oneWay === 1 ? Math.PI : 0), scale);
+    }
   }
   if (look.focused) {
     const middle = pointAt(curve, 0.5);
-    group.append('path').attr('class', 'brackets').attr('d', brackets(18, 12))
-      .attr('transform', `translate(${middle.x.toFixed(1)} ${middle.y.toFixed(1)}) rotate(${degrees(upright(angleAt(curve, 0.5)))})`);
+    group
+      .append('path')
+      .attr('class', 'brackets')
+      .attr('d', brackets(18, 12))
+      .attr(
+        'transform',
+        `translate(${middle.x.toFixed(1)} ${middle.y.toFixed(1)}) rotate(${degrees(upright(angleAt(curve, 0.5)))})`,
+      );
   }
 }
 
@@ -164,14 +223,18 @@ function gapOf(curve: Curve, at: number, half: number): Gap {
 function looseEnd(curve: Curve, fraction: number): string {
   const angle = angleAt(curve, fraction) + Math.PI / 2;
   const middle = pointAt(curve, fraction);
-  const leg = (side: number): string => `${(middle.x + Math.cos(angle) * side).toFixed(1)} ${(middle.y + Math.sin(angle) * side).toFixed(1)}`;
+  const leg = (side: number): string =>
+    `${(middle.x + Math.cos(angle) * side).toFixed(1)} ${(middle.y + Math.sin(angle) * side).toFixed(1)}`;
   return `M${leg(-5)}L${leg(5)}`;
 }
 
 function drawCrack(element: SVGGElement, place: Point, angle: number, scale: number, opening: boolean): void {
   const crack = select(element)
     .append('g')
-    .attr('transform', `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)}) rotate(${degrees(angle)}) scale(${scale})`)
+    .attr(
+      'transform',
+      `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)}) rotate(${degrees(angle)}) scale(${scale})`,
+    )
     .append('g')
     .attr('class', opening ? 'cracks opening' : 'cracks');
   crack.append('path').attr('class', 'crack').attr('d', CRACK);
@@ -184,7 +247,10 @@ function drawOneWay(element: SVGGElement, place: Point, angle: number, scale: nu
   const mark = select(element)
     .append('g')
     .attr('class', 'oneway')
-    .attr('transform', `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)}) rotate(${degrees(angle)}) scale(${Math.max(scale, 0.7)})`);
+    .attr(
+      'transform',
+      `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)}) rotate(${degrees(angle)}) scale(${Math.max(scale, 0.7)})`,
+    );
   mark.append('path').attr('class', 'crack').attr('d', 'M0 0L5 6 0 12 5 20 0 26-4 17-2 9z');
   mark.append('path').attr('class', 'crackline').attr('d', 'M1 4l2 6-4 7 3 6');
   mark.append('path').attr('class', 'barred').attr('d', 'M-26 9H-9M-14 5l5 4-5 4');

@@ -36,7 +36,16 @@ function treeOf(panels: Frame['panels']): Tree | null {
 }
 
 const noPanels: Frame['panels'] = [];
-const nobody: Attention = { selection: null, hover: null, focus: null, preview: new Set(), culprits: null, lanes: null, search: null, outlineChanged: false };
+const nobody: Attention = {
+  selection: null,
+  hover: null,
+  focus: null,
+  preview: new Set(),
+  culprits: null,
+  lanes: null,
+  search: null,
+  outlineChanged: false,
+};
 
 /** What the run says and what somebody looks at, found by id: all looks of nodes and links follow from it. */
 export class Looks {
@@ -48,11 +57,21 @@ export class Looks {
   readonly names = labelsIn((id) => this.nodeAt(id));
   private shared: readonly unknown[] = [];
   private frame: Frame | null = null;
-  private tree: { readonly panels: Frame['panels']; readonly links: ReadonlySet<LinkId>; readonly distances: ReadonlyMap<NodeId, number>; readonly root: NodeId | null } | null = null;
+  private tree: {
+    readonly panels: Frame['panels'];
+    readonly links: ReadonlySet<LinkId>;
+    readonly distances: ReadonlyMap<NodeId, number>;
+    readonly root: NodeId | null;
+  } | null = null;
   private readonly nodes = new ById<NodeAt>();
   private readonly links = new ById<LinkAt>();
   private cuts: ReadonlyMap<NodeId, number> = new Map();
-  private standing: { readonly nodes: Frame['nodes']; readonly links: Frame['links']; readonly islands: Islands | null; readonly powerless: readonly NodeId[] } | null = null;
+  private standing: {
+    readonly nodes: Frame['nodes'];
+    readonly links: Frame['links'];
+    readonly islands: Islands | null;
+    readonly powerless: readonly NodeId[];
+  } | null = null;
 
   update(frame: Frame, attention: Attention): void {
     if (this.frame?.links !== frame.links) this.cuts = countCuts(frame.links);
@@ -66,7 +85,12 @@ export class Looks {
     this.links.update(frame.links);
     if (this.standing?.nodes !== frame.nodes || this.standing.links !== frame.links) {
       const islands = islandsOf(frame.nodes, frame.links);
-      this.standing = { nodes: frame.nodes, links: frame.links, islands, powerless: powerless(frame.nodes, frame.links) };
+      this.standing = {
+        nodes: frame.nodes,
+        links: frame.links,
+        islands,
+        powerless: powerless(frame.nodes, frame.links),
+      };
     }
     // What is shown of a packet's sender is no choice of that node.
     const panels = selection?.kind === 'packet' ? noPanels : frame.panels;
@@ -143,7 +167,10 @@ export class Looks {
   }
 
   /** Who looks at a node or link, and how. */
-  attentionTo(kind: 'node' | 'link', id: string): { readonly selected: boolean; readonly focused: boolean; readonly lit: boolean } {
+  attentionTo(
+    kind: 'node' | 'link',
+    id: string,
+  ): { readonly selected: boolean; readonly focused: boolean; readonly lit: boolean } {
     const { selection, focus, hover } = this.attention;
     return { selected: isOf(selection, kind, id), focused: isOf(focus, kind, id), lit: isOf(hover, kind, id) };
   }

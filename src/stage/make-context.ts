@@ -29,7 +29,18 @@ export type ContextParts = {
 };
 
 /** Ties what a person does on a stage to its session and to what is drawn. */
-export function contextOf({ session, root, closed, sheet, camera, picture, arrangement, focus, redraw, openMenu }: ContextParts): StageContext {
+export function contextOf({
+  session,
+  root,
+  closed,
+  sheet,
+  camera,
+  picture,
+  arrangement,
+  focus,
+  redraw,
+  openMenu,
+}: ContextParts): StageContext {
   const { store, player } = session;
 
   function act(intervention: Intervention, opening: readonly LinkId[] = []): void {
@@ -44,7 +55,11 @@ export function contextOf({ session, root, closed, sheet, camera, picture, arran
   }
 
   const context: StageContext = {
-    session, root, closed, camera, act,
+    session,
+    root,
+    closed,
+    camera,
+    act,
     ...editsOf(sheet, () => context),
     looks: picture.looks,
     packets: picture.packets,

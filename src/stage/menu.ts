@@ -11,7 +11,11 @@ import { nearestOn, pointAt, type Point } from './geometry.ts';
 import { endsOf } from './link-looks.ts';
 
 /** What can be done to something. Each item knows which links it would cut, so that this can be shown beforehand. */
-export type StageMenu = { readonly title: string; readonly items: readonly MenuItem[]; readonly previews: ReadonlyMap<string, readonly LinkId[]> };
+export type StageMenu = {
+  readonly title: string;
+  readonly items: readonly MenuItem[];
+  readonly previews: ReadonlyMap<string, readonly LinkId[]>;
+};
 
 type Verb = MenuItem & { readonly cuts?: readonly LinkId[] };
 
@@ -61,28 +65,69 @@ function titleOf(context: StageContext, target: Selection | null): string {
 }
 
 function inspect(context: StageContext, target: Selection): Verb {
-  return { id: 'inspect', name: translate('stage.menu.inspect'), icon: 'eye', shortcut: '↵', separated: true, act: () => context.session.select(target) };
+  return {
+    id: 'inspect',
+    name: translate('stage.menu.inspect'),
+    icon: 'eye',
+    shortcut: '↵',
+    separated: true,
+    act: () => context.session.select(target),
+  };
 }
 
 /** Opens the field for its name or its cost. */
 function writing(context: StageContext, target: Selection): Verb {
-  return { id: 'write', name: translate(target.kind === 'node' ? 'stage.menu.rename' : 'stage.menu.cost'), icon: 'pen', shortcut: 'F2', hand: true, act: () => context.write(target) };
+  return {
+    id: 'write',
+    name: translate(target.kind === 'node' ? 'stage.menu.rename' : 'stage.menu.cost'),
+    icon: 'pen',
+    shortcut: 'F2',
+    hand: true,
+    act: () => context.write(target),
+  };
 }
 
 /** The link that a drag from its rim draws. */
 function joining(context: StageContext, node: string): Verb {
-  return { id: 'join', name: translate('stage.menu.join'), icon: 'link', shortcut: 'L', hand: true, act: () => context.join(node) };
+  return {
+    id: 'join',
+    name: translate('stage.menu.join'),
+    icon: 'link',
+    shortcut: 'L',
+    hand: true,
+    act: () => context.join(node),
+  };
 }
 
 /** An act as an item of the menu. */
 function verbOf(context: StageContext, { id, icon, shortcut, action, cuts }: Act): Verb {
-  return { id, name: translate(`act.${id}`), icon, ...(shortcut !== undefined && { shortcut }), hand: true, ...(cuts && { cuts }), act: () => context.act(action, cuts) };
+  return {
+    id,
+    name: translate(`act.${id}`),
+    icon,
+    ...(shortcut !== undefined && { shortcut }),
+    hand: true,
+    ...(cuts && { cuts }),
+    act: () => context.act(action, cuts),
+  };
 }
 
 function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
   const at = context.looks.nodeAt(node);
-  const offers = offersAt(context.session.store.getState().info.scenario, node).map(({ id, name, action }): Verb => ({ id, name, icon: 'right', hand: true, act: () => context.act(action) }));
-  return [...offers, ...(at ? actsOnNode(at, context.frame()) : []).map((act) => verbOf(context, act)), writing(context, { kind: 'node', id: node }), joining(context, node), inspect(context, { kind: 'node', id: node })];
+  const offers = offersAt(context.session.store.getState().info.scenario, node).map(({ id, name, action }): Verb => ({
+    id,
+    name,
+    icon: 'right',
+    hand: true,
+    act: () => context.act(action),
+  }));
+  return [
+    ...offers,
+    ...(at ? actsOnNode(at, context.frame()) : []).map((act) => verbOf(context, act)),
+    writing(context, { kind: 'node', id: node }),
+    joining(context, node),
+    inspect(context, { kind: 'node', id: node }),
+  ];
 }
 
 function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[] {
@@ -92,7 +137,11 @@ function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[
   const { fraction } = nearestOn(mark.curve, at);
   // The end that is nearer can no longer send; the other one still can.
   const from = mark.spec.ends[fraction <= 0.5 ? 0 : 1];
-  return [...actsOnLink(link, { position: cutPosition(fraction), from }).map((act) => verbOf(context, act)), writing(context, { kind: 'link', id }), inspect(context, { kind: 'link', id })];
+  return [
+    ...actsOnLink(link, { position: cutPosition(fraction), from }).map((act) => verbOf(context, act)),
+    writing(context, { kind: 'link', id }),
+    inspect(context, { kind: 'link', id }),
+  ];
 }
 
 function packetVerbs(context: StageContext, id: string): readonly Verb[] {

@@ -10,8 +10,16 @@ function full(ids: readonly string[]): LinkSpec[] {
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
-function laidOut(ids: readonly string[], links: readonly LinkSpec[], clients: readonly string[] = []): (id: string) => Point {
-  const places = meshLayout(ids.map((id) => node(id)), links, new Set(clients));
+function laidOut(
+  ids: readonly string[],
+  links: readonly LinkSpec[],
+  clients: readonly string[] = [],
+): (id: string) => Point {
+  const places = meshLayout(
+    ids.map((id) => node(id)),
+    links,
+    new Set(clients),
+  );
   return (id) => places?.get(id) ?? { x: NaN, y: NaN };
 }
 
@@ -61,10 +69,22 @@ test('three servers with known clients are a cluster as well', () => {
 test('whatever is no mesh is left to forces', () => {
   const { nodes, links } = grid(3, 3);
   expect(meshLayout(nodes, links, new Set())).toBeNull();
-  expect(meshLayout(['a', 'b', 'c'].map((id) => node(id)), full(['a', 'b', 'c']), new Set())).toBeNull();
+  expect(
+    meshLayout(
+      ['a', 'b', 'c'].map((id) => node(id)),
+      full(['a', 'b', 'c']),
+      new Set(),
+    ),
+  ).toBeNull();
 });
 
 test('a mesh with a chain of others on it is left to forces', () => {
   const ids = [...five, 'x', 'y'];
-  expect(meshLayout(ids.map((id) => node(id)), [...full(five), link('S1', 'x'), link('x', 'y')], new Set())).toBeNull();
+  expect(
+    meshLayout(
+      ids.map((id) => node(id)),
+      [...full(five), link('S1', 'x'), link('x', 'y')],
+      new Set(),
+    ),
+  ).toBeNull();
 });

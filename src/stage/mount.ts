@@ -47,13 +47,21 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   const sheet = sheetOf(session);
   const layers = buildLayers(root);
   const redraw = (): void => painter.redraw();
-  const picture = new Picture({ root, layers, heal: (group) => context.heal(group.key), redraw, described: options.described });
+  const picture = new Picture({
+    root,
+    layers,
+    heal: (group) => context.heal(group.key),
+    redraw,
+    described: options.described,
+  });
   const painter = painterOf(player, picture, () => {
     const frame = player.frame();
     if (frame) picture.draw(frame, store.getState(), arrangement, focus);
   });
   const arrangement: Arrangement = new Arrangement({
-    sheet, layers, redraw,
+    sheet,
+    layers,
+    redraw,
     camera: () => viewport.camera,
     frame: () => player.frame(),
     reel: () => player.reel(),
@@ -62,25 +70,47 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     complete: () => focus.enterAt(entranceOf(arrangement.scene, player.frame(), focus.entrance)),
   });
   const viewport: Viewport = mountViewport(root, arrangement, picture.packets, painter);
-  const focus = mountFocus(root, {
-    node: (id) => picture.nodes.element(arrangement.scene.nodes.findIndex((node) => node.spec.id === id)),
-    link: (id) => picture.links.element(arrangement.scene.links.findIndex((link) => link.spec.id === id)),
-    packetButton: picture.over.packetButton,
-  }, redraw);
+  const focus = mountFocus(
+    root,
+    {
+      node: (id) => picture.nodes.element(arrangement.scene.nodes.findIndex((node) => node.spec.id === id)),
+      link: (id) => picture.links.element(arrangement.scene.links.findIndex((link) => link.spec.id === id)),
+      packetButton: picture.over.packetButton,
+    },
+    redraw,
+  );
   const closing = new AbortController();
-  const context = contextOf({ session, root, closed: closing.signal, sheet, camera: viewport.camera, picture, arrangement, focus, redraw, openMenu: options.openMenu });
+  const context = contextOf({
+    session,
+    root,
+    closed: closing.signal,
+    sheet,
+    camera: viewport.camera,
+    picture,
+    arrangement,
+    focus,
+    redraw,
+    openMenu: options.openMenu,
+  });
 
   root.setAttribute('role', 'group');
   root.setAttribute('aria-label', translate('stage.network'));
   viewport.resize();
   loadAhead(context, picture);
-  const stops = [() => closing.abort(), painter.stop, viewport.stop, picture.colours.stop, followSession(root, session, redraw, (frame) => {
-    arrangement.follow(frame);
-    picture.news.update(frame.nodes);
-  })];
+  const stops = [
+    () => closing.abort(),
+    painter.stop,
+    viewport.stop,
+    picture.colours.stop,
+    followSession(root, session, redraw, (frame) => {
+      arrangement.follow(frame);
+      picture.news.update(frame.nodes);
+    }),
+  ];
 
   return {
-    redraw, context,
+    redraw,
+    context,
     fit: () => arrangement.fit(),
     agreement: () => picture.news.agreement(),
     preview(list) {
@@ -114,7 +144,14 @@ function loadAhead({ root, session: { store }, closed }: StageContext, picture: 
   const loadHands = (): void => {
     picture.loadCuts();
     // Only ahead of time: whoever needs it asks for it.
-    for (const ahead of [import('./hands.ts'), import('../draw/field.ts'), import('../kit/MenuList.tsx'), bringProblems()]) ahead.catch(() => {});
+    for (const ahead of [
+      import('./hands.ts'),
+      import('../draw/field.ts'),
+      import('../kit/MenuList.tsx'),
+      bringProblems(),
+    ]) {
+      ahead.catch(() => {});
+    }
   };
   const once = { once: true, signal: closed };
   for (const sign of ['pointerenter', 'focusin']) root.addEventListener(sign, loadHands, once);
@@ -124,10 +161,23 @@ function loadAhead({ root, session: { store }, closed }: StageContext, picture: 
 }
 
 /** What the picture shows of a session, besides its frames. */
-const SHOWN = ['selection', 'hover', 'branches', 'index', 'playing', 'branch', 'hidden'] as const satisfies readonly (keyof SessionState)[];
+const SHOWN = [
+  'selection',
+  'hover',
+  'branches',
+  'index',
+  'playing',
+  'branch',
+  'hidden',
+] as const satisfies readonly (keyof SessionState)[];
 
 /** Draws each frame, and again whenever something else that is shown has changed. @returns an end to it */
-function followSession(root: HTMLElement, { store, player }: Session, redraw: () => void, takeUp: (frame: Frame) => void): () => void {
+function followSession(
+  root: HTMLElement,
+  { store, player }: Session,
+  redraw: () => void,
+  takeUp: (frame: Frame) => void,
+): () => void {
   const draw = (frame: Frame): void => {
     takeUp(frame);
     redraw();
@@ -136,7 +186,9 @@ function followSession(root: HTMLElement, { store, player }: Session, redraw: ()
   const stopFrames = player.onFrame(draw);
   const stopStore = store.subscribe((state, before) => {
     if (state.tool !== before.tool) root.dataset['tool'] = state.tool;
-    if (SHOWN.some((part) => state[part] !== before[part]) || state.filter?.packets !== before.filter?.packets) redraw();
+    if (SHOWN.some((part) => state[part] !== before[part]) || state.filter?.packets !== before.filter?.packets) {
+      redraw();
+    }
   });
   const first = player.frame();
   if (first) draw(first);

@@ -36,7 +36,13 @@ describe('news', () => {
   test('nor does a short one of which it is said that there is more', () => {
     const more = (id: string, item: string) => {
       const node = nodeKnowing(id, [[item, 1]]);
-      return { ...node, processes: node.processes.map(({ process, view }) => ({ process, view: { ...view, knowsMore: true as const } })) };
+      return {
+        ...node,
+        processes: node.processes.map(({ process, view }) => ({
+          process,
+          view: { ...view, knowsMore: true as const },
+        })),
+      };
     };
     const news = new News();
     news.update([more('a', 'x'), more('b', 'y')]);
@@ -45,8 +51,12 @@ describe('news', () => {
   });
 
   test('kept up by changes, it is what it would be from scratch', () => {
-    const knows = fc.uniqueArray(fc.tuple(fc.constantFrom('x', 'y', 'z'), fc.integer({ min: 1, max: 3 })), { selector: ([item]) => item });
-    const picture = fc.tuple(...['a', 'b', 'c'].map((id) => fc.tuple(knows, fc.boolean()).map(([known, up]) => nodeKnowing(id, known, up))));
+    const knows = fc.uniqueArray(fc.tuple(fc.constantFrom('x', 'y', 'z'), fc.integer({ min: 1, max: 3 })), {
+      selector: ([item]) => item,
+    });
+    const picture = fc.tuple(
+      ...['a', 'b', 'c'].map((id) => fc.tuple(knows, fc.boolean()).map(([known, up]) => nodeKnowing(id, known, up))),
+    );
     fc.assert(
       fc.property(fc.array(picture, { minLength: 1, maxLength: 6 }), (pictures) => {
         const kept = new News();
@@ -55,7 +65,9 @@ describe('news', () => {
           const scratch = new News();
           scratch.update(nodes);
           expect(kept.agreement()).toEqual(scratch.agreement());
-          expect(nodes.map(({ spec }) => kept.isFresh(spec.id))).toEqual(nodes.map(({ spec }) => scratch.isFresh(spec.id)));
+          expect(nodes.map(({ spec }) => kept.isFresh(spec.id))).toEqual(
+            nodes.map(({ spec }) => scratch.isFresh(spec.id)),
+          );
         }
       }),
     );
@@ -72,7 +84,15 @@ describe('a message', () => {
 
   test('is useful when any of it is new there', () => {
     expect(isRedundant([['lsa', 2]], view(1))).toBe(false);
-    expect(isRedundant([['lsa', 1], ['other', 1]], view(2))).toBe(false);
+    expect(
+      isRedundant(
+        [
+          ['lsa', 1],
+          ['other', 1],
+        ],
+        view(2),
+      ),
+    ).toBe(false);
   });
 
   test('that spreads nothing is never redundant', () => {

@@ -6,7 +6,12 @@ import type { Version, View } from '../../workers/model/view.ts';
 export const KNOWN_MAX = 64;
 
 /** How many nodes hold which version of one item. */
-type Tally = { readonly holders: Map<number, number>; readonly tellingHolders: Map<number, number>; newest: number; isNews: boolean };
+type Tally = {
+  readonly holders: Map<number, number>;
+  readonly tellingHolders: Map<number, number>;
+  newest: number;
+  isNews: boolean;
+};
 
 /** What one node says of one process. A `telling` node's list is whole: what is not on it, it does not have. */
 type Told = { readonly knows: readonly Version[]; readonly telling: boolean };
@@ -14,7 +19,8 @@ type Told = { readonly knows: readonly Version[]; readonly telling: boolean };
 /**
  * Who has the news. An item (an LSA, a rumour) is news as long as some node that is up demonstrably lacks its newest
  * version: it lists an older one, or its list has room and does not name the item.
- * It is kept up by what changed between two pictures, because 754 routers × 64 versions are too many to read each frame.
+ * It is kept up by what changed between two pictures, because 754 routers × 64 versions are too many to read each
+ * frame.
  */
 export class News {
   private readonly spreads = new Map<string, Spread>();
@@ -71,7 +77,10 @@ export class News {
     return false;
   }
 
-  /** How many of the nodes that keep databases have the newest version of everything; null where nothing spreads, or nobody has anything yet. */
+  /**
+   * How many of the nodes that keep databases have the newest version of everything; null where nothing spreads, or
+   * nobody has anything yet.
+   */
   agreement(): { readonly agree: number; readonly of: number } | null {
     let of = 0;
     let agree = 0;
@@ -145,7 +154,9 @@ class Spread {
   judge(): void {
     this.someNews = false;
     for (const tally of this.tallies.values()) {
-      tally.isNews = tally.holders.size > 1 || (tally.holders.size > 0 && (tally.tellingHolders.get(tally.newest) ?? 0) < this.telling);
+      tally.isNews =
+        tally.holders.size > 1 ||
+        (tally.holders.size > 0 && (tally.tellingHolders.get(tally.newest) ?? 0) < this.telling);
       this.someNews ||= tally.isNews;
     }
   }
@@ -153,10 +164,12 @@ class Spread {
   isFresh(node: NodeId): boolean {
     const knows = this.someNews ? this.told.get(node)?.knows : undefined;
     // What was learnt last is most likely news.
-    return knows?.findLast(([item, version]) => {
-      const tally = this.tallies.get(item);
-      return tally !== undefined && tally.isNews && version === tally.newest;
-    }) !== undefined;
+    return (
+      knows?.findLast(([item, version]) => {
+        const tally = this.tallies.get(item);
+        return tally !== undefined && tally.isNews && version === tally.newest;
+      }) !== undefined
+    );
   }
 
   /** How many nodes lack nothing. */
@@ -173,10 +186,16 @@ class Spread {
 }
 
 function isSame(before: readonly Version[], after: readonly Version[]): boolean {
-  return before.length === after.length && before.every(([item, version], at) => after[at]?.[0] === item && after[at]?.[1] === version);
+  return (
+    before.length === after.length &&
+    before.every(([item, version], at) => after[at]?.[0] === item && after[at]?.[1] === version)
+  );
 }
 
-/** Items of which both lists hold the same version. A list changes at its ends: what lies between is met in the same order. */
+/**
+ * Items of which both lists hold the same version. A list changes at its ends: what lies between is met in the same
+ * order.
+ */
 function inBoth(before: readonly Version[], after: readonly Version[]): ReadonlySet<string> {
   const common = new Set<string>();
   let next = 0;

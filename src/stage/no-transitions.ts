@@ -1,6 +1,6 @@
 /**
- * Stands in for d3-transition, which d3-zoom loads only to interrupt transitions before it moves the picture. There are none: one
- * clock moves everything here. With it goes a clock of its own. The build puts it in (vite.config.ts).
+ * Stands in for d3-transition, which d3-zoom loads only to interrupt transitions before it moves the picture. There are
+ * none: one clock moves everything here. With it goes a clock of its own. The build puts it in (vite.config.ts).
  */
 import { selection } from 'd3';
 

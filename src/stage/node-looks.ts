@@ -71,7 +71,10 @@ function sameInputs(a: NodeInputs, b: NodeInputs): boolean {
 export class NodeLooks {
   private readonly looks: Looks;
   private readonly news: News;
-  private readonly known = new Map<NodeId, { readonly key: string; readonly look: NodeLook; readonly seen: NodeInputs }>();
+  private readonly known = new Map<
+    NodeId,
+    { readonly key: string; readonly look: NodeLook; readonly seen: NodeInputs }
+  >();
 
   constructor(looks: Looks, news: News) {
     this.looks = looks;
@@ -88,18 +91,29 @@ export class NodeLooks {
     const beside = words && place ? { ...words, place } : null;
     const ring = at ? ringOf(at) : null;
     const clock = at?.clock ?? null;
-    const key = JSON.stringify([node.spec.label, facts, beside, ring, clock, this.looks.distanceTo(id), currentLanguage()]);
-    const look: NodeLook = last?.key === key ? last.look : {
-      className: classOf(facts),
-      name: this.nameOf(node, facts),
-      selected: facts.selected,
-      focused: facts.focused,
-      badge: facts.badge,
+    const key = JSON.stringify([
+      node.spec.label,
+      facts,
       beside,
-      role: facts.look?.look ?? null,
       ring,
       clock,
-    };
+      this.looks.distanceTo(id),
+      currentLanguage(),
+    ]);
+    const look: NodeLook =
+      last?.key === key
+        ? last.look
+        : {
+            className: classOf(facts),
+            name: this.nameOf(node, facts),
+            selected: facts.selected,
+            focused: facts.focused,
+            badge: facts.badge,
+            beside,
+            role: facts.look?.look ?? null,
+            ring,
+            clock,
+          };
     this.known.set(id, { key, look, seen });
     return look;
   }
@@ -109,7 +123,10 @@ export class NodeLooks {
     const at = this.looks.nodeAt(id);
     const out = this.looks.attention.lanes?.outText(id) ?? '';
     return {
-      at, node, place, out,
+      at,
+      node,
+      place,
+      out,
       fresh: at?.up === true && this.news.isFresh(id),
       text: words?.text,
       value: words?.value,
@@ -125,13 +142,21 @@ export class NodeLooks {
     };
   }
 
-  private factsOf(node: NodeMark, { at, fresh, out, selected, focused, lit, culprit, changed, cuts }: NodeInputs): NodeFacts {
+  private factsOf(
+    node: NodeMark,
+    { at, fresh, out, selected, focused, lit, culprit, changed, cuts }: NodeInputs,
+  ): NodeFacts {
     const { id } = node.spec;
     const role = roleOf(at);
     return {
       kind: node.kind.name,
       outline: node.outline,
-      selected, focused, lit, culprit, changed, fresh,
+      selected,
+      focused,
+      lit,
+      culprit,
+      changed,
+      fresh,
       search: this.looks.search?.classOfNode(id) ?? '',
       searched: this.looks.search?.said(id) ?? '',
       down: at?.up === false,
@@ -176,11 +201,26 @@ function roleName({ role, kind }: NodeFacts): string {
 
 /** The class names of an outline, here and in small pictures of nodes. */
 export function classOfOutline(outline: NodeKind['outline']): string {
-  return outline === 'tag' ? 'tag' : outline === 'frame' ? 'node boxed framed' : outline === 'box' ? 'node boxed' : outline === 'diamond' ? 'node diamond' : 'node';
+  return outline === 'tag'
+    ? 'tag'
+    : outline === 'frame'
+      ? 'node boxed framed'
+      : outline === 'box'
+        ? 'node boxed'
+        : outline === 'diamond'
+          ? 'node diamond'
+          : 'node';
 }
 
 function classOf({ outline, look, search, fresh, culprit, down, lit, changed, selected }: NodeFacts): string {
-  return classes('mark', classOfOutline(outline), look ? `role-${look.look} k-${look.hue}` : '', search, { fresh, culprit, crashed: down, lit, changed, sel: selected });
+  return classes('mark', classOfOutline(outline), look ? `role-${look.look} k-${look.hue}` : '', search, {
+    fresh,
+    culprit,
+    crashed: down,
+    lit,
+    changed,
+    sel: selected,
+  });
 }
 
 function ringOf({ up, processes }: NodeAt): Ring | null {
@@ -195,10 +235,23 @@ function termOfNode({ processes }: NodeAt): string | null {
 /** How many wait at a server, and what it is at. */
 function lineText({ processes }: NodeAt): string {
   const queues = processes.findLast(({ view }) => view.queues !== undefined)?.view.queues;
-  if (queues) return queues.map(({ name, length, look, says }) => translate('stage.node.queue', { name: look && says ? `${name} ${translate(says.key, says.args ?? {})}` : name, count: length })).join(translate('stage.separator'));
+  if (queues) {
+    return queues
+      .map(({ name, length, look, says }) =>
+        translate('stage.node.queue', {
+          name: look && says ? `${name} ${translate(says.key, says.args ?? {})}` : name,
+          count: length,
+        }),
+      )
+      .join(translate('stage.separator'));
+  }
   const line = processes.findLast(({ view }) => view.line !== undefined)?.view.line;
   if (!line) return '';
   const waiting = translate('stage.node.waiting', { count: line.length });
   const serving = translate('stage.node.serving', { count: line.serving.length });
-  return [waiting, serving, ...(line.rate === null ? [] : [translate('stage.node.rate', { rate: Math.round(line.rate) })])].join(translate('stage.separator'));
+  return [
+    waiting,
+    serving,
+    ...(line.rate === null ? [] : [translate('stage.node.rate', { rate: Math.round(line.rate) })]),
+  ].join(translate('stage.separator'));
 }

@@ -9,7 +9,13 @@ import type { PacketPlace } from './packets.ts';
 import type { LinkMark } from './scene.ts';
 
 /** A cut's label, and where the crack is that it belongs to. */
-export type Pill = { readonly group: CutGroup; readonly link: LinkMark; readonly at: Point; /** Its own place on a crack of the sheet. */ readonly box: Box | null };
+export type Pill = {
+  readonly group: CutGroup;
+  readonly link: LinkMark;
+  readonly at: Point;
+  /** Its own place on a crack of the sheet. */
+  readonly box: Box | null;
+};
 
 /** What lies above the drawing: labels of cuts, the tip, the pen, the one real button for a packet. */
 export type Overlay = {
@@ -30,7 +36,8 @@ export type Overlay = {
   wire(from: Point | null, to?: Point): void;
 };
 
-const SCISSORS = 'M5.7 5.5 13.5 11M5.7 10.5 13.5 5M6 4.4a1.8 1.8 0 1 1-3.6 0 1.8 1.8 0 0 1 3.6 0M6 11.6a1.8 1.8 0 1 1-3.6 0 1.8 1.8 0 0 1 3.6 0';
+const SCISSORS =
+  'M5.7 5.5 13.5 11M5.7 10.5 13.5 5M6 4.4a1.8 1.8 0 1 1-3.6 0 1.8 1.8 0 0 1 3.6 0M6 11.6a1.8 1.8 0 1 1-3.6 0 1.8 1.8 0 0 1 3.6 0';
 
 export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void): Overlay {
   const layer = select(root).append('div').attr('class', 'over');
@@ -40,7 +47,12 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
   const stroke = drawing.append('path').attr('class', 'penstroke');
   const pills = layer.append('div');
   const islands = layer.append('div');
-  const packetButton = layer.append('button').attr('type', 'button').attr('class', 'packetbtn').attr('tabindex', -1).property('hidden', true);
+  const packetButton = layer
+    .append('button')
+    .attr('type', 'button')
+    .attr('class', 'packetbtn')
+    .attr('tabindex', -1)
+    .property('hidden', true);
   const tip = layer.append('div').attr('class', 'stagetip').property('hidden', true);
   const first = tip.append('b');
   const second = tip.append('span');
@@ -54,7 +66,10 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
       const boxes = [...obstacles.boxes];
       const placed = list.map((pill) => {
         const width = pill.group.time === null ? 84 : 150;
-        const box = inside(pill.box ?? placeAround(pill.at, { width, height: 26 }, 46, { ...obstacles, boxes }), obstacles);
+        const box = inside(
+          pill.box ?? placeAround(pill.at, { width, height: 26 }, 46, { ...obstacles, boxes }),
+          obstacles,
+        );
         boxes.push(box);
         return { pill, box };
       });
@@ -105,7 +120,8 @@ const EDGE = 4;
 const PEN_GAP = 11;
 
 function gapFractions(link: LinkMark, fraction: number): readonly [number, number] {
-  const share = PEN_GAP / Math.max(60, Math.hypot(link.curve.to.x - link.curve.from.x, link.curve.to.y - link.curve.from.y));
+  const share =
+    PEN_GAP / Math.max(60, Math.hypot(link.curve.to.x - link.curve.from.x, link.curve.to.y - link.curve.from.y));
   return [Math.max(0, fraction - share), Math.min(1, fraction + share)];
 }
 
@@ -121,7 +137,8 @@ function endsPath(link: LinkMark, fraction: number): string {
       const ahead = pointAt(link.curve, Math.min(1, at + 0.01));
       const behind = pointAt(link.curve, Math.max(0, at - 0.01));
       const angle = Math.atan2(ahead.y - behind.y, ahead.x - behind.x) + Math.PI / 2;
-      const leg = (side: number): string => `${(middle.x + Math.cos(angle) * side).toFixed(1)} ${(middle.y + Math.sin(angle) * side).toFixed(1)}`;
+      const leg = (side: number): string =>
+        `${(middle.x + Math.cos(angle) * side).toFixed(1)} ${(middle.y + Math.sin(angle) * side).toFixed(1)}`;
       return `M${leg(-5)}L${leg(5)}`;
     })
     .join('');
@@ -129,7 +146,8 @@ function endsPath(link: LinkMark, fraction: number): string {
 
 /** A label of which nothing lies beyond the edge of the stage. */
 function inside(box: Box, { width, height }: Pick<Obstacles, 'width' | 'height'>): Box {
-  const within = (middle: number, half: number, end: number): number => Math.max(half + EDGE, Math.min(end - half - EDGE, middle));
+  const within = (middle: number, half: number, end: number): number =>
+    Math.max(half + EDGE, Math.min(end - half - EDGE, middle));
   return { ...box, x: within(box.x, box.halfWidth, width), y: within(box.y, box.halfHeight, height) };
 }
 
@@ -141,17 +159,34 @@ function drawPills(parent: HTMLElement, placed: readonly PlacedPill[], heal: (gr
     .data(placed, ({ pill }) => pill.group.key)
     .join((enter) => {
       const pill = enter.append('div').attr('class', 'cutpill');
-      const icon = pill.append('svg').attr('class', 'i').attr('width', 14).attr('height', 14).attr('viewBox', '0 0 16 16').attr('aria-hidden', 'true');
+      const icon = pill
+        .append('svg')
+        .attr('class', 'i')
+        .attr('width', 14)
+        .attr('height', 14)
+        .attr('viewBox', '0 0 16 16')
+        .attr('aria-hidden', 'true');
       icon.append('path').attr('d', SCISSORS);
       pill.append('span');
       pill.append('button').attr('type', 'button');
       return pill;
     });
-  joined.style('transform', ({ box }) => `translate(${(box.x - box.halfWidth).toFixed(1)}px, ${(box.y - box.halfHeight).toFixed(1)}px)`);
-  joined.select('span').text(({ pill }) => (pill.group.time === null ? '' : translate('stage.cut', { time: (pill.group.time / 1e9).toFixed(3) })));
+  joined.style(
+    'transform',
+    ({ box }) => `translate(${(box.x - box.halfWidth).toFixed(1)}px, ${(box.y - box.halfHeight).toFixed(1)}px)`,
+  );
+  joined
+    .select('span')
+    .text(({ pill }) =>
+      pill.group.time === null ? '' : translate('stage.cut', { time: (pill.group.time / 1e9).toFixed(3) }),
+    );
   joined
     .select('button')
     .text(translate('stage.heal'))
-    .attr('aria-label', ({ pill }) => (pill.group.links.length === 1 ? translate('stage.heal.link', { ends: endsOf(pill.link) }) : translate('stage.heal.links', { links: pill.group.links.length })))
+    .attr('aria-label', ({ pill }) =>
+      pill.group.links.length === 1
+        ? translate('stage.heal.link', { ends: endsOf(pill.link) })
+        : translate('stage.heal.links', { links: pill.group.links.length }),
+    )
     .on('click', (_, { pill }) => heal(pill.group));
 }

@@ -49,8 +49,8 @@ const BAR_MIN = 2;
 
 /** @param moving the layer of links that are being dragged */
 export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, redraw: () => void): PacketLayer {
-  // Kept in plain memory: a few hundred small shapes are drawn there at once, while a graphics card emulated in software
-  // takes a hundred times as long.
+  // Kept in plain memory: a few hundred small shapes are drawn there at once, while a graphics card emulated in
+  // software takes a hundred times as long.
   const context = canvas.getContext('2d', { willReadFrequently: true });
   let places: PacketPlace[] = [];
   let size = { width: 0, height: 0, ratio: 1 };
@@ -79,7 +79,13 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
       if (dense) loading ??= loadDensity();
       else density?.leave();
       // The browser copies a canvas that was touched, even one that shows the same afterwards.
-      if (!context || (blank && wasBlank) || (dense && density?.rests(frame.flights, scene, colours, options.lifted, alone))) return;
+      if (
+        !context ||
+        (blank && wasBlank) ||
+        (dense && density?.rests(frame.flights, scene, colours, options.lifted, alone))
+      ) {
+        return;
+      }
       context.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
       context.clearRect(0, 0, size.width, size.height);
       if (dense) density?.paint(context, colours);
@@ -95,10 +101,19 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
 }
 
 /** Packets that a filter leaves out are drawn first, and then paled. */
-function drawFiltered(context: CanvasRenderingContext2D, frame: Frame, scene: Scene, colours: Colours, options: PacketOptions): PacketPlace[] {
+function drawFiltered(
+  context: CanvasRenderingContext2D,
+  frame: Frame,
+  scene: Scene,
+  colours: Colours,
+  options: PacketOptions,
+): PacketPlace[] {
   const { matching } = options;
   if (!matching) return drawGlyphs(context, frame, scene, colours, options);
-  const [shown, others] = [true, false].map((wanted) => ({ ...frame, flights: frame.flights.filter(({ packet }) => matching.has(packet) === wanted) }));
+  const [shown, others] = [true, false].map((wanted) => ({
+    ...frame,
+    flights: frame.flights.filter(({ packet }) => matching.has(packet) === wanted),
+  }));
   const behind = drawGlyphs(context, others!, scene, colours, options);
   context.save();
   context.setTransform(1, 0, 0, 1, 0, 0);
@@ -123,7 +138,10 @@ export function nearestPlace(places: readonly PacketPlace[], point: Point, reach
   return found;
 }
 
-/** A fraction of a hop as a fraction of its link's curve: from rim to rim, so that no glyph lies on a node, and no farther than those who wait at its end. */
+/**
+ * A fraction of a hop as a fraction of its link's curve: from rim to rim, so that no glyph lies on a node, and no
+ * farther than those who wait at its end.
+ */
 function onCurve(link: LinkMark, from: NodeId, fraction: number, radius: number): number {
   const { curve, line } = link;
   const inset = Math.min(0.2, radius / (Math.abs(curve.to.x - curve.from.x) + Math.abs(curve.to.y - curve.from.y) + 1));
@@ -141,9 +159,19 @@ export function placeOfHop(link: LinkMark, from: NodeId, fraction: number, radiu
 const WAY_STEPS = 40;
 
 /** The way along a link from one part of a hop to another, ending where the packet is drawn. */
-function wayOf(link: LinkMark, from: NodeId, start: number, end: number, radius: number, last: Point): readonly Point[] {
+function wayOf(
+  link: LinkMark,
+  from: NodeId,
+  start: number,
+  end: number,
+  radius: number,
+  last: Point,
+): readonly Point[] {
   const steps = link.curve.straight ? 1 : WAY_STEPS;
-  return [...Array.from({ length: steps }, (_, at) => placeOfHop(link, from, start + ((end - start) * at) / steps, radius)), last];
+  return [
+    ...Array.from({ length: steps }, (_, at) => placeOfHop(link, from, start + ((end - start) * at) / steps, radius)),
+    last,
+  ];
 }
 
 /** Where a packet is on its link: what comes from those who wait passes above them. */
@@ -153,7 +181,13 @@ function placeOn(link: LinkMark, from: NodeId, along: number): Point {
   return line?.at === from ? { x, y: y - line.above * Math.min(1, along / line.until) } : { x, y };
 }
 
-function drawGlyphs(context: CanvasRenderingContext2D, frame: Frame, scene: Scene, colours: Colours, { still, held, viewOf }: PacketOptions): PacketPlace[] {
+function drawGlyphs(
+  context: CanvasRenderingContext2D,
+  frame: Frame,
+  scene: Scene,
+  colours: Colours,
+  { still, held, viewOf }: PacketOptions,
+): PacketPlace[] {
   const radius = scene.glyphRadius;
   const { time } = frame.playhead;
   const places: PacketPlace[] = [];
@@ -186,7 +220,9 @@ function drawGlyphs(context: CanvasRenderingContext2D, frame: Frame, scene: Scen
     const start = reversed ? link.curve.to : link.curve.from;
     const tail = placeOfHop(link, from, come.tail, radius);
     const length = waiting || held?.packet === flight.packet ? 0 : distance({ x, y }, tail);
-    if (length > BAR_MIN) drawBar(context, wayOf(link, from, come.tail, come.head, radius, { x, y }), colours.hues[look.hue], radius);
+    if (length > BAR_MIN) {
+      drawBar(context, wayOf(link, from, come.tail, come.head, radius, { x, y }), colours.hues[look.hue], radius);
+    }
     const key = keyOf(look, marks, redundant, copy);
     let batch = batches.get(key);
     if (!batch) {
@@ -194,7 +230,13 @@ function drawGlyphs(context: CanvasRenderingContext2D, frame: Frame, scene: Scen
       batches.set(key, batch);
     }
     const comet = waiting || still ? 0 : Math.min(radius * 3.5, distance({ x, y }, start));
-    batch.spots.push({ x, y, angle, comet, way: still ? [start, ...wayOf(link, from, 0, come.head, radius, { x, y }).slice(1)] : null });
+    batch.spots.push({
+      x,
+      y,
+      angle,
+      comet,
+      way: still ? [start, ...wayOf(link, from, 0, come.head, radius, { x, y }).slice(1)] : null,
+    });
     places.push(drawnAt(flight.packet, { x, y }, tail, length));
     if (isHeld(flight.flight, time)) heldAt.push({ x, y });
   }
@@ -206,7 +248,10 @@ function drawGlyphs(context: CanvasRenderingContext2D, frame: Frame, scene: Scen
 /** More packets than these in a line for a transmitter lie on each other. */
 const IN_LINE = 7;
 
-/** How far from its link a packet stands that has so many before it; in lanes no farther than its node reaches, for there the next one is near (px). */
+/**
+ * How far from its link a packet stands that has so many before it; in lanes no farther than its node reaches, for
+ * there the next one is near (px).
+ */
 function asideInLine(before: number, radius: number, scene: Scene, from: NodeId): number {
   const place = (radius + 2) * Math.min(before + 1, IN_LINE);
   const box = scene.lanes && scene.node(from)?.box;
@@ -224,11 +269,42 @@ export function isCopy(packet: PacketId): boolean {
 
 /** The two halves of a torn glyph: what is kept of it, how it is moved and turned. */
 const halves = [
-  { edge: [[-3, -3], [0.4, -3], [-0.08, -0.15], [0.1, -0.02], [0.03, 0.2], [-0.4, 3], [-3, 3]], x: -0.24, y: -0.12, turn: -0.12 },
-  { edge: [[3, -3], [0.4, -3], [-0.08, -0.15], [0.1, -0.02], [0.03, 0.2], [-0.4, 3], [3, 3]], x: 0.24, y: 0.14, turn: 0.14 },
+  {
+    edge: [
+      [-3, -3],
+      [0.4, -3],
+      [-0.08, -0.15],
+      [0.1, -0.02],
+      [0.03, 0.2],
+      [-0.4, 3],
+      [-3, 3],
+    ],
+    x: -0.24,
+    y: -0.12,
+    turn: -0.12,
+  },
+  {
+    edge: [
+      [3, -3],
+      [0.4, -3],
+      [-0.08, -0.15],
+      [0.1, -0.02],
+      [0.03, 0.2],
+      [-0.4, 3],
+      [3, 3],
+    ],
+    x: 0.24,
+    y: 0.14,
+    turn: 0.14,
+  },
 ] as const;
 
-function drawTorn(context: CanvasRenderingContext2D, torn: readonly TornPacket[], scene: Scene, colours: Colours): void {
+function drawTorn(
+  context: CanvasRenderingContext2D,
+  torn: readonly TornPacket[],
+  scene: Scene,
+  colours: Colours,
+): void {
   const radius = scene.glyphRadius;
   for (const packet of torn.slice(0, TORN_MAX)) {
     const link = scene.link(packet.link);
@@ -242,7 +318,9 @@ function drawTorn(context: CanvasRenderingContext2D, torn: readonly TornPacket[]
       context.translate(x + half.x * radius * (1 + gone * 2), y + half.y * radius * (1 + gone * 2));
       context.rotate(half.turn * (1 + gone));
       context.beginPath();
-      half.edge.forEach(([px, py], at) => (at === 0 ? context.moveTo(px * radius, py * radius) : context.lineTo(px * radius, py * radius)));
+      half.edge.forEach(([px, py], at) =>
+        at === 0 ? context.moveTo(px * radius, py * radius) : context.lineTo(px * radius, py * radius),
+      );
       context.clip();
       context.beginPath();
       outline(context, look.shape, 0, 0, radius, 0);

@@ -10,7 +10,11 @@ export type Painter = {
   readonly stop: () => void;
 };
 
-export function painterOf(player: Pick<Player, 'inNextFrame'>, picture: Pick<Picture, 'isLate' | 'catchUp'>, draw: () => void): Painter {
+export function painterOf(
+  player: Pick<Player, 'inNextFrame'>,
+  picture: Pick<Picture, 'isLate' | 'catchUp'>,
+  draw: () => void,
+): Painter {
   let drawing = false;
   let stopped = false;
   let callOff: (() => void) | null = null;

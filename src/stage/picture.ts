@@ -74,7 +74,10 @@ export class Picture {
   private lifted: ReadonlySet<LinkId> = new Set();
   private cuts: Cuts | null = null;
   /** What the looks of all marks followed from when they were drawn, and what somebody looked at. */
-  private drawn: { readonly from: readonly unknown[]; readonly lookedAt: readonly string[] } = { from: [], lookedAt: [] };
+  private drawn: { readonly from: readonly unknown[]; readonly lookedAt: readonly string[] } = {
+    from: [],
+    lookedAt: [],
+  };
   /** What the stage as a whole was last said to be. */
   private said = '';
   private wasApart = false;
@@ -87,8 +90,16 @@ export class Picture {
     this.parts = parts;
     this.nodes = mountNodes(layers.nodes, layers.moving.nodes);
     this.lifts = { nodes: mountLift(layers.moving.nodes), links: mountLift(layers.moving.links) };
-    this.quorums = new LateLayer(({ quorum, groups }) => (quorum ?? groups) !== undefined, async () => (await import('./quorums.ts')).mountQuorums(layers.links), parts.redraw);
-    this.hearsay = new LateLayer(({ hearsay }) => hearsay !== undefined, async () => (await import('../hearsay/hearsay.ts')).mountHearsay(layers.links), parts.redraw);
+    this.quorums = new LateLayer(
+      ({ quorum, groups }) => (quorum ?? groups) !== undefined,
+      async () => (await import('./quorums.ts')).mountQuorums(layers.links),
+      parts.redraw,
+    );
+    this.hearsay = new LateLayer(
+      ({ hearsay }) => hearsay !== undefined,
+      async () => (await import('../hearsay/hearsay.ts')).mountHearsay(layers.links),
+      parts.redraw,
+    );
     this.links = mountLinks(layers.links);
     this.packets = mountPackets(layers.packets, layers.moving.links, parts.redraw);
     this.over = mountOverlay(layers.all, parts.heal);
@@ -106,7 +117,9 @@ export class Picture {
     if (!node) return;
     this.lifts.nodes.take([this.nodes.element(scene.nodes.indexOf(node))]);
     // A crack of the sheet lies over the links that it cuts.
-    if (this.splits.list.length === 0) this.lifts.links.take(node.links.map((link) => this.links.element(scene.links.indexOf(link))));
+    if (this.splits.list.length === 0) {
+      this.lifts.links.take(node.links.map((link) => this.links.element(scene.links.indexOf(link))));
+    }
   }
 
   /** Draws the first `count` marks of a scene. */
@@ -133,7 +146,16 @@ export class Picture {
     const { scene, lanes, search } = arrangement;
     const culprits = this.findCulprits(frame, state);
     lanes?.update(frame, scene);
-    this.looks.update(frame, { selection: state.selection, hover: state.hover, focus: focus.shown, preview: this.preview, culprits, lanes, search, outlineChanged: this.reducedMotion.matches });
+    this.looks.update(frame, {
+      selection: state.selection,
+      hover: state.hover,
+      focus: focus.shown,
+      preview: this.preview,
+      culprits,
+      lanes,
+      search,
+      outlineChanged: this.reducedMotion.matches,
+    });
     if (this.looks.apart && !this.cuts) {
       this.loadCuts();
       return;
@@ -149,10 +171,23 @@ export class Picture {
       this.over.exit.textContent = translate('stage.left');
     }
     this.said = said;
-    this.describe({ spreads: this.news.spreading, root: this.looks.root, empty: frame.nodes.length === 0, cluster: this.looks.islands !== null, searches: search !== null, hears: this.hearsay.wanted }, lanes);
+    this.describe(
+      {
+        spreads: this.news.spreading,
+        root: this.looks.root,
+        empty: frame.nodes.length === 0,
+        cluster: this.looks.islands !== null,
+        searches: search !== null,
+        hears: this.hearsay.wanted,
+      },
+      lanes,
+    );
   }
 
-  /** What cuts need is loaded with the first of them. Nothing is drawn until it is there: a crack must open before one's eyes. */
+  /**
+   * What cuts need is loaded with the first of them. Nothing is drawn until it is there: a crack must open before one's
+   * eyes.
+   */
   loadCuts(): void {
     if (this.loading) return;
     this.loading = true;
@@ -163,15 +198,41 @@ export class Picture {
   }
 
   /**
-   * The marks that can look otherwise than when they were last drawn; null: all. Of thousands, nearly always only those change that somebody
-   * looks at or moves, and the nodes at which something has happened.
+   * The marks that can look otherwise than when they were last drawn; null: all. Of thousands, nearly always only those
+   * change that somebody looks at or moves, and the nodes at which something has happened.
    */
-  private touched(frame: Frame, { scene, placings, moved }: Arrangement): Readonly<Record<'nodes' | 'links', ReadonlySet<string> | null>> {
-    const { attention: { selection, culprits, preview, lanes, search, outlineChanged }, lookedAt, changed, epoch } = this.looks;
-    const from = [frame.links, frame.panels, scene, placings, epoch, this.splits, selection?.kind === 'packet', culprits, preview, lanes, search, outlineChanged && frame.current];
-    const same = !lanes && this.opening.size === 0 && from.length === this.drawn.from.length && from.every((each, at) => each === this.drawn.from[at]);
+  private touched(
+    frame: Frame,
+    { scene, placings, moved }: Arrangement,
+  ): Readonly<Record<'nodes' | 'links', ReadonlySet<string> | null>> {
+    const {
+      attention: { selection, culprits, preview, lanes, search, outlineChanged },
+      lookedAt,
+      changed,
+      epoch,
+    } = this.looks;
+    const from = [
+      frame.links,
+      frame.panels,
+      scene,
+      placings,
+      epoch,
+      this.splits,
+      selection?.kind === 'packet',
+      culprits,
+      preview,
+      lanes,
+      search,
+      outlineChanged && frame.current,
+    ];
+    const same =
+      !lanes &&
+      this.opening.size === 0 &&
+      from.length === this.drawn.from.length &&
+      from.every((each, at) => each === this.drawn.from[at]);
     const touched = same ? new Set([...lookedAt, ...this.drawn.lookedAt, ...moved, ...changed]) : null;
-    // Whether a node has news depends on what all the others know, and where its label stands on all the others' labels.
+    // Whether a node has news depends on what all the others know, and where its label stands on all the others'
+    // labels.
     const all = labelsAll(scene.detail) || (changed.size > 0 && this.news.spreading);
     this.drawn = { from, lookedAt };
     moved.clear();
@@ -189,32 +250,68 @@ export class Picture {
     this.splits = splits;
     const covered = [...coveredBy(size, scene.detail), cornerOf(this.key, size), ...(lanes?.covered(scene) ?? [])];
     const pills = cuts?.pillsOf(frame, state, scene, splits, size, covered) ?? [];
-    const lettering = this.letter(scene, version, size, [...covered, ...pills.flatMap(({ box }) => box ?? [])], splits.boxes);
+    const lettering = this.letter(
+      scene,
+      version,
+      size,
+      [...covered, ...pills.flatMap(({ box }) => box ?? [])],
+      splits.boxes,
+    );
     const until = performance.now() + CATCHING_UP;
     const touched = this.touched(frame, arrangement);
-    this.nodes.draw(scene, (node) => this.nodeLooks.of(node, lettering.words.get(node.spec.id) ?? null, lettering.places.get(node.spec.id)), frame.playhead.time, lettering.words.keys(), touched.nodes, until);
+    this.nodes.draw(
+      scene,
+      (node) => this.nodeLooks.of(node, lettering.words.get(node.spec.id) ?? null, lettering.places.get(node.spec.id)),
+      frame.playhead.time,
+      lettering.words.keys(),
+      touched.nodes,
+      until,
+    );
     lanes?.draw(size.width);
     search?.draw(scene);
     this.quorums.draw(scene, frame);
-    this.links.draw(scene, (link) => this.linkLooks.of(link, (id) => !splits.inSheet.has(id) && opening.delete(id)), splits.inSheet, touched.links, until);
+    this.links.draw(
+      scene,
+      (link) => this.linkLooks.of(link, (id) => !splits.inSheet.has(id) && opening.delete(id)),
+      splits.inSheet,
+      touched.links,
+      until,
+    );
     if (isApart) cuts?.cracks.draw(splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
     this.links.drawTexts(lettering.costs);
     this.hearsay.draw(scene, frame);
     const selected = state.selection?.kind === 'packet' ? state.selection.id : null;
-    this.packets.draw(withoutHidden(frame, state.hidden), scene, this.colours.colours(), { selected, still: this.reducedMotion.matches, held: this.held, lifted: this.lifted, viewOf: this.viewOf, matching: state.filter?.packets ?? null });
+    this.packets.draw(withoutHidden(frame, state.hidden), scene, this.colours.colours(), {
+      selected,
+      still: this.reducedMotion.matches,
+      held: this.held,
+      lifted: this.lifted,
+      viewOf: this.viewOf,
+      matching: state.filter?.packets ?? null,
+    });
     if (!isApart) return;
     const onCrack = this.over.drawPills(pills, lettering.obstacles);
-    cuts?.drawIslands(this.over.islands, cuts.notesOf(looks.islands, splits, scene, size, onCrack, this.key), scene.detail !== 'full');
+    cuts?.drawIslands(
+      this.over.islands,
+      cuts.notesOf(looks.islands, splits, scene, size, onCrack, this.key),
+      scene.detail !== 'full',
+    );
   }
 
-  private readonly viewOf = (node: NodeId, process: string): View | undefined => this.looks.nodeAt(node)?.processes.find((each) => each.process === process)?.view;
+  private readonly viewOf = (node: NodeId, process: string): View | undefined =>
+    this.looks.nodeAt(node)?.processes.find((each) => each.process === process)?.view;
 
   /** One packet at most is a real button: the one that is held, focused, pointed at or selected, in this order. */
   private drawPacketButton(frame: Frame, { hover, selection }: SessionState, scene: Scene, focus: Focus): void {
-    const wanted = this.held?.packet ?? [focus.target, hover, selection].find((each) => each?.kind === 'packet')?.id ?? null;
+    const wanted =
+      this.held?.packet ?? [focus.target, hover, selection].find((each) => each?.kind === 'packet')?.id ?? null;
     const place = wanted === null ? null : this.packets.placeOf(wanted);
     const focused = focus.target?.kind === 'packet';
     if (focused && place === null) focus.packetGone();
-    this.over.drawPacketButton(place, place ? packetName(frame, place.packet, scene) : '', focused && focus.shown !== null);
+    this.over.drawPacketButton(
+      place,
+      place ? packetName(frame, place.packet, scene) : '',
+      focused && focus.shown !== null,
+    );
   }
 }

@@ -13,8 +13,8 @@ type Portion<Mark> = {
 };
 
 /**
- * The marks of a layer, in groups. Where the camera has moved, thousands of marks are not drawn anew at once: a group that waits for its turn
- * is moved as a whole meanwhile, so that everything stands where it belongs all the time.
+ * The marks of a layer, in groups. Where the camera has moved, thousands of marks are not drawn anew at once: a group
+ * that waits for its turn is moved as a whole meanwhile, so that everything stands where it belongs all the time.
  */
 export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
   private readonly layer: SVGGElement;
@@ -32,7 +32,9 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
   /** Makes elements for these marks, and keeps those that are there. */
   join(marks: readonly Mark[], { camera }: Scene): void {
     const count = Math.max(1, Math.ceil(marks.length / SIZE));
-    while (this.list.length < count) this.list.push({ group: select(this.layer).append('g').node()!, elements: [], marks: [], camera });
+    while (this.list.length < count) {
+      this.list.push({ group: select(this.layer).append('g').node()!, elements: [], marks: [], camera });
+    }
     for (const { group } of this.list.splice(count)) group.remove();
     this.list.forEach((portion, at) => {
       const own = marks.slice(at * SIZE, (at + 1) * SIZE);
@@ -52,13 +54,20 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
    * @param touched the only marks that can look otherwise than before, by their ids; null: all of them
    * @param until on the clock of `performance.now`
    */
-  draw({ camera }: Scene, touched: ReadonlySet<string> | null, until: number, draw: (element: SVGGElement, mark: Mark) => void): void {
+  draw(
+    { camera }: Scene,
+    touched: ReadonlySet<string> | null,
+    until: number,
+    draw: (element: SVGGElement, mark: Mark) => void,
+  ): void {
     this.camera = camera;
     this.drawMark = draw;
     if (touched) for (const id of touched) this.drawOne(id);
     else for (const portion of this.list) if (portion.camera === camera) this.drawPortion(portion);
     this.catchUp(until);
-    for (const portion of this.list) if (portion.camera !== camera) portion.group.setAttribute('transform', fromTo(portion.camera, camera));
+    for (const portion of this.list) {
+      if (portion.camera !== camera) portion.group.setAttribute('transform', fromTo(portion.camera, camera));
+    }
   }
 
   /** Draws more of what waits since the last time, in the same way. */

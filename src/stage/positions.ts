@@ -13,7 +13,10 @@ export type Sheet = {
   moved: boolean;
   /** Puts nodes that have been laid out back to where a person had put them. */
   restore(): void;
-  /** A node is on its way there. The session is not told: all who follow it would be asked with each move of the pointer. */
+  /**
+   * A node is on its way there. The session is not told: all who follow it would be asked with each move of the
+   * pointer.
+   */
   carry(node: NodeId, place: Point): void;
   /** Puts a node where a person wants it. */
   put(node: NodeId, place: Point): void;
@@ -21,7 +24,10 @@ export type Sheet = {
 
 const sheets = new WeakMap<Session, Sheet>();
 
-/** The sheet of a run: the same for all its branches, and whenever it is drawn again. The session keeps what was put by hand. */
+/**
+ * The sheet of a run: the same for all its branches, and whenever it is drawn again. The session keeps what was put by
+ * hand.
+ */
 export function sheetOf(session: Session): Sheet {
   const before = sheets.get(session);
   if (before) return before;
@@ -43,7 +49,12 @@ export function sheetOf(session: Session): Sheet {
       sheet.carry(node, place);
       // Lanes are laid out for the size of a stage: where one node of them was moved, all stay as they are.
       const placed = sheet.lanes ? [...positions] : [[node, place] as const];
-      store.setState((state) => ({ positions: { ...state.positions, ...Object.fromEntries(placed.map(([id, { x, y }]) => [id, [rounded(x), rounded(y)]])) } }));
+      store.setState((state) => ({
+        positions: {
+          ...state.positions,
+          ...Object.fromEntries(placed.map(([id, { x, y }]) => [id, [rounded(x), rounded(y)]])),
+        },
+      }));
     },
   };
   sheets.set(session, sheet);

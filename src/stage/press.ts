@@ -15,7 +15,13 @@ const TAP_SLOP = 24;
 
 export class Press {
   readonly #context: StageContext;
-  #gesture: { readonly pointer: number; readonly start: Point; readonly does: Gesture; readonly holds: boolean; moved: boolean } | null = null;
+  #gesture: {
+    readonly pointer: number;
+    readonly start: Point;
+    readonly does: Gesture;
+    readonly holds: boolean;
+    moved: boolean;
+  } | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The last tap of a finger. */
   #tapped: { readonly at: Point; readonly time: number } | null = null;
@@ -72,7 +78,13 @@ export class Press {
     this.#gesture = null;
     const at = placeOf(this.#context, event);
     const tapped = this.#tapped;
-    if (isFinger(event) && !moved && tapped && event.timeStamp - tapped.time < DOUBLE_TAP && distance(at, tapped.at) < TAP_SLOP) {
+    if (
+      isFinger(event) &&
+      !moved &&
+      tapped &&
+      event.timeStamp - tapped.time < DOUBLE_TAP &&
+      distance(at, tapped.at) < TAP_SLOP
+    ) {
       this.#tapped = null;
       does.cancel();
       this.#twice(event);

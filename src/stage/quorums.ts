@@ -1,4 +1,7 @@
-/** Outlines around those who have answered somebody, or who belong together: two majorities, or two areas, overlap where they share a member. */
+/**
+ * Outlines around those who have answered somebody, or who belong together: two majorities, or two areas, overlap where
+ * they share a member.
+ */
 import { polygonArea, polygonHull, select } from 'd3';
 import type { NodeId } from '../../workers/model/topology.ts';
 import { translate } from '../i18n/text.ts';
@@ -19,7 +22,11 @@ type Quorum = { readonly of: string; readonly members: readonly NodeId[]; readon
 
 /** Who has been answered, and by whom; one answer makes no set. */
 function quorumsIn(frame: Frame): readonly Quorum[] {
-  return frame.nodes.flatMap(({ spec, up, processes }) => processes.flatMap(({ view: { quorum = [] } }) => (up && quorum.length > 1 ? [{ of: spec.id, members: quorum }] : [])));
+  return frame.nodes.flatMap(({ spec, up, processes }) =>
+    processes.flatMap(({ view: { quorum = [] } }) =>
+      up && quorum.length > 1 ? [{ of: spec.id, members: quorum }] : [],
+    ),
+  );
 }
 
 /** Groups by their names, each with its nodes, whether they are up or not. */
@@ -38,7 +45,9 @@ function groupsIn(frame: Frame): readonly Quorum[] {
 
 /** Where the name of a group stands: above its topmost node, the left one of several. */
 function nameAt(places: readonly Point[], distance: number): Point {
-  const top = places.reduce((best, place) => (place.y < best.y || (place.y === best.y && place.x < best.x) ? place : best));
+  const top = places.reduce((best, place) =>
+    place.y < best.y || (place.y === best.y && place.x < best.x) ? place : best,
+  );
   const above = top.y - distance - NAME_GAP;
   return { x: top.x, y: above < CHIPS ? above + INSIDE : above };
 }
@@ -52,10 +61,22 @@ export function outlineAround(places: readonly Point[], distance: number): strin
     const to = corners[(at + 1) % corners.length]!;
     const length = Math.hypot(to[0] - from[0], to[1] - from[1]) || 1;
     const [x, y] = [((to[1] - from[1]) / length) * distance, (-(to[0] - from[0]) / length) * distance];
-    return [from[0] + x, from[1] + y, to[0] + x, to[1] + y].map((value) => value.toFixed(1)) as [string, string, string, string];
+    return [from[0] + x, from[1] + y, to[0] + x, to[1] + y].map((value) => value.toFixed(1)) as [
+      string,
+      string,
+      string,
+      string,
+    ];
   });
   const round = `A${distance} ${distance} 0 0 1`;
-  return sides.map(([fromX, fromY, toX, toY], at) => `${at === 0 ? `M${fromX} ${fromY}` : `${round} ${fromX} ${fromY}`}L${toX} ${toY}`).join('') + `${round} ${sides[0]![0]} ${sides[0]![1]}z`;
+  return (
+    sides
+      .map(
+        ([fromX, fromY, toX, toY], at) =>
+          `${at === 0 ? `M${fromX} ${fromY}` : `${round} ${fromX} ${fromY}`}L${toX} ${toY}`,
+      )
+      .join('') + `${round} ${sides[0]![0]} ${sides[0]![1]}z`
+  );
 }
 
 /** Draws them under the links. */
@@ -67,7 +88,8 @@ export function mountQuorums(svg: SVGSVGElement): DrawnLayer {
       const shapes = [...quorumsIn(frame), ...groupsIn(frame)].flatMap(({ of, members, name }) => {
         const marks = members.flatMap((member) => scene.node(member) ?? []);
         if (marks.length < 2) return [];
-        const distance = Math.max(...marks.map(({ box }) => box.halfWidth)) + (name === undefined ? MARGIN.quorum : MARGIN.group);
+        const distance =
+          Math.max(...marks.map(({ box }) => box.halfWidth)) + (name === undefined ? MARGIN.quorum : MARGIN.group);
         const places = marks.map(({ box }) => box);
         return [{ of, path: outlineAround(places, distance), name: name ?? '', at: nameAt(places, distance) }];
       });
@@ -82,7 +104,10 @@ export function mountQuorums(svg: SVGSVGElement): DrawnLayer {
         .attr('d', ({ path }) => path);
       group
         .selectAll<SVGTextElement, (typeof shapes)[number]>('text')
-        .data(shapes.filter(({ name }) => name !== ''), ({ of }) => of)
+        .data(
+          shapes.filter(({ name }) => name !== ''),
+          ({ of }) => of,
+        )
         .join('text')
         .attr('class', 'quorumname')
         .attr('x', ({ at }) => at.x)

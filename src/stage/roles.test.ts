@@ -5,7 +5,13 @@ import { arcPath, isHot, remaining, roleOf } from './roles.ts';
 const ring = { from: 100, until: 300 };
 
 describe('a timer that runs out', () => {
-  test.each([[50, 1], [100, 1], [150, 0.75], [300, 0], [400, 0]])('has at %i so much left: %d', (time, left) => {
+  test.each([
+    [50, 1],
+    [100, 1],
+    [150, 0.75],
+    [300, 0],
+    [400, 0],
+  ])('has at %i so much left: %d', (time, left) => {
     expect(remaining(ring, time)).toBe(left);
   });
 
@@ -26,6 +32,16 @@ describe('a timer that runs out', () => {
 
 test('a follower that is in neither half of the configuration is no member; a leader that removes itself still leads', async () => {
   await bringViews(['raft']);
-  const nameOf = (id: string, role: string) => roleOf({ spec: { id, label: id }, up: true, processes: [{ process: 'raft', view: { glyph: 'disc', role, voters: ['S1'], votersOld: ['S2'], numbers: {} } }] })?.name;
-  expect([nameOf('S1', 'follower'), nameOf('S2', 'follower'), nameOf('S3', 'follower'), nameOf('S3', 'leader')]).toEqual(['follower', 'follower', 'non-member', 'leader']);
+  const nameOf = (id: string, role: string) =>
+    roleOf({
+      spec: { id, label: id },
+      up: true,
+      processes: [{ process: 'raft', view: { glyph: 'disc', role, voters: ['S1'], votersOld: ['S2'], numbers: {} } }],
+    })?.name;
+  expect([
+    nameOf('S1', 'follower'),
+    nameOf('S2', 'follower'),
+    nameOf('S3', 'follower'),
+    nameOf('S3', 'leader'),
+  ]).toEqual(['follower', 'follower', 'non-member', 'leader']);
 });

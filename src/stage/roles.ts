@@ -59,14 +59,29 @@ const HIT_WIDTH = 124;
 export const BLOCK_LOWER = 3;
 
 /** Writes a role, the log's strip and a few words beside a node. */
-export function drawBlock(element: SVGGElement, role: string, { strip, says }: Block, { dx, dy, anchor }: Beside): void {
+export function drawBlock(
+  element: SVGGElement,
+  role: string,
+  { strip, says }: Block,
+  { dx, dy, anchor }: Beside,
+): void {
   const group = select(element).append('g').attr('class', 'roleblock').attr('transform', `translate(${dx} ${dy})`);
   // A press on the words is one on the node.
-  group.append('rect').attr('class', 'blockhit').attr('x', anchor === 'start' ? 0 : anchor === 'end' ? -HIT_WIDTH : -HIT_WIDTH / 2).attr('y', BLOCK_LOWER - BLOCK_HALF_HEIGHT)
-    .attr('width', HIT_WIDTH).attr('height', 2 * BLOCK_HALF_HEIGHT);
+  group
+    .append('rect')
+    .attr('class', 'blockhit')
+    .attr('x', anchor === 'start' ? 0 : anchor === 'end' ? -HIT_WIDTH : -HIT_WIDTH / 2)
+    .attr('y', BLOCK_LOWER - BLOCK_HALF_HEIGHT)
+    .attr('width', HIT_WIDTH)
+    .attr('height', 2 * BLOCK_HALF_HEIGHT);
   group.append('text').attr('class', 'role halo').attr('y', ROLE_Y).attr('text-anchor', anchor).text(role);
   if (strip) drawStrip(group.append('g').node(), strip, anchor);
-  group.append('text').attr('class', 'says halo').attr('y', strip ? SAYS_Y : STRIP_Y + 13).attr('text-anchor', anchor).text(says);
+  group
+    .append('text')
+    .attr('class', 'says halo')
+    .attr('y', strip ? SAYS_Y : STRIP_Y + 13)
+    .attr('text-anchor', anchor)
+    .text(says);
 }
 
 /** The newest entries by their terms, what is folded before them, and a line below what is committed. */
@@ -76,7 +91,10 @@ function drawStrip(element: SVGGElement | null, { length, committed, terms }: St
   const first = length - shown.length + 1;
   const folded = first === 1 ? '' : first === 2 ? '1' : `1–${first - 1}`;
   const start = folded ? textWidth(folded, FOLDED) + 5 : 0;
-  const places = shown.map((_term, at) => start + at * PITCH + shown.slice(1, at + 1).filter((next, before) => next !== shown[before]).length * TERM_GAP);
+  const places = shown.map(
+    (_term, at) =>
+      start + at * PITCH + shown.slice(1, at + 1).filter((next, before) => next !== shown[before]).length * TERM_GAP,
+  );
   const width = (places.at(-1) ?? start - PITCH) + CELL.width;
   const left = anchor === 'start' ? 0 : anchor === 'end' ? -width : -width / 2;
   const strip = select(element).attr('transform', `translate(${left.toFixed(1)} ${STRIP_Y})`);
@@ -84,11 +102,28 @@ function drawStrip(element: SVGGElement | null, { length, committed, terms }: St
   if (folded) strip.append('text').attr('class', 'folded').attr('y', baseline).text(folded);
   shown.forEach((term, at) => {
     const x = places[at] ?? 0;
-    strip.append('rect').attr('class', `cell ${first + at <= committed ? `t${((term - 1) % SHADES) + 1}` : 'open'}`).attr('x', x).attr('width', CELL.width).attr('height', CELL.height).attr('rx', 2);
-    strip.append('text').attr('class', term < 10 ? 'term' : 'term long').attr('x', x + CELL.width / 2).attr('y', baseline).text(term || '');
+    strip
+      .append('rect')
+      .attr('class', `cell ${first + at <= committed ? `t${((term - 1) % SHADES) + 1}` : 'open'}`)
+      .attr('x', x)
+      .attr('width', CELL.width)
+      .attr('height', CELL.height)
+      .attr('rx', 2);
+    strip
+      .append('text')
+      .attr('class', term < 10 ? 'term' : 'term long')
+      .attr('x', x + CELL.width / 2)
+      .attr('y', baseline)
+      .text(term || '');
   });
-  const until = committed >= length ? width : committed < first ? start - 4 : (places[committed - first] ?? 0) + CELL.width;
-  if (committed > 0 && until > 0) strip.append('path').attr('class', 'committed').attr('d', `M0 ${CELL.height + 2.5}H${until.toFixed(1)}`);
+  const until =
+    committed >= length ? width : committed < first ? start - 4 : (places[committed - first] ?? 0) + CELL.width;
+  if (committed > 0 && until > 0) {
+    strip
+      .append('path')
+      .attr('class', 'committed')
+      .attr('d', `M0 ${CELL.height + 2.5}H${until.toFixed(1)}`);
+  }
 }
 
 /** With so much of it left, a timer is about to run out. */
@@ -126,6 +161,11 @@ export function moveRing(moving: Moving, ring: Ring, radius: number, says: strin
     arc?.classList.toggle('hot', hot);
   }
   if (!moving.says) return;
-  const words = says === '' && hot ? translate('stage.node.times-out', { time: formatDuration(Math.round(Math.max(0, ring.until - time) / 1e6) * 1e6) }) : says;
+  const words =
+    says === '' && hot
+      ? translate('stage.node.times-out', {
+          time: formatDuration(Math.round(Math.max(0, ring.until - time) / 1e6) * 1e6),
+        })
+      : says;
   if (moving.says.textContent !== words) moving.says.textContent = words;
 }

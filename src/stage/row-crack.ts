@@ -1,4 +1,7 @@
-/** A crack between rows, where nodes stand in columns and fill the sheet: in each column it passes between those of one side and those of the other. */
+/**
+ * A crack between rows, where nodes stand in columns and fill the sheet: in each column it passes between those of one
+ * side and those of the other.
+ */
 import { OUTSIDE, type CrackRoom } from './crack.ts';
 import type { Box, Point } from './geometry.ts';
 
@@ -9,9 +12,14 @@ type Range = { readonly left: number; readonly right: number; readonly top: numb
 
 /**
  * @param isAbove on which side a node is
- * @returns its way from the left edge of the stage to the right one, and how far that is from the nodes where it is nearest (px); null where the sides do not lie above each other
+ * @returns its way from the left edge of the stage to the right one, and how far that is from the nodes where it is
+ *   nearest (px); null where the sides do not lie above each other
  */
-export function betweenRows(boxes: readonly Box[], isAbove: (at: number) => boolean, { width, height }: Pick<CrackRoom, 'width' | 'height'>): { readonly way: readonly Point[]; readonly room: number } | null {
+export function betweenRows(
+  boxes: readonly Box[],
+  isAbove: (at: number) => boolean,
+  { width, height }: Pick<CrackRoom, 'width' | 'height'>,
+): { readonly way: readonly Point[]; readonly room: number } | null {
   const ranges = columnsOf(boxes).map((column): Range => {
     const of = (above: boolean): readonly Box[] => column.filter((at) => isAbove(at) === above).map((at) => boxes[at]!);
     const all = column.map((at) => boxes[at]!);
@@ -24,7 +32,10 @@ export function betweenRows(boxes: readonly Box[], isAbove: (at: number) => bool
   });
   if (ranges.length < 2 || ranges.some(({ top, bottom }) => bottom <= top)) return null;
   const middle = ({ top, bottom }: Range): number => (top + bottom) / 2;
-  const way = ranges.flatMap((range): readonly Point[] => [{ x: range.left, y: middle(range) }, { x: range.right, y: middle(range) }]);
+  const way = ranges.flatMap((range): readonly Point[] => [
+    { x: range.left, y: middle(range) },
+    { x: range.right, y: middle(range) },
+  ]);
   return {
     way: [{ x: -OUTSIDE, y: way[0]!.y }, ...way, { x: width + OUTSIDE, y: way.at(-1)!.y }],
     room: Math.min(...ranges.map(({ top, bottom }) => (bottom - top) / 2)),
@@ -35,7 +46,9 @@ export function betweenRows(boxes: readonly Box[], isAbove: (at: number) => bool
 function columnsOf(boxes: readonly Box[]): readonly (readonly number[])[] {
   const columns: number[][] = [];
   let end = -Infinity;
-  const order = boxes.map((_, at) => at).toSorted((a, b) => boxes[a]!.x - boxes[a]!.halfWidth - (boxes[b]!.x - boxes[b]!.halfWidth));
+  const order = boxes
+    .map((_, at) => at)
+    .toSorted((a, b) => boxes[a]!.x - boxes[a]!.halfWidth - (boxes[b]!.x - boxes[b]!.halfWidth));
   for (const at of order) {
     const { x, halfWidth } = boxes[at]!;
     if (x - halfWidth >= end) columns.push([]);

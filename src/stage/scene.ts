@@ -3,7 +3,16 @@ import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../../workers/model/top
 import type { NodeKind } from '../../workers/model/looks.ts';
 import { plainNode } from '../kit/views.ts';
 import { glyphRadius, type Detail } from './detail.ts';
-import { bowedCurve, loopCurve, rimPoint, straightCurve, textWidth, type Box, type Curve, type Point } from './geometry.ts';
+import {
+  bowedCurve,
+  loopCurve,
+  rimPoint,
+  straightCurve,
+  textWidth,
+  type Box,
+  type Curve,
+  type Point,
+} from './geometry.ts';
 import type { Band } from './lanes/rows.ts';
 
 /** A node as it is drawn. */
@@ -34,7 +43,10 @@ export type LinkMark = {
   line: LineOnLink | null;
 };
 
-/** A line of requests at the end of a link: what comes to it stops at `until`, a fraction from the link's first end; what leaves passes above it. */
+/**
+ * A line of requests at the end of a link: what comes to it stops at `until`, a fraction from the link's first end;
+ * what leaves passes above it.
+ */
 export type LineOnLink = {
   /** The node at which they wait. */
   readonly at: NodeId;
@@ -44,7 +56,13 @@ export type LineOnLink = {
 };
 
 /** How large a node is drawn (px). */
-export type MarkSize = { readonly halfWidth: number; readonly halfHeight: number; readonly round: boolean; readonly disc: number; readonly inside: boolean };
+export type MarkSize = {
+  readonly halfWidth: number;
+  readonly halfHeight: number;
+  readonly round: boolean;
+  readonly disc: number;
+  readonly inside: boolean;
+};
 
 /** Marks that stand in lanes have sizes and ways of their own. */
 export type Lanes = {
@@ -128,8 +146,10 @@ export class Scene {
 
   private placeNode(node: NodeMark, camera: ZoomTransform): void {
     const inLane = this.lanes?.sizeOf(node) ?? null;
-    node.outline = (node.kind.outline === 'box' || node.kind.outline === 'frame') && !inLane ? 'tag' : node.kind.outline;
-    const { halfWidth, halfHeight, round, disc, inside } = inLane ?? this.faces?.sizeOf(node) ?? sizeOf(node, this.detail, this.crowd);
+    node.outline =
+      (node.kind.outline === 'box' || node.kind.outline === 'frame') && !inLane ? 'tag' : node.kind.outline;
+    const { halfWidth, halfHeight, round, disc, inside } =
+      inLane ?? this.faces?.sizeOf(node) ?? sizeOf(node, this.detail, this.crowd);
     node.box = { x: camera.applyX(node.home.x), y: camera.applyY(node.home.y), halfWidth, halfHeight };
     node.round = round;
     node.disc = disc;
@@ -185,14 +205,32 @@ export const SOME = 14;
 
 function sizeOf({ outline, kind, spec }: NodeMark, detail: Detail, crowd: number): MarkSize {
   const round = outline !== 'tag';
-  const circle = (disc: number, ring: number, inside: boolean): MarkSize => ({ halfWidth: disc + ring, halfHeight: disc + ring, round: true, disc, inside });
+  const circle = (disc: number, ring: number, inside: boolean): MarkSize => ({
+    halfWidth: disc + ring,
+    halfHeight: disc + ring,
+    round: true,
+    disc,
+    inside,
+  });
   const small = (half: number): MarkSize => ({ halfWidth: half, halfHeight: half, round, disc: half, inside: false });
   switch (detail) {
     case 'full':
-      if (outline === 'tag') return { halfWidth: Math.max(25, textWidth(spec.label, 12, true) / 2 + 9), halfHeight: 13, round, disc: 0, inside: true };
+      if (outline === 'tag') {
+        return {
+          halfWidth: Math.max(25, textWidth(spec.label, 12, true) / 2 + 9),
+          halfHeight: 13,
+          round,
+          disc: 0,
+          inside: true,
+        };
+      }
       if (outline === 'disc') return circle(crowd <= FEW ? 32 : crowd <= SOME ? 26 : 20, RING, true);
       // A diamond is narrower than a circle where its label stands.
-      return circle(Math.min(32, Math.max(17, textWidth(spec.label, 11, true) / 2 + (outline === 'diamond' ? 10 : 3))), 0, true);
+      return circle(
+        Math.min(32, Math.max(17, textWidth(spec.label, 11, true) / 2 + (outline === 'diamond' ? 10 : 3))),
+        0,
+        true,
+      );
     case 'compact':
       if (outline === 'disc' && crowd <= SOME) return circle(crowd <= FEW ? 22 : 16, RING_COMPACT, true);
       return kind.end && crowd <= SOME ? circle(14, 0, true) : small(8);

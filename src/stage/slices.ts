@@ -2,8 +2,8 @@
 const SLICE = 8;
 
 /**
- * Does long work in slices, so that the page stays responsive: `step` is called until it says that it is done. The first
- * slice runs at once, so that short work is over when this returns; unless it is known to be `long`.
+ * Does long work in slices, so that the page stays responsive: `step` is called until it says that it is done. The
+ * first slice runs at once, so that short work is over when this returns; unless it is known to be `long`.
  * @returns gives the work up.
  */
 export function inSlices(step: () => boolean, done: () => void, long = false): () => void {

@@ -11,12 +11,19 @@ import type { LinkMark, NodeMark, Scene } from './scene.ts';
 import { cutOf, joins, partsOf } from '../simulation/connection.ts';
 
 /** Cuts that one action has made, and the crack that leads through them, where there is a single one. */
-export type Split = { readonly group: CutGroup; readonly crack: SheetCrack | null; readonly links: readonly LinkMark[] };
+export type Split = {
+  readonly group: CutGroup;
+  readonly crack: SheetCrack | null;
+  readonly links: readonly LinkMark[];
+};
 
 /** All that is cut. */
 export type Splits = {
   readonly list: readonly Split[];
-  /** Links whose cuts are part of a crack in the sheet: they have none of their own. Where it crosses them, as a fraction. */
+  /**
+   * Links whose cuts are part of a crack in the sheet: they have none of their own. Where it crosses them, as a
+   * fraction.
+   */
   readonly inSheet: ReadonlyMap<LinkId, number>;
   /** What words keep clear of. */
   readonly boxes: readonly Box[];
@@ -25,7 +32,14 @@ export type Splits = {
 const none: Splits = { list: [], inSheet: new Map(), boxes: [] };
 
 /** Finds the cracks anew when something has been cut, healed or moved. */
-export function splitter(): (frame: Frame, state: Pick<SessionState, 'branches' | 'branch'>, scene: Scene, version: number, looks: Looks, size: Size) => Splits {
+export function splitter(): (
+  frame: Frame,
+  state: Pick<SessionState, 'branches' | 'branch'>,
+  scene: Scene,
+  version: number,
+  looks: Looks,
+  size: Size,
+) => Splits {
   let seen: readonly unknown[] = [];
   let splits = none;
   return (frame, state, scene, version, looks, size) => {
@@ -40,31 +54,60 @@ export function splitter(): (frame: Frame, state: Pick<SessionState, 'branches' 
   };
 }
 
-function splitsOf(groups: readonly CutGroup[], frame: Frame, scene: Scene, islands: Islands | null, size: Size): Splits {
+function splitsOf(
+  groups: readonly CutGroup[],
+  frame: Frame,
+  scene: Scene,
+  islands: Islands | null,
+  size: Size,
+): Splits {
   if (groups.length === 0) return none;
   const apart = sidesOf(frame, islands);
   const room = { ...size, nodes: scene.nodes.map(({ box }) => box) };
   const list = groups.map((group): Split => {
     const links = group.links.flatMap((id) => scene.link(id) ?? []);
     const cuts = links.flatMap((link) => cutPoint(link, frame) ?? []);
-    const through = links.every(({ spec: { ends: [a, b] } }) => apart(a, b));
+    const through = links.every(
+      ({
+        spec: {
+          ends: [a, b],
+        },
+      }) => apart(a, b),
+    );
     const crack = cuts.length === links.length ? sheetCrack(cuts, through, room) : null;
-    return { group, links, crack: crack && !crossesWhole(crack, frame, scene) ? crack : through ? rowCrack(links, apart, scene, size) : null };
+    return {
+      group,
+      links,
+      crack: crack && !crossesWhole(crack, frame, scene) ? crack : through ? rowCrack(links, apart, scene, size) : null,
+    };
   });
   return {
     list,
-    inSheet: new Map(list.flatMap(({ links, crack }) => (crack ? links.map((link) => [link.spec.id, placeOn(link, crack, frame)] as const) : []))),
+    inSheet: new Map(
+      list.flatMap(({ links, crack }) =>
+        crack ? links.map((link) => [link.spec.id, placeOn(link, crack, frame)] as const) : [],
+      ),
+    ),
     boxes: list.flatMap(({ crack }) => (crack ? boxesAlong(crack) : [])),
   };
 }
 
 /** The crack between the rows of nodes in columns, where these links led from one side to the other. */
-function rowCrack(links: readonly LinkMark[], apart: (a: NodeId, b: NodeId) => boolean, { lanes, nodes }: Scene, size: Size): SheetCrack | null {
+function rowCrack(
+  links: readonly LinkMark[],
+  apart: (a: NodeId, b: NodeId) => boolean,
+  { lanes, nodes }: Scene,
+  size: Size,
+): SheetCrack | null {
   const [first] = nodes.toSorted((a, b) => a.box.y - a.box.halfHeight - (b.box.y - b.box.halfHeight));
   if (!lanes || !first || links.length < 2) return null;
   const isAbove = ({ spec }: NodeMark): boolean => spec === first.spec || !apart(first.spec.id, spec.id);
   if (links.some(({ ends: [a, b] }) => isAbove(a) === isAbove(b))) return null;
-  const between = betweenRows(nodes.map(({ box }) => box), (at) => isAbove(nodes[at]!), size);
+  const between = betweenRows(
+    nodes.map(({ box }) => box),
+    (at) => isAbove(nodes[at]!),
+    size,
+  );
   return between && crackOn(between.way, between.room);
 }
 
@@ -93,7 +136,10 @@ function cutPoint(link: LinkMark, frame: Frame): Point | null {
 /** Whether two nodes cannot reach each other: voters by their islands, all others by what is left of the links. */
 function sidesOf(frame: Frame, islands: Islands | null): (a: NodeId, b: NodeId) => boolean {
   const nodes = frame.nodes.map(({ spec }) => spec.id);
-  const numbers = partsOf(nodes, frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec));
+  const numbers = partsOf(
+    nodes,
+    frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
+  );
   const parts = new Map(nodes.map((node, at) => [node, numbers[at]]));
   return (a, b) => {
     const [first, second] = [islands?.of.get(a), islands?.of.get(b)];
@@ -101,7 +147,10 @@ function sidesOf(frame: Frame, islands: Islands | null): (a: NodeId, b: NodeId) 
   };
 }
 
-/** Height of the line at the foot of the stage in which a cut's label and the islands' majorities stand (px above the edge). */
+/**
+ * Height of the line at the foot of the stage in which a cut's label and the islands' majorities stand (px above the
+ * edge).
+ */
 const FOOT = 37;
 /** A crack that leaves at the side has its label so far from the edge (px). */
 const SIDE = 120;
@@ -110,14 +159,22 @@ const PILL = { halfWidth: 75, halfHeight: 13 };
 const FOOT_SMALL = 52;
 const PILL_SMALL = { halfWidth: 42, halfHeight: 13 };
 
-/** The place of a cut's label on its crack: at its end, or where something is in the way there, the nearest place that covers least. */
+/**
+ * The place of a cut's label on its crack: at its end, or where something is in the way there, the nearest place that
+ * covers least.
+ */
 export function pillOn(crack: SheetCrack, size: Size, small = false, taken: readonly Box[] = []): Box {
   const first = pillAtEnd(crack, size, small);
   const covered = (box: Box): number => taken.reduce((sum, other) => sum + overlap(box, other), 0);
   if (covered(first) === 0) return first;
   const { halfWidth, halfHeight } = first;
-  const others = boxesAlong(crack).filter(({ x, y }) => x > halfWidth && x < size.width - halfWidth && y > halfHeight && y < size.height - halfHeight);
-  return others.toSorted((a, b) => distance(a, first) - distance(b, first)).map(({ x, y }): Box => ({ ...first, x, y })).reduce((best, box) => (covered(box) < covered(best) ? box : best), first);
+  const others = boxesAlong(crack).filter(
+    ({ x, y }) => x > halfWidth && x < size.width - halfWidth && y > halfHeight && y < size.height - halfHeight,
+  );
+  return others
+    .toSorted((a, b) => distance(a, first) - distance(b, first))
+    .map(({ x, y }): Box => ({ ...first, x, y }))
+    .reduce((best, box) => (covered(box) < covered(best) ? box : best), first);
 }
 
 /** Near the end at which the crack leaves the stage, below if possible. */
@@ -129,7 +186,9 @@ function pillAtEnd({ line, through }: SheetCrack, { width, height }: Size, small
   for (let at = line.length - 1; at > 0; at -= 1) {
     const [a, b] = [line[at - 1], line[at]];
     if (!a || !b) continue;
-    if (end.y >= height && a.y <= height - foot) return { ...along(a, b, (height - foot - a.y) / (b.y - a.y)), ...pill };
+    if (end.y >= height && a.y <= height - foot) {
+      return { ...along(a, b, (height - foot - a.y) / (b.y - a.y)), ...pill };
+    }
     if (end.x >= width && a.x <= width - SIDE) return { ...along(a, b, (width - SIDE - a.x) / (b.x - a.x)), ...pill };
   }
   return { x: end.x, y: Math.min(height - foot, Math.max(foot, end.y)), ...pill };
@@ -140,7 +199,14 @@ function along(a: Point, b: Point, share: number): Point {
 }
 
 /** How an island stands, and where that is written. */
-export type IslandNote = { readonly island: Island; readonly of: number; readonly majority: number; readonly x: number; readonly y: number; readonly anchor: 'start' | 'end' | 'middle' };
+export type IslandNote = {
+  readonly island: Island;
+  readonly of: number;
+  readonly majority: number;
+  readonly x: number;
+  readonly y: number;
+  readonly anchor: 'start' | 'end' | 'middle';
+};
 
 /** Room that an island's note takes (px). */
 const NOTE_WIDTH = 196;
@@ -158,15 +224,34 @@ function areTold({ list }: Islands, { nodes }: Scene): boolean {
 }
 
 /** Where islands are told of: two on both sides of the crack between them, more of them below their nodes. */
-export function islandNotes(islands: Islands | null, splits: Splits, scene: Scene, { width, height }: Size, pill: Box | null, key: Size): readonly IslandNote[] {
+export function islandNotes(
+  islands: Islands | null,
+  splits: Splits,
+  scene: Scene,
+  { width, height }: Size,
+  pill: Box | null,
+  key: Size,
+): readonly IslandNote[] {
   if (!islands || !areTold(islands, scene)) return [];
   const short = scene.detail !== 'full';
-  const roomOf = ({ majority }: Island): number => (short ? NOTE_WIDTH_SHORT[majority ? 'majority' : 'none'] : NOTE_WIDTH);
+  const roomOf = ({ majority }: Island): number =>
+    short ? NOTE_WIDTH_SHORT[majority ? 'majority' : 'none'] : NOTE_WIDTH;
   const note = (island: Island, x: number, y: number, anchor: IslandNote['anchor']): IslandNote => {
     const room = roomOf(island);
     const [left, right] = anchor === 'start' ? [4, room] : anchor === 'end' ? [room, 4] : [room / 2, room / 2];
     const place = { x: Math.min(width - right - 6, Math.max(left + 6, x)), y: Math.min(height - 14, Math.max(14, y)) };
-    return { island, of: islands.voters, majority: islands.majority, anchor, x: place.x, y: clearOfNodes({ x: place.x + (right - left) / 2, y: place.y, halfWidth: room / 2, halfHeight: 9 }, scene, height) };
+    return {
+      island,
+      of: islands.voters,
+      majority: islands.majority,
+      anchor,
+      x: place.x,
+      y: clearOfNodes(
+        { x: place.x + (right - left) / 2, y: place.y, halfWidth: room / 2, halfHeight: 9 },
+        scene,
+        height,
+      ),
+    };
   };
   const cracks = splits.list.flatMap(({ crack }) => (crack?.through ? [crack] : []));
   const [crack] = cracks;
@@ -179,7 +264,8 @@ export function islandNotes(islands: Islands | null, splits: Splits, scene: Scen
     return sideBySide(below, roomOf, width);
   }
   const upright = isUpright(crack);
-  const [before, after] = middleOf(one, scene, upright) <= middleOf(other, scene, upright) ? [one, other] : [other, one];
+  const [before, after] =
+    middleOf(one, scene, upright) <= middleOf(other, scene, upright) ? [one, other] : [other, one];
   const place = pill ?? pillOn(crack, { width, height });
   const gap = short ? NARROW : (pill ? PILL.halfWidth : 14) + 14;
   if (!upright) return [note(before, place.x, place.y - 34, 'middle'), note(after, place.x, place.y + 34, 'middle')];
@@ -192,20 +278,30 @@ export function islandNotes(islands: Islands | null, splits: Splits, scene: Scen
   const beside = (by: number, anchor: 'start' | 'end', fits: boolean): readonly [number, number, 'start' | 'end'] =>
     fits ? [x + by * gap, y, anchor] : [crossingAt(crack, higher) + by * NARROW, higher, anchor];
   return [
-    note(before, ...beside(-1, 'end', x - gap - roomOf(before) > (y + 14 > height - corner.height ? corner.width : 0) + 6)),
+    note(
+      before,
+      ...beside(-1, 'end', x - gap - roomOf(before) > (y + 14 > height - corner.height ? corner.width : 0) + 6),
+    ),
     note(after, ...beside(1, 'start', x + gap + roomOf(after) < width - (short ? 6 : CORNER))),
   ];
 }
 
 /** On a low stage all notes are pushed to its foot: where they meet there, they share its width. */
-function sideBySide(notes: readonly IslandNote[], roomOf: (island: Island) => number, width: number): readonly IslandNote[] {
-  if (!anyOverlap(notes.map(({ island, x, y }) => ({ x, y, halfWidth: roomOf(island) / 2, halfHeight: 7 })))) return notes;
+function sideBySide(
+  notes: readonly IslandNote[],
+  roomOf: (island: Island) => number,
+  width: number,
+): readonly IslandNote[] {
+  if (!anyOverlap(notes.map(({ island, x, y }) => ({ x, y, halfWidth: roomOf(island) / 2, halfHeight: 7 })))) {
+    return notes;
+  }
   return notes.toSorted((a, b) => a.x - b.x).map((note, at) => ({ ...note, x: (width * (at + 0.5)) / notes.length }));
 }
 
 /** A note keeps clear of nodes: a little higher or lower than it would stand, if that helps. */
 function clearOfNodes(box: Box, scene: Scene, height: number): number {
-  const free = (y: number): boolean => y > 14 && y < height - 12 && scene.nodes.every((node) => overlap({ ...box, y }, node.box) === 0);
+  const free = (y: number): boolean =>
+    y > 14 && y < height - 12 && scene.nodes.every((node) => overlap({ ...box, y }, node.box) === 0);
   return [0, -34, 34, -68, 68].map((shift) => box.y + shift).find(free) ?? box.y;
 }
 

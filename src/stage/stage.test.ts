@@ -38,7 +38,20 @@ describe('cuts', () => {
   test('a stroke across one link is a cut, across several one partition', () => {
     expect(strokeAction(new Map())).toBeNull();
     expect(strokeAction(new Map([['a-b', 0.4]]))).toEqual({ kind: 'cut', link: 'a-b', position: 0.4 });
-    expect(strokeAction(new Map([['a-b', 0.4], ['b-c', 0.6]]))).toEqual({ kind: 'partition', cuts: [{ link: 'a-b', position: 0.4 }, { link: 'b-c', position: 0.6 }] });
+    expect(
+      strokeAction(
+        new Map([
+          ['a-b', 0.4],
+          ['b-c', 0.6],
+        ]),
+      ),
+    ).toEqual({
+      kind: 'partition',
+      cuts: [
+        { link: 'a-b', position: 0.4 },
+        { link: 'b-c', position: 0.6 },
+      ],
+    });
   });
 
   test('links between two sides are those with one end on each, cut ones left out', () => {
@@ -48,8 +61,18 @@ describe('cuts', () => {
 
   test('links that one action has cut are healed together', () => {
     const branch: BranchInfo = {
-      branch: 1, parent: 0, forkEvent: 0, forkTime: 5, edit: null,
-      interventions: [{ id: 'i1', at: { time: 5, done: 0, order: 0 }, do: { kind: 'partition', cuts: [{ link: 'a-b' }, { link: 'b-c' }] } }],
+      branch: 1,
+      parent: 0,
+      forkEvent: 0,
+      forkTime: 5,
+      edit: null,
+      interventions: [
+        {
+          id: 'i1',
+          at: { time: 5, done: 0, order: 0 },
+          do: { kind: 'partition', cuts: [{ link: 'a-b' }, { link: 'b-c' }] },
+        },
+      ],
     };
     const [group, ...others] = cutGroups(frameOf([], [linkAt(ab, [0.5, 0.5]), linkAt(bc, [0.5, 0.5])], 9), branch);
     expect(others).toEqual([]);
@@ -63,14 +86,19 @@ describe('cuts', () => {
 });
 
 describe('pointing at packets', () => {
-  const places = [{ packet: 'a.1', x: 0, y: 0 }, { packet: 'a.2', x: 10, y: 0 }];
+  const places = [
+    { packet: 'a.1', x: 0, y: 0 },
+    { packet: 'a.2', x: 10, y: 0 },
+  ];
 
   test('the nearest within reach is meant', () => {
     expect(nearestPlace(places, { x: 7, y: 3 }, 14)?.packet).toBe('a.2');
   });
 
   test('a long message is meant anywhere between its first and its last bit', () => {
-    expect(nearestPlace([{ packet: 'a.3', x: 200, y: 0, tail: { x: 0, y: 0 } }], { x: 90, y: 5 }, 14)?.packet).toBe('a.3');
+    expect(nearestPlace([{ packet: 'a.3', x: 200, y: 0, tail: { x: 0, y: 0 } }], { x: 90, y: 5 }, 14)?.packet).toBe(
+      'a.3',
+    );
   });
 
   test('none is meant where none is near', () => {
@@ -80,7 +108,11 @@ describe('pointing at packets', () => {
 
 describe('the scene', () => {
   test('parallel links lie in lanes of their own, a single one lies straight', () => {
-    const scene = new Scene([node('a'), node('b'), node('c')], [link('a', 'b', 'one'), link('b', 'a', 'two'), link('b', 'c')], new Map());
+    const scene = new Scene(
+      [node('a'), node('b'), node('c')],
+      [link('a', 'b', 'one'), link('b', 'a', 'two'), link('b', 'c')],
+      new Map(),
+    );
     const lanes = scene.links.map(({ lane }) => lane);
     expect(new Set(lanes.slice(0, 2).map(Math.abs))).toEqual(new Set([0.5]));
     expect(lanes[2]).toBe(0);
@@ -101,25 +133,37 @@ describe('the keyboard', () => {
   const scene = new Scene(nodes, links, positions);
 
   test('reads an island clockwise from its left', () => {
-    const frame = frameOf(nodes.map(({ id }) => nodeKnowing(id, [])), links.map((spec) => linkAt(spec)));
+    const frame = frameOf(
+      nodes.map(({ id }) => nodeKnowing(id, [])),
+      links.map((spec) => linkAt(spec)),
+    );
     expect(readingOrder(scene, frame).map(({ spec }) => spec.id)).toEqual(['0,0', '1,0', '1,1', '0,1']);
   });
 
   test('reads one island after the other', () => {
     const cut = new Set(['0,0-1,0', '0,1-1,1']);
-    const frame = frameOf(nodes.map(({ id }) => nodeKnowing(id, [])), links.map((spec) => linkAt(spec, cut.has(spec.id) ? [0.5, 0.5] : [null, null])));
+    const frame = frameOf(
+      nodes.map(({ id }) => nodeKnowing(id, [])),
+      links.map((spec) => linkAt(spec, cut.has(spec.id) ? [0.5, 0.5] : [null, null])),
+    );
     expect(readingOrder(scene, frame).map(({ spec }) => spec.id)).toEqual(['0,0', '0,1', '1,0', '1,1']);
   });
 
   test('walks from a node over its links', () => {
-    const frame = frameOf([], links.map((spec) => linkAt(spec)));
+    const frame = frameOf(
+      [],
+      links.map((spec) => linkAt(spec)),
+    );
     expect(walkFrom('0,0', scene, frame).map(({ kind }) => kind)).toEqual(['node', 'link', 'link']);
   });
 });
 
 test('a name keeps off the links of its node', () => {
   const box = { x: 100, y: 100, halfWidth: 25, halfHeight: 13 };
-  const east = [{ x: 100, y: 100 }, { x: 300, y: 100 }] as const;
+  const east = [
+    { x: 100, y: 100 },
+    { x: 300, y: 100 },
+  ] as const;
   const [place] = placeBeside([{ node: box, width: 60 }], { boxes: [box], segments: [east], width: 400, height: 200 });
   expect(place?.anchor).not.toBe('start');
   expect(place && overlap(place.box, box)).toBe(0);

@@ -7,7 +7,10 @@ const ONWARD = 4000;
 const TREND = 40;
 
 /** The nodes on either side of a stroke of the pen, thought on at both ends; null where they are all on one side. */
-export function sidesOfStroke(stroke: readonly Point[], nodes: readonly { readonly id: NodeId; readonly at: Point }[]): readonly [readonly NodeId[], readonly NodeId[]] | null {
+export function sidesOfStroke(
+  stroke: readonly Point[],
+  nodes: readonly { readonly id: NodeId; readonly at: Point }[],
+): readonly [readonly NodeId[], readonly NodeId[]] | null {
   const start = onward(stroke.toReversed());
   const end = onward(stroke);
   if (!start || !end) return null;

@@ -9,12 +9,23 @@ import type { NodeMark } from './scene.ts';
 const PACKET_REACH = 14;
 const FINGER_REACH = 22;
 
-/** What is under the pointer. A rim is a node's edge, from which a link is drawn; a crack through the sheet goes by the key of its cuts. */
-export type Under = { readonly kind: 'crack'; readonly key: string } | { readonly kind: 'node' | 'rim'; readonly id: NodeId } | { readonly kind: 'link'; readonly id: LinkId } | { readonly kind: 'packet'; readonly id: PacketId } | null;
+/**
+ * What is under the pointer. A rim is a node's edge, from which a link is drawn; a crack through the sheet goes by the
+ * key of its cuts.
+ */
+export type Under =
+  | { readonly kind: 'crack'; readonly key: string }
+  | { readonly kind: 'node' | 'rim'; readonly id: NodeId }
+  | { readonly kind: 'link'; readonly id: LinkId }
+  | { readonly kind: 'packet'; readonly id: PacketId }
+  | null;
 
 /** Whether what was pressed is a control above the drawing. */
 export function isControl(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest('input, .cutpill, .chips, .tools, .mapkey, .opener, [popover], dialog') !== null;
+  return (
+    target instanceof Element &&
+    target.closest('input, .cutpill, .chips, .tools, .mapkey, .opener, [popover], dialog') !== null
+  );
 }
 
 export function isFinger(event: Event): boolean {
@@ -46,12 +57,20 @@ export function under(context: StageContext, target: EventTarget | null, at: Poi
 
 /** The node whose outline, or a little beyond, holds a point. */
 export function nodeAt(context: StageContext, { x, y }: Point, but?: NodeId): NodeMark | undefined {
-  return context.scene().nodes.find(({ spec, box }) => spec.id !== but && Math.abs(box.x - x) <= box.halfWidth + 10 && Math.abs(box.y - y) <= box.halfHeight + 10);
+  return context
+    .scene()
+    .nodes.find(
+      ({ spec, box }) =>
+        spec.id !== but && Math.abs(box.x - x) <= box.halfWidth + 10 && Math.abs(box.y - y) <= box.halfHeight + 10,
+    );
 }
 
 /** However small a node is drawn, a finger finds it. */
 function nodeNear(context: StageContext, at: Point): Under {
-  const [near] = context.scene().nodes.filter(({ box }) => distance(box, at) <= FINGER_REACH).sort((a, b) => distance(a.box, at) - distance(b.box, at));
+  const [near] = context
+    .scene()
+    .nodes.filter(({ box }) => distance(box, at) <= FINGER_REACH)
+    .sort((a, b) => distance(a.box, at) - distance(b.box, at));
   return near ? { kind: 'node', id: near.spec.id } : null;
 }
 

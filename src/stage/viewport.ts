@@ -12,7 +12,12 @@ export type Viewport = {
 };
 
 /** Keeps what is drawn in step with the camera and with the size of the stage. */
-export function mountViewport(root: HTMLElement, arrangement: Arrangement, packets: PacketLayer, painter: Painter): Viewport {
+export function mountViewport(
+  root: HTMLElement,
+  arrangement: Arrangement,
+  packets: PacketLayer,
+  painter: Painter,
+): Viewport {
   let resizing = false;
   let later: ReturnType<typeof setTimeout> | undefined;
   const placeAnew = (): void => {
@@ -45,7 +50,8 @@ export function mountViewport(root: HTMLElement, arrangement: Arrangement, packe
 
   const sizes = new ResizeObserver(() => {
     clearTimeout(later);
-    // To put a thousand marks elsewhere is a task of its own; the browser finishes the picture that it is making before.
+    // To put a thousand marks elsewhere is a task of its own; the browser finishes the picture that it is making
+    // before.
     if (arrangement.scene.nodes.length > BOXED_MAX) later = setTimeout(resize);
     else resize();
   });

@@ -5,22 +5,29 @@ import type { StageContext } from './context.ts';
 import { readingOrder, walkFrom } from './walk.ts';
 
 /** @returns what takes a key, and says whether the focus has gone on within the stage. */
-export function walkerOf(context: StageContext, signal: AbortSignal): (event: KeyboardEvent, focus: Selection) => boolean {
+export function walkerOf(
+  context: StageContext,
+  signal: AbortSignal,
+): (event: KeyboardEvent, focus: Selection) => boolean {
   const { root } = context;
   /** The node whose links and packets ↑ and ↓ walk. */
   let anchor: NodeId | null = null;
   /** Tab has gone past the first or last node: the next walk begins at the end at which it comes in. */
   let walkedOut = false;
 
-  root.addEventListener('focusin', ({ target, relatedTarget }) => {
-    const frame = context.frame();
-    if (!walkedOut || !frame || !(target instanceof Element) || !target.matches('[data-node]')) return;
-    walkedOut = false;
-    if (!target.matches('[tabindex="0"]:focus-visible') || !(relatedTarget instanceof Node)) return;
-    const backward = root.compareDocumentPosition(relatedTarget) & Node.DOCUMENT_POSITION_FOLLOWING;
-    const end = readingOrder(context.scene(), frame).at(backward ? -1 : 0);
-    if (end) context.focusOn({ kind: 'node', id: end.spec.id });
-  }, { signal });
+  root.addEventListener(
+    'focusin',
+    ({ target, relatedTarget }) => {
+      const frame = context.frame();
+      if (!walkedOut || !frame || !(target instanceof Element) || !target.matches('[data-node]')) return;
+      walkedOut = false;
+      if (!target.matches('[tabindex="0"]:focus-visible') || !(relatedTarget instanceof Node)) return;
+      const backward = root.compareDocumentPosition(relatedTarget) & Node.DOCUMENT_POSITION_FOLLOWING;
+      const end = readingOrder(context.scene(), frame).at(backward ? -1 : 0);
+      if (end) context.focusOn({ kind: 'node', id: end.spec.id });
+    },
+    { signal },
+  );
 
   return ({ key, shiftKey }, focus) => {
     if (focus.kind === 'node') anchor = focus.id;

@@ -3,10 +3,16 @@ import type { NodeId } from '../../workers/model/topology.ts';
 import { joins, partsOf } from '../simulation/connection.ts';
 import type { NodeMark, Scene } from './scene.ts';
 
-/** The order in which nodes are read: island by island, each clockwise from the left around its middle; in lanes column by column. */
+/**
+ * The order in which nodes are read: island by island, each clockwise from the left around its middle; in lanes column
+ * by column.
+ */
 export function readingOrder(scene: Scene, frame: Frame): readonly NodeMark[] {
   const nodes = scene.nodes.map(({ spec }) => spec.id);
-  const parts = partsOf(nodes, frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec));
+  const parts = partsOf(
+    nodes,
+    frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
+  );
   const order: NodeMark[] = [];
   for (const part of new Set(parts)) {
     const island = scene.nodes.filter((_node, at) => parts[at] === part);
@@ -33,7 +39,9 @@ export function walkFrom(node: NodeId, scene: Scene, frame: Frame): readonly Sel
     { kind: 'node', id: node },
     ...links.flatMap((link): Selection[] => [
       { kind: 'link', id: link.spec.id },
-      ...frame.flights.filter(({ flight }) => flight.link === link.spec.id).map((flight): Selection => ({ kind: 'packet', id: flight.packet })),
+      ...frame.flights
+        .filter(({ flight }) => flight.link === link.spec.id)
+        .map((flight): Selection => ({ kind: 'packet', id: flight.packet })),
     ]),
   ];
 }

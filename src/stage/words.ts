@@ -51,15 +51,26 @@ export class Words {
     return text || shown ? { text, value: shown, block: null } : null;
   }
 
-  /** In lanes what waits at a box is written there; of others what they say, and a label without room inside: a short one where it is looked at, as others of its length fit. */
+  /**
+   * In lanes what waits at a box is written there; of others what they say, and a label without room inside: a short
+   * one where it is looked at, as others of its length fit.
+   */
   private inLane(node: NodeMark, at: NodeAt | undefined, detail: Detail): NodeWords | null {
     const { id, label } = node.spec;
-    const text = node.inside || (label.length <= SHORT_LABEL && node.disc < CROWDED && !this.looks.isLookedAt(id)) ? '' : label;
+    const text =
+      node.inside || (label.length <= SHORT_LABEL && node.disc < CROWDED && !this.looks.isLookedAt(id)) ? '' : label;
     // Who has queues has them beside it, with what is said of them.
     const hasQueues = node.outline === 'frame' || at?.processes.some(({ view }) => view.queues !== undefined);
     // On a small stage the lines to their tickets tell enough of those who only wait.
-    const isTold = detail !== 'full' && !roleOf(at) && !this.looks.isLookedAt(id) && at?.processes.some(({ view }) => view.ticket !== undefined);
-    const value = at?.up && node.outline !== 'box' && !hasQueues && !isTold ? saysOf(at, this.looks.names) || (this.looks.badgeOf(id) ?? '') : '';
+    const isTold =
+      detail !== 'full' &&
+      !roleOf(at) &&
+      !this.looks.isLookedAt(id) &&
+      at?.processes.some(({ view }) => view.ticket !== undefined);
+    const value =
+      at?.up && node.outline !== 'box' && !hasQueues && !isTold
+        ? saysOf(at, this.looks.names) || (this.looks.badgeOf(id) ?? '')
+        : '';
     return text || value ? { text, value, block: null } : null;
   }
 

@@ -1,4 +1,6 @@
-/** When a run could not be stored, by its address: what is stored there from before must not pass for the latest state. */
+/**
+ * When a run could not be stored, by its address: what is stored there from before must not pass for the latest state.
+ */
 
 const keyOf = (hash: string): string => `netsplit.failed-write ${hash}`;
 

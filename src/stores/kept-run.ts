@@ -1,6 +1,6 @@
 /**
- * Runs are kept as they are worked on: that of a tab in its own storage, for a reload or after a crash, and each as one of the
- * recent runs of this machine.
+ * Runs are kept as they are worked on: that of a tab in its own storage, for a reload or after a crash, and each as one
+ * of the recent runs of this machine.
  */
 import type { Recording } from '../../workers/contract.ts';
 import { firstViolations } from '../../workers/model/invariant.ts';
@@ -74,7 +74,9 @@ function warn(session: OpenSession, { viewed }: KeptRun): void {
   if (warned.has(session) || (viewed && hasWarned)) return;
   warned.add(session);
   hasWarned = true;
-  for (const { store } of session.pair?.runs ?? [session]) store.setState({ problem: { key: 'app.not-kept', args: {}, save: true } });
+  for (const { store } of session.pair?.runs ?? [session]) {
+    store.setState({ problem: { key: 'app.not-kept', args: {}, save: true } });
+  }
 }
 
 async function keepRecent(session: OpenSession, run: KeptRun): Promise<void> {
@@ -111,18 +113,27 @@ function keepInTab(run: KeptRun, leaving: boolean): void {
   }
 }
 
-/** Whether somebody has brought the run or its settings: then it is worth keeping before anything is done in it. A blank sheet is not. */
+/**
+ * Whether somebody has brought the run or its settings: then it is worth keeping before anything is done in it. A blank
+ * sheet is not.
+ */
 function isChosen({ source, store }: OpenSession): boolean {
   if (store.getState().info.scenario.topology.nodes.length === 0) return false;
-  return source.kind === 'file' || (source.kind === 'scenario' && (typeof source.request.scenario !== 'string' || source.request.set !== undefined));
+  return (
+    source.kind === 'file' ||
+    (source.kind === 'scenario' && (typeof source.request.scenario !== 'string' || source.request.set !== undefined))
+  );
 }
 
 /** Whether a run holds something that a person drew, wrote or opened. */
 function isWork(session: OpenSession, recording: Recording): boolean {
   const { source } = session;
-  const isBrought = isChosen(session) || source.kind === 'link' || (source.kind === 'recording' && !source.kept?.viewed);
+  const isBrought =
+    isChosen(session) || source.kind === 'link' || (source.kind === 'recording' && !source.kept?.viewed);
   const isCompared = recording.beside !== undefined && recording.scenario.opening.beside === undefined;
-  const isChanged = [recording, recording.beside].some((run) => run && (run.branches.length > 0 || run.positions || run.comment));
+  const isChanged = [recording, recording.beside].some(
+    (run) => run && (run.branches.length > 0 || run.positions || run.comment),
+  );
   return isBrought || isCompared || isChanged;
 }
 
@@ -133,7 +144,10 @@ function runOf(first: OpenSession, second: OpenSession | undefined, hash: string
   return { id: nameOf(first).id, writer, hash, recording, own, viewed: !isWork(first, recording) };
 }
 
-/** Stores a file before it is shown: a reload would cut the write short, and the tab's own storage has no room for a large one. */
+/**
+ * Stores a file before it is shown: a reload would cut the write short, and the tab's own storage has no room for a
+ * large one.
+ */
 export async function keepOpened(session: OpenSession, pair: Pair | null): Promise<void> {
   await keepRecent(session, runOf(session, pair?.runs[1], location.hash));
 }
@@ -173,7 +187,11 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
     if (location.hash === hash) keepInTab(touched ? { ...run, touched } : { ...run, ...originOf(first) }, leaving);
   };
   const changed = (now: SessionState, before: SessionState): void => {
-    const done = now.branches !== before.branches || now.branch !== before.branch || now.selection !== before.selection || (before.playing && !now.playing);
+    const done =
+      now.branches !== before.branches ||
+      now.branch !== before.branch ||
+      now.selection !== before.selection ||
+      (before.playing && !now.playing);
     const doing = now.positions !== before.positions || now.comment !== before.comment;
     if (done || doing) touchedSessions.add(first);
     if (done) keep(false);

@@ -24,7 +24,16 @@ export async function takenOver(simulator: Simulator, keep: (run: RecentRun) => 
   if (!last) return;
   // What cannot be done again is not tried again either; what cannot be stored is.
   const recording = await recordingOf(simulator, last).catch(() => null);
-  if (recording) await keep({ id: 'last-run', writer: 'last-run', at: Date.now(), hash: `#/${encodeURIComponent(last.scenario)}`, own: true, recording });
+  if (recording) {
+    await keep({
+      id: 'last-run',
+      writer: 'last-run',
+      at: Date.now(),
+      hash: `#/${encodeURIComponent(last.scenario)}`,
+      own: true,
+      recording,
+    });
+  }
   localStorage.removeItem(KEY);
 }
 
@@ -40,21 +49,29 @@ function lastRun(): LastRun | null {
 
 function isLastRun(value: unknown): value is LastRun {
   return (
-    typeof value === 'object' && value !== null &&
-    'scenario' in value && typeof value.scenario === 'string' &&
-    'event' in value && typeof value.event === 'number' &&
-    'interventions' in value && Array.isArray(value.interventions) &&
+    typeof value === 'object' &&
+    value !== null &&
+    'scenario' in value &&
+    typeof value.scenario === 'string' &&
+    'event' in value &&
+    typeof value.event === 'number' &&
+    'interventions' in value &&
+    Array.isArray(value.interventions) &&
     (!('beside' in value) || Array.isArray(value.beside))
   );
 }
 
 /** Does again what was done. @returns null where there is no such scenario any more */
-async function recordingOf(simulator: Simulator, { scenario: id, event, interventions, beside: alone = [] }: LastRun): Promise<Recording | null> {
+async function recordingOf(
+  simulator: Simulator,
+  { scenario: id, event, interventions, beside: alone = [] }: LastRun,
+): Promise<Recording | null> {
   const first = await doneAgain(simulator, { scenario: id, revision: REVISION }, interventions);
   if (!first) return null;
   const { beside: set, ...opening } = first.scenario.opening;
   const common = interventions.filter(({ do: action }) => !isAlone(action, first.scenario));
-  const second = set && (await doneAgain(simulator, { scenario: { ...first.scenario, opening }, set }, [...common, ...alone]));
+  const second =
+    set && (await doneAgain(simulator, { scenario: { ...first.scenario, opening }, set }, [...common, ...alone]));
   const beside = second && (await simulator.export(second.run, second.branch, -1));
   const recording = await simulator.export(first.run, first.branch, event, beside ? { beside } : {});
   for (const opened of [first, second]) if (opened) await simulator.close(opened.run);
@@ -63,7 +80,11 @@ async function recordingOf(simulator: Simulator, { scenario: id, event, interven
 
 type Done = { readonly run: RunId; readonly branch: BranchId; readonly scenario: Scenario };
 
-async function doneAgain(simulator: Simulator, request: OpenRequest, actions: readonly AddressedIntervention[]): Promise<Done | null> {
+async function doneAgain(
+  simulator: Simulator,
+  request: OpenRequest,
+  actions: readonly AddressedIntervention[],
+): Promise<Done | null> {
   const opened = await simulator.open(request);
   if (!opened.ok) return null;
   const { run, scenario } = opened.value;

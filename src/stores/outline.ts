@@ -1,4 +1,7 @@
-/** A scenario may hold a capture of 64 MB. A large one is stored once, apart from the record that changes with every step. */
+/**
+ * A scenario may hold a capture of 64 MB. A large one is stored once, apart from the record that changes with every
+ * step.
+ */
 import type { Recording } from '../../workers/contract.ts';
 import type { Scenario } from '../../workers/model/scenario.ts';
 import { randomId } from '../kit/random-id.ts';
@@ -16,7 +19,11 @@ export function scenariosOf({ scenario, beside }: Recording): readonly Scenario[
 
 export function withScenarios(recording: Recording, [first, second]: readonly Scenario[]): Recording {
   const { beside } = recording;
-  return { ...recording, ...(first && { scenario: first }), ...(beside && second && { beside: { ...beside, scenario: second } }) };
+  return {
+    ...recording,
+    ...(first && { scenario: first }),
+    ...(beside && second && { beside: { ...beside, scenario: second } }),
+  };
 }
 
 function lengthOf(scenario: Scenario): number {
@@ -50,12 +57,23 @@ function keyOf(scenario: Scenario): string {
 
 /** Enough for the gallery. Without nodes and without `runs`, an outline cannot be opened by mistake. */
 function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
-  return { ...scenario, topology: { nodes: [], links: [] }, processes: [], parameters: [], workload: [], interventions: [] };
+  return {
+    ...scenario,
+    topology: { nodes: [], links: [] },
+    processes: [],
+    parameters: [],
+    workload: [],
+    interventions: [],
+  };
 }
 
 /** The record of a run: the run itself, or with outlines in place of large scenarios. */
 export function outlined<Run extends KeptRun>(run: Run): Run {
   if (sizeOf(run.recording) <= INLINE_MAX) return run;
   const scenarios = scenariosOf(run.recording);
-  return { ...run, recording: withScenarios(run.recording, scenarios.map(outlineOf)), scenarioKeys: scenarios.map(keyOf) };
+  return {
+    ...run,
+    recording: withScenarios(run.recording, scenarios.map(outlineOf)),
+    scenarioKeys: scenarios.map(keyOf),
+  };
 }

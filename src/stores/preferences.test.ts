@@ -28,18 +28,25 @@ test('a chosen theme is on the document, the system’s is left to the system', 
 /** A browser's storage that holds this. @returns what it holds later */
 function stored(text: string): Map<string, string> {
   const kept = new Map([['netsplit.preferences', text]]);
-  vi.stubGlobal('localStorage', { getItem: (key: string) => kept.get(key) ?? null, setItem: (key: string, value: string) => kept.set(key, value) });
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => kept.get(key) ?? null,
+    setItem: (key: string, value: string) => kept.set(key, value),
+  });
   return kept;
 }
 
-test.each(['', '{"state":{"theme":"da', '5', '{"state":null,"version":1}', '{"state":{"theme":"pink","language":7,"singleKeys":"no","drawers":null},"version":1}', '{"state":{"drawers":{"raft":"attic"}},"version":1}'])(
-  'stored preferences that make no sense are left out: %s',
-  async (text) => {
-    stored(text);
-    await preferences.persist.rehydrate();
-    expect(preferences.getState()).toEqual(start);
-  },
-);
+test.each([
+  '',
+  '{"state":{"theme":"da',
+  '5',
+  '{"state":null,"version":1}',
+  '{"state":{"theme":"pink","language":7,"singleKeys":"no","drawers":null},"version":1}',
+  '{"state":{"drawers":{"raft":"attic"}},"version":1}',
+])('stored preferences that make no sense are left out: %s', async (text) => {
+  stored(text);
+  await preferences.persist.rehydrate();
+  expect(preferences.getState()).toEqual(start);
+});
 
 test('what makes sense beside what does not is kept', async () => {
   stored('{"state":{"theme":"dark","language":"xx","drawers":{"raft":"logs","routing":3}},"version":1}');
@@ -71,5 +78,7 @@ test('two tabs keep each other’s choices', async () => {
   const kept = stored('{"state":{"theme":"dark"},"version":1}');
   tab.dispatchEvent(Object.assign(new Event('storage'), { key: 'netsplit.preferences' }));
   setPreference('singleKeys', false);
-  expect(JSON.parse(kept.get('netsplit.preferences') ?? '')).toMatchObject({ state: { theme: 'dark', singleKeys: false } });
+  expect(JSON.parse(kept.get('netsplit.preferences') ?? '')).toMatchObject({
+    state: { theme: 'dark', singleKeys: false },
+  });
 });

@@ -47,13 +47,35 @@ function tried<Value>(use: () => Value): Value | null {
 const themes: readonly unknown[] = ['light', 'dark', 'system'] satisfies Theme[];
 const languages: readonly unknown[] = ['en', 'zh'] satisfies Language[];
 const drawers = {
-  closed: true, search: true, activity: true, streams: true, charts: true, logs: true, moments: true, layers: true, spacetime: true, operations: true, events: true, branches: true, checks: true, metrics: true, packets: true,
+  closed: true,
+  search: true,
+  activity: true,
+  streams: true,
+  charts: true,
+  logs: true,
+  moments: true,
+  layers: true,
+  spacetime: true,
+  operations: true,
+  events: true,
+  branches: true,
+  checks: true,
+  metrics: true,
+  packets: true,
 } satisfies Record<SessionState['drawer'], true>;
 
 /** What is stored may be damaged, or of another version: what this one does not know is left out. */
 function soundOf(stored: unknown): Partial<Preferences> {
   if (typeof stored !== 'object' || stored === null) return {};
-  const { theme, language, singleKeys, large, greeted, columns, drawers: left }: { readonly [Name in keyof Preferences]?: Preferences[Name] | null } = stored;
+  const {
+    theme,
+    language,
+    singleKeys,
+    large,
+    greeted,
+    columns,
+    drawers: left,
+  }: { readonly [Name in keyof Preferences]?: Preferences[Name] | null } = stored;
   return {
     ...(theme && themes.includes(theme) && { theme }),
     ...(language && languages.includes(language) && { language }),
@@ -61,14 +83,29 @@ function soundOf(stored: unknown): Partial<Preferences> {
     ...(typeof large === 'boolean' && { large }),
     ...(typeof greeted === 'boolean' && { greeted }),
     ...(Array.isArray(columns) && { columns: columns.map(String) }),
-    ...(left && { drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => Object.hasOwn(drawers, drawer))) }),
+    ...(left && {
+      drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => Object.hasOwn(drawers, drawer))),
+    }),
   };
 }
 
 export const preferences = createStore<Preferences>()(
   persist<Preferences>(
-    () => ({ theme: 'system', language: languageOfBrowser(), singleKeys: true, large: false, greeted: false, columns: null, drawers: {} }),
-    { name: KEY, version: 1, storage: createJSONStorage(() => storage), merge: (stored, current) => ({ ...current, ...soundOf(stored) }) },
+    () => ({
+      theme: 'system',
+      language: languageOfBrowser(),
+      singleKeys: true,
+      large: false,
+      greeted: false,
+      columns: null,
+      drawers: {},
+    }),
+    {
+      name: KEY,
+      version: 1,
+      storage: createJSONStorage(() => storage),
+      merge: (stored, current) => ({ ...current, ...soundOf(stored) }),
+    },
   ),
 );
 
@@ -91,7 +128,10 @@ export function setPreference<Name extends keyof Preferences>(name: Name, value:
 /** The name under which `public/theme.js` looks before the first paint. */
 const THEME_KEY = 'netsplit.theme';
 
-/** Keeps the document's theme and size as they are preferred: `data-theme` (none: the system's) and `data-size` on the root element. */
+/**
+ * Keeps the document's theme and size as they are preferred: `data-theme` (none: the system's) and `data-size` on the
+ * root element.
+ */
 export function applyPreferences(root: HTMLElement): () => void {
   const apply = ({ theme, large }: Preferences): void => {
     root.dataset['size'] = large ? 'large' : 'usual';

@@ -15,7 +15,10 @@ if (!opened.ok) throw new Error(opened.problem.key);
 const recording = await simulator.export(opened.value.run, 0, 5);
 
 const kept = new Map<string, string>();
-vi.stubGlobal('localStorage', { getItem: (key: string) => kept.get(key) ?? null, removeItem: (key: string) => kept.delete(key) });
+vi.stubGlobal('localStorage', {
+  getItem: (key: string) => kept.get(key) ?? null,
+  removeItem: (key: string) => kept.delete(key),
+});
 afterAll(() => vi.unstubAllGlobals());
 
 function run(id: string, at: number, writer = 'tab'): RecentRun {
@@ -41,7 +44,9 @@ test('a name outlasts later writes', async () => {
   await keep(run('a', 1), null);
   await renameRun('a', 'Mine');
   await keep(run('a', 2), null);
-  expect(await recentRuns(simulator)).toMatchObject([{ at: 2, recording: { scenario: { text: { en: { title: 'Mine' } } } } }]);
+  expect(await recentRuns(simulator)).toMatchObject([
+    { at: 2, recording: { scenario: { text: { en: { title: 'Mine' } } } } },
+  ]);
 });
 
 const large = await simulator.openFile({ name: 'large.pcap', bytes: udpCapture(400, 1_400) });
@@ -50,7 +55,13 @@ const capture = await simulator.export(large.value.run, 0, 5);
 const storedScenarios = () => keys(createStore('netsplit-scenarios', 'scenarios'));
 
 test('a large scenario is stored once, is not read for the list, and goes with its last run', async () => {
-  for (const [id, at] of [['a', 1], ['a', 2], ['b', 3]] as const) await keep({ ...run(id, at), recording: capture }, null);
+  for (const [id, at] of [
+    ['a', 1],
+    ['a', 2],
+    ['b', 3],
+  ] as const) {
+    await keep({ ...run(id, at), recording: capture }, null);
+  }
   expect(await storedScenarios()).toHaveLength(1);
   await deleteRun('b');
   const [record] = await recentRuns(simulator);
@@ -69,14 +80,26 @@ test('an export comes back whole, replaces nothing and doubles nothing', async (
   await keep(run('changed', 4), null);
   for (let times = 0; times < 2; times++) expect(await importRuns(file, simulator)).toEqual({ count: 3, failures: [] });
   expect(await names()).toEqual(['changed', 'same', 'changed-2', 'large']);
-  expect((await completed((await recentRuns(simulator)).at(-1)!))?.recording).toEqual({ ...capture, beside: recording });
+  expect((await completed((await recentRuns(simulator)).at(-1)!))?.recording).toEqual({
+    ...capture,
+    beside: recording,
+  });
 });
 
 test('of a damaged export the sound runs are added, and the others are named by their lines', async () => {
-  const lines = [{}, { ...run('a', 1), hash: 'https://example.com/' }, { ...run('b', 2), recording: { netsplit: 99 } }, run('c', 3)];
+  const lines = [
+    {},
+    { ...run('a', 1), hash: 'https://example.com/' },
+    { ...run('b', 2), recording: { netsplit: 99 } },
+    run('c', 3),
+  ];
   const file = new Blob([...lines.map((line) => `${JSON.stringify(line)}\n`), '{"id":"cut off']);
   const { failures } = await importRuns(file, simulator);
-  expect(failures.map(({ line, problem }) => [line, problem.key])).toEqual([[2, 'open.runs.damaged'], [3, 'recording.version'], [5, 'open.runs.damaged']]);
+  expect(failures.map(({ line, problem }) => [line, problem.key])).toEqual([
+    [2, 'open.runs.damaged'],
+    [3, 'recording.version'],
+    [5, 'open.runs.damaged'],
+  ]);
   expect(await names()).toEqual(['c']);
 });
 
@@ -92,7 +115,10 @@ test('what an earlier version of the page has left is taken over once, with the 
   const at = { time: 2_000_000_000, done: 0, order: 0 };
   const crash = { kind: 'crash', node: 'S1' } as const;
   const weights = (of: readonly number[]) => ({ kind: 'configure', process: 'balance', set: { weights: of } }) as const;
-  const interventions = [{ id: 'x', at, do: crash }, { id: 'y', at: { ...at, order: 1 }, do: weights([2, 1, 1, 1]) }];
+  const interventions = [
+    { id: 'x', at, do: crash },
+    { id: 'y', at: { ...at, order: 1 }, do: weights([2, 1, 1, 1]) },
+  ];
   const beside = [{ id: 'z', at: { ...at, order: 1 }, do: weights([1, 1, 1, 5]) }];
   kept.set('netsplit.last-run', JSON.stringify({ scenario: 'balance-unequal', event: 200, interventions, beside }));
   const [taken, ...others] = await recentRuns(simulator);
@@ -108,5 +134,8 @@ test('what an earlier version of the page has left is taken over once, with the 
 test('what an earlier version has left runs with the settings that its scenario had then', async () => {
   kept.set('netsplit.last-run', JSON.stringify({ scenario: 'balance-retry-storm', event: 5, interventions: [] }));
   const [taken] = await recentRuns(simulator);
-  expect(taken?.recording.scenario).toMatchObject({ revision: 1, processes: [{ config: { attemptTimeout: 300_000_000 } }] });
+  expect(taken?.recording.scenario).toMatchObject({
+    revision: 1,
+    processes: [{ config: { attemptTimeout: 300_000_000 } }],
+  });
 });

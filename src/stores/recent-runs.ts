@@ -53,7 +53,10 @@ async function storeScenarios(scenarioKeys: readonly string[], scenarios: readon
 async function deleteUnused(scenarioKeys: readonly string[] = []): Promise<void> {
   if (scenarioKeys.length === 0) return;
   const used = new Set((await values<RecentRun>(runStore)).flatMap((run) => run.scenarioKeys ?? []));
-  await delMany(scenarioKeys.filter((key) => !used.has(key)), scenarioStore);
+  await delMany(
+    scenarioKeys.filter((key) => !used.has(key)),
+    scenarioStore,
+  );
 }
 
 async function evictViewed(): Promise<void> {
@@ -69,7 +72,10 @@ export async function recentRuns(simulator: Simulator): Promise<readonly RecentR
 }
 
 async function all(): Promise<readonly RecentRun[]> {
-  const runs = (await values<RecentRun>(runStore)).map(withOwnAddress).map(titled).sort((a, b) => b.at - a.at);
+  const runs = (await values<RecentRun>(runStore))
+    .map(withOwnAddress)
+    .map(titled)
+    .sort((a, b) => b.at - a.at);
   const isNewestThere = (run: RecentRun): boolean => runs.find(({ hash }) => hash === run.hash) === run;
   return runs.map((run) => (hasFailedSince(run.hash, run.at) && isNewestThere(run) ? { ...run, outdated: true } : run));
 }
@@ -83,7 +89,10 @@ function withOwnAddress(run: RecentRun): RecentRun {
 function titled<Run extends KeptRun & Pick<RecentRun, 'name'>>(run: Run): Run {
   const { name: title, recording } = run;
   if (title === undefined) return run;
-  const retitled = scenariosOf(recording).map(({ text: { en, zh }, ...scenario }) => ({ ...scenario, text: { en: { ...en, title }, zh: { ...zh, title } } }));
+  const retitled = scenariosOf(recording).map(({ text: { en, zh }, ...scenario }) => ({
+    ...scenario,
+    text: { en: { ...en, title }, zh: { ...zh, title } },
+  }));
   return { ...run, recording: withScenarios(recording, retitled) };
 }
 

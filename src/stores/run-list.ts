@@ -42,7 +42,9 @@ export function onRunsChanged(listener: () => void): () => void {
 
 let hasAsked = false;
 
-/** Asks the browser not to clear the storage when the disk runs low. Firefox asks the person, so only work is a reason. */
+/**
+ * Asks the browser not to clear the storage when the disk runs low. Firefox asks the person, so only work is a reason.
+ */
 export function askForPersistence(): void {
   // A page from a plain http address has no `navigator.storage`.
   if (!hasAsked) navigator.storage?.persist?.().catch(() => {});

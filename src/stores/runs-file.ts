@@ -1,4 +1,6 @@
-/** All kept runs as one file, in JSON Lines: a header, then a run a line. No line has to wait in memory for the others. */
+/**
+ * All kept runs as one file, in JSON Lines: a header, then a run a line. No line has to wait in memory for the others.
+ */
 import type { Problem, Simulator } from '../../workers/contract.ts';
 import { isObject, type Json } from '../../workers/model/json.ts';
 import { limits } from '../open/limits.ts';
@@ -52,7 +54,9 @@ export async function importRuns(file: Blob, simulator: Reader): Promise<Importe
 }
 
 async function importRun(line: Blob, simulator: Reader): Promise<Problem | null> {
-  if (line.size > limits.savedBytes) return { key: 'file.too-large', args: { bytes: line.size, maximum: limits.savedBytes } };
+  if (line.size > limits.savedBytes) {
+    return { key: 'file.too-large', args: { bytes: line.size, maximum: limits.savedBytes } };
+  }
   const entry: Json = await new Response(line).json().catch(() => null);
   if (!isObject(entry)) return damaged;
   const { id, hash, at, name, own, viewed, recording = null } = entry;
@@ -62,7 +66,9 @@ async function importRun(line: Blob, simulator: Reader): Promise<Problem | null>
   if (!read.ok) return read.problem;
   const run = { id, writer: 'import', hash, at, own: own === true, viewed: viewed === true, recording: read.value };
   try {
-    await withRecent((recent) => recent.restoreRun(typeof name === 'string' ? { ...run, name: name.slice(0, NAME_MAX) } : run));
+    await withRecent((recent) =>
+      recent.restoreRun(typeof name === 'string' ? { ...run, name: name.slice(0, NAME_MAX) } : run),
+    );
     return null;
   } catch {
     return { key: 'gallery.not-stored', args: {} };

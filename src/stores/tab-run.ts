@@ -1,4 +1,6 @@
-/** The run that a tab keeps for a reload. Reading it comes with the first picture; writing (`kept-run.ts`) comes after. */
+/**
+ * The run that a tab keeps for a reload. Reading it comes with the first picture; writing (`kept-run.ts`) comes after.
+ */
 import type { KeptRun } from './types.ts';
 
 export const TAB_KEY = 'netsplit.run';
@@ -24,11 +26,16 @@ export function keptRun(): KeptRun | null {
 /** The worker checks the recording itself, like one from outside. */
 function isKept(value: unknown): value is KeptRun {
   return (
-    typeof value === 'object' && value !== null &&
-    'id' in value && typeof value.id === 'string' &&
-    'writer' in value && typeof value.writer === 'string' &&
-    'hash' in value && typeof value.hash === 'string' &&
-    'own' in value && typeof value.own === 'boolean' &&
+    typeof value === 'object' &&
+    value !== null &&
+    'id' in value &&
+    typeof value.id === 'string' &&
+    'writer' in value &&
+    typeof value.writer === 'string' &&
+    'hash' in value &&
+    typeof value.hash === 'string' &&
+    'own' in value &&
+    typeof value.own === 'boolean' &&
     'recording' in value
   );
 }

@@ -85,18 +85,49 @@ function Sentence({ session, at, story, said: { step, slots } }: SentenceProps):
   return (
     <section className="story" aria-label={story.title[language]}>
       <div className="say">
-        {gone === at ? <p>{text('story.elsewhere')}</p> : <p>{told.task ? <span className="turn">{text('story.by-hand')} </span> : null}<Written text={sentence} args={slots} /></p>}
+        {gone === at ? (
+          <p>{text('story.elsewhere')}</p>
+        ) : (
+          <p>
+            {told.task ? <span className="turn">{text('story.by-hand')} </span> : null}
+            <Written text={sentence} args={slots} />
+          </p>
+        )}
         <span className="dots" aria-hidden="true">
-          {story.steps.map((each, number) => <i key={each.says.en} data-told={number <= step} data-task={each.task !== undefined} />)}
+          {story.steps.map((each, number) => (
+            <i key={each.says.en} data-told={number <= step} data-task={each.task !== undefined} />
+          ))}
         </span>
       </div>
       {told.task && gone !== at ? <TaskLine session={session} task={told.task} done={done} /> : null}
-      <IconButton icon="left" name={text('story.back')} disabled={step === 0} onClick={() => tellAgain(session, at, step - 1)} />
+      <IconButton
+        icon="left"
+        name={text('story.back')}
+        disabled={step === 0}
+        onClick={() => tellAgain(session, at, step - 1)}
+      />
       {gone === at ? (
-        <button type="button" className="btn primary" onClick={() => { setGone(null); tellAgain(session, at, step); }}>{text('story.return')}</button>
+        <button
+          type="button"
+          className="btn primary"
+          onClick={() => {
+            setGone(null);
+            tellAgain(session, at, step);
+          }}
+        >
+          {text('story.return')}
+        </button>
       ) : (
         // It stays where the focus is while there is something to do first.
-        <button ref={next} type="button" className="btn primary" aria-disabled={!free} onClick={() => { if (free) void goOn(); }}>
+        <button
+          ref={next}
+          type="button"
+          className="btn primary"
+          aria-disabled={!free}
+          onClick={() => {
+            if (free) void goOn();
+          }}
+        >
           {text(last ? 'story.explore' : 'story.next')}
           <Icon name="right" />
         </button>

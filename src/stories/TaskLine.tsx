@@ -15,12 +15,31 @@ export function useTask(session: Session, task: Task | undefined): boolean {
 }
 
 /** Says when a task is done; until then, it can be shown. */
-export function TaskLine({ session, task, done }: { readonly session: Session; readonly task: Task; readonly done: boolean }): ReactNode {
+export function TaskLine({
+  session,
+  task,
+  done,
+}: {
+  readonly session: Session;
+  readonly task: Task;
+  readonly done: boolean;
+}): ReactNode {
   const text = useText();
   return (
     <>
-      <output className="done">{done ? <><Icon name="check" />{text('story.done')}</> : null}</output>
-      {done ? null : <button type="button" className="btn ghost" onClick={() => void show(session, task)}>{text('story.show')}</button>}
+      <output className="done">
+        {done ? (
+          <>
+            <Icon name="check" />
+            {text('story.done')}
+          </>
+        ) : null}
+      </output>
+      {done ? null : (
+        <button type="button" className="btn ghost" onClick={() => void show(session, task)}>
+          {text('story.show')}
+        </button>
+      )}
     </>
   );
 }

@@ -13,7 +13,8 @@ export type Standing = { readonly frame: Frame; readonly actions: readonly Inter
 
 export function holds(fact: Fact, { frame, actions }: Standing): boolean {
   const { nodes, links, flights } = frame;
-  const named = (id: NodeId | undefined): NodeAt | undefined => nodes.find(({ spec }) => spec.id === (id ?? frame.current?.node));
+  const named = (id: NodeId | undefined): NodeAt | undefined =>
+    nodes.find(({ spec }) => spec.id === (id ?? frame.current?.node));
   switch (fact.kind) {
     case 'link':
       return links.some(({ spec, state }) => spec.id === fact.link && joins(state) !== fact.cut);
@@ -28,7 +29,12 @@ export function holds(fact: Fact, { frame, actions }: Standing): boolean {
     case 'number':
       return named(fact.node)?.processes.some(({ view }) => isWithin(view.numbers[fact.name], fact)) ?? false;
     case 'underway':
-      return flights.some(({ message, process, flight }) => messageName(message, process) === fact.message && (fact.link ?? flight.link) === flight.link) !== (fact.none ?? false);
+      return (
+        flights.some(
+          ({ message, process, flight }) =>
+            messageName(message, process) === fact.message && (fact.link ?? flight.link) === flight.link,
+        ) !== (fact.none ?? false)
+      );
     case 'action':
       return actions.filter(({ kind }) => kind === fact.action).length >= (fact.times ?? 1);
   }
@@ -38,15 +44,26 @@ function hasRole(node: NodeAt | undefined, role: string): boolean {
   return node !== undefined && node.up && node.processes.some(({ view }) => view.role === role);
 }
 
-function isWithin(value: number | undefined, { from = -Infinity, to = Infinity }: { readonly from?: number; readonly to?: number }): boolean {
+function isWithin(
+  value: number | undefined,
+  { from = -Infinity, to = Infinity }: { readonly from?: number; readonly to?: number },
+): boolean {
   return value !== undefined && value >= from && value <= to;
 }
 
-/** What the note of a moment has in its slots; null where the event has no such note. Without a note any event will do. */
+/**
+ * What the note of a moment has in its slots; null where the event has no such note. Without a note any event will do.
+ */
 export function slotsAt({ note, slots = {} }: StoryMoment, event: TapeEvent | null): NoteArgs | null {
   if (note === undefined) return {};
   for (const effect of event?.effects ?? []) {
-    if (effect.kind === 'note' && effect.key === note && Object.entries(slots).every(([slot, value]) => effect.args[slot] === value)) return effect.args;
+    if (
+      effect.kind === 'note' &&
+      effect.key === note &&
+      Object.entries(slots).every(([slot, value]) => effect.args[slot] === value)
+    ) {
+      return effect.args;
+    }
   }
   return null;
 }

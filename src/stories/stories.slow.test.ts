@@ -25,7 +25,11 @@ afterEach(() => {
 async function opened({ id, scenario }: Story): Promise<OpenSession> {
   const client = connect(() => new FakeWorker(createSimulator(registry, builtinScenarios)));
   clients.push(client);
-  const answer = await createSession(client, { kind: 'scenario', request: { scenario }, story: id }, { clock: runningClock(), reducedMotion: () => true });
+  const answer = await createSession(
+    client,
+    { kind: 'scenario', request: { scenario }, story: id },
+    { clock: runningClock(), reducedMotion: () => true },
+  );
   if (!answer.ok) throw new Error(answer.problem.key);
   return answer.value;
 }
@@ -47,7 +51,10 @@ const standing = (session: OpenSession) => standingOf(session, session.player.fr
 
 async function goOn(session: OpenSession, story: Story): Promise<void> {
   const { step } = at(session);
-  expect({ sentence: step + 2, comes: await tellNext(session, story, at(session)) }).toEqual({ sentence: step + 2, comes: true });
+  expect({ sentence: step + 2, comes: await tellNext(session, story, at(session)) }).toEqual({
+    sentence: step + 2,
+    comes: true,
+  });
   await idle(session);
 }
 
@@ -61,7 +68,8 @@ async function doTask(session: OpenSession, { steps }: Story): Promise<void> {
 }
 
 /** Nodes that a sentence names. */
-const marked = (sentence: string): readonly string[] => [...sentence.matchAll(/<n>(.*?)<\/n>/g)].map((match) => match[1]!).toSorted();
+const marked = (sentence: string): readonly string[] =>
+  [...sentence.matchAll(/<n>(.*?)<\/n>/g)].map((match) => match[1]!).toSorted();
 
 test('there is one for each of five families of questions, each with something to do', () => {
   expect(stories.length).toBeGreaterThanOrEqual(5);

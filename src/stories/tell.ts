@@ -12,11 +12,15 @@ import { findMoment } from './find.ts';
 /** What lies between two sentences is passed in this time (ms), while the new one is read. */
 const PASSING = 2_400;
 
-/** What hands have done in the branch that is looked at, up to a time: what the scenario does itself is not among it. */
+/**
+ * What hands have done in the branch that is looked at, up to a time: what the scenario does itself is not among it.
+ */
 function actionsUntil({ store }: Session, time: Nanoseconds): readonly Intervention[] {
   const { branches, branch } = store.getState();
   const scripted = new Set(branches[0]?.interventions.map(({ id }) => id));
-  return (findBranch(branches, branch)?.interventions ?? []).flatMap(({ id, at, do: action }) => (scripted.has(id) || at.time > time ? [] : [action]));
+  return (findBranch(branches, branch)?.interventions ?? []).flatMap(({ id, at, do: action }) =>
+    scripted.has(id) || at.time > time ? [] : [action],
+  );
 }
 
 export function standingOf(session: Session, frame: Frame): Standing {
@@ -34,7 +38,13 @@ export async function tellNext(session: Session, story: Story, at: StoryAt): Pro
   // Whoever has turned to something else meanwhile is left there.
   if (session.store.getState().story !== at) return true;
   if (!place) return false;
-  session.store.setState({ story: { ...at, step, told: [...at.told.slice(0, step), place, ...(place === at.told[step] ? at.told.slice(step + 1) : [])] } });
+  session.store.setState({
+    story: {
+      ...at,
+      step,
+      told: [...at.told.slice(0, step), place, ...(place === at.told[step] ? at.told.slice(step + 1) : [])],
+    },
+  });
   if (step === 0 || place.branch !== session.store.getState().branch) stand(session, place);
   else session.player.passTo(place.event, place.time, PASSING);
   return true;
@@ -74,7 +84,11 @@ async function placeOf(session: Session, { steps }: Story, { step, told }: Story
 }
 
 /** What stands in the slots of the sentence that is told at a place. */
-export async function slotsOf(session: Session, when: StoryMoment | undefined, { branch, event }: StoryPlace): Promise<NoteArgs> {
+export async function slotsOf(
+  session: Session,
+  when: StoryMoment | undefined,
+  { branch, event }: StoryPlace,
+): Promise<NoteArgs> {
   if (when?.note === undefined) return {};
   const reel = await session.readReel(branch, Math.floor(Math.max(0, event) / session.reelLength), 'sought');
   return (reel && slotsAt(when, eventAt(reel, event))) ?? {};

@@ -2,8 +2,21 @@ import { expect, test } from 'vitest';
 import type { Stream } from '../../workers/model/view.ts';
 import { cellBytes, reachOf, receivedCells, sentCells } from './strips.ts';
 
-// 20 segments of 100 bytes. Five are acknowledged, the sixth is lost, two more have arrived, one is on its way; ten may be under way.
-const idle: Stream = { peer: 'S', segmentBytes: 100, acknowledged: 1, flight: [], next: 1, allowed: 1, written: 1, received: 1, read: 1, beyond: [], room: 1001 };
+// 20 segments of 100 bytes. Five are acknowledged, the sixth is lost, two more have arrived, one is on its way; ten may
+// be under way.
+const idle: Stream = {
+  peer: 'S',
+  segmentBytes: 100,
+  acknowledged: 1,
+  flight: [],
+  next: 1,
+  allowed: 1,
+  written: 1,
+  received: 1,
+  read: 1,
+  beyond: [],
+  room: 1001,
+};
 const sender: Stream = {
   ...idle,
   acknowledged: 501,
@@ -20,9 +33,11 @@ const sender: Stream = {
 const receiver: Stream = { ...idle, peer: 'C', received: 501, beyond: [{ from: 601, to: 801 }], room: 5001 };
 const ends = { from: 'C', to: 'S', sender, receiver };
 
-test('three segments stay in sight before the first that is not acknowledged', () => expect(reachOf(ends, 10, 100)).toEqual({ from: 201, to: 1201 }));
+test('three segments stay in sight before the first that is not acknowledged', () =>
+  expect(reachOf(ends, 10, 100)).toEqual({ from: 201, to: 1201 }));
 
-test('on a phone, most of the few cells are those in flight', () => expect(reachOf(ends, 4, 100)).toEqual({ from: 401, to: 801 }));
+test('on a phone, most of the few cells are those in flight', () =>
+  expect(reachOf(ends, 4, 100)).toEqual({ from: 401, to: 801 }));
 
 test('where all of it has room, it begins at the first byte', () => expect(reachOf(ends, 30, 100).from).toBe(1));
 
@@ -34,7 +49,15 @@ test('a few bytes have a cell each', () => {
 
 test('the sender: done, in flight or lost, allowed, and not yet', () => {
   const standings = sentCells(sender, 100, { from: 201, to: 2201 }).map(({ standing }) => standing);
-  expect(standings).toEqual([...Array<string>(3).fill('done'), 'lost', 'beyond', 'beyond', 'flying', ...Array<string>(6).fill('allowed'), ...Array<string>(5).fill('later')]);
+  expect(standings).toEqual([
+    ...Array<string>(3).fill('done'),
+    'lost',
+    'beyond',
+    'beyond',
+    'flying',
+    ...Array<string>(6).fill('allowed'),
+    ...Array<string>(5).fill('later'),
+  ]);
 });
 
 test('the receiver: in order, a gap, what waits behind it, and room', () => {

@@ -7,14 +7,22 @@ import type { Frame } from '../simulation/types.ts';
 export type Ends = { readonly from: NodeId; readonly to: NodeId; readonly sender: Stream; readonly receiver: Stream };
 
 export type Standing = 'done' | 'flying' | 'lost' | 'allowed' | 'later' | 'missing' | 'beyond' | 'free';
-export type Cell = { readonly from: number; readonly to: number; readonly standing: Standing; /** How often it was sent. */ readonly times: number };
+export type Cell = {
+  readonly from: number;
+  readonly to: number;
+  readonly standing: Standing;
+  /** How often it was sent. */
+  readonly times: number;
+};
 
 /** The stretch of bytes that is drawn; what lies before it is folded into one cell. */
 export type Reach = { readonly from: number; readonly to: number };
 
 /** The connection whose both ends are known: the end that has written more is the one that sends. */
 export function endsIn(frame: Frame): Ends | null {
-  const found = frame.nodes.flatMap(({ spec, processes }) => processes.flatMap(({ view }) => (view.stream ? [{ node: spec.id, stream: view.stream }] : [])));
+  const found = frame.nodes.flatMap(({ spec, processes }) =>
+    processes.flatMap(({ view }) => (view.stream ? [{ node: spec.id, stream: view.stream }] : [])),
+  );
   const [first] = found.toSorted((a, b) => b.stream.written - a.stream.written);
   const other = first && found.find(({ node, stream }) => node === first.stream.peer && stream.peer === first.node);
   return first && other ? { from: first.node, to: other.node, sender: first.stream, receiver: other.stream } : null;
@@ -48,12 +56,21 @@ function inReach(cells: readonly Cell[], reach: Reach): readonly Cell[] {
 }
 
 /** What the sender knows of its bytes. */
-export function sentCells({ acknowledged, flight, next, allowed, written }: Stream, size: number, reach: Reach): readonly Cell[] {
+export function sentCells(
+  { acknowledged, flight, next, allowed, written }: Stream,
+  size: number,
+  reach: Reach,
+): readonly Cell[] {
   const may = Math.min(allowed, written);
   return inReach(
     [
       ...cut(reach.from, acknowledged, size, 'done'),
-      ...flight.map(({ from, to, fate, times }): Cell => ({ from, to, standing: fate === 'lost' ? 'lost' : fate === 'arrived' ? 'beyond' : 'flying', times })),
+      ...flight.map(({ from, to, fate, times }): Cell => ({
+        from,
+        to,
+        standing: fate === 'lost' ? 'lost' : fate === 'arrived' ? 'beyond' : 'flying',
+        times,
+      })),
       ...cut(next, may, size, 'allowed'),
       ...cut(Math.max(next, may), Math.min(written, reach.to), size, 'later'),
     ],

@@ -42,7 +42,13 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
     };
   }, [session, text, events]);
   return (
-    <button type="button" className="clock" title={`${text('timeline.go-to')} (G)`} aria-label={text('timeline.go-to')} onClick={goTo}>
+    <button
+      type="button"
+      className="clock"
+      title={`${text('timeline.go-to')} (G)`}
+      aria-label={text('timeline.go-to')}
+      onClick={goTo}
+    >
       <b>
         <span ref={seconds} />
         <small> s</small>

@@ -4,7 +4,10 @@ import { Icon } from '../kit/icons.tsx';
 import { part } from '../kit/part.tsx';
 import type { Session } from '../simulation/types.ts';
 
-const ForkMenu = part(() => import('./ForkMenu.tsx'), (module) => module.ForkMenu);
+const ForkMenu = part(
+  () => import('./ForkMenu.tsx'),
+  (module) => module.ForkMenu,
+);
 
 type Props = { readonly session: Session; readonly open: boolean; readonly setOpen: (open: boolean) => void };
 
@@ -15,13 +18,25 @@ export function ForkButton({ session, open, setOpen }: Props): ReactNode {
   const box = open ? button?.getBoundingClientRect() : undefined;
   return (
     <>
-      <button ref={setButton} type="button" className="btn ghost branchbtn" aria-haspopup="menu" aria-expanded={open} title={`${text('timeline.fork')} (F)`} onClick={() => setOpen(true)}>
+      <button
+        ref={setButton}
+        type="button"
+        className="btn ghost branchbtn"
+        aria-haspopup="menu"
+        aria-expanded={open}
+        title={`${text('timeline.fork')} (F)`}
+        onClick={() => setOpen(true)}
+      >
         <Icon name="fork" />
         {text('timeline.fork')}
       </button>
       {open ? (
         <Suspense>
-          <ForkMenu session={session} at={box ? { x: box.right - 252, y: box.top - 8 } : { x: 0, y: 0 }} close={() => setOpen(false)} />
+          <ForkMenu
+            session={session}
+            at={box ? { x: box.right - 252, y: box.top - 8 } : { x: 0, y: 0 }}
+            close={() => setOpen(false)}
+          />
         </Suspense>
       ) : null}
     </>

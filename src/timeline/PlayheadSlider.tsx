@@ -7,8 +7,18 @@ import { valueOf, type AxisKind, type Extent } from './axis.ts';
 /** The slider's value is said anew at most this often (ms) while it moves by itself. */
 const SAY_INTERVAL = 500;
 
-/** The playhead as a native slider, for keys and for whoever does not see the rail; the pointer takes the rail itself. */
-export function PlayheadSlider({ session, kind, extent }: { readonly session: Session; readonly kind: AxisKind; readonly extent: Extent }): ReactNode {
+/**
+ * The playhead as a native slider, for keys and for whoever does not see the rail; the pointer takes the rail itself.
+ */
+export function PlayheadSlider({
+  session,
+  kind,
+  extent,
+}: {
+  readonly session: Session;
+  readonly kind: AxisKind;
+  readonly extent: Extent;
+}): ReactNode {
   const text = useText();
   const { player, store } = session;
   const slider = useRef<HTMLInputElement>(null);

@@ -7,7 +7,19 @@ import { sessionNames } from '../i18n/session-names.ts';
 import { useLanguage } from '../i18n/text.ts';
 import { useRuns } from '../simulation/runs.ts';
 import type { Session, SessionState } from '../simulation/types.ts';
-import { extentOf, following, fromX, moved, silhouette, toX, valueOf, zoomed, MARGIN, type AxisKind, type Span } from './axis.ts';
+import {
+  extentOf,
+  following,
+  fromX,
+  moved,
+  silhouette,
+  toX,
+  valueOf,
+  zoomed,
+  MARGIN,
+  type AxisKind,
+  type Span,
+} from './axis.ts';
 import { bracketsPath } from './brackets.ts';
 import { drawerWindow } from './drawer-window.ts';
 import { lanesOf, placeLanes } from './lanes.ts';
@@ -22,13 +34,21 @@ const RAIL_Y = 31;
 const RAIL_Y_WITH_LANES = 21;
 const SILHOUETTE = 15;
 
-/** The whole run: what was, what is known to come, and what is not computed yet; dragged, wheeled, or walked with keys. */
+/**
+ * The whole run: what was, what is known to come, and what is not computed yet; dragged, wheeled, or walked with keys.
+ */
 export function Rail({ session }: { readonly session: Session }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const width = useWidth(box);
   // Labels are in words.
   useLanguage();
-  const shown = useShallow(({ index, branches, branch, speed, info }: SessionState) => ({ index, branches, current: branch, speed, horizon: info.scenario.horizon }));
+  const shown = useShallow(({ index, branches, branch, speed, info }: SessionState) => ({
+    index,
+    branches,
+    current: branch,
+    speed,
+    horizon: info.scenario.horizon,
+  }));
   const { index, branches, current, speed, horizon } = useStore(session.store, shown);
   const kind: AxisKind = speed === 'even' ? 'events' : 'time';
   const extent = extentOf(kind, index, horizon);
@@ -38,7 +58,9 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
   const lanes = useMemo(() => lanesOf(branches, current), [branches, current]);
   const y = lanes.length > 0 ? RAIL_Y_WITH_LANES : RAIL_Y;
   const x = (value: number): number => toX(span, width, value);
-  const marks = useMarks(session, kind).map((each) => ({ ...each, x: x(valueOf(kind, each.mark)) })).filter((placed) => placed.x >= MARGIN - 1 && placed.x <= width - MARGIN + 1);
+  const marks = useMarks(session, kind)
+    .map((each) => ({ ...each, x: x(valueOf(kind, each.mark)) }))
+    .filter((placed) => placed.x >= MARGIN - 1 && placed.x <= width - MARGIN + 1);
   const known = Math.min(width - MARGIN, Math.max(MARGIN, x(extent.known)));
   const gestures = useRailGestures(box, {
     session,
@@ -50,16 +72,37 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
     move: (by) => setSpan(moved(span, extent, by * (span.end - span.start))),
   });
   const names = sessionNames(session);
-  const inView = lanes.map((lane) => ({ branch: lane.branch, name: lane.actions.map((action) => actionText(action, names)).join(' · '), fork: x(valueOf(kind, lane)) }));
-  const placed = placeLanes(inView.filter(({ fork }) => fork >= 0 && fork <= width), width);
+  const inView = lanes.map((lane) => ({
+    branch: lane.branch,
+    name: lane.actions.map((action) => actionText(action, names)).join(' · '),
+    fork: x(valueOf(kind, lane)),
+  }));
+  const placed = placeLanes(
+    inView.filter(({ fork }) => fork >= 0 && fork <= width),
+    width,
+  );
   return (
     <div ref={box} className="track">
-      <svg className="scrub" width={width} height={HEIGHT} viewBox={`0 0 ${width} ${HEIGHT}`} aria-hidden="true" {...gestures}>
+      <svg
+        className="scrub"
+        width={width}
+        height={HEIGHT}
+        viewBox={`0 0 ${width} ${HEIGHT}`}
+        aria-hidden="true"
+        {...gestures}
+      >
         <rect className="reach" width={width} height={HEIGHT} />
         {index ? <Rates kind={kind} index={index} start={span.start} end={span.end} width={width} y={y - 1} /> : null}
         {known < width - MARGIN ? <path className="rail unknown" d={`M${known} ${y}H${width - MARGIN}`} /> : null}
         <path className="rail" d={`M${MARGIN} ${y}H${known}`} />
-        <Now session={session} kind={kind} span={span} width={width} y={y} follow={zoom ? (value) => setSpan(following(span, extent, value)) : null} />
+        <Now
+          session={session}
+          kind={kind}
+          span={span}
+          width={width}
+          y={y}
+          follow={zoom ? (value) => setSpan(following(span, extent, value)) : null}
+        />
         <DrawerBrackets session={session} kind={kind} span={span} width={width} y={y} />
         {marks.map(({ mark, session: of, x: at }) => (
           <MarkShape key={`${of === session} ${mark.kind} ${mark.event} ${mark.id}`} mark={mark} x={at} y={y} />
@@ -74,18 +117,31 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-/** The marks of this run, and those of the one beside it at other times: along the events of one there is no place for those of another. */
+/**
+ * The marks of this run, and those of the one beside it at other times: along the events of one there is no place for
+ * those of another.
+ */
 function useMarks(session: Session, kind: AxisKind): readonly Omit<PlacedMark, 'x'>[] {
   const other = useRuns(session).find((run) => run.session !== session)?.session ?? session;
   const own = useStore(session.store, (state) => state.index)?.marks ?? none;
   const others = useStore(other.store, (state) => state.index)?.marks ?? none;
-  const elsewhere = other === session || kind === 'events' ? none : others.filter((mark) => !own.some(({ time, kind: sort }) => time === mark.time && sort === mark.kind));
+  const elsewhere =
+    other === session || kind === 'events'
+      ? none
+      : others.filter((mark) => !own.some(({ time, kind: sort }) => time === mark.time && sort === mark.kind));
   return [...own.map((mark) => ({ mark, session })), ...elsewhere.map((mark) => ({ mark, session: other }))];
 }
 
 const none: readonly Mark[] = [];
 
-type RatesProps = { readonly kind: AxisKind; readonly index: TapeIndex; readonly start: number; readonly end: number; readonly width: number; readonly y: number };
+type RatesProps = {
+  readonly kind: AxisKind;
+  readonly index: TapeIndex;
+  readonly start: number;
+  readonly end: number;
+  readonly width: number;
+  readonly y: number;
+};
 
 /** How many messages are sent when: drawn anew only when the index of the tape or the stretch in view changes. */
 const Rates = memo(function Rates({ kind, index, start, end, width, y }: RatesProps): ReactNode {
@@ -113,7 +169,9 @@ function Now({ session, kind, span, width, y, follow }: NowProps): ReactNode {
   const thumb = useRef<SVGGElement>(null);
   const place = useEffectEvent((): boolean => {
     const value = valueOf(kind, session.player.playhead);
-    const at = Math.round(Math.min(width - MARGIN, Math.max(MARGIN, toX(span, width, value))) * devicePixelRatio) / devicePixelRatio;
+    const at =
+      Math.round(Math.min(width - MARGIN, Math.max(MARGIN, toX(span, width, value))) * devicePixelRatio) /
+      devicePixelRatio;
     const outside = value < span.start || value > span.end;
     write(past.current, 'd', `M${MARGIN} ${y}H${at}`);
     write(thumb.current, 'transform', `translate(${at} ${y})`);
@@ -143,7 +201,12 @@ function DrawerBrackets({ session, kind, span, width, y }: BracketsProps): React
   const path = useRef<SVGPathElement>(null);
   const place = useEffectEvent((): void => {
     const { shown } = drawerWindow(session).getState();
-    path.current?.setAttribute('d', shown?.kind === kind ? bracketsPath(toX(span, width, shown.span.start), toX(span, width, shown.span.end), width, y) : '');
+    path.current?.setAttribute(
+      'd',
+      shown?.kind === kind
+        ? bracketsPath(toX(span, width, shown.span.start), toX(span, width, shown.span.end), width, y)
+        : '',
+    );
   });
   useEffect(() => drawerWindow(session).subscribe(() => place()), [session]);
   useEffect(() => place());

@@ -18,7 +18,9 @@ export function SpeedList({ session }: { readonly session: Session }): ReactNode
       <select
         aria-label={text('timeline.speed')}
         value={speed}
-        onChange={({ target }) => session.store.setState({ speed: target.value === 'even' ? 'even' : Number(target.value) })}
+        onChange={({ target }) =>
+          session.store.setState({ speed: target.value === 'even' ? 'even' : Number(target.value) })
+        }
       >
         {speeds.map((each) => (
           <option key={each} value={each}>

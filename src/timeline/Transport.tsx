@@ -12,7 +12,10 @@ import { SpeedList } from './SpeedList.tsx';
 import { useRepeat } from './useRepeat.ts';
 import './transport.css';
 
-const GoTo = part(() => import('./GoTo.tsx'), (module) => module.GoTo);
+const GoTo = part(
+  () => import('./GoTo.tsx'),
+  (module) => module.GoTo,
+);
 
 /** What the transport has open: the field for a step or a time, or the menu of branches. */
 export type Asking = 'go-to' | 'fork' | null;
@@ -30,7 +33,11 @@ export function Transport({ session, asking, ask }: Props): ReactNode {
       <Rail session={session} />
       <ForkButton session={session} open={asking === 'fork'} setOpen={(open) => ask(open ? 'fork' : null)} />
       {/* It is typed into at once: it must be there. */}
-      {asking === 'go-to' ? <Suspense><GoTo session={session} close={() => ask(null)} /></Suspense> : null}
+      {asking === 'go-to' ? (
+        <Suspense>
+          <GoTo session={session} close={() => ask(null)} />
+        </Suspense>
+      ) : null}
     </footer>
   );
 }
@@ -44,14 +51,45 @@ function Keys({ session }: { readonly session: Session }): ReactNode {
   const name = text(playing ? 'timeline.pause' : 'timeline.play');
   return (
     <div className="keys">
-      <IconButton className="only-desk" icon="restart" name={text('timeline.restart')} shortcut="Home" onClick={() => player.seekEvent(-1)} />
-      <IconButton className="only-desk" icon="previousMark" name={text('timeline.previous-mark')} shortcut="[" onClick={() => player.seekMark(-1)} />
+      <IconButton
+        className="only-desk"
+        icon="restart"
+        name={text('timeline.restart')}
+        shortcut="Home"
+        onClick={() => player.seekEvent(-1)}
+      />
+      <IconButton
+        className="only-desk"
+        icon="previousMark"
+        name={text('timeline.previous-mark')}
+        shortcut="["
+        onClick={() => player.seekMark(-1)}
+      />
       <IconButton className="big" icon="stepBack" size={18} name={text('timeline.step-back')} shortcut="←" {...back} />
-      <button type="button" className="playbtn" aria-label={name} title={`${name} (Space)`} onClick={() => (playing ? player.pause() : player.play())}>
+      <button
+        type="button"
+        className="playbtn"
+        aria-label={name}
+        title={`${name} (Space)`}
+        onClick={() => (playing ? player.pause() : player.play())}
+      >
         <Icon name={playing ? 'pause' : 'play'} size={18} />
       </button>
-      <IconButton className="big" icon="stepForward" size={18} name={text('timeline.step-forward')} shortcut="→" {...forward} />
-      <IconButton className="only-desk" icon="nextMark" name={text('timeline.next-mark')} shortcut="]" onClick={() => player.seekMark(1)} />
+      <IconButton
+        className="big"
+        icon="stepForward"
+        size={18}
+        name={text('timeline.step-forward')}
+        shortcut="→"
+        {...forward}
+      />
+      <IconButton
+        className="only-desk"
+        icon="nextMark"
+        name={text('timeline.next-mark')}
+        shortcut="]"
+        onClick={() => player.seekMark(1)}
+      />
     </div>
   );
 }

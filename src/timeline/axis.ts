@@ -65,7 +65,11 @@ export function following(span: Span, extent: Extent, value: number): Span {
 }
 
 /** The mark nearest to `x`, if it is within `reach` px. */
-export function snapTo<Mark extends { readonly x: number }>(marks: readonly Mark[], x: number, reach: number): Mark | null {
+export function snapTo<Mark extends { readonly x: number }>(
+  marks: readonly Mark[],
+  x: number,
+  reach: number,
+): Mark | null {
   let best: Mark | null = null;
   for (const mark of marks) {
     const distance = Math.abs(mark.x - x);
@@ -78,10 +82,17 @@ export function snapTo<Mark extends { readonly x: number }>(marks: readonly Mark
 const COLUMN = 5;
 
 /**
- * The rate of messages along the rail: a path that stands on `y` and is at most `height` high. Its height grows with the
- * root of the rate, so that a quiet stretch beside a flood is still seen.
+ * The rate of messages along the rail: a path that stands on `y` and is at most `height` high. Its height grows with
+ * the root of the rate, so that a quiet stretch beside a flood is still seen.
  */
-export function silhouette(kind: AxisKind, index: TapeIndex, span: Span, width: number, y: number, height: number): string {
+export function silhouette(
+  kind: AxisKind,
+  index: TapeIndex,
+  span: Span,
+  width: number,
+  y: number,
+  height: number,
+): string {
   const columns = Math.max(1, Math.floor((width - 2 * MARGIN) / COLUMN));
   const rates = Array.from({ length: columns }, () => 0);
   index.sent.forEach((sent, bucket) => {
@@ -89,7 +100,9 @@ export function silhouette(kind: AxisKind, index: TapeIndex, span: Span, width: 
     if (sent === 0 || to <= span.start || from >= span.end) return;
     const first = Math.floor(((from - span.start) / (span.end - span.start)) * columns);
     const last = Math.max(first + 1, Math.ceil(((to - span.start) / (span.end - span.start)) * columns));
-    for (let column = Math.max(0, first); column < Math.min(columns, last); column++) rates[column]! += sent / (last - first);
+    for (let column = Math.max(0, first); column < Math.min(columns, last); column++) {
+      rates[column]! += sent / (last - first);
+    }
   });
   const most = Math.max(...rates);
   if (most === 0) return '';

@@ -4,7 +4,9 @@ import { MARGIN } from './axis.ts';
 const HALF = 7;
 const CLOSEST = 6;
 
-/** Brackets at the ends of a stretch of the rail, from `start` to `end` px; those that are out of sight are left out. */
+/**
+ * Brackets at the ends of a stretch of the rail, from `start` to `end` px; those that are out of sight are left out.
+ */
 export function bracketsPath(start: number, end: number, width: number, y: number): string {
   // The two of a very short stretch would lie on each other.
   const apart = Math.max(0, (CLOSEST - (end - start)) / 2);

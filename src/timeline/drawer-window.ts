@@ -6,7 +6,9 @@ import type { AxisKind, Span } from './axis.ts';
 export type DrawerWindow = {
   /** What is shown; null while the diagram is not. */
   readonly shown: { readonly kind: AxisKind; readonly span: Span } | null;
-  /** How long the stretch is that somebody has chosen, by what the axis counts: remembered as long as the run is open. */
+  /**
+   * How long the stretch is that somebody has chosen, by what the axis counts: remembered as long as the run is open.
+   */
   readonly lengths: { readonly [kind in AxisKind]?: number };
 };
 

@@ -16,18 +16,29 @@ export type Lane = {
 const LANES_MAX = 3;
 
 /**
- * The branches that hold something done by hand that the branch in view does not: the newest ones, in the order of their
- * forks. One that another one goes on from is part of it, and a branch without anything of its own is one undo away.
+ * The branches that hold something done by hand that the branch in view does not: the newest ones, in the order of
+ * their forks. One that another one goes on from is part of it, and a branch without anything of its own is one undo
+ * away.
  */
 export function lanesOf(branches: readonly BranchInfo[], current: BranchId): readonly Lane[] {
   const idsOf = (info: BranchInfo): readonly string[] => info.interventions.map(({ id }) => id);
   const here = new Set(branches.filter((info) => info.branch === current).flatMap(idsOf));
-  const isPartOf = (a: BranchInfo, b: BranchInfo): boolean => a.interventions.length < b.interventions.length && idsOf(a).every((id) => idsOf(b).includes(id));
+  const isPartOf = (a: BranchInfo, b: BranchInfo): boolean =>
+    a.interventions.length < b.interventions.length && idsOf(a).every((id) => idsOf(b).includes(id));
   const lanes = branches.flatMap((info): Lane[] => {
     if (info.branch === current || branches.some((other) => isPartOf(info, other))) return [];
     const own = info.interventions.filter(({ id }) => !here.has(id));
     const first = own[0];
-    return first ? [{ branch: info.branch, time: first.at.time, event: info.forkEvent, actions: own.map((intervention) => intervention.do) }] : [];
+    return first
+      ? [
+          {
+            branch: info.branch,
+            time: first.at.time,
+            event: info.forkEvent,
+            actions: own.map((intervention) => intervention.do),
+          },
+        ]
+      : [];
   });
   return lanes.slice(-LANES_MAX).sort((a, b) => a.time - b.time);
 }
@@ -43,10 +54,19 @@ function roomFor(name: string): number {
   return Math.min(WIDEST, width + 14);
 }
 
-export type PlacedLane = { readonly branch: BranchId; readonly name: string; readonly fork: number; readonly left: number; readonly room: number };
+export type PlacedLane = {
+  readonly branch: BranchId;
+  readonly name: string;
+  readonly fork: number;
+  readonly left: number;
+  readonly room: number;
+};
 
 /** Puts each label right of its fork, further right where it would cover another. */
-export function placeLanes(lanes: readonly { readonly branch: BranchId; readonly name: string; readonly fork: number }[], width: number): readonly PlacedLane[] {
+export function placeLanes(
+  lanes: readonly { readonly branch: BranchId; readonly name: string; readonly fork: number }[],
+  width: number,
+): readonly PlacedLane[] {
   let free = 0;
   return lanes.map(({ branch, name, fork }) => {
     const room = roomFor(name);

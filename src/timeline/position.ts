@@ -3,7 +3,9 @@ import { SECOND, parseDuration, type Nanoseconds } from '../../workers/model/tim
 
 export type Position = { readonly event: number } | { readonly time: Nanoseconds };
 
-/** Reads `611` or `9,730` as a step, `10.2 s`, `15ms` or a bare `10.2` (seconds) as a time; null where it is neither. */
+/**
+ * Reads `611` or `9,730` as a step, `10.2 s`, `15ms` or a bare `10.2` (seconds) as a time; null where it is neither.
+ */
 export function parsePosition(written: string): Position | null {
   const text = written.trim();
   if (/^\d[\d,]*$/.test(text)) return { event: Number(text.replaceAll(',', '')) };

@@ -43,7 +43,13 @@ describe('the axis', () => {
 
   test('zooms around a value that stays where it is, and never leaves the axis', () => {
     const extent = { known: 1e9, end: 1e9 };
-    const spans = fc.array(fc.record({ part: fc.double({ min: 0, max: 1, noNaN: true }), factor: fc.double({ min: 0.2, max: 4, noNaN: true }) }), { maxLength: 20 });
+    const spans = fc.array(
+      fc.record({
+        part: fc.double({ min: 0, max: 1, noNaN: true }),
+        factor: fc.double({ min: 0.2, max: 4, noNaN: true }),
+      }),
+      { maxLength: 20 },
+    );
     fc.assert(
       fc.property(spans, (wheel) => {
         let span = { start: 0, end: 1e9 };
@@ -73,7 +79,8 @@ describe('the axis', () => {
   });
 
   test('draws the silhouette highest where most messages are sent', () => {
-    const heights = (path: string): number[] => [...path.matchAll(/L[\d.]+ ([\d.]+)/g)].map((match) => Number(match[1]));
+    const heights = (path: string): number[] =>
+      [...path.matchAll(/L[\d.]+ ([\d.]+)/g)].map((match) => Number(match[1]));
     const drawn = heights(silhouette('time', index, { start: 0, end: 4_000 }, 216, 30, 16));
     expect(Math.min(...drawn)).toBe(14);
     expect(drawn.indexOf(14) / drawn.length).toBeCloseTo(0.5, 1);
@@ -82,13 +89,21 @@ describe('the axis', () => {
 });
 
 describe('lanes', () => {
-  const info = (branch: number, parent: number | null, ...actions: readonly (readonly [id: string, time: number])[]): BranchInfo => ({
+  const info = (
+    branch: number,
+    parent: number | null,
+    ...actions: readonly (readonly [id: string, time: number])[]
+  ): BranchInfo => ({
     branch,
     parent,
     forkEvent: 0,
     forkTime: 0,
     edit: null,
-    interventions: actions.map(([id, time]) => ({ id, at: { time, done: 0, order: 0 }, do: { kind: 'cut', link: id } })),
+    interventions: actions.map(([id, time]) => ({
+      id,
+      at: { time, done: 0, order: 0 },
+      do: { kind: 'cut', link: id },
+    })),
   });
   const branches = [info(0, null), info(1, 0, ['a', 10]), info(2, 0, ['b', 5]), info(3, 1, ['a', 10], ['c', 20])];
 
@@ -105,7 +120,14 @@ describe('lanes', () => {
   });
 
   test('are labelled beside each other, right of their forks', () => {
-    const placed = placeLanes([{ branch: 1, name: 'Cut A–B', fork: 100 }, { branch: 2, name: '切断甲乙', fork: 110 }, { branch: 3, name: 'x', fork: 490 }], 500);
+    const placed = placeLanes(
+      [
+        { branch: 1, name: 'Cut A–B', fork: 100 },
+        { branch: 2, name: '切断甲乙', fork: 110 },
+        { branch: 3, name: 'x', fork: 490 },
+      ],
+      500,
+    );
     for (const [at, lane] of placed.entries()) {
       const next = placed[at + 1];
       expect(lane.left + lane.room <= (next?.left ?? Infinity)).toBe(true);
@@ -143,5 +165,7 @@ describe('the brackets of the drawer', () => {
 test('every text is written in both languages, with the same slots', () => {
   const slots = (text: string): string[] => (text.match(/\{\w+\}/g) ?? []).sort();
   expect(Object.keys(chinese)).toEqual(Object.keys(english));
-  for (const [key, text] of Object.entries(english)) expect([key, slots(chinese[key as keyof typeof chinese])]).toEqual([key, slots(text)]);
+  for (const [key, text] of Object.entries(english)) {
+    expect([key, slots(chinese[key as keyof typeof chinese])]).toEqual([key, slots(text)]);
+  }
 });

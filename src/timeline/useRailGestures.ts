@@ -22,13 +22,20 @@ export type RailView = {
   readonly move: (by: number) => void;
 };
 
-type Handlers = { readonly [handler in 'onPointerDown' | 'onPointerMove' | 'onPointerUp' | 'onPointerCancel']: (event: PointerEvent<SVGSVGElement>) => void };
+type Handlers = {
+  readonly [handler in 'onPointerDown' | 'onPointerMove' | 'onPointerUp' | 'onPointerCancel']: (
+    event: PointerEvent<SVGSVGElement>,
+  ) => void;
+};
 
 /**
  * Dragging anywhere on the rail moves the playhead, and a run that played goes on when it is let go; two fingers zoom.
  * Wheeling zooms as well, wheeling sideways moves.
  */
-export function useRailGestures(box: RefObject<HTMLElement | null>, { session, kind, span, width, marks, zoom, move }: RailView): Handlers {
+export function useRailGestures(
+  box: RefObject<HTMLElement | null>,
+  { session, kind, span, width, marks, zoom, move }: RailView,
+): Handlers {
   /** Where each finger is (px). */
   const fingers = useRef(new Map<number, number>());
   const played = useRef(false);
@@ -43,7 +50,8 @@ export function useRailGestures(box: RefObject<HTMLElement | null>, { session, k
     else if (kind === 'events') player.seekEvent(value);
     else player.seekTime(value);
   };
-  const placeOf = (event: PointerEvent<SVGSVGElement>): number => event.clientX - event.currentTarget.getBoundingClientRect().left;
+  const placeOf = (event: PointerEvent<SVGSVGElement>): number =>
+    event.clientX - event.currentTarget.getBoundingClientRect().left;
   const lift = (event: PointerEvent<SVGSVGElement>): void => {
     const last = fingers.current.delete(event.pointerId) && fingers.current.size === 0;
     if (last && played.current) player.play();

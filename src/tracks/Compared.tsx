@@ -11,10 +11,17 @@ const ROWS = 6;
 export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): ReactNode {
   const text = useText();
   const figures = useMeasuresOf(runs.map(({ session }) => session)).map(
-    (measures) => new Map((measures?.tracks ?? []).flatMap((track) => track.figures.map((figure) => [text(figure.name.key, figure.name.args), formatFigure(figure)]))),
+    (measures) =>
+      new Map(
+        (measures?.tracks ?? []).flatMap((track) =>
+          track.figures.map((figure) => [text(figure.name.key, figure.name.args), formatFigure(figure)]),
+        ),
+      ),
   );
   const names = [...new Set(figures.flatMap((ofRun) => [...ofRun.keys()]))];
-  const columns = Array.from({ length: Math.ceil(names.length / ROWS) }, (_column, at) => names.slice(at * ROWS, (at + 1) * ROWS));
+  const columns = Array.from({ length: Math.ceil(names.length / ROWS) }, (_column, at) =>
+    names.slice(at * ROWS, (at + 1) * ROWS),
+  );
   return (
     <div className="compared">
       {columns.map((rows) => (
@@ -22,14 +29,22 @@ export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): Rea
           <thead>
             <tr>
               <th scope="col">{text('tracks.so-far')}</th>
-              {runs.map(({ letter }) => <th key={letter} scope="col" className="n">{letter}</th>)}
+              {runs.map(({ letter }) => (
+                <th key={letter} scope="col" className="n">
+                  {letter}
+                </th>
+              ))}
             </tr>
           </thead>
           <tbody>
             {rows.map((name) => (
               <tr key={name}>
                 <th scope="row">{name}</th>
-                {runs.map(({ letter }, at) => <td key={letter} className="n">{figures[at]?.get(name) ?? '–'}</td>)}
+                {runs.map(({ letter }, at) => (
+                  <td key={letter} className="n">
+                    {figures[at]?.get(name) ?? '–'}
+                  </td>
+                ))}
               </tr>
             ))}
           </tbody>

@@ -14,7 +14,10 @@ const SHOWN = 6;
 
 const parts = ['queueing', 'transmission', 'propagation'] as const;
 
-/** Where the time of packets goes, link by link and from end to end: hatched they wait, solid they are sent, pale they travel. */
+/**
+ * Where the time of packets goes, link by link and from end to end: hatched they wait, solid they are sent, pale they
+ * travel.
+ */
 export function Delays({ session, delays }: { readonly session: Session; readonly delays: DelaysOfRun }): ReactNode {
   const text = useText();
   const names = sessionNames(session);
@@ -28,15 +31,27 @@ export function Delays({ session, delays }: { readonly session: Session; readonl
     <figure className="delays k-blue">
       <figcaption>
         <h2>{title}</h2>
-        <IconButton icon="table" name={text('charts.table', { title })} size={14} aria-pressed={asTable} onClick={() => setAsTable(!asTable)} />
+        <IconButton
+          icon="table"
+          name={text('charts.table', { title })}
+          size={14}
+          aria-pressed={asTable}
+          onClick={() => setAsTable(!asTable)}
+        />
       </figcaption>
       {asTable ? (
         <table className="tbl wide">
           <thead>
             <tr>
               <th scope="col">{text('tracks.link')}</th>
-              <th scope="col" className="n">{text('tracks.packets')}</th>
-              {parts.map((part) => <th key={part} scope="col" className="n">{text(`inspector.packet.${part}`)}</th>)}
+              <th scope="col" className="n">
+                {text('tracks.packets')}
+              </th>
+              {parts.map((part) => (
+                <th key={part} scope="col" className="n">
+                  {text(`inspector.packet.${part}`)}
+                </th>
+              ))}
             </tr>
           </thead>
           <tbody>
@@ -44,7 +59,11 @@ export function Delays({ session, delays }: { readonly session: Session; readonl
               <tr key={`${link.link} ${link.from}`}>
                 <th scope="row">{way(link)}</th>
                 <td className="n">{formatCount(link.packets)}</td>
-                {parts.map((part) => <td key={part} className="n">{formatAmount(link[part], 'time')}</td>)}
+                {parts.map((part) => (
+                  <td key={part} className="n">
+                    {formatAmount(link[part], 'time')}
+                  </td>
+                ))}
               </tr>
             ))}
           </tbody>
@@ -54,14 +73,20 @@ export function Delays({ session, delays }: { readonly session: Session; readonl
           {shown.map((link) => (
             <li key={`${link.link} ${link.from}`}>
               <span>{way(link)}</span>
-              <svg width="100%" height="16"><DelayParts delay={link} longest={longest} /></svg>
+              <svg width="100%" height="16">
+                <DelayParts delay={link} longest={longest} />
+              </svg>
               <b>{formatAmount(sumOf(link), 'time')}</b>
             </li>
           ))}
         </ul>
       )}
-      <p className="delaywhole"><span>{text('tracks.end-to-end')}</span> <b>{formatAmount(sumOf(whole), 'time')}</b></p>
-      <p><Text id={sum.key} args={sum.args ?? {}} /></p>
+      <p className="delaywhole">
+        <span>{text('tracks.end-to-end')}</span> <b>{formatAmount(sumOf(whole), 'time')}</b>
+      </p>
+      <p>
+        <Text id={sum.key} args={sum.args ?? {}} />
+      </p>
     </figure>
   );
 }

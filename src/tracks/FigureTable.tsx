@@ -9,7 +9,13 @@ export function formatFigure({ value, unit }: TrackFigure): string {
 }
 
 /** The numbers of a drawing, by name. */
-export function FigureTable({ figures, caption }: { readonly figures: readonly TrackFigure[]; readonly caption: string }): ReactNode {
+export function FigureTable({
+  figures,
+  caption,
+}: {
+  readonly figures: readonly TrackFigure[];
+  readonly caption: string;
+}): ReactNode {
   const text = useText();
   return (
     <table className="tbl wide">

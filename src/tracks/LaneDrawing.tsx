@@ -19,9 +19,14 @@ type Of<Kind extends Lane['kind']> = Extract<Lane, { readonly kind: Kind }>;
 function scaleOf(lane: Lane, x: Scale): Scale | null {
   if (lane.kind === 'values') {
     const seen = lane.marks.filter(([time]) => isIn(x, time)).map(([, value]) => value);
-    return valueScale(Math.max(0, ...seen, ...(lane.levels ?? []).map(({ value }) => value)), lane.unit, [heights.values - 8, 8]);
+    return valueScale(Math.max(0, ...seen, ...(lane.levels ?? []).map(({ value }) => value)), lane.unit, [
+      heights.values - 8,
+      8,
+    ]);
   }
-  return lane.kind === 'rate' ? valueScale(Math.max(0, ...barsOf(lane, x).map(({ rate }) => rate)), 'rate', [heights.rate - 6, 10]) : null;
+  return lane.kind === 'rate'
+    ? valueScale(Math.max(0, ...barsOf(lane, x).map(({ rate }) => rate)), 'rate', [heights.rate - 6, 10])
+    : null;
 }
 
 /** The lines behind the marks, with their values before them. */
@@ -30,11 +35,20 @@ export function LaneAxis({ lane, x }: { readonly lane: Lane; readonly x: Scale }
   const [left, right] = x.range() as [number, number];
   const end = y?.domain()[1] ?? 0;
   if (!y || (lane.kind !== 'values' && lane.kind !== 'rate')) return null;
-  const named = lane.unit === 'time' ? formatTick(end, end) : lane.unit === 'bits' ? formatBandwidth(end) : formatAmount(end, lane.unit);
+  const named =
+    lane.unit === 'time'
+      ? formatTick(end, end)
+      : lane.unit === 'bits'
+        ? formatBandwidth(end)
+        : formatAmount(end, lane.unit);
   return (
     <>
-      {[0, end / 2, end].map((tick) => <path key={tick} className="axis" d={`M${left} ${y(tick)}H${right}`} />)}
-      <text className="tick end" x={left - 6} y={y(end) + 4}>{named}</text>
+      {[0, end / 2, end].map((tick) => (
+        <path key={tick} className="axis" d={`M${left} ${y(tick)}H${right}`} />
+      ))}
+      <text className="tick end" x={left - 6} y={y(end) + 4}>
+        {named}
+      </text>
     </>
   );
 }
@@ -58,20 +72,36 @@ function isIn(x: Scale, time: number): boolean {
 
 /** Each thing once at its place: what lies on another is drawn once. */
 function placesOf(marks: readonly Timed[], x: Scale, y: (value: number) => number): ReadonlySet<string> {
-  return new Set(marks.filter(([time]) => isIn(x, time)).map(([time, value]) => `${(Math.round(2 * x(time)) / 2).toFixed(1)} ${(Math.round(2 * y(value)) / 2).toFixed(1)}`));
+  return new Set(
+    marks
+      .filter(([time]) => isIn(x, time))
+      .map(
+        ([time, value]) => `${(Math.round(2 * x(time)) / 2).toFixed(1)} ${(Math.round(2 * y(value)) / 2).toFixed(1)}`,
+      ),
+  );
 }
 
 /** Levels may be equal, so their labels stand side by side, each so wide (px). */
 const LEVEL_WIDTH = 84;
 
-function Values({ lane: { marks, unit, levels = [] }, x, y }: { readonly lane: Of<'values'>; readonly x: Scale; readonly y: Scale }): ReactNode {
+function Values({
+  lane: { marks, unit, levels = [] },
+  x,
+  y,
+}: {
+  readonly lane: Of<'values'>;
+  readonly x: Scale;
+  readonly y: Scale;
+}): ReactNode {
   const [left, right] = x.range() as [number, number];
   return (
     <>
       {levels.map(({ name, value }, at) => (
         <g key={name} className="level">
           <path d={`M${left} ${y(value)}H${right}`} />
-          <text x={left + 6 + at * LEVEL_WIDTH} y={y(value) - 4}>{name} <tspan>{formatAmount(value, unit)}</tspan></text>
+          <text x={left + 6 + at * LEVEL_WIDTH} y={y(value) - 4}>
+            {name} <tspan>{formatAmount(value, unit)}</tspan>
+          </text>
         </g>
       ))}
       <path className="trackdots" d={[...placesOf(marks, x, y)].map((place) => `M${place}h0`).join('')} />
@@ -83,11 +113,16 @@ function Values({ lane: { marks, unit, levels = [] }, x, y }: { readonly lane: O
 const BARS = 24;
 
 /** What comes in a second, in each bar of time that has something: only rates are counted so. */
-function barsOf({ marks }: Of<'rate'>, x: Scale): readonly { readonly from: number; readonly until: number; readonly rate: number }[] {
+function barsOf(
+  { marks }: Of<'rate'>,
+  x: Scale,
+): readonly { readonly from: number; readonly until: number; readonly rate: number }[] {
   const [from, until] = x.domain() as [number, number];
   const step = roundUp((until - from) / BARS, [1, 2, 2.5, 5, 10]);
   const sums = new Map<number, number>();
-  for (const [time, value] of marks) if (isIn(x, time)) sums.set(Math.floor(time / step), (sums.get(Math.floor(time / step)) ?? 0) + value);
+  for (const [time, value] of marks) {
+    if (isIn(x, time)) sums.set(Math.floor(time / step), (sums.get(Math.floor(time / step)) ?? 0) + value);
+  }
   return [...sums].map(([bar, sum]) => ({ from: bar * step, until: (bar + 1) * step, rate: (sum * 1e9) / step }));
 }
 
@@ -95,14 +130,31 @@ function Rate({ lane, x, y }: { readonly lane: Of<'rate'>; readonly x: Scale; re
   const [left, right] = x.range() as [number, number];
   return barsOf(lane, x).map(({ from, until, rate }) => {
     const start = Math.max(left, x(from));
-    return <rect key={from} className="ratebar" x={start + 1} width={Math.max(1, Math.min(right, x(until)) - start - 2)} y={y(rate)} height={y(0) - y(rate)} />;
+    return (
+      <rect
+        key={from}
+        className="ratebar"
+        x={start + 1}
+        width={Math.max(1, Math.min(right, x(until)) - start - 2)}
+        y={y(rate)}
+        height={y(0) - y(rate)}
+      />
+    );
   });
 }
 
 function marksPath({ look, marks }: Of<'marks'>, x: Scale): string {
   const middle = heights.marks / 2;
   const shape = { lost: `m-3-3l6 6m0-6l-6 6`, sent: `m0-3v6`, done: `m0-7v14` }[look];
-  return [...placesOf(marks.map((time) => [time, 0]), x, () => middle)].map((place) => `M${place}${shape}`).join('');
+  return [
+    ...placesOf(
+      marks.map((time) => [time, 0]),
+      x,
+      () => middle,
+    ),
+  ]
+    .map((place) => `M${place}${shape}`)
+    .join('');
 }
 
 function Spans({ lane: { spans }, x }: { readonly lane: Of<'spans'>; readonly x: Scale }): ReactNode {
@@ -115,7 +167,11 @@ function Spans({ lane: { spans }, x }: { readonly lane: Of<'spans'>; readonly x:
     return (
       <g key={`${from} ${look}`} className={`trackspan ${look}`}>
         <rect x={start} y={4} width={Math.max(1.5, end - start)} height={heights.spans - 8} rx={2} />
-        {end - start > widthOf(says) + 12 ? <text x={start + 7} y={heights.spans / 2 + 4}>{says}</text> : null}
+        {end - start > widthOf(says) + 12 ? (
+          <text x={start + 7} y={heights.spans / 2 + 4}>
+            {says}
+          </text>
+        ) : null}
       </g>
     );
   });

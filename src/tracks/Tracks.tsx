@@ -49,12 +49,20 @@ export function Tracks({ session }: { readonly session: Session }): ReactNode {
   return (
     <div className="tracks">
       {runs.length > 1 ? <Compared runs={runs} /> : null}
-      {runs.map((run) => <RunTracks key={run.letter} run={run} stretch={stretch} />)}
+      {runs.map((run) => (
+        <RunTracks key={run.letter} run={run} stretch={stretch} />
+      ))}
     </div>
   );
 }
 
-function RunTracks({ run: { session, letter }, stretch }: { readonly run: RunOnPage; readonly stretch: Stretch }): ReactNode {
+function RunTracks({
+  run: { session, letter },
+  stretch,
+}: {
+  readonly run: RunOnPage;
+  readonly stretch: Stretch;
+}): ReactNode {
   const text = useText();
   const policy = usePolicyName(session);
   const box = useRef<HTMLDivElement>(null);
@@ -64,21 +72,39 @@ function RunTracks({ run: { session, letter }, stretch }: { readonly run: RunOnP
   const marks = useStore(session.store, (state) => state.index?.marks) ?? [];
   const tracks = measures?.tracks ?? [];
   const head = width < ROOMY ? 220 : 290;
-  const x = scaleLinear([stretch.from, stretch.until], [LEFT, Math.max(LEFT + 100, width - RIGHT - (width < NARROW ? 0 : head + GAP))]);
+  const x = scaleLinear(
+    [stretch.from, stretch.until],
+    [LEFT, Math.max(LEFT + 100, width - RIGHT - (width < NARROW ? 0 : head + GAP))],
+  );
   const drawn = (track: Track): Track => ahead.find(({ id }) => id === track.id) ?? track;
   const bands = bandsOf(tracks.map(drawn), marks);
   return (
     <NamesContext value={sessionNames(session)}>
-      {letter === null ? null : <h2><b>{letter}</b> {policy}</h2>}
+      {letter === null ? null : (
+        <h2>
+          <b>{letter}</b> {policy}
+        </h2>
+      )}
       <div className="trackrun">
-        <div ref={box} className={width < NARROW ? 'tracklist narrow' : 'tracklist'} style={{ '--head': `${head}px` } as CSSProperties}>
+        <div
+          ref={box}
+          className={width < NARROW ? 'tracklist narrow' : 'tracklist'}
+          style={{ '--head': `${head}px` } as CSSProperties}
+        >
           {measures && tracks.length === 0 ? <p className="empty">{text('tracks.nothing')}</p> : null}
-          {tracks.map((track) => <TrackFigure key={track.id} track={track} drawn={drawn(track)} session={session} x={x} bands={bands} />)}
+          {tracks.map((track) => (
+            <TrackFigure key={track.id} track={track} drawn={drawn(track)} session={session} x={x} bands={bands} />
+          ))}
           {tracks.length === 0 ? null : (
             <div className="trackaxis">
               <div className="trackzoom">
                 <IconButton icon="minus" name={text('tracks.longer')} size={14} onClick={() => zoomBy(session, ZOOM)} />
-                <IconButton icon="plus" name={text('tracks.shorter')} size={14} onClick={() => zoomBy(session, 1 / ZOOM)} />
+                <IconButton
+                  icon="plus"
+                  name={text('tracks.shorter')}
+                  size={14}
+                  onClick={() => zoomBy(session, 1 / ZOOM)}
+                />
               </div>
               <TimeAxis x={x} width={x.range()[1]! + RIGHT} session={session} />
             </div>
@@ -93,9 +119,18 @@ function RunTracks({ run: { session, letter }, stretch }: { readonly run: RunOnP
 /** Words beside a drawing may be so much higher than it (px). */
 const WORDS = 100;
 
-type FigureProps = { readonly track: Track; readonly drawn: Track; readonly session: Session; readonly x: Scale; readonly bands: readonly Band[] };
+type FigureProps = {
+  readonly track: Track;
+  readonly drawn: Track;
+  readonly session: Session;
+  readonly x: Scale;
+  readonly bands: readonly Band[];
+};
 
-/** A finding with its sum, and beside it the marks from which they come. Its words are of the playhead, its drawing reaches beyond. */
+/**
+ * A finding with its sum, and beside it the marks from which they come. Its words are of the playhead, its drawing
+ * reaches beyond.
+ */
 function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNode {
   const text = useText();
   const [asTable, setAsTable] = useState(false);
@@ -108,23 +143,55 @@ function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNod
     <figure className="trackfigure">
       <figcaption>
         <h2>{finding}</h2>
-        <IconButton icon="table" name={text('charts.table', { title: finding })} size={14} aria-pressed={asTable} onClick={() => setAsTable(!asTable)} />
-        {track.sums.map(({ key, args }) => <p key={key}><Text id={key} args={args ?? {}} /></p>)}
+        <IconButton
+          icon="table"
+          name={text('charts.table', { title: finding })}
+          size={14}
+          aria-pressed={asTable}
+          onClick={() => setAsTable(!asTable)}
+        />
+        {track.sums.map(({ key, args }) => (
+          <p key={key}>
+            <Text id={key} args={args ?? {}} />
+          </p>
+        ))}
       </figcaption>
-      {asTable ? <FigureTable figures={track.figures} caption={finding} /> : (
+      {asTable ? (
+        <FigureTable figures={track.figures} caption={finding} />
+      ) : (
         <div className="trackpaper" style={{ minHeight: height }}>
           <svg className="chart laneaxes" width={x.range()[1]! + RIGHT} height={paper} aria-hidden="true">
-            {drawn.lanes.map((lane, at) => <g key={lane.name.key} transform={place(at)}><LaneAxis lane={lane} x={x} /></g>)}
+            {drawn.lanes.map((lane, at) => (
+              <g key={lane.name.key} transform={place(at)}>
+                <LaneAxis lane={lane} x={x} />
+              </g>
+            ))}
           </svg>
           <Past session={session} x={x} width={x.range()[1]! + RIGHT} height={paper} summary={finding}>
             {bands.map(({ from, until, isByHand }) => {
               const start = Math.max(x.range()[0]!, x(from));
-              return <rect key={from} className={isByHand ? 'outage hand' : 'outage'} x={start} width={Math.max(0, x(until ?? x.domain()[1]!) - start)} height={paper} />;
+              return (
+                <rect
+                  key={from}
+                  className={isByHand ? 'outage hand' : 'outage'}
+                  x={start}
+                  width={Math.max(0, x(until ?? x.domain()[1]!) - start)}
+                  height={paper}
+                />
+              );
             })}
-            {drawn.lanes.map((lane, at) => <g key={lane.name.key} transform={place(at)}><LaneMarks lane={lane} x={x} /></g>)}
+            {drawn.lanes.map((lane, at) => (
+              <g key={lane.name.key} transform={place(at)}>
+                <LaneMarks lane={lane} x={x} />
+              </g>
+            ))}
           </Past>
           <ul className="lanenames" aria-hidden="true">
-            {drawn.lanes.map((lane, at) => <li key={lane.name.key} style={{ height: heights[at] }}>{text(lane.name.key, lane.name.args)}</li>)}
+            {drawn.lanes.map((lane, at) => (
+              <li key={lane.name.key} style={{ height: heights[at] }}>
+                {text(lane.name.key, lane.name.args)}
+              </li>
+            ))}
           </ul>
         </div>
       )}

@@ -2,7 +2,12 @@
 import type { Mark } from '../../workers/contract.ts';
 import type { Track } from '../../workers/model/chart.ts';
 
-export type Band = { readonly from: number; readonly until: number | null; /** What was done to the run began it. */ readonly isByHand: boolean };
+export type Band = {
+  readonly from: number;
+  readonly until: number | null;
+  /** What was done to the run began it. */
+  readonly isByHand: boolean;
+};
 
 /** The outages of all tracks; what they share is drawn once. */
 export function bandsOf(tracks: readonly Track[], marks: readonly Mark[]): readonly Band[] {

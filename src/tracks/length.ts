@@ -1,4 +1,7 @@
-/** How long the stretch is that charts share: what somebody chose here or in the space–time diagram, or else some twenty seconds at the speed of the scenario. */
+/**
+ * How long the stretch is that charts share: what somebody chose here or in the space–time diagram, or else some twenty
+ * seconds at the speed of the scenario.
+ */
 import type { Nanoseconds } from '../../workers/model/time.ts';
 import { roundLength } from '../charts/stretch.ts';
 import type { Session } from '../simulation/types.ts';

@@ -27,19 +27,46 @@ export function Spent({ course }: { readonly course: Course }): ReactNode {
   const parts: readonly Part[] = [
     ...course.waits.map((wait) => {
       const line = timerLine(wait, 'next');
-      return { name: <><small>{layerName(wait.process, language)}</small>{line ? <Text id={line.key} args={line.args} /> : wait.timer}</>, time: wait.to - wait.from };
+      return {
+        name: (
+          <>
+            <small>{layerName(wait.process, language)}</small>
+            {line ? <Text id={line.key} args={line.args} /> : wait.timer}
+          </>
+        ),
+        time: wait.to - wait.from,
+      };
     }),
-    ...(['propagation', 'transmission', 'queueing', 'rest'] as const).map((part) => ({ name: text(`why.spent.${part}`), time: course[part] })),
+    ...(['propagation', 'transmission', 'queueing', 'rest'] as const).map((part) => ({
+      name: text(`why.spent.${part}`),
+      time: course[part],
+    })),
   ];
   const tenths = tenthsOf(parts);
   return (
     <section className="spent">
-      <h3>{text('why.spent')}<span>ms</span></h3>
+      <h3>
+        {text('why.spent')}
+        <span>ms</span>
+      </h3>
       <dl>
-        {parts.map(({ name }, at) => (tenths[at] === 0 ? null : <div key={at}><dt>{name}</dt><dd>{formatNumber(tenths[at]! / 10)}</dd></div>))}
-        <div className="whole"><dt>{text('why.spent.whole')}</dt><dd>{formatNumber(Math.round((course.to - course.from) / 1e5) / 10)}</dd></div>
+        {parts.map(({ name }, at) =>
+          tenths[at] === 0 ? null : (
+            <div key={at}>
+              <dt>{name}</dt>
+              <dd>{formatNumber(tenths[at]! / 10)}</dd>
+            </div>
+          ),
+        )}
+        <div className="whole">
+          <dt>{text('why.spent.whole')}</dt>
+          <dd>{formatNumber(Math.round((course.to - course.from) / 1e5) / 10)}</dd>
+        </div>
       </dl>
-      <p className="ways"><span className="taken">{text('why.taken')}</span>{course.lost.length > 0 ? <span className="lost">{text('why.lost')}</span> : null}</p>
+      <p className="ways">
+        <span className="taken">{text('why.taken')}</span>
+        {course.lost.length > 0 ? <span className="lost">{text('why.lost')}</span> : null}
+      </p>
     </section>
   );
 }

@@ -4,8 +4,17 @@ import type { Session } from '../simulation/types.ts';
 import { useAnswer } from './reasons.ts';
 
 /** Marks on the network which links the messages took whose end somebody asks about, and on which way one was lost. */
-export function StageWay({ session, stage }: { readonly session: Session; readonly stage: RefObject<HTMLElement | null> }): ReactNode {
-  const course = useAnswer(session, useStore(session.store, ({ asked }) => asked ?? null))?.course;
+export function StageWay({
+  session,
+  stage,
+}: {
+  readonly session: Session;
+  readonly stage: RefObject<HTMLElement | null>;
+}): ReactNode {
+  const course = useAnswer(
+    session,
+    useStore(session.store, ({ asked }) => asked ?? null),
+  )?.course;
   useEffect(() => {
     const links = [...(stage.current?.querySelectorAll<SVGGElement>('g.ln') ?? [])];
     for (const element of links) {

@@ -44,7 +44,9 @@ export function Why({ session }: { readonly session: Session }): ReactNode {
           </>
         ) : null}
         {answer?.course ? <Spent course={answer.course} /> : null}
-        {answer && violation ? <Trials session={session} loss={violation} cause={first.at(-1)?.event.event ?? null} /> : null}
+        {answer && violation ? (
+          <Trials session={session} loss={violation} cause={first.at(-1)?.event.event ?? null} />
+        ) : null}
       </div>
     </NamesContext>
   );
@@ -55,7 +57,9 @@ function Others({ session, violation }: { readonly session: Session; readonly vi
   const text = useText();
   const losses = useStore(session.store, (state) => state.index?.losses) ?? [];
   const own = losses.filter(({ invariant }) => invariant === violation.invariant);
-  const at = own.findIndex(({ event, args }) => event === violation.event && JSON.stringify(args) === JSON.stringify(violation.args));
+  const at = own.findIndex(
+    ({ event, args }) => event === violation.event && JSON.stringify(args) === JSON.stringify(violation.args),
+  );
   if (at < 0 || own.length < 2) return null;
   const go = (to: Violation | undefined): void => {
     if (to) ask(session, to);
@@ -64,12 +68,22 @@ function Others({ session, violation }: { readonly session: Session; readonly vi
     <div className="others">
       <span>{text('why.which', { at: formatCount(at + 1), count: formatCount(own.length) })}</span>
       <IconButton icon="left" name={text('why.previous')} disabled={at === 0} onClick={() => go(own[at - 1])} />
-      <IconButton icon="right" name={text('why.next')} disabled={at === own.length - 1} onClick={() => go(own[at + 1])} />
+      <IconButton
+        icon="right"
+        name={text('why.next')}
+        disabled={at === own.length - 1}
+        onClick={() => go(own[at + 1])}
+      />
     </div>
   );
 }
 
-type StepsProps = { readonly session: Session; readonly steps: readonly Reason[]; /** What the first step says, where it is a loss. */ readonly violation?: Violation };
+type StepsProps = {
+  readonly session: Session;
+  readonly steps: readonly Reason[];
+  /** What the first step says, where it is a loss. */
+  readonly violation?: Violation;
+};
 
 function Steps({ session, steps, violation }: StepsProps): ReactNode {
   const now = useFrame(session)?.playhead.event;
@@ -85,9 +99,16 @@ function Steps({ session, steps, violation }: StepsProps): ReactNode {
         const said = sayingOf(session, reason, at === 0 ? violation : undefined);
         return (
           <li key={event.event} className={event.input.kind === 'intervention' ? 'hand' : undefined}>
-            <button type="button" aria-current={event.event === now ? 'step' : undefined} onClick={() => session.player.seekEvent(event.event)}>
+            <button
+              type="button"
+              aria-current={event.event === now ? 'step' : undefined}
+              onClick={() => session.player.seekEvent(event.event)}
+            >
               <i>{at + 1}</i>
-              <span>{isStacked(session) && layer !== null ? <small>{layerName(layer, language)}</small> : null}{typeof said === 'string' ? said : <Text id={said.key} args={said.args} />}</span>
+              <span>
+                {isStacked(session) && layer !== null ? <small>{layerName(layer, language)}</small> : null}
+                {typeof said === 'string' ? said : <Text id={said.key} args={said.args} />}
+              </span>
               <time>{formatCount(Math.round((event.time - cause) / 1e6))}</time>
             </button>
           </li>

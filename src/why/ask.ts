@@ -3,8 +3,9 @@ import { isStacked } from '../drawer/pages.ts';
 import type { Session } from '../simulation/types.ts';
 
 /**
- * Asks why the event under the playhead happened; or goes to where something went wrong or was lost, and asks why that is so.
- * Where protocols stand on each other, the way to the cause is drawn through them, too, unless the space–time diagram is open and shows it.
+ * Asks why the event under the playhead happened; or goes to where something went wrong or was lost, and asks why that
+ * is so. Where protocols stand on each other, the way to the cause is drawn through them, too, unless the space–time
+ * diagram is open and shows it.
  */
 export function ask(session: Session, violation: Violation | null = null): void {
   const { player, store } = session;
@@ -13,5 +14,9 @@ export function ask(session: Session, violation: Violation | null = null): void 
   player.pause();
   if (violation) player.seekEvent(event);
   const turnsDrawer = isStacked(session) && store.getState().drawer !== 'spacetime';
-  store.setState({ selection: null, asked: { event, ...(violation && { violation }) }, ...(turnsDrawer && { drawer: 'layers' }) });
+  store.setState({
+    selection: null,
+    asked: { event, ...(violation && { violation }) },
+    ...(turnsDrawer && { drawer: 'layers' }),
+  });
 }

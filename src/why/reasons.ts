@@ -41,12 +41,18 @@ export function useAnswer({ simulator, store }: Session, asked: Asked | null): A
     if (!asked) return undefined;
     let wanted = true;
     const known = answers.get(asked);
-    const coming = known?.branch === branch ? known.answer : simulator.why(run, branch, asked.event, asked.violation?.missing ?? null);
+    const coming =
+      known?.branch === branch
+        ? known.answer
+        : simulator.why(run, branch, asked.event, asked.violation?.missing ?? null);
     answers.set(asked, { branch, answer: coming });
     // A worker that died has been told of elsewhere.
-    void coming.then((answer) => {
-      if (wanted) setTold({ asked, answer });
-    }, () => undefined);
+    void coming.then(
+      (answer) => {
+        if (wanted) setTold({ asked, answer });
+      },
+      () => undefined,
+    );
     return () => {
       wanted = false;
     };
@@ -80,7 +86,11 @@ function lineOf(session: Session, reason: Reason): Line {
 export function spokenOf(session: Session, { event, packet }: Reason): Spoken | null {
   const reel = session.player.reel();
   if (!reel) return null;
-  const own: Reel = { ...reel, opening: { ...reel.opening, event: event.event, flights: packet ? [packet] : [] }, events: [] };
+  const own: Reel = {
+    ...reel,
+    opening: { ...reel.opening, event: event.event, flights: packet ? [packet] : [] },
+    events: [],
+  };
   const scene: Scene = sceneOf(session, own, null);
   return describe(event, scene);
 }

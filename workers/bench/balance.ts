@@ -1,4 +1,7 @@
-/** Load balancing: what a choice costs, how many requests are simulated, what a long run keeps, and queues against their theory. */
+/**
+ * Load balancing: what a choice costs, how many requests are simulated, what a long run keeps, and queues against their
+ * theory.
+ */
 import { Kernel } from '../kernel/kernel.ts';
 import type { Registry } from '../model/protocol.ts';
 import { MICROSECOND, SECOND } from '../model/time.ts';
@@ -24,13 +27,28 @@ function choiceRows(): Cell[][] {
   return policies.map((policy) => [
     policy.id,
     ...SIZES.map((size) => {
-      const candidates = Array.from({ length: size }, (_item, index): Candidate => ({ index, server: `s${index}`, weight: 1 + (index % 3), active: index % 7, picked: index * 3, queue: index % 5, latency: 1000 * (1 + (index % 11)), latencyAt: 0 }));
+      const candidates = Array.from({ length: size }, (_item, index): Candidate => ({
+        index,
+        server: `s${index}`,
+        weight: 1 + (index % 3),
+        active: index % 7,
+        picked: index * 3,
+        queue: index % 5,
+        latency: 1000 * (1 + (index % 11)),
+        latencyAt: 0,
+      }));
       let state = policy.initial(size);
       let request = 0;
       const choose = (): void => {
         for (let count = 0; count < CHOICES; count++) {
           request++;
-          state = policy.pick(state, candidates, { client: 'c', request, attempt: 1, key: `k${request}`, now: 0 }, (below) => (request * 7919) % below, settings).state;
+          state = policy.pick(
+            state,
+            candidates,
+            { client: 'c', request, attempt: 1, key: `k${request}`, now: 0 },
+            (below) => (request * 7919) % below,
+            settings,
+          ).state;
         }
       };
       return race([{ name: policy.id, units: CHOICES, run: choose }], ROUNDS)[0]!.unit;
@@ -48,7 +66,15 @@ function kernelOf(servers: number, entries: Registry): Kernel {
     servers,
     direction: { latency: MICROSECOND, bandwidth: 0 },
     horizon: 9_000_000 * SECOND,
-    config: { arrivals: 'poisson', service: 'exponential', serviceMean: SECOND, connectionsMax: 0, rate: 0.8 * servers, requests: REQUESTS, policy: 'power-of-two' },
+    config: {
+      arrivals: 'poisson',
+      service: 'exponential',
+      serviceMean: SECOND,
+      connectionsMax: 0,
+      rate: 0.8 * servers,
+      requests: REQUESTS,
+      policy: 'power-of-two',
+    },
   });
   return new Kernel({ scenario, seed: scenario.seed, registry: entries, interventions: [] });
 }
@@ -82,6 +108,9 @@ function rateRows(): Cell[][] {
 /** Four tables: choices, rates, queues, a long run. */
 export function benchBalance(): string {
   const choices = table(['policy', ...SIZES.map((size) => `${size} servers, ns a choice`)], choiceRows());
-  const rates = table(['requests/s simulated, two choices', 'alone', 'with metrics and charts', 'and all checks'], rateRows());
+  const rates = table(
+    ['requests/s simulated, two choices', 'alone', 'with metrics and charts', 'and all checks'],
+    rateRows(),
+  );
   return [choices, rates, benchMillion(), benchQueues()].join('\n\n');
 }

@@ -19,7 +19,11 @@ const MEGABYTE = 1_000_000;
 const SCENARIO = 'balance';
 
 function written(): Uint8Array {
-  const scenario = applySettings(builtinScenarios.find(({ id }) => id === SCENARIO)!, { set: { requests: REQUESTS } }, registry);
+  const scenario = applySettings(
+    builtinScenarios.find(({ id }) => id === SCENARIO)!,
+    { set: { requests: REQUESTS } },
+    registry,
+  );
   return finish(captureOf({ scenario, seed: scenario.seed, registry, interventions: [] }, EVENTS, 'pcapng'));
 }
 
@@ -40,10 +44,14 @@ export function benchCaptures(): string {
   readCapture('run.pcapng', file);
   const reading = time(() => void readCapture('run.pcapng', file));
   const theirs = byTshark(file);
-  const rate = (took: number | null): number | string => (took === null ? 'not installed' : file.length / MEGABYTE / (took / 1e9));
-  return table(['a capture', 'MB', 'MB/s'], [
-    ['written with its run', file.length / MEGABYTE, rate(writing)],
-    ['read', file.length / MEGABYTE, rate(reading)],
-    ['read by tshark', file.length / MEGABYTE, rate(theirs)],
-  ]);
+  const rate = (took: number | null): number | string =>
+    took === null ? 'not installed' : file.length / MEGABYTE / (took / 1e9);
+  return table(
+    ['a capture', 'MB', 'MB/s'],
+    [
+      ['written with its run', file.length / MEGABYTE, rate(writing)],
+      ['read', file.length / MEGABYTE, rate(reading)],
+      ['read by tshark', file.length / MEGABYTE, rate(theirs)],
+    ],
+  );
 }

@@ -1,4 +1,7 @@
-/** The codecs inside the usual clients of RabbitMQ and Kafka. They are no part of the published package: there they are null. */
+/**
+ * The codecs inside the usual clients of RabbitMQ and Kafka. They are no part of the published package: there they are
+ * null.
+ */
 import { createRequire } from 'node:module';
 import type { Peer } from './codecs.ts';
 
@@ -12,7 +15,10 @@ function filesOf(name: string): NodeJS.Require | null {
 }
 
 type AmqpFrames = { parseFrame(bytes: Buffer): unknown; decodeFrame(frame: unknown): unknown };
-type AmqpMethods = { readonly BasicPublish: number; encodeMethod(method: number, channel: number, fields: object): Buffer };
+type AmqpMethods = {
+  readonly BasicPublish: number;
+  encodeMethod(method: number, channel: number, fields: object): Buffer;
+};
 
 /** basic.publish to the exchange `logs` with the key `a.b.c`. */
 export function publishByAmqplib(): Peer | null {
@@ -37,7 +43,9 @@ interface KafkaEncoder {
 }
 type KafkaDecoder = { readInt16(): number; readInt32(): number; readString(): string | null };
 
-/** Heartbeat, version 3, field by field: kafkajs writes whole requests only behind promises, and a client reads none. */
+/**
+ * Heartbeat, version 3, field by field: kafkajs writes whole requests only behind promises, and a client reads none.
+ */
 export function heartbeatByKafkajs(): Peer | null {
   const load = filesOf('kafkajs');
   if (!load) return null;
@@ -46,12 +54,30 @@ export function heartbeatByKafkajs(): Peer | null {
   return {
     name: 'kafkajs',
     write() {
-      const body = new Encoder().writeInt16(12).writeInt16(3).writeInt32(1).writeString('c').writeString('g').writeInt32(3).writeString('m').writeString(null);
+      const body = new Encoder()
+        .writeInt16(12)
+        .writeInt16(3)
+        .writeInt32(1)
+        .writeString('c')
+        .writeString('g')
+        .writeInt32(3)
+        .writeString('m')
+        .writeString(null);
       return new Encoder().writeInt32(body.size()).writeEncoder(body).buffer;
     },
     read(bytes) {
       const from = new Decoder(bytes);
-      return [from.readInt32(), from.readInt16(), from.readInt16(), from.readInt32(), from.readString(), from.readString(), from.readInt32(), from.readString(), from.readString()];
+      return [
+        from.readInt32(),
+        from.readInt16(),
+        from.readInt16(),
+        from.readInt32(),
+        from.readString(),
+        from.readString(),
+        from.readInt32(),
+        from.readString(),
+        from.readString(),
+      ];
     },
   };
 }

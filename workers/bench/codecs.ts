@@ -1,4 +1,7 @@
-/** Reading and writing a message, beside a library that does the same. Ours also say where each field stands, which no library does. */
+/**
+ * Reading and writing a message, beside a library that does the same. Ours also say where each field stands, which no
+ * library does.
+ */
 import type { JsonObject } from '../model/json.ts';
 import { hexOf } from '../wire/kinds/hex.ts';
 import { decode, encode, type Protocol } from '../wire/protocol.ts';
@@ -8,13 +11,24 @@ import { table, type Cell } from './table.ts';
 const ROUNDS = 25;
 
 /** Another library's way to write one message, and to read it. */
-export type Peer = { readonly name: string; readonly write: () => Uint8Array; readonly read: (bytes: Buffer) => unknown };
+export type Peer = {
+  readonly name: string;
+  readonly write: () => Uint8Array;
+  readonly read: (bytes: Buffer) => unknown;
+};
 
-export type Sample = { readonly name: string; readonly protocol: Protocol; readonly values: JsonObject; readonly peer: Peer | null };
+export type Sample = {
+  readonly name: string;
+  readonly protocol: Protocol;
+  readonly values: JsonObject;
+  readonly peer: Peer | null;
+};
 
 /** What one of our calls takes, and how many times as long as the library's in the same round. */
 function beside(ours: () => unknown, theirs: (() => unknown) | null): readonly Cell[] {
-  const { unit, ratio } = race([...(theirs ? [repeated('library', theirs)] : []), repeated('ours', ours)], ROUNDS).at(-1)!;
+  const { unit, ratio } = race([...(theirs ? [repeated('library', theirs)] : []), repeated('ours', ours)], ROUNDS).at(
+    -1,
+  )!;
   return [unit, theirs ? ratio : ''];
 }
 
@@ -28,5 +42,8 @@ function rowOf({ name, protocol, values, peer }: Sample): readonly Cell[] {
 }
 
 export function codecTable(title: string, samples: readonly Sample[]): string {
-  return table([title, 'bytes', 'library', 'read, ns', 'of the library’s', 'write, ns', 'of the library’s'], samples.map(rowOf));
+  return table(
+    [title, 'bytes', 'library', 'read, ns', 'of the library’s', 'write, ns', 'of the library’s'],
+    samples.map(rowOf),
+  );
 }

@@ -1,4 +1,7 @@
-/** A thousand members that gossip, behind a switch, with all checks, metrics and keyframes as the page runs them: events a second, and what is kept of them. */
+/**
+ * A thousand members that gossip, behind a switch, with all checks, metrics and keyframes as the page runs them: events
+ * a second, and what is kept of them.
+ */
 import { KeyframeStore } from '../kernel/keyframes.ts';
 import { Tape } from '../kernel/tape.ts';
 import { MILLISECOND, SECOND } from '../model/time.ts';
@@ -23,10 +26,22 @@ export function benchCoordination(): string {
       id: 'coordination-thousand',
       family: 'coordination',
       text: { en: { title: '', watch: '', try: '' }, zh: { title: '', watch: '', try: '' } },
-      topology: { nodes: nodesOf(['switch', ...members]), links: members.map((member) => link('switch', member, { latency: MILLISECOND })) },
+      topology: {
+        nodes: nodesOf(['switch', ...members]),
+        links: members.map((member) => link('switch', member, { latency: MILLISECOND })),
+      },
       processes: [{ protocol: 'gossip', nodes: members, config: {} }],
-      workload: Array.from({ length: STEPS }, (_item, step) => ({ time: step * STEP + SECOND, node: `m${step + 1}`, process: 'gossip', request: { kind: 'event', name: `news ${step}` } })),
-      interventions: Array.from({ length: STEPS }, (_item, step) => ({ id: `power ${step}`, at: { time: step * STEP + 2 * SECOND, done: 0, order: 0 }, do: { kind: 'crash', node: `m${500 + step}` } as const })),
+      workload: Array.from({ length: STEPS }, (_item, step) => ({
+        time: step * STEP + SECOND,
+        node: `m${step + 1}`,
+        process: 'gossip',
+        request: { kind: 'event', name: `news ${step}` },
+      })),
+      interventions: Array.from({ length: STEPS }, (_item, step) => ({
+        id: `power ${step}`,
+        at: { time: step * STEP + 2 * SECOND, done: 0, order: 0 },
+        do: { kind: 'crash', node: `m${500 + step}` } as const,
+      })),
       horizon: STEPS * STEP,
     },
     new Map(),
@@ -42,7 +57,13 @@ export function benchCoordination(): string {
     const rate = (tape.events - events) / ((performance.now() - start) / 1000);
     const rest = heapUsed() - before - store.bytes;
     if (step === 0) first = rest;
-    return [((step + 1) * STEP) / SECOND, tape.events, rate, rest / MEGABYTE, step === 0 ? undefined : goal(`grown by ≤ ${GROWTH_MAX / MEGABYTE} MB`, rest - first <= GROWTH_MAX)];
+    return [
+      ((step + 1) * STEP) / SECOND,
+      tape.events,
+      rate,
+      rest / MEGABYTE,
+      step === 0 ? undefined : goal(`grown by ≤ ${GROWTH_MAX / MEGABYTE} MB`, rest - first <= GROWTH_MAX),
+    ];
   });
   return table(['virtual seconds', 'events', 'events/s', 'heap besides keyframes, MB', 'bounded'], rows);
 }

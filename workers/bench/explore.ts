@@ -13,7 +13,11 @@ const RATE_MIN = 100_000;
 
 const systems = [
   { name: 'Paxos, 3 servers, 2 clients', scenario: paxosCount, goal: RATE_MIN },
-  { name: 'two-phase commit, 7 managers', scenario: applySettings(commitCount, { set: { managers: 7 } }, registry), goal: null },
+  {
+    name: 'two-phase commit, 7 managers',
+    scenario: applySettings(commitCount, { set: { managers: 7 } }, registry),
+    goal: null,
+  },
 ];
 
 const all = { states: Infinity, depth: Infinity };
@@ -34,9 +38,18 @@ export function benchExplore(): string {
   const rows = systems.map(({ name, scenario, goal: least }) => {
     const allowance = { losses: 0, duplicates: scenario.allows?.duplicates ?? 0, crashes: 0 };
     const { states, bytes } = footprint(() => new Explorer(scenario, registry, allowance));
-    const [timing] = race([{ name, units: states, run: () => void new Explorer(scenario, registry, allowance).explore(all) }], ROUNDS);
+    const [timing] = race(
+      [{ name, units: states, run: () => void new Explorer(scenario, registry, allowance).explore(all) }],
+      ROUNDS,
+    );
     const rate = 1e9 / timing!.unit;
-    return [name, states, Math.round(rate), Math.round(bytes / states), least === null ? '' : goal(`at least ${least}`, rate >= least)];
+    return [
+      name,
+      states,
+      Math.round(rate),
+      Math.round(bytes / states),
+      least === null ? '' : goal(`at least ${least}`, rate >= least),
+    ];
   });
   return table(['system', 'states', 'states a second', 'bytes a state', 'goal'], rows);
 }

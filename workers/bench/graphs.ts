@@ -1,6 +1,9 @@
 /** Random graphs whose seeds are fixed, so that every run measures the same. Edges go both ways at one cost. */
 
-export type RandomGraph = { readonly size: number; readonly edges: readonly (readonly [from: number, to: number, cost: number])[] };
+export type RandomGraph = {
+  readonly size: number;
+  readonly edges: readonly (readonly [from: number, to: number, cost: number])[];
+};
 
 /** Fractions in [0, 1) by Mulberry32 (Ettinger 2017): enough to scatter nodes. */
 export function fractions(seed: number): () => number {
@@ -13,7 +16,10 @@ export function fractions(seed: number): () => number {
   };
 }
 
-/** Nodes in the unit square, joined when they are close: about `degree` neighbours each (Gilbert 1961). The cost is the distance. */
+/**
+ * Nodes in the unit square, joined when they are close: about `degree` neighbours each (Gilbert 1961). The cost is the
+ * distance.
+ */
 export function randomGeometric(size: number, degree: number, seed: number): RandomGraph {
   const draw = fractions(seed);
   const radius = Math.sqrt(degree / (Math.PI * size));
@@ -38,7 +44,9 @@ export function randomGeometric(size: number, degree: number, seed: number): Ran
   return { size, edges };
 }
 
-/** Each new node joins `links` others, drawn by how many links they have (Barabási, Albert 1999). Costs from 1 to 1000. */
+/**
+ * Each new node joins `links` others, drawn by how many links they have (Barabási, Albert 1999). Costs from 1 to 1000.
+ */
 export function preferentialAttachment(size: number, links: number, seed: number): RandomGraph {
   const draw = fractions(seed);
   const edges: [number, number, number][] = [];

@@ -11,7 +11,10 @@ const EVENTS = 200_000;
 const ROUNDS = 9;
 const RATIO_MIN = 0.1;
 
-/** The bare loop measures nothing, so the kernel is timed with and without the chart of delays that every run on the page has. */
+/**
+ * The bare loop measures nothing, so the kernel is timed with and without the chart of delays that every run on the
+ * page has.
+ */
 function kernelRing(size: number, folds: 'all' | 'none'): (events: number) => void {
   const scenario = ringScenario(size);
   const kernel = new Kernel({ scenario, seed: 1, registry: [ringEntry], interventions: [], folds });
@@ -40,8 +43,30 @@ export function benchKernel(): string {
     const ratio = 1 / timing!.ratio;
     ratios.push(ratio);
     const half = ratios[0]! / 2;
-    const goals = size === 5 ? goal(`≥ ${RATIO_MIN}`, ratio >= RATIO_MIN) : size === 1_000 ? goal(`≥ half of that of 5 (${half.toFixed(3)})`, ratio >= half) : undefined;
-    return [`ring of ${size.toLocaleString('en-US')}`, 1e3 / bareTiming!.unit, 1e3 / timing!.unit, ratio, 1e3 / chartedTiming!.unit, goals];
+    const goals =
+      size === 5
+        ? goal(`≥ ${RATIO_MIN}`, ratio >= RATIO_MIN)
+        : size === 1_000
+          ? goal(`≥ half of that of 5 (${half.toFixed(3)})`, ratio >= half)
+          : undefined;
+    return [
+      `ring of ${size.toLocaleString('en-US')}`,
+      1e3 / bareTiming!.unit,
+      1e3 / timing!.unit,
+      ratio,
+      1e3 / chartedTiming!.unit,
+      goals,
+    ];
   });
-  return table(['scene', 'bare heap loop, million events/s', 'kernel, million events/s', 'ratio', 'with its chart, million events/s', 'goal'], rows);
+  return table(
+    [
+      'scene',
+      'bare heap loop, million events/s',
+      'kernel, million events/s',
+      'ratio',
+      'with its chart, million events/s',
+      'goal',
+    ],
+    rows,
+  );
 }

@@ -22,12 +22,19 @@ function crashes(): AddressedIntervention[] {
   return Array.from({ length: HORIZON / SECOND - 1 }, (_item, index) => {
     const time = (index + 1) * SECOND;
     const node = servers[index % servers.length]!;
-    return [happens(`crash-${index}`, time, { kind: 'crash', node }), happens(`restart-${index}`, time + 700 * MILLISECOND, { kind: 'restart', node })];
+    return [
+      happens(`crash-${index}`, time, { kind: 'crash', node }),
+      happens(`restart-${index}`, time + 700 * MILLISECOND, { kind: 'restart', node }),
+    ];
   }).flat();
 }
 
 function history(): History {
-  const scenario = applySettings(chaos, { set: { requests: Math.ceil(OPERATIONS / CLIENTS), requestTimeout: 60 * MILLISECOND } }, registry);
+  const scenario = applySettings(
+    chaos,
+    { set: { requests: Math.ceil(OPERATIONS / CLIENTS), requestTimeout: 60 * MILLISECOND } },
+    registry,
+  );
   // Only the history is wanted.
   const kernel = new Kernel({ scenario, seed: 1, registry, interventions: crashes(), folds: 'none' });
   const made = new History();
@@ -48,6 +55,17 @@ export function benchLinearizability(): string {
   const milliseconds = timing!.unit / 1e6;
   const unanswered = operations.filter(({ outcome }) => outcome === 'info' || outcome === 'open').length;
   const steps = judged.reduce((sum, { judgement }) => sum + judgement.steps, 0);
-  const row = [verdictOf(judged), operations.length, judged.length, unanswered, steps, milliseconds, goal(`at most ${TIME_MAX} ms`, milliseconds <= TIME_MAX && verdictOf(judged) === 'linearizable')];
-  return table(['verdict', 'operations', 'keys', 'without an answer', 'steps of the search', 'time, ms', 'goal'], [row]);
+  const row = [
+    verdictOf(judged),
+    operations.length,
+    judged.length,
+    unanswered,
+    steps,
+    milliseconds,
+    goal(`at most ${TIME_MAX} ms`, milliseconds <= TIME_MAX && verdictOf(judged) === 'linearizable'),
+  ];
+  return table(
+    ['verdict', 'operations', 'keys', 'without an answer', 'steps of the search', 'time, ms', 'goal'],
+    [row],
+  );
 }

@@ -30,5 +30,8 @@ function pairs(nodes: number): Scenario {
 }
 
 export function benchMany(): string {
-  return table(['nodes', ...manyColumns], networks.flatMap(({ nodes, messages }) => rowsOfMany(String(nodes), pairs(nodes), 'messagesDelivered', messages)));
+  return table(
+    ['nodes', ...manyColumns],
+    networks.flatMap(({ nodes, messages }) => rowsOfMany(String(nodes), pairs(nodes), 'messagesDelivered', messages)),
+  );
 }

@@ -1,4 +1,7 @@
-/** TCP: segments simulated a second, and its throughput on a lossy link beside what a formula says. Then encodings, and messages without TCP. */
+/**
+ * TCP: segments simulated a second, and its throughput on a lossy link beside what a formula says. Then encodings, and
+ * messages without TCP.
+ */
 import { applySettings } from '../formats/settings.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { JsonObject } from '../model/json.ts';
@@ -24,7 +27,14 @@ const blank = { title: '', watch: '', try: '' };
 
 /** A connection that sends without end, 25 ms each way; its acknowledgements are not lost. */
 function stream(loss: number, config: JsonObject = {}, checked = false): Kernel {
-  const scenario = socketScenario({ id: 'message-bench', en: blank, zh: blank, config: { bytes: 1_000_000_000_000, ...config }, parameters: [], horizon: 1_000_000 * SECOND });
+  const scenario = socketScenario({
+    id: 'message-bench',
+    en: blank,
+    zh: blank,
+    config: { bytes: 1_000_000_000_000, ...config },
+    parameters: [],
+    horizon: 1_000_000 * SECOND,
+  });
   const [link] = scenario.topology.links;
   const lossy = { ...link!, directions: [{ ...link!.directions[0], loss }, link!.directions[1]] as const };
   const ready = applySettings({ ...scenario, topology: { ...scenario.topology, links: [lossy] } }, {}, registry);
@@ -33,7 +43,7 @@ function stream(loss: number, config: JsonObject = {}, checked = false): Kernel 
 
 /** Runs until so many data segments have arrived. */
 function deliver(kernel: Kernel, segments: number): void {
-  for (let delivered = 0; delivered < segments; ) {
+  for (let delivered = 0; delivered < segments;) {
     const event = kernel.step();
     if (!event) throw new Error('The connection stopped');
     if (event.node === 'S' && event.input.kind === 'receive') delivered++;
@@ -69,7 +79,13 @@ function throughput(): string {
     const measured = (segments * ROUND_TRIP_S * SECOND) / kernel.world.time;
     const formula = MATHIS / Math.sqrt(loss);
     const deviation = measured / formula - 1;
-    return [`${loss * 100}%`, measured, formula, `${deviation > 0 ? '+' : '−'}${Math.abs(Math.round(deviation * 100))}%`, goal(`within ${DEVIATION_MAX * 100}%`, Math.abs(deviation) <= DEVIATION_MAX)];
+    return [
+      `${loss * 100}%`,
+      measured,
+      formula,
+      `${deviation > 0 ? '+' : '−'}${Math.abs(Math.round(deviation * 100))}%`,
+      goal(`within ${DEVIATION_MAX * 100}%`, Math.abs(deviation) <= DEVIATION_MAX),
+    ];
   });
   return table(['loss', 'segments a round trip', 'by the formula of Mathis', 'deviation', 'goal'], rows);
 }

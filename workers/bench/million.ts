@@ -28,7 +28,15 @@ function scenario() {
     servers: 4,
     direction: { latency: MICROSECOND, bandwidth: 0 },
     horizon: 9_000_000 * SECOND,
-    config: { arrivals: 'poisson', service: 'exponential', serviceMean: SECOND, rate: 3.2, requests: REQUESTS, policy: 'power-of-two', keys: 1000 },
+    config: {
+      arrivals: 'poisson',
+      service: 'exponential',
+      serviceMean: SECOND,
+      rate: 3.2,
+      requests: REQUESTS,
+      policy: 'power-of-two',
+      keys: 1000,
+    },
   });
 }
 
@@ -61,7 +69,17 @@ export function benchMillion(): string {
     const rest = kept - store.bytes;
     if (step === 0) first = rest;
     const bytes = (value: unknown): number => JSON.stringify(value).length / 1024;
-    return [requestsDone ?? 0, tape.events, latencyP50Ms ?? 0, latencyP99Ms ?? 0, kept / MEGABYTE, `${store.count} in ${Math.round(store.bytes / MEGABYTE)} MB`, bytes(world.folds), bytes(world.processes.map(({ state }) => state)), step === 0 ? undefined : goal(`grown by ≤ ${GROWTH_MAX / MEGABYTE} MB`, rest - first <= GROWTH_MAX)];
+    return [
+      requestsDone ?? 0,
+      tape.events,
+      latencyP50Ms ?? 0,
+      latencyP99Ms ?? 0,
+      kept / MEGABYTE,
+      `${store.count} in ${Math.round(store.bytes / MEGABYTE)} MB`,
+      bytes(world.folds),
+      bytes(world.processes.map(({ state }) => state)),
+      step === 0 ? undefined : goal(`grown by ≤ ${GROWTH_MAX / MEGABYTE} MB`, rest - first <= GROWTH_MAX),
+    ];
   });
   const rate = Math.round((REQUESTS * 1000) / (performance.now() - start));
   return `${table(['requests done', 'events', 'p50, ms', 'p99, ms', 'heap, MB', 'keyframes', 'folds, kB', 'states, kB', 'besides keyframes'], rows)}\n\n${rate.toLocaleString('en-US')} requests a second, with all checks, metrics, charts and keyframes`;

@@ -19,11 +19,34 @@ function rowsOf(queue: Queue): Cell[][] {
     if (theory === undefined) return [];
     const { mean, error } = estimate(runs.map((run) => run[figure]));
     const off = mean / theory - 1;
-    return [[`${queue.name}: ${figures[figure]}`, SEEDS * queue.requests, theory, mean.toFixed(4), `± ${((100 * T_95 * error) / theory).toFixed(2)} %`, `${(100 * off).toFixed(2)} %`, goal(`within ${100 * WITHIN} %`, Math.abs(off) <= WITHIN), `${(100 * little).toFixed(2)} %`]];
+    return [
+      [
+        `${queue.name}: ${figures[figure]}`,
+        SEEDS * queue.requests,
+        theory,
+        mean.toFixed(4),
+        `± ${((100 * T_95 * error) / theory).toFixed(2)} %`,
+        `${(100 * off).toFixed(2)} %`,
+        goal(`within ${100 * WITHIN} %`, Math.abs(off) <= WITHIN),
+        `${(100 * little).toFixed(2)} %`,
+      ],
+    ];
   });
 }
 
 /** A row a figure. The warm-up of each seed is not among the requests. */
 export function benchQueues(): string {
-  return table(['queue (µ = 1/s)', 'requests', 'theory, s', 'measured, s', '95 % interval', 'off by', 'goal', 'L = λW off by at most'], queues.flatMap(rowsOf));
+  return table(
+    [
+      'queue (µ = 1/s)',
+      'requests',
+      'theory, s',
+      'measured, s',
+      '95 % interval',
+      'off by',
+      'goal',
+      'L = λW off by at most',
+    ],
+    queues.flatMap(rowsOf),
+  );
 }

@@ -2,7 +2,15 @@
 import { Kernel } from '../kernel/kernel.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import { MILLISECOND, SECOND } from '../model/time.ts';
-import { campaignAt, happens, meshOf, nodesOf, raftOn, raftScenario, serversOf } from '../protocols/consensus/scenarios/build.ts';
+import {
+  campaignAt,
+  happens,
+  meshOf,
+  nodesOf,
+  raftOn,
+  raftScenario,
+  serversOf,
+} from '../protocols/consensus/scenarios/build.ts';
 import { registry } from '../protocols/registry.ts';
 import { bareLoop } from './bare-loop.ts';
 import { race } from './measure.ts';
@@ -11,18 +19,28 @@ import type { Cell } from './table.ts';
 
 const SIZES = [5, 25, 51];
 const MESSAGES = 20_000;
-/** As many entries has an agenda of five servers on which each election timeout that is put off leaves one behind. Ours has fewer, and that shall count. */
+/**
+ * As many entries has an agenda of five servers on which each election timeout that is put off leaves one behind. Ours
+ * has fewer, and that shall count.
+ */
 const BARE_DEPTH = 200;
 const ROUNDS = 9;
 const RATIO_MIN = 0.1;
 const GROWTH_MAX = 2;
 const blank = { title: '', watch: '', try: '' };
 
-/** A steady cluster: heartbeats every 50 ms, and a client that writes 200 entries a second to the leader. Peers have no checks, so it is timed with and without. */
+/**
+ * A steady cluster: heartbeats every 50 ms, and a client that writes 200 entries a second to the leader. Peers have no
+ * checks, so it is timed with and without.
+ */
 function cluster(size: number, checked: boolean): Kernel {
   const servers = serversOf(size);
   const topology = { nodes: nodesOf(servers), links: meshOf(servers, { latency: MILLISECOND, jitter: 0 }) };
-  const timing = { electionTimeoutMin: 150 * MILLISECOND, electionTimeoutMax: 300 * MILLISECOND, heartbeatInterval: 50 * MILLISECOND };
+  const timing = {
+    electionTimeoutMin: 150 * MILLISECOND,
+    electionTimeoutMax: 300 * MILLISECOND,
+    heartbeatInterval: 50 * MILLISECOND,
+  };
   const scenario = raftScenario({
     id: 'raft-bench',
     text: { en: blank, zh: blank },
@@ -32,14 +50,19 @@ function cluster(size: number, checked: boolean): Kernel {
     horizon: 1000 * SECOND,
   });
   const writes = Array.from({ length: 100_000 }, (_item, index): AddressedIntervention =>
-    happens(`write-${index}`, 100 * MILLISECOND + index * 5 * MILLISECOND, { kind: 'request', node: 'S1', process: 'raft', request: { kind: 'propose', data: 'x ← 1' } }),
+    happens(`write-${index}`, 100 * MILLISECOND + index * 5 * MILLISECOND, {
+      kind: 'request',
+      node: 'S1',
+      process: 'raft',
+      request: { kind: 'propose', data: 'x ← 1' },
+    }),
   );
   return new Kernel({ scenario, seed: 1, registry, interventions: writes, folds: checked ? 'all' : 'none' });
 }
 
 /** Runs until so many messages have been delivered. */
 function deliver(kernel: Kernel, messages: number): void {
-  for (let delivered = 0; delivered < messages; ) {
+  for (let delivered = 0; delivered < messages;) {
     const event = kernel.step();
     if (!event) throw new Error('The cluster stopped');
     if (event.input.kind === 'receive') delivered++;
@@ -66,8 +89,32 @@ export function benchRaft(): string {
     const ratio = 1 / timing!.ratio;
     costs.push(timing!.unit);
     const growth = timing!.unit / costs[0]!;
-    const goals = size === 5 ? goal(`ratio ≥ ${RATIO_MIN}`, ratio >= RATIO_MIN) : size === 51 ? goal(`cost a message ≤ ${GROWTH_MAX}× that with 5 (${growth.toFixed(2)})`, growth <= GROWTH_MAX) : undefined;
-    return [`${size} servers`, depth, 1e9 / bareTiming!.unit, 1e9 / timing!.unit, ratio, 1e9 / checkedTiming!.unit, goals];
+    const goals =
+      size === 5
+        ? goal(`ratio ≥ ${RATIO_MIN}`, ratio >= RATIO_MIN)
+        : size === 51
+          ? goal(`cost a message ≤ ${GROWTH_MAX}× that with 5 (${growth.toFixed(2)})`, growth <= GROWTH_MAX)
+          : undefined;
+    return [
+      `${size} servers`,
+      depth,
+      1e9 / bareTiming!.unit,
+      1e9 / timing!.unit,
+      ratio,
+      1e9 / checkedTiming!.unit,
+      goals,
+    ];
   });
-  return table(['cluster', 'depth of the agenda', 'bare heap loop, events/s', 'Raft, messages/s', 'ratio', 'with checks, messages/s', 'goal'], rows);
+  return table(
+    [
+      'cluster',
+      'depth of the agenda',
+      'bare heap loop, events/s',
+      'Raft, messages/s',
+      'ratio',
+      'with checks, messages/s',
+      'goal',
+    ],
+    rows,
+  );
 }

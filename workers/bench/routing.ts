@@ -31,7 +31,10 @@ function fatTree(ports: number): Scenario {
   const nodes = nodesOf([...new Set(links.flatMap(({ ends }) => ends))]);
   const blank = { title: '', watch: '', try: '' };
   const processes = [{ protocol: 'link-state', nodes: 'all', config: { floodPacing: 33 * MILLISECOND } }] as const;
-  return scenarioWith({ id: 'routing-bench', family: 'routing', text: { en: blank, zh: blank }, topology: { nodes, links }, processes }, new Map());
+  return scenarioWith(
+    { id: 'routing-bench', family: 'routing', text: { en: blank, zh: blank }, topology: { nodes, links }, processes },
+    new Map(),
+  );
 }
 
 /** Runs until it is quiet. */
@@ -43,16 +46,35 @@ function phase(kernel: Kernel, until: number): { readonly events: number; readon
 
 function row(name: string, scenario: Scenario): Cell[] {
   const [first] = scenario.topology.links;
-  const interventions = [{ id: 'cut', at: { time: CUT_AT, done: 0, order: 0 }, do: { kind: 'cut', link: first!.id } as const }];
+  const interventions = [
+    { id: 'cut', at: { time: CUT_AT, done: 0, order: 0 }, do: { kind: 'cut', link: first!.id } as const },
+  ];
   const kernel = new Kernel({ scenario, seed: 1, registry, interventions });
   const cold = phase(kernel, CUT_AT - 1);
   const used = heapUsed();
   const cut = phase(kernel, CUT_AT + 30 * SECOND);
-  return [`${name}, ${digits(scenario.topology.nodes.length)} routers`, cold.events, cold.seconds, cut.events, cut.seconds, used / MEGABYTE];
+  return [
+    `${name}, ${digits(scenario.topology.nodes.length)} routers`,
+    cold.events,
+    cold.seconds,
+    cut.events,
+    cut.seconds,
+    used / MEGABYTE,
+  ];
 }
 
 /** The table of large networks. Kdl stands in it where its file is at hand. */
 export function benchRouting(): string {
-  const kdl = existsSync(KDL) ? [row('Kdl', scenarioOf(openGraph('Kdl.graphml', readFileSync(KDL), registry), { protocol: 'link-state' }, registry))] : [];
-  return table(['network', 'from cold: events', 'seconds', 'after a cut: events', 'seconds', 'heap in use, MB'], [...kdl, row('fat tree', fatTree(PORTS))]);
+  const kdl = existsSync(KDL)
+    ? [
+        row(
+          'Kdl',
+          scenarioOf(openGraph('Kdl.graphml', readFileSync(KDL), registry), { protocol: 'link-state' }, registry),
+        ),
+      ]
+    : [];
+  return table(
+    ['network', 'from cold: events', 'seconds', 'after a cut: events', 'seconds', 'heap in use, MB'],
+    [...kdl, row('fat tree', fatTree(PORTS))],
+  );
 }

@@ -77,7 +77,14 @@ function expectSame(name: string, found: number | undefined, expected: number): 
   if (found !== expected) throw new Error(`${name} finds the distance ${found}, the bare loop ${expected}`);
 }
 
-type Scene = { readonly name: string; readonly graph: RandomGraph; readonly sources: readonly number[]; readonly rounds: number; /** Of all sources, so many for the slow libraries. */ readonly sample: number };
+type Scene = {
+  readonly name: string;
+  readonly graph: RandomGraph;
+  readonly sources: readonly number[];
+  readonly rounds: number;
+  /** Of all sources, so many for the slow libraries. */
+  readonly sample: number;
+};
 
 function measure(scene: Scene): Timing[] {
   const { graph, sources, sample } = scene;
@@ -95,20 +102,36 @@ function measure(scene: Scene): Timing[] {
     expectSame('ours', ours(source)[node], distance);
     const path = finder.find(source, node);
     let way = 0;
-    for (let at = 1; at < path.length; at++) way += Math.min(...[...(pointToPoint.getLinks(path[at]!.id) ?? [])].filter((link) => link.fromId === path[at - 1]!.id || link.toId === path[at - 1]!.id).map((link) => link.data));
+    for (let at = 1; at < path.length; at++) {
+      way += Math.min(
+        ...[...(pointToPoint.getLinks(path[at]!.id) ?? [])]
+          .filter((link) => link.fromId === path[at - 1]!.id || link.toId === path[at - 1]!.id)
+          .map((link) => link.data),
+      );
+    }
     expectSame('ngraph.path', way, distance);
     const paths = dijkstra.singleSource(library, source, 'weight');
     const nodes = paths[node] ?? [];
     let length = 0;
-    for (let at = 1; at < nodes.length; at++) length += Number(library.getEdgeAttribute(library.edge(nodes[at - 1], nodes[at]), 'weight'));
+    for (let at = 1; at < nodes.length; at++) {
+      length += Number(library.getEdgeAttribute(library.edge(nodes[at - 1], nodes[at]), 'weight'));
+    }
     expectSame('graphology-shortest-path', length, distance);
   }
 
   const contestants: Contestant[] = [
     { name: 'bare CSR + flatqueue', units: sources.length, run: () => sources.forEach(bare) },
     { name: 'ours', units: sources.length, run: () => sources.forEach(ours) },
-    { name: 'graphology-shortest-path', units: few.length, run: () => few.forEach((source) => dijkstra.singleSource(library, source, 'weight')) },
-    { name: 'ngraph.path (to the farthest)', units: ends.length, run: () => ends.forEach(({ source, node }) => finder.find(source, node)) },
+    {
+      name: 'graphology-shortest-path',
+      units: few.length,
+      run: () => few.forEach((source) => dijkstra.singleSource(library, source, 'weight')),
+    },
+    {
+      name: 'ngraph.path (to the farthest)',
+      units: ends.length,
+      run: () => ends.forEach(({ source, node }) => finder.find(source, node)),
+    },
   ];
   return race(contestants, scene.rounds);
 }

@@ -39,8 +39,14 @@ const examples: { readonly [protocol: string]: Example } = {
   fleet: { id: 'application-sensor-fleet', copied: 'mill' },
 };
 
-/** A protocol that runs on any network is tried on one with short paths; one that needs routes also on a ring. None where no example is known. */
-export function sizedScenarios({ protocol: { name }, placements = [] }: ProtocolEntry, nodes: number): readonly Scenario[] {
+/**
+ * A protocol that runs on any network is tried on one with short paths; one that needs routes also on a ring. None
+ * where no example is known.
+ */
+export function sizedScenarios(
+  { protocol: { name }, placements = [] }: ProtocolEntry,
+  nodes: number,
+): readonly Scenario[] {
   const random = preferentialAttachment(nodes, 2, 1);
   // These two run on every node, under or over another protocol.
   if (name === 'dijkstra') return [onGraph('balance', random)];
@@ -53,7 +59,10 @@ export function sizedScenarios({ protocol: { name }, placements = [] }: Protocol
 }
 
 function withProbes(scenario: Scenario): Scenario {
-  return { ...scenario, processes: [...scenario.processes, { protocol: 'probe', nodes: 'all', config: { from: 'n0', to: 'n9' } }] };
+  return {
+    ...scenario,
+    processes: [...scenario.processes, { protocol: 'probe', nodes: 'all', config: { from: 'n0', to: 'n9' } }],
+  };
 }
 
 function ring(size: number): RandomGraph {
@@ -75,7 +84,8 @@ function withCopies({ id, copied, routed, transport }: Example, protocol: string
   const nodesIn = ({ nodes }: ProcessSpec): readonly NodeId[] => (nodes === 'all' ? original : nodes);
   const running = scenario.processes.filter((spec) => spec.protocol === protocol).flatMap(nodesIn);
   const copies = Array.from({ length: size - running.length }, (_item, at) => `copy${at}`);
-  const extended = (value: Json): Json => (Array.isArray(value) && value.includes(copied) ? [...value, ...copies] : value);
+  const extended = (value: Json): Json =>
+    Array.isArray(value) && value.includes(copied) ? [...value, ...copies] : value;
   const processes = scenario.processes.map((spec) => ({
     ...spec,
     nodes: nodesIn(spec).includes(copied) ? [...nodesIn(spec), ...copies] : nodesIn(spec),
@@ -83,11 +93,16 @@ function withCopies({ id, copied, routed, transport }: Example, protocol: string
   }));
   const all = [...original, ...copies];
   if (routed) {
-    const topology = { nodes: nodesOf(['router', ...all]), links: all.map((node) => link('router', node, { latency: MILLISECOND })) };
+    const topology = {
+      nodes: nodesOf(['router', ...all]),
+      links: all.map((node) => link('router', node, { latency: MILLISECOND })),
+    };
     return { ...scenario, topology, processes: [...waysIn(topology), ...processes], interventions: [] };
   }
   const { links } = scenario.topology;
   const neighbours = links.flatMap(({ ends }) => (ends.includes(copied) ? ends.filter((end) => end !== copied) : []));
-  const added = copies.flatMap((copy) => neighbours.map((neighbour) => link(copy, neighbour, { latency: MILLISECOND })));
+  const added = copies.flatMap((copy) =>
+    neighbours.map((neighbour) => link(copy, neighbour, { latency: MILLISECOND })),
+  );
   return { ...scenario, topology: { nodes: nodesOf(all), links: [...links, ...added] }, processes, interventions: [] };
 }

@@ -1,4 +1,6 @@
-/** Each protocol at the size that its definition states: CPU time, which a busy machine changes little, events and heap. */
+/**
+ * Each protocol at the size that its definition states: CPU time, which a busy machine changes little, events and heap.
+ */
 import { kernelOf, run } from '../cli/execution.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { registry } from '../protocols/registry.ts';
@@ -24,5 +26,11 @@ function measured(scenario: Scenario): readonly Cell[] {
   const { user, system } = process.cpuUsage(start);
   const seconds = (user + system) / 1e6;
   const megabytes = (heapUsed() - heap) / MEGABYTE;
-  return [scenario.topology.links.length, kernel.world.event, seconds, megabytes, goal(`≤ ${SECONDS_MAX} s`, seconds <= SECONDS_MAX)];
+  return [
+    scenario.topology.links.length,
+    kernel.world.event,
+    seconds,
+    megabytes,
+    goal(`≤ ${SECONDS_MAX} s`, seconds <= SECONDS_MAX),
+  ];
 }

@@ -10,7 +10,12 @@ import { orderInProtobuf } from './encodings.ts';
 
 function sample(id: string, what: string, hex: string, peer: Peer | null = null): Sample {
   const protocol = protocols.get(id)!;
-  return { name: `${id}, ${what}`, protocol, values: valuesOf(decode(protocol, bytesOfHex(hex)!, 'client').fields), peer };
+  return {
+    name: `${id}, ${what}`,
+    protocol,
+    values: valuesOf(decode(protocol, bytesOfHex(hex)!, 'client').fields),
+    peer,
+  };
 }
 
 /** Two tables: one message of a usual size for each protocol, and a capture. */
@@ -21,7 +26,11 @@ export function benchWire(): string {
     orderInProtobuf,
     sample('mqtt-3.1.1', 'PUBLISH', '32180010706c616e742f6e6f7274682f74656d708ecb32312e36'),
     sample('http-2', 'HEADERS', '000011010500000001828684418cf1e3c2e5f23a6ba0ab90f4ff'),
-    sample('dns', 'an address', 'ba6585800001000100000000036170690473686f7004746573740000010001c00c000100010000012c0004c000020a'),
+    sample(
+      'dns',
+      'an address',
+      'ba6585800001000100000000036170690473686f7004746573740000010001c00c000100010000012c0004c000020a',
+    ),
   ]);
   return [messages, benchCaptures()].join('\n\n');
 }

@@ -1,4 +1,7 @@
-/** Pairs the requests of HTTP with their responses: in their order on a connection of HTTP/1.1, by their stream in HTTP/2. */
+/**
+ * Pairs the requests of HTTP with their responses: in their order on a connection of HTTP/1.1, by their stream in
+ * HTTP/2.
+ */
 import { isObject, type Json, type JsonObject } from '../model/json.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { Sender } from '../wire/wire.ts';
@@ -7,7 +10,16 @@ import type { Header } from './headers.ts';
 export type HttpHeader = { readonly name: string; readonly value: string };
 
 /** What both versions say of a request or a response. Sizes are bytes on the connection. */
-export type HttpMessage = { readonly method: string; readonly path: string; readonly status: number; readonly phrase: string; readonly version: string; readonly headers: readonly HttpHeader[]; body: string; bytes: number };
+export type HttpMessage = {
+  readonly method: string;
+  readonly path: string;
+  readonly status: number;
+  readonly phrase: string;
+  readonly version: string;
+  readonly headers: readonly HttpHeader[];
+  body: string;
+  bytes: number;
+};
 
 export type Exchange = {
   readonly client: string;
@@ -33,24 +45,54 @@ export type Passing = {
   readonly messages: readonly { readonly fields?: JsonObject; readonly length?: number }[];
 };
 
-type Connection = { opened: Nanoseconds | null; connect: Nanoseconds | null; readonly waiting: Exchange[]; readonly streams: Map<Json | undefined, Exchange> };
+type Connection = {
+  opened: Nanoseconds | null;
+  connect: Nanoseconds | null;
+  readonly waiting: Exchange[];
+  readonly streams: Map<Json | undefined, Exchange>;
+};
 
-export const isHttp = (format: string | null): boolean => format === 'http-1.1' || format === 'http-2' || format === 'grpc';
+export const isHttp = (format: string | null): boolean =>
+  format === 'http-1.1' || format === 'http-2' || format === 'grpc';
 
-export const headerIn = (headers: readonly HttpHeader[], wanted: string): string | undefined => headers.find(({ name }) => name.toLowerCase() === wanted)?.value;
+export const headerIn = (headers: readonly HttpHeader[], wanted: string): string | undefined =>
+  headers.find(({ name }) => name.toLowerCase() === wanted)?.value;
 
-const textOf = (value: Json | undefined): string => (typeof value === 'string' || typeof value === 'number' ? String(value) : '');
+const textOf = (value: Json | undefined): string =>
+  typeof value === 'string' || typeof value === 'number' ? String(value) : '';
 const statusOf = (text: string): number => (/^\d{3}$/.test(text) ? Number(text) : 0);
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [value ?? null]);
 
 function firstVersion(fields: JsonObject, bytes: number): HttpMessage {
-  const headers = listOf(fields['headers']).flatMap((pair) => (Array.isArray(pair) ? [{ name: textOf(pair[0]), value: textOf(pair[1]) }] : []));
-  return { method: textOf(fields['method']), path: textOf(fields['uri']), status: statusOf(textOf(fields['code'])), phrase: textOf(fields['phrase']), version: textOf(fields['version']), headers, body: textOf(fields['body']), bytes };
+  const headers = listOf(fields['headers']).flatMap((pair) =>
+    Array.isArray(pair) ? [{ name: textOf(pair[0]), value: textOf(pair[1]) }] : [],
+  );
+  return {
+    method: textOf(fields['method']),
+    path: textOf(fields['uri']),
+    status: statusOf(textOf(fields['code'])),
+    phrase: textOf(fields['phrase']),
+    version: textOf(fields['version']),
+    headers,
+    body: textOf(fields['body']),
+    bytes,
+  };
 }
 
 function secondVersion(frame: JsonObject): HttpMessage {
-  const headers = listOf(frame['header']).flatMap((one) => (isObject(one) ? [{ name: textOf(one['name']), value: textOf(one['value']) }] : []));
-  return { method: headerIn(headers, ':method') ?? '', path: headerIn(headers, ':path') ?? '', status: statusOf(headerIn(headers, ':status') ?? ''), phrase: '', version: 'HTTP/2.0', headers, body: '', bytes: 0 };
+  const headers = listOf(frame['header']).flatMap((one) =>
+    isObject(one) ? [{ name: textOf(one['name']), value: textOf(one['value']) }] : [],
+  );
+  return {
+    method: headerIn(headers, ':method') ?? '',
+    path: headerIn(headers, ':path') ?? '',
+    status: statusOf(headerIn(headers, ':status') ?? ''),
+    phrase: '',
+    version: 'HTTP/2.0',
+    headers,
+    body: '',
+    bytes: 0,
+  };
 }
 
 /** A response such as 100 Continue comes before the real one (RFC 9110, section 15.2); none follows 101. */
@@ -67,7 +109,9 @@ export class Exchanges {
     const { time, header, sender, format, messages } = packet;
     if (!header.tcp?.flags.syn && !isHttp(format)) return;
     const connection = this.#connectionOf(packet);
-    if (format === 'http-1.1' && sender === 'server' && header.length > 0 && connection.waiting[0]) connection.waiting[0].first ??= time;
+    if (format === 'http-1.1' && sender === 'server' && header.length > 0 && connection.waiting[0]) {
+      connection.waiting[0].first ??= time;
+    }
     for (const { fields, length = 0 } of messages) {
       if (fields && format === 'http-1.1') this.#message(packet, connection, firstVersion(fields, length));
       else if (fields && isHttp(format)) this.#frame(packet, connection, fields, length);
@@ -83,12 +127,23 @@ export class Exchanges {
       connection = { opened: syn && !ack ? time : null, connect: null, waiting: [], streams: new Map() };
       this.#connections.set(key, connection);
     }
-    if (syn && ack && connection.opened !== null) [connection.connect, connection.opened] = [time - connection.opened, null];
+    if (syn && ack && connection.opened !== null) {
+      [connection.connect, connection.opened] = [time - connection.opened, null];
+    }
     return connection;
   }
 
   #ask({ time, from, to }: Passing, connection: Connection, request: HttpMessage): Exchange {
-    const exchange = { client: from, server: to, request, sent: time, connect: connection.connect, first: null, last: null, response: null };
+    const exchange = {
+      client: from,
+      server: to,
+      request,
+      sent: time,
+      connect: connection.connect,
+      first: null,
+      last: null,
+      response: null,
+    };
     connection.connect = null;
     this.all.push(exchange);
     return exchange;
@@ -97,7 +152,9 @@ export class Exchanges {
   #message(packet: Passing, connection: Connection, message: HttpMessage): void {
     if (message.method !== '') connection.waiting.push(this.#ask(packet, connection, message));
     const answered = isFinal(message) ? connection.waiting.shift() : undefined;
-    if (answered) Object.assign(answered, { first: answered.first ?? packet.time, last: packet.time, response: message });
+    if (answered) {
+      Object.assign(answered, { first: answered.first ?? packet.time, last: packet.time, response: message });
+    }
   }
 
   #frame(packet: Passing, connection: Connection, frame: JsonObject, length: number): void {

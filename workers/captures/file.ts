@@ -31,4 +31,3 @@ export const PACKETS_MAX = 100_000;
 
 /** Longer than any packet (`MAXIMUM_SNAPLEN` of libpcap): what says so is damaged. */
 export const PACKET_BYTES_MAX = 262_144;
-

@@ -1,6 +1,7 @@
 /**
- * What the headers of a packet say of its way, and where its payload stands. Every packet of a capture passes here, so they are read at
- * their places; `workers/traffic/layers.ts` tells their fields one by one, where somebody looks at them.
+ * What the headers of a packet say of its way, and where its payload stands. Every packet of a capture passes here, so
+ * they are read at their places; `workers/traffic/layers.ts` tells their fields one by one, where somebody looks at
+ * them.
  */
 import { ipv6Text } from '../wire/kinds/addresses.ts';
 
@@ -8,7 +9,13 @@ export const [TCP, UDP] = [6, 17] as const;
 /** In the place of such a number where nothing is known of what carried a message. */
 export const ALONE = -1;
 
-export type Flags = { readonly syn: boolean; readonly ack: boolean; readonly fin: boolean; readonly reset: boolean; readonly push: boolean };
+export type Flags = {
+  readonly syn: boolean;
+  readonly ack: boolean;
+  readonly fin: boolean;
+  readonly reset: boolean;
+  readonly push: boolean;
+};
 
 export type Header = {
   readonly src: string;
@@ -66,7 +73,11 @@ function behindLink(link: number, view: DataView): { readonly start: number; rea
 /** Whether packets of this kind of link can be read. */
 export const isKnownLink = (link: number): boolean => [0, 1, 12, 14, 101, 108, 113, 228, 229, 276].includes(link);
 
-type Above = Pick<Header, 'src' | 'dst' | 'protocol' | 'start' | 'end' | 'identity'> & { /** The end on the wire. */ readonly whole: number; readonly isFirst: boolean };
+type Above = Pick<Header, 'src' | 'dst' | 'protocol' | 'start' | 'end' | 'identity'> & {
+  /** The end on the wire. */
+  readonly whole: number;
+  readonly isFirst: boolean;
+};
 
 function ip4(bytes: Uint8Array, view: DataView, at: number): Above | null {
   if (view.byteLength < at + 20 || view.getUint8(at) >> 4 !== 4) return null;
@@ -98,7 +109,16 @@ function ip6(bytes: Uint8Array, view: DataView, at: number): Above | null {
     const length = protocol === FRAGMENT ? 8 : 8 * (1 + view.getUint8(start + 1));
     [protocol, start] = [view.getUint8(start), start + length];
   }
-  return { src: ipText(bytes.subarray(at + 8, at + 24)), dst: ipText(bytes.subarray(at + 24, at + 40)), protocol, start, end: Math.min(bytes.length, whole), whole, identity: 0, isFirst };
+  return {
+    src: ipText(bytes.subarray(at + 8, at + 24)),
+    dst: ipText(bytes.subarray(at + 24, at + 40)),
+    protocol,
+    start,
+    end: Math.min(bytes.length, whole),
+    whole,
+    identity: 0,
+    isFirst,
+  };
 }
 
 /** A message alone, without what carried it (LINKTYPE_WIRESHARK_UPPER_PDU): tags with their lengths come before it. */
@@ -108,7 +128,18 @@ function aloneOf(bytes: Uint8Array, view: DataView): Header {
   let start = 0;
   while (start + 4 <= bytes.length && view.getUint16(start) !== 0) start += 4 + view.getUint16(start + 2);
   start = Math.min(bytes.length, start + 4);
-  return { src: '', dst: '', protocol: ALONE, srcPort: 0, dstPort: 0, tcp: null, start, end: bytes.length, length: bytes.length - start, identity: 0 };
+  return {
+    src: '',
+    dst: '',
+    protocol: ALONE,
+    srcPort: 0,
+    dstPort: 0,
+    tcp: null,
+    start,
+    end: bytes.length,
+    length: bytes.length - start,
+    identity: 0,
+  };
 }
 
 /** @returns null where it is no packet of IP, or ends within its headers */
@@ -116,12 +147,29 @@ export function headerOf(link: number, bytes: Uint8Array): Header | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   if (link === MESSAGE_LINK) return aloneOf(bytes, view);
   const below = behindLink(link, view);
-  const above = below?.type === IPV4 ? ip4(bytes, view, below.start) : below?.type === IPV6 ? ip6(bytes, view, below.start) : null;
+  const above =
+    below?.type === IPV4 ? ip4(bytes, view, below.start) : below?.type === IPV6 ? ip6(bytes, view, below.start) : null;
   if (!above) return null;
   const { start: at, whole, isFirst, ...way } = above;
-  const plain = { ...way, srcPort: 0, dstPort: 0, tcp: null, start: Math.min(at, way.end), length: Math.max(0, whole - at) };
+  const plain = {
+    ...way,
+    srcPort: 0,
+    dstPort: 0,
+    tcp: null,
+    start: Math.min(at, way.end),
+    length: Math.max(0, whole - at),
+  };
   if (!isFirst) return plain;
-  if (way.protocol === UDP && way.end >= at + 8) return { ...plain, srcPort: view.getUint16(at), dstPort: view.getUint16(at + 2), start: at + 8, length: whole - at - 8, identity: way.identity * 65_536 + view.getUint16(at + 6) };
+  if (way.protocol === UDP && way.end >= at + 8) {
+    return {
+      ...plain,
+      srcPort: view.getUint16(at),
+      dstPort: view.getUint16(at + 2),
+      start: at + 8,
+      length: whole - at - 8,
+      identity: way.identity * 65_536 + view.getUint16(at + 6),
+    };
+  }
   if (way.protocol !== TCP || way.end < at + 20) return plain;
   const flags = view.getUint8(at + 13);
   const start = at + 4 * (view.getUint8(at + 12) >> 4);
@@ -129,7 +177,17 @@ export function headerOf(link: number, bytes: Uint8Array): Header | null {
     ...plain,
     srcPort: view.getUint16(at),
     dstPort: view.getUint16(at + 2),
-    tcp: { seq: view.getUint32(at + 4), ack: view.getUint32(at + 8), flags: { fin: (flags & 1) > 0, syn: (flags & 2) > 0, reset: (flags & 4) > 0, push: (flags & 8) > 0, ack: (flags & 16) > 0 } },
+    tcp: {
+      seq: view.getUint32(at + 4),
+      ack: view.getUint32(at + 8),
+      flags: {
+        fin: (flags & 1) > 0,
+        syn: (flags & 2) > 0,
+        reset: (flags & 4) > 0,
+        push: (flags & 8) > 0,
+        ack: (flags & 16) > 0,
+      },
+    },
     start: Math.min(start, way.end),
     length: Math.max(0, whole - start),
     identity: way.identity * 65_536 + view.getUint16(at + 16),

@@ -11,25 +11,45 @@ const isGroup = (address: string): boolean => group.test(address);
 export function receiversOf(seen: readonly Seen[]): (one: Seen) => readonly string[] {
   const members = new Map<string, Set<string>>();
   const keyOf = ({ header: { dst, dstPort }, packet: { place } }: Seen): string => `${dst} ${dstPort} ${place}`;
-  for (const one of seen) if (isGroup(one.header.dst)) members.set(keyOf(one), (members.get(keyOf(one)) ?? new Set()).add(one.header.src));
+  for (const one of seen) {
+    if (isGroup(one.header.dst)) members.set(keyOf(one), (members.get(keyOf(one)) ?? new Set()).add(one.header.src));
+  }
   return (one) => {
     const others = [...(members.get(keyOf(one)) ?? [])].filter((address) => address !== one.header.src);
     return others.length > 0 ? others : [one.header.dst];
   };
 }
 
-/** What hosts call themselves; one from which several programs speak, each by another name, keeps its address. Clients without a name have that of their machine. */
+/**
+ * What hosts call themselves; one from which several programs speak, each by another name, keeps its address. Clients
+ * without a name have that of their machine.
+ */
 export function introduced(seen: readonly Seen[]): ReadonlyMap<string, string> {
   const names = new Map<string, Set<string>>();
-  for (const { header: { src }, named: { speaker } } of seen) if (speaker !== undefined) names.set(src, (names.get(src) ?? new Set()).add(speaker));
-  const machines = seen.flatMap(({ machine, sender, header }) => (machine === null ? [] : [[sender === 'client' ? header.src : header.dst, machine] as const]));
-  return new Map([...machines, ...[...names].flatMap(([address, [name, another]]) => (another === undefined ? [[address, name!] as const] : []))]);
+  for (const {
+    header: { src },
+    named: { speaker },
+  } of seen) {
+    if (speaker !== undefined) names.set(src, (names.get(src) ?? new Set()).add(speaker));
+  }
+  const machines = seen.flatMap(({ machine, sender, header }) =>
+    machine === null ? [] : [[sender === 'client' ? header.src : header.dst, machine] as const],
+  );
+  return new Map([
+    ...machines,
+    ...[...names].flatMap(([address, [name, another]]) => (another === undefined ? [[address, name!] as const] : [])),
+  ]);
 }
 
-/** Programs on one machine: a server is where it listens. Clients that call themselves alike are one program, and so are all that give no name, except subscribers. */
+/**
+ * Programs on one machine: a server is where it listens. Clients that call themselves alike are one program, and so are
+ * all that give no name, except subscribers.
+ */
 export function withPrograms(seen: readonly Seen[]): readonly Seen[] {
   const names = introduced(seen);
-  const subscribers = new Set(seen.filter(({ named }) => /Subscribe Request|basic\.consume/.test(named.name)).map(({ header }) => header.src));
+  const subscribers = new Set(
+    seen.filter(({ named }) => /Subscribe Request|basic\.consume/.test(named.name)).map(({ header }) => header.src),
+  );
   const first = new Map<string, string>();
   const program = (machine: string, client: string): string => {
     if (subscribers.has(client) && names.get(client) === machine) return client;
@@ -55,7 +75,9 @@ export function nodesOf(addresses: readonly string[], names: ReadonlyMap<string,
   return addresses.map((address) => {
     const name = names.get(address);
     if (name === undefined) return { id: idOf(address), label: address };
-    return address.includes(name) ? { id: idOf(address), label: name } : { id: idOf(address), label: name.slice(0, LABEL_LENGTH_MAX), name: address };
+    return address.includes(name)
+      ? { id: idOf(address), label: name }
+      : { id: idOf(address), label: name.slice(0, LABEL_LENGTH_MAX), name: address };
   });
 }
 

@@ -1,6 +1,6 @@
 /**
- * How far away hosts are from where a capture was taken. Whoever is asked answers after a whole way there and back, so the shortest answer
- * tells the way: TCP acknowledges each segment, and a service answers the port that asked it.
+ * How far away hosts are from where a capture was taken. Whoever is asked answers after a whole way there and back, so
+ * the shortest answer tells the way: TCP acknowledges each segment, and a service answers the port that asked it.
  */
 import type { Nanoseconds } from '../model/time.ts';
 import { TCP, UDP, type Header } from './headers.ts';
@@ -8,7 +8,13 @@ import { ahead } from './streams.ts';
 
 const SEQUENCES = 0x1_0000_0000;
 
-type Sent = { readonly at: Nanoseconds; readonly index: number; readonly from: number; readonly end: number; repeats: number | null };
+type Sent = {
+  readonly at: Nanoseconds;
+  readonly index: number;
+  readonly from: number;
+  readonly end: number;
+  repeats: number | null;
+};
 
 /** Packets that wait for an answer, of one sender to one receiver. */
 type Waiting = Sent[];
@@ -18,7 +24,13 @@ export class Ways {
   readonly #shortest = new Map<string, Nanoseconds>();
   readonly #waiting = new Map<string, Waiting>();
   /** What was sent twice: the first and the second time, and when it was acknowledged. */
-  readonly #twice: { readonly first: number; readonly second: number; readonly at: Nanoseconds; readonly acknowledged: Nanoseconds; readonly hosts: string }[] = [];
+  readonly #twice: {
+    readonly first: number;
+    readonly second: number;
+    readonly at: Nanoseconds;
+    readonly acknowledged: Nanoseconds;
+    readonly hosts: string;
+  }[] = [];
   readonly #highest = new Map<string, number>();
 
   /** @returns the packet that this one sends again, or null */
@@ -40,7 +52,14 @@ export class Ways {
     this.#shortest.set(key, Math.min(time, this.#shortest.get(key) ?? Infinity));
   }
 
-  #segment(index: number, at: Nanoseconds, { src, dst, length }: Header, { seq, ack, flags }: NonNullable<Header['tcp']>, own: string, other: string): number | null {
+  #segment(
+    index: number,
+    at: Nanoseconds,
+    { src, dst, length }: Header,
+    { seq, ack, flags }: NonNullable<Header['tcp']>,
+    own: string,
+    other: string,
+  ): number | null {
     if (flags.ack) this.#acknowledge(other, ack, at, dst, src);
     const size = length + Number(flags.syn) + Number(flags.fin);
     if (size === 0) return null;
@@ -60,8 +79,15 @@ export class Ways {
     if (!waiting || waiting.length === 0) return;
     const done = waiting.filter(({ end }) => ahead(ack, end) >= 0);
     if (done.length === 0) return;
-    this.#waiting.set(key, waiting.filter(({ end }) => ahead(ack, end) < 0));
-    for (const { index: second, at: sentAt, repeats: first } of done) if (first !== null) this.#twice.push({ first, second, at: sentAt, acknowledged: at, hosts: `${asker} ${answerer}` });
+    this.#waiting.set(
+      key,
+      waiting.filter(({ end }) => ahead(ack, end) < 0),
+    );
+    for (const { index: second, at: sentAt, repeats: first } of done) {
+      if (first !== null) {
+        this.#twice.push({ first, second, at: sentAt, acknowledged: at, hosts: `${asker} ${answerer}` });
+      }
+    }
     // Of what was sent twice nobody knows which one is answered (Karn's algorithm).
     const last = done.at(-1)!;
     if (last.repeats === null && last.end === ack) this.#answered(asker, answerer, at - last.at);
@@ -72,8 +98,15 @@ export class Ways {
     return Math.floor((this.#shortest.get(`${from} ${host}`) ?? 0) / 2);
   }
 
-  /** Packets that were seen and did not arrive: what was sent again in their place was acknowledged no sooner than its own way takes. */
+  /**
+   * Packets that were seen and did not arrive: what was sent again in their place was acknowledged no sooner than its
+   * own way takes.
+   */
   get lost(): ReadonlySet<number> {
-    return new Set(this.#twice.flatMap(({ first, at, acknowledged, hosts }) => (acknowledged - at >= (this.#shortest.get(hosts) ?? 0) ? [first] : [])));
+    return new Set(
+      this.#twice.flatMap(({ first, at, acknowledged, hosts }) =>
+        acknowledged - at >= (this.#shortest.get(hosts) ?? 0) ? [first] : [],
+      ),
+    );
   }
 }

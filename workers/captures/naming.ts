@@ -22,16 +22,34 @@ const words = (...parts: readonly string[]): string => parts.filter((part) => pa
 
 /** The first value under one of these names, however deep. */
 function within(value: Json | undefined, names: readonly string[]): string {
-  if (Array.isArray(value)) return (value as readonly Json[]).map((one) => within(one, names)).find((found) => found !== '') ?? '';
+  if (Array.isArray(value)) {
+    return (value as readonly Json[]).map((one) => within(one, names)).find((found) => found !== '') ?? '';
+  }
   if (!isObject(value)) return '';
   const here = names.map((name) => textAt(value, name)).find((found) => found !== '');
-  return here ?? Object.values(value).map((one) => within(one, names)).find((found) => found !== '') ?? '';
+  return (
+    here ??
+    Object.values(value)
+      .map((one) => within(one, names))
+      .find((found) => found !== '') ??
+    ''
+  );
 }
 
 function amqp(fields: JsonObject): Named {
   const type = fields['type'];
   const about = fields['arguments'];
-  if (type === 1) return { name: `${textAt(fields, 'class (name)')}.${textAt(fields, 'method (name)')}`.toLowerCase(), about: words(textAt(about, 'exchange'), textAt(about, 'routing_key'), textAt(about, 'queue'), textAt(about, 'consumer_tag')) };
+  if (type === 1) {
+    return {
+      name: `${textAt(fields, 'class (name)')}.${textAt(fields, 'method (name)')}`.toLowerCase(),
+      about: words(
+        textAt(about, 'exchange'),
+        textAt(about, 'routing_key'),
+        textAt(about, 'queue'),
+        textAt(about, 'consumer_tag'),
+      ),
+    };
+  }
   return { name: type === undefined ? 'AMQP 0-9-1' : textAt(fields, 'type (name)').toLowerCase(), about: '' };
 }
 
@@ -44,10 +62,23 @@ function http1(fields: JsonObject): Named {
 
 function http2(fields: JsonObject): Named {
   const headers = Array.isArray(fields['header']) ? (fields['header'] as readonly Json[]) : [fields['header'] ?? null];
-  const valueOf = (name: string): string => textAt(headers.find((one) => textAt(one, 'name') === name), 'value');
+  const valueOf = (name: string): string =>
+    textAt(
+      headers.find((one) => textAt(one, 'name') === name),
+      'value',
+    );
   const stream = textAt(fields, 'streamid');
   if ('magic' in fields) return { name: 'preface', about: '' };
-  return { name: textAt(fields, 'type (name)'), about: words(valueOf(':method'), valueOf(':path'), valueOf(':status'), valueOf('grpc-status') && `grpc-status ${valueOf('grpc-status')}`, stream === '0' ? '' : `stream ${stream}`) };
+  return {
+    name: textAt(fields, 'type (name)'),
+    about: words(
+      valueOf(':method'),
+      valueOf(':path'),
+      valueOf(':status'),
+      valueOf('grpc-status') && `grpc-status ${valueOf('grpc-status')}`,
+      stream === '0' ? '' : `stream ${stream}`,
+    ),
+  };
 }
 
 function mqtt(fields: JsonObject): Named {
@@ -55,11 +86,20 @@ function mqtt(fields: JsonObject): Named {
 }
 
 function kafka(fields: JsonObject): Named {
-  return { name: textAt(fields, 'api_key (name)'), about: words('version' in fields ? 'answer' : '', within(fields, ['topic_name', 'consumer_group'])) };
+  return {
+    name: textAt(fields, 'api_key (name)'),
+    about: words('version' in fields ? 'answer' : '', within(fields, ['topic_name', 'consumer_group'])),
+  };
 }
 
 function tls(fields: JsonObject): Named {
-  return { name: textAt(fields, 'handshake', 'type (name)') || textAt(fields, 'opaque_type (name)') || textAt(fields, 'content_type (name)'), about: within(fields, ['server_name', 'extensions_server_name']) };
+  return {
+    name:
+      textAt(fields, 'handshake', 'type (name)') ||
+      textAt(fields, 'opaque_type (name)') ||
+      textAt(fields, 'content_type (name)'),
+    about: within(fields, ['server_name', 'extensions_server_name']),
+  };
 }
 
 function zmtp(fields: JsonObject): Named {
@@ -68,11 +108,17 @@ function zmtp(fields: JsonObject): Named {
 }
 
 function zookeeper(fields: JsonObject): Named {
-  return { name: textAt(fields, 'type (name)') || ('timeOut' in fields ? 'connect' : 'answer'), about: textAt(fields, 'path') };
+  return {
+    name: textAt(fields, 'type (name)') || ('timeOut' in fields ? 'connect' : 'answer'),
+    about: textAt(fields, 'path'),
+  };
 }
 
 function dns(fields: JsonObject): Named {
-  return { name: textAt(fields, 'flags', 'response') === '1' ? 'answer' : 'query', about: within(fields['Queries'], ['name']) };
+  return {
+    name: textAt(fields, 'flags', 'response') === '1' ? 'answer' : 'query',
+    about: within(fields['Queries'], ['name']),
+  };
 }
 
 /** By the names of their descriptions; a name that ends in a hyphen stands for all versions. */
@@ -87,7 +133,10 @@ const namings: readonly (readonly [string, (fields: JsonObject) => Named])[] = [
   ['zmtp', zmtp],
   ['zookeeper', zookeeper],
   ['dns', dns],
-  ['ospf', (fields) => ({ name: textAt(fields, 'header', 'msg (name)'), about: textAt(fields, 'header', 'srcrouter') })],
+  [
+    'ospf',
+    (fields) => ({ name: textAt(fields, 'header', 'msg (name)'), about: textAt(fields, 'header', 'srcrouter') }),
+  ],
   ['rip', (fields) => ({ name: textAt(fields, 'command (name)'), about: '' })],
   ['bgp', (fields) => ({ name: within(fields, ['type (name)']), about: '' })],
   ['serf', (fields) => ({ name: textAt(fields, 'type (name)'), about: '' })],
@@ -118,5 +167,10 @@ export function nameOfData(bytes: Uint8Array): Named {
 
 /** As browsers name a request: by the end of its path. */
 export function nameOfRequest(path: string, host: string): string {
-  return (path.split('?')[0]!.split('/').findLast((part) => part !== '') ?? host).slice(0, 60);
+  return (
+    path
+      .split('?')[0]!
+      .split('/')
+      .findLast((part) => part !== '') ?? host
+  ).slice(0, 60);
 }

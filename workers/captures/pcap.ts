@@ -4,7 +4,10 @@ import { PACKET_BYTES_MAX, PACKETS_MAX, type CapturedPacket, type CaptureFile } 
 
 const FILE_HEAD = 24;
 
-/** Whether its numbers have their lowest byte first, the nanoseconds in a unit of its fractions of a second, and the bytes before each packet. */
+/**
+ * Whether its numbers have their lowest byte first, the nanoseconds in a unit of its fractions of a second, and the
+ * bytes before each packet.
+ */
 type Form = { readonly little: boolean; readonly unit: number; readonly head: number };
 
 const forms: { readonly [magic: number]: Form } = {
@@ -31,12 +34,26 @@ export function readPcap(bytes: Uint8Array): CaptureFile {
   const packets: CapturedPacket[] = [];
   let at = FILE_HEAD;
   while (at + head <= bytes.length) {
-    const [seconds, fraction, captured, length] = [0, 4, 8, 12].map((place) => view.getUint32(at + place, little)) as [number, number, number, number];
-    if (captured > PACKET_BYTES_MAX || fraction * unit >= 1e9) throw new InputError('capture.damaged', { packet: packets.length + 1, offset: at });
+    const [seconds, fraction, captured, length] = [0, 4, 8, 12].map((place) => view.getUint32(at + place, little)) as [
+      number,
+      number,
+      number,
+      number,
+    ];
+    if (captured > PACKET_BYTES_MAX || fraction * unit >= 1e9) {
+      throw new InputError('capture.damaged', { packet: packets.length + 1, offset: at });
+    }
     if (packets.length === PACKETS_MAX) throw new InputError('capture.too-many', { maximum: PACKETS_MAX });
     const start = at + head;
     if (start + captured > bytes.length) break;
-    packets.push({ at: BigInt(seconds) * 1_000_000_000n + BigInt(fraction * unit), link, place: 0, bytes: bytes.subarray(start, start + captured), length: Math.max(length, captured), offset: at });
+    packets.push({
+      at: BigInt(seconds) * 1_000_000_000n + BigInt(fraction * unit),
+      link,
+      place: 0,
+      bytes: bytes.subarray(start, start + captured),
+      length: Math.max(length, captured),
+      offset: at,
+    });
     at = start + captured;
   }
   return { packets, names: new Map(), isCutOff: at < bytes.length };

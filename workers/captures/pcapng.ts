@@ -76,7 +76,7 @@ class Reader {
 
   #interface(start: number, end: number): Interface {
     let [of, offset] = [1_000_000n, 0n];
-    for (let at = start + 8; at + 4 <= end; ) {
+    for (let at = start + 8; at + 4 <= end;) {
       const [code, length] = [this.#u16(at), this.#u16(at + 2)];
       if (code === 0) break;
       const resolution = this.#bytes[at + 4] ?? 6;
@@ -88,12 +88,27 @@ class Reader {
     return { link: this.#u16(start), of, offset };
   }
 
-  #add(block: number, place: number, captured: number, length: number, start: number, end: number, units: bigint): void {
+  #add(
+    block: number,
+    place: number,
+    captured: number,
+    length: number,
+    start: number,
+    end: number,
+    units: bigint,
+  ): void {
     const where = this.#interfaces[place];
     if (!where || captured > PACKET_BYTES_MAX || start + captured > end) throw this.#damaged(block);
     if (this.packets.length === PACKETS_MAX) throw new InputError('capture.too-many', { maximum: PACKETS_MAX });
     const at = where.offset * 1_000_000_000n + (units * 1_000_000_000n) / where.of;
-    this.packets.push({ at, link: where.link, place: this.#before + place, bytes: this.#bytes.subarray(start, start + captured), length: Math.max(length, captured), offset: block });
+    this.packets.push({
+      at,
+      link: where.link,
+      place: this.#before + place,
+      bytes: this.#bytes.subarray(start, start + captured),
+      length: Math.max(length, captured),
+      offset: block,
+    });
   }
 
   #packet(block: number, start: number, end: number): void {
@@ -111,7 +126,7 @@ class Reader {
   }
 
   #name(start: number, end: number): void {
-    for (let at = start; at + 4 <= end; ) {
+    for (let at = start; at + 4 <= end;) {
       const [type, length] = [this.#u16(at), this.#u16(at + 2)];
       const size = type === 1 ? 4 : 16;
       if (type === 0 || at + 4 + length > end) break;

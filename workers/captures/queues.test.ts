@@ -11,13 +11,22 @@ import { captured } from './testing/files.ts';
 const EVENTS = 600;
 
 /** The queue of the broker as it is drawn, at each of these times. */
-function seen(scenario: Scenario, process: string, node: string, times: readonly Nanoseconds[]): readonly (string | undefined)[] {
+function seen(
+  scenario: Scenario,
+  process: string,
+  node: string,
+  times: readonly Nanoseconds[],
+): readonly (string | undefined)[] {
   const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: scenario.interventions });
   kernel.detail = { views: true, states: false };
   let view: View | undefined;
   return times.map((time) => {
-    for (let event = kernel.step(time); event; event = kernel.step(time)) if (event.node === node && event.process === process) view = event.view;
-    return view?.queues?.map(({ name, cells }) => `${name}: ${cells.map(({ text, state }) => `${text} ${state}`).join(', ')}`).join('; ');
+    for (let event = kernel.step(time); event; event = kernel.step(time)) {
+      if (event.node === node && event.process === process) view = event.view;
+    }
+    return view?.queues
+      ?.map(({ name, cells }) => `${name}: ${cells.map(({ text, state }) => `${text} ${state}`).join(', ')}`)
+      .join('; ');
   });
 }
 

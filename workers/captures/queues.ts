@@ -42,7 +42,11 @@ export class Queues {
         if (argument(message, 'type') === 'fanout') this.#fanouts.add(textOf(argument(message, 'exchange')));
         return [];
       case 'queue.bind':
-        this.#bound.push({ exchange: textOf(argument(message, 'exchange')), key: textOf(argument(message, 'routing_key')), queue });
+        this.#bound.push({
+          exchange: textOf(argument(message, 'exchange')),
+          key: textOf(argument(message, 'routing_key')),
+          queue,
+        });
         return [];
       case 'basic.consume':
       case 'basic.get': {
@@ -52,7 +56,9 @@ export class Queues {
         return [];
       }
       case 'basic.publish':
-        return this.#queuesFor(textOf(argument(message, 'exchange')), textOf(argument(message, 'routing_key'))).map((name) => this.#put(name));
+        return this.#queuesFor(textOf(argument(message, 'exchange')), textOf(argument(message, 'routing_key'))).map(
+          (name) => this.#put(name),
+        );
       case 'basic.ack':
       case 'basic.reject':
       case 'basic.nack':
@@ -62,10 +68,15 @@ export class Queues {
     }
   }
 
-  /** The default exchange leads to the queue of that name. Patterns of topics are not looked at: such a message is seen when it is handed over. */
+  /**
+   * The default exchange leads to the queue of that name. Patterns of topics are not looked at: such a message is seen
+   * when it is handed over.
+   */
   #queuesFor(exchange: string, key: string): readonly string[] {
     if (exchange === '') return [key];
-    return this.#bound.flatMap((bound) => (bound.exchange === exchange && (bound.key === key || this.#fanouts.has(exchange)) ? [bound.queue] : []));
+    return this.#bound.flatMap((bound) =>
+      bound.exchange === exchange && (bound.key === key || this.#fanouts.has(exchange)) ? [bound.queue] : [],
+    );
   }
 
   #put(queue: string): Move {
@@ -83,11 +94,13 @@ export class Queues {
       if (consumer) this.#consumers.set(`${channel} ${textOf(argument(message, 'consumer_tag'))}`, consumer);
     }
     if (message.name !== 'basic.deliver' && message.name !== 'basic.get-ok') return [];
-    const consumer = this.#consumers.get(`${channel} ${textOf(argument(message, 'consumer_tag'))}`) ?? this.#consumers.get(channel);
+    const consumer =
+      this.#consumers.get(`${channel} ${textOf(argument(message, 'consumer_tag'))}`) ?? this.#consumers.get(channel);
     if (!consumer) return [];
     const { queue, noAck } = consumer;
     // Whoever had it before has not acknowledged it.
-    const again = argument(message, 'redelivered') === true ? this.#given.find((given) => given.queue === queue) : undefined;
+    const again =
+      argument(message, 'redelivered') === true ? this.#given.find((given) => given.queue === queue) : undefined;
     if (again) this.#given = this.#given.filter((given) => given !== again);
     // What was there before the capture began counts from here on.
     if (!again && !this.#waiting.get(queue)?.length) this.#put(queue);
@@ -98,11 +111,17 @@ export class Queues {
 
   #settled(message: Named, channel: string): readonly Move[] {
     const tag = Number(argument(message, 'delivery_tag'));
-    const isMeant = (given: Given): boolean => given.channel === channel && (given.tag === tag || (argument(message, 'multiple') === true && (tag === 0 || given.tag < tag)));
+    const isMeant = (given: Given): boolean =>
+      given.channel === channel &&
+      (given.tag === tag || (argument(message, 'multiple') === true && (tag === 0 || given.tag < tag)));
     const meant = this.#given.filter(isMeant);
     this.#given = this.#given.filter((given) => !isMeant(given));
     const returns = message.name !== 'basic.ack' && argument(message, 'requeue') === true;
-    if (returns) for (const { queue, message: number } of meant) this.#waiting.set(queue, [number, ...(this.#waiting.get(queue) ?? [])]);
+    if (returns) {
+      for (const { queue, message: number } of meant) {
+        this.#waiting.set(queue, [number, ...(this.#waiting.get(queue) ?? [])]);
+      }
+    }
     return meant.map(({ queue, message: number }) => ({ queue, message: number, does: returns ? 'put' : 'done' }));
   }
 }

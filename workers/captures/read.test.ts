@@ -17,7 +17,8 @@ const packets = packetsIn(queue);
 
 const told = (scenario: Scenario): Config['packets'] => scenario.processes[0]!.config['packets'] as Config['packets'];
 /** What the broker says; packets of one instant may change places with those of others where times are rounded. */
-const said = (scenario: Scenario): readonly string[] => told(scenario).flatMap(({ from, to, name }) => (from === '10-0-0-2' && to[0] === '10-0-0-3' ? [name] : []));
+const said = (scenario: Scenario): readonly string[] =>
+  told(scenario).flatMap(({ from, to, name }) => (from === '10-0-0-2' && to[0] === '10-0-0-3' ? [name] : []));
 const read = (file: Uint8Array): Scenario => readCapture('orders.pcapng', file)!;
 
 describe('the capture of a broker', () => {
@@ -30,9 +31,19 @@ describe('the capture of a broker', () => {
   });
 
   test('names the messages of AMQP, those that share a packet as well', () => {
-    const names = told(scenario).filter(({ protocol, from }) => protocol === 'amqp' && from === '10-0-0-1').map(({ name }) => name);
-    expect(names.slice(0, 5)).toEqual(['AMQP 0-9-1', 'connection.start-ok', 'connection.tune-ok', 'channel.open', 'basic.publish']);
-    expect(told(scenario).find(({ name }) => name === 'basic.publish')?.about).toBe('work + content header, content body');
+    const names = told(scenario)
+      .filter(({ protocol, from }) => protocol === 'amqp' && from === '10-0-0-1')
+      .map(({ name }) => name);
+    expect(names.slice(0, 5)).toEqual([
+      'AMQP 0-9-1',
+      'connection.start-ok',
+      'connection.tune-ok',
+      'channel.open',
+      'basic.publish',
+    ]);
+    expect(told(scenario).find(({ name }) => name === 'basic.publish')?.about).toBe(
+      'work + content header, content body',
+    );
   });
 
   test('is a run: each packet arrives, one way after it was sent', () => {
@@ -59,7 +70,8 @@ describe('the same packets', () => {
   });
 
   /** The packets with another header below IP. */
-  const under = (head: readonly number[]): readonly CapturedPacket[] => packets.map((packet) => ({ ...packet, bytes: Uint8Array.from([...head, ...packet.bytes.subarray(14)]) }));
+  const under = (head: readonly number[]): readonly CapturedPacket[] =>
+    packets.map((packet) => ({ ...packet, bytes: Uint8Array.from([...head, ...packet.bytes.subarray(14)]) }));
 
   test.each([
     ['raw IP', 101, []],
@@ -77,7 +89,9 @@ describe('the same packets', () => {
   });
 
   test('in the modified format, with eight more bytes before each packet', () => {
-    const records = packets.flatMap((packet) => [...asPcap([packet], true, 1000).subarray(24)].toSpliced(16, 0, ...new Uint8Array(8)));
+    const records = packets.flatMap((packet) =>
+      [...asPcap([packet], true, 1000).subarray(24)].toSpliced(16, 0, ...new Uint8Array(8)),
+    );
     const file = Uint8Array.from([0x34, 0xcd, 0xb2, 0xa1, ...asPcap([], true, 1000).subarray(4), ...records]);
     expect(said(read(file))).toEqual(said(whole));
   });
@@ -110,7 +124,10 @@ test('clients are called as they introduced themselves', () => {
   const tcp = [0x9c, 0x40, 0x07, 0x5b, 0, 0, 0, 1, 0, 0, 0, 1, 0x50, 0x18, 1, 0, 0, 0, 0, 0];
   const bytes = Uint8Array.from([...ip, ...tcp, ...connect]);
   const file = asPcap([{ at: 0n, link: 101, place: 0, offset: 0, bytes, length: bytes.length }], true, 1, 101);
-  expect(read(file).topology.nodes).toEqual([{ id: '192-0-2-1', label: 'kitchen', name: '192.0.2.1' }, { id: '192-0-2-2', label: '192.0.2.2' }]);
+  expect(read(file).topology.nodes).toEqual([
+    { id: '192-0-2-1', label: 'kitchen', name: '192.0.2.1' },
+    { id: '192-0-2-2', label: '192.0.2.2' },
+  ]);
 });
 
 describe('a file', () => {
@@ -144,7 +161,11 @@ test('nothing can be done to what was recorded', async () => {
   const opened = await simulator.openFile({ name: 'orders.pcapng', bytes: queue });
   if (!opened.ok) throw new Error(opened.problem.key);
   expect(opened.value.fixed).toBe(true);
-  const answer = await simulator.branch(opened.value.run, 0, { kind: 'add', at: { time: 0, done: 0, order: 0 }, do: { kind: 'crash', node: '10-0-0-1' } });
+  const answer = await simulator.branch(opened.value.run, 0, {
+    kind: 'add',
+    at: { time: 0, done: 0, order: 0 },
+    do: { kind: 'crash', node: '10-0-0-1' },
+  });
   expect(answer).toEqual({ ok: false, problem: { key: 'capture.fixed', args: {} } });
 });
 
@@ -158,7 +179,9 @@ test('its packets take display filters, and tell their fields layer by layer', a
   const found = await simulator.packets(run, 0, 'amqp.arguments.routing_key == "work" && ip.dst == 10.0.0.2', 0);
   if (!found.ok) throw new Error(found.problem.key);
   expect(found.value.rows.length).toBeGreaterThan(2);
-  expect(new Set(found.value.rows.map(({ message }) => (message as { readonly kind: string }).kind))).toEqual(new Set(['basic.publish']));
+  expect(new Set(found.value.rows.map(({ message }) => (message as { readonly kind: string }).kind))).toEqual(
+    new Set(['basic.publish']),
+  );
   const detail = await simulator.packet(run, 0, found.value.rows[0]!.packet);
   expect(detail?.layers.map(({ name }) => name)).toEqual(['eth', 'ip', 'tcp', 'amqp', 'amqp', 'amqp']);
 });

@@ -41,15 +41,33 @@ function unpacked(bytes: Uint8Array): Uint8Array {
 
 function fileIn(packed: Uint8Array): CaptureFile | null {
   const bytes = isGzip(packed) ? unpacked(packed) : packed;
-  if (bytes.length > CAPTURE_BYTES_MAX) throw new InputError('file.too-large', { bytes: bytes.length, maximum: CAPTURE_BYTES_MAX });
+  if (bytes.length > CAPTURE_BYTES_MAX) {
+    throw new InputError('file.too-large', { bytes: bytes.length, maximum: CAPTURE_BYTES_MAX });
+  }
   return isPcap(bytes) ? readPcap(bytes) : isPcapng(bytes) ? readPcapng(bytes) : null;
 }
 
 function remarksOf({ isCutOff }: CaptureFile, { others, copies }: Sightings): readonly InEachLanguage[] {
   return [
-    ...(isCutOff ? [{ en: 'The file ends in the middle of a packet, and was read up to there.', zh: '文件在一个数据包中间结束，只读到那里为止。' }] : []),
-    ...(others > 0 ? [{ en: `Packets that are not IP are not shown (${others}).`, zh: `另有 ${others} 个不是 IP 的包没有显示。` }] : []),
-    ...(copies > 0 ? [{ en: `Packets that were captured in several places count once (${copies}).`, zh: `在多处抓到的同一个包只算一次（${copies} 个）。` }] : []),
+    ...(isCutOff
+      ? [
+          {
+            en: 'The file ends in the middle of a packet, and was read up to there.',
+            zh: '文件在一个数据包中间结束，只读到那里为止。',
+          },
+        ]
+      : []),
+    ...(others > 0
+      ? [{ en: `Packets that are not IP are not shown (${others}).`, zh: `另有 ${others} 个不是 IP 的包没有显示。` }]
+      : []),
+    ...(copies > 0
+      ? [
+          {
+            en: `Packets that were captured in several places count once (${copies}).`,
+            zh: `在多处抓到的同一个包只算一次（${copies} 个）。`,
+          },
+        ]
+      : []),
   ];
 }
 
@@ -81,16 +99,26 @@ function packetsOf({ seen, ways }: Sightings): readonly Sighting[] {
   });
 }
 
-/** The requests of HTTP as their clients saw them: each answer is later by the way from the place of the capture and back. */
+/**
+ * The requests of HTTP as their clients saw them: each answer is later by the way from the place of the capture and
+ * back.
+ */
 function requestsOf({ seen, ways, exchanges }: Sightings): Config['requests'] {
   const begin = seen.reduce((least, { at, header: { src, dst } }) => Math.min(least, at - ways.to(src, dst)), Infinity);
-  const requests = exchanges.map(({ client, server, request: { path, headers }, response, sent, connect, first, last }) => {
-    const way = ways.to(client, server);
-    const connecting = connect === null ? 0 : connect + 2 * way;
-    const [wait, receive] = first === null ? [0, 0] : [first - sent + 2 * way, (last ?? first) - first];
-    const name = nameOfRequest(path, headerIn(headers, 'host') ?? headerIn(headers, ':authority') ?? server);
-    return { name, status: response?.status ?? 0, start: Math.max(0, sent - way - connecting - begin), phases: [0, 0, connecting, 0, wait, receive] };
-  });
+  const requests = exchanges.map(
+    ({ client, server, request: { path, headers }, response, sent, connect, first, last }) => {
+      const way = ways.to(client, server);
+      const connecting = connect === null ? 0 : connect + 2 * way;
+      const [wait, receive] = first === null ? [0, 0] : [first - sent + 2 * way, (last ?? first) - first];
+      const name = nameOfRequest(path, headerIn(headers, 'host') ?? headerIn(headers, ':authority') ?? server);
+      return {
+        name,
+        status: response?.status ?? 0,
+        start: Math.max(0, sent - way - connecting - begin),
+        phases: [0, 0, connecting, 0, wait, receive],
+      };
+    },
+  );
   return requests.toSorted((a, b) => a.start - b.start);
 }
 
@@ -115,12 +143,17 @@ export function readCapture(name: string, bytes: Uint8Array): Scenario | null {
   const sightings = sightingsOf(file.packets);
   const { ways } = sightings;
   const seen = withPrograms(sightings.seen);
-  if (seen.length === 0) throw unknown ? new InputError('capture.link', { link: unknown.link }) : new InputError('capture.no-packets');
+  if (seen.length === 0) {
+    throw unknown ? new InputError('capture.link', { link: unknown.link }) : new InputError('capture.no-packets');
+  }
   const pairs = pairsOf(seen);
   const addresses = [...new Set(pairs.flat())];
   return scenarioOf({
     title: name.replace(/^.*[/\\]/, ''),
-    nodes: nodesOf(addresses.length > 0 ? addresses : [seen[0]!.header.src], new Map([...introduced(seen), ...file.names])),
+    nodes: nodesOf(
+      addresses.length > 0 ? addresses : [seen[0]!.header.src],
+      new Map([...introduced(seen), ...file.names]),
+    ),
     links: pairs.map(([a, b]) => linkOf(a, b, ways.to(a, b) + ways.to(b, a))),
     packets: packetsOf({ ...sightings, seen }),
     ...(sightings.exchanges.length > 0 && { requests: requestsOf(sightings) }),

@@ -17,7 +17,18 @@ const beginnings: readonly (readonly [format: string, pattern: RegExp])[] = [
 const http = /^([A-Z]{3,7} \S+ HTTP\/1\.|HTTP\/1\.)/;
 
 /** Where services listen (IANA, and what their programs do unless told otherwise). */
-const tcpPorts: { readonly [port: number]: string } = { 179: 'bgp', 443: 'tls-1.3', 1883: 'mqtt-3.1.1', 2181: 'zookeeper', 5671: 'tls-1.3', 5672: 'amqp-0-9-1', 8883: 'tls-1.3', 9092: 'kafka', 9093: 'kafka', 9094: 'kafka' };
+const tcpPorts: { readonly [port: number]: string } = {
+  179: 'bgp',
+  443: 'tls-1.3',
+  1883: 'mqtt-3.1.1',
+  2181: 'zookeeper',
+  5671: 'tls-1.3',
+  5672: 'amqp-0-9-1',
+  8883: 'tls-1.3',
+  9092: 'kafka',
+  9093: 'kafka',
+  9094: 'kafka',
+};
 const udpPorts: { readonly [port: number]: string } = { 53: 'dns', 520: 'ripv2', 5353: 'dns', 7946: 'serf' };
 const OSPF = 89;
 
@@ -41,5 +52,13 @@ export function formatOfPacket(protocol: number, ports: readonly number[]): stri
 
 /** What an analyser calls what stands above IP. */
 export function transportName(protocol: number): string {
-  return protocol === TCP ? 'tcp' : protocol === UDP ? 'udp' : protocol === 1 || protocol === 58 ? 'icmp' : protocol === OSPF ? 'ospf' : 'ip';
+  return protocol === TCP
+    ? 'tcp'
+    : protocol === UDP
+      ? 'udp'
+      : protocol === 1 || protocol === 58
+        ? 'icmp'
+        : protocol === OSPF
+          ? 'ospf'
+          : 'ip';
 }

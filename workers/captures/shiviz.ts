@@ -7,7 +7,12 @@ import { PACKETS_MAX } from './file.ts';
 import { idOf, linkOf, nodesOf } from './hosts.ts';
 import { scenarioOf } from './scenario.ts';
 
-type Logged = { readonly host: string; readonly clock: ReadonlyMap<string, number>; readonly says: string; readonly line: number };
+type Logged = {
+  readonly host: string;
+  readonly clock: ReadonlyMap<string, number>;
+  readonly says: string;
+  readonly line: number;
+};
 
 const LINE_END = /\r\n?|\n/;
 const CLOCK = /^\s*(\S+)\s+(\{\s*"[^{}]*\})\s*(.*)$/;
@@ -20,7 +25,9 @@ function clockIn(line: string): ReadonlyMap<string, number> | null {
   try {
     const clock: unknown = JSON.parse(CLOCK.exec(line)?.[2] ?? '');
     const entries = Object.entries(clock ?? {});
-    return entries.length > 0 && entries.every(([, count]) => Number.isInteger(count) && count > 0) ? new Map(entries) : null;
+    return entries.length > 0 && entries.every(([, count]) => Number.isInteger(count) && count > 0)
+      ? new Map(entries)
+      : null;
   } catch {
     return null;
   }
@@ -42,7 +49,10 @@ function eventsOf(text: string): readonly Logged[] {
 /** An event comes later than all that its clock knows of: a step each. */
 const STEP = 10 * MILLISECOND;
 
-/** What one host knows of another for the first time, it was told: by a message that left after the newest event it knows of. */
+/**
+ * What one host knows of another for the first time, it was told: by a message that left after the newest event it
+ * knows of.
+ */
 function messagesOf(events: readonly Logged[]): readonly Sighting[] {
   const named = new Map(events.map((event) => [`${event.host} ${event.clock.get(event.host)}`, event]));
   const depths = new Map<Logged, number>();
@@ -51,14 +61,28 @@ function messagesOf(events: readonly Logged[]): readonly Sighting[] {
   for (const event of events.toSorted((a, b) => sumOf(a) - sumOf(b) || a.line - b.line)) {
     const { host, clock, says } = event;
     const before = known.get(host) ?? new Map<string, number>();
-    const news = [...clock].flatMap(([other, count]) => (other !== host && count > (before.get(other) ?? 0) ? (named.get(`${other} ${count}`) ?? []) : []));
+    const news = [...clock].flatMap(([other, count]) =>
+      other !== host && count > (before.get(other) ?? 0) ? (named.get(`${other} ${count}`) ?? []) : [],
+    );
     // Of those that are new, the one who told it knows all the others.
-    const teller = news.find((one) => news.every((other) => (one.clock.get(other.host) ?? 0) >= other.clock.get(other.host)!));
+    const teller = news.find((one) =>
+      news.every((other) => (one.clock.get(other.host) ?? 0) >= other.clock.get(other.host)!),
+    );
     const own = named.get(`${host} ${clock.get(host)! - 1}`);
     const depth = 1 + Math.max(own ? (depths.get(own) ?? 0) : 0, ...news.map((one) => depths.get(one) ?? 0));
     depths.set(event, depth);
     known.set(host, clock);
-    if (teller) found.push({ time: (depths.get(teller) ?? 0) * STEP, from: idOf(teller.host), to: [idOf(host)], protocol: 'log', name: teller.says.slice(0, 60) || 'message', about: says.slice(0, 120), length: 0 });
+    if (teller) {
+      found.push({
+        time: (depths.get(teller) ?? 0) * STEP,
+        from: idOf(teller.host),
+        to: [idOf(host)],
+        protocol: 'log',
+        name: teller.says.slice(0, 60) || 'message',
+        about: says.slice(0, 120),
+        length: 0,
+      });
+    }
   }
   return found.toSorted((a, b) => a.time - b.time);
 }
@@ -71,12 +95,19 @@ export function readShiViz(text: string, title: string): Scenario {
   if (events.length > PACKETS_MAX) throw new InputError('capture.too-many', { maximum: PACKETS_MAX });
   const packets = messagesOf(events);
   const hosts = [...new Set(events.map(({ host }) => host))];
-  const pairs = new Map(packets.map(({ from, to: [to = ''] }) => [[from, to].toSorted().join(' '), [from, to] as const]));
+  const pairs = new Map(
+    packets.map(({ from, to: [to = ''] }) => [[from, to].toSorted().join(' '), [from, to] as const]),
+  );
   return scenarioOf({
     title,
     nodes: nodesOf(hosts, new Map()),
     links: [...pairs.values()].map(([a, b]) => linkOf(a, b, STEP / 2)),
     packets,
-    remarks: [{ en: 'A log with vector clocks records only the causal order of events, so the times shown here are step numbers.', zh: '带向量时钟的日志只记录事件的因果顺序，不记录时刻，所以这里的时间只是步数。' }],
+    remarks: [
+      {
+        en: 'A log with vector clocks records only the causal order of events, so the times shown here are step numbers.',
+        zh: '带向量时钟的日志只记录事件的因果顺序，不记录时刻，所以这里的时间只是步数。',
+      },
+    ],
   });
 }

@@ -42,7 +42,10 @@ export type Sightings = {
 function nameOfSegment({ tcp }: Header): string {
   if (!tcp) return '';
   const { syn, fin, reset, ack } = tcp.flags;
-  return [...(syn ? ['SYN'] : []), ...(fin ? ['FIN'] : []), ...(reset ? ['RST'] : []), ...(ack ? ['ACK'] : [])].join(', ') || 'segment';
+  return (
+    [...(syn ? ['SYN'] : []), ...(fin ? ['FIN'] : []), ...(reset ? ['RST'] : []), ...(ack ? ['ACK'] : [])].join(', ') ||
+    'segment'
+  );
 }
 
 /** What a packet says in a few words: its first message, and how many more there are. */
@@ -51,22 +54,38 @@ function together(header: Header, messages: readonly Named[], payload: number): 
   if (!first) return payload > 0 ? { name: 'part', about: '' } : { name: nameOfSegment(header), about: '' };
   const others = messages.slice(1).map(({ name }) => name);
   const more = others.length === 0 ? '' : ` + ${others.slice(0, 3).join(', ')}${others.length > 3 ? ' …' : ''}`;
-  return { name: first.name, about: `${first.about}${more}`.trim(), ...(first.speaker !== undefined && { speaker: first.speaker }) };
+  return {
+    name: first.name,
+    about: `${first.about}${more}`.trim(),
+    ...(first.speaker !== undefined && { speaker: first.speaker }),
+  };
 }
 
 /** Copies of a packet that were seen at other places come within this time. */
 const COPIES_WITHIN = 10_000_000_000;
 
-/** Tells which packets were seen before at another place: a router passed them on, or two interfaces were captured at once. */
+/**
+ * Tells which packets were seen before at another place: a router passed them on, or two interfaces were captured at
+ * once.
+ */
 class Copies {
   readonly #first = new Map<string, { readonly at: Nanoseconds; readonly place: number; readonly data: Uint8Array }>();
 
-  has(at: Nanoseconds, { place, bytes }: CapturedPacket, { src, dst, protocol, identity, start, end }: Header): boolean {
+  has(
+    at: Nanoseconds,
+    { place, bytes }: CapturedPacket,
+    { src, dst, protocol, identity, start, end }: Header,
+  ): boolean {
     if (identity === 0) return false;
     const key = `${src} ${dst} ${protocol} ${identity}`;
     const data = bytes.subarray(start, end);
     const before = this.#first.get(key);
-    const isCopy = before !== undefined && before.place !== place && at - before.at < COPIES_WITHIN && before.data.length === data.length && data.every((byte, index) => byte === before.data[index]);
+    const isCopy =
+      before !== undefined &&
+      before.place !== place &&
+      at - before.at < COPIES_WITHIN &&
+      before.data.length === data.length &&
+      data.every((byte, index) => byte === before.data[index]);
     if (!isCopy) this.#first.set(key, { at, place, data });
     return isCopy;
   }
@@ -83,7 +102,13 @@ function apart(header: Header): Header {
 export function sightingsOf(packets: readonly CapturedPacket[]): Sightings {
   const ordered = packets.toSorted((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
   const first = ordered[0]?.at ?? 0n;
-  const [streams, ways, copies, queues, exchanges] = [new Streams(), new Ways(), new Copies(), new Queues(), new Exchanges()];
+  const [streams, ways, copies, queues, exchanges] = [
+    new Streams(),
+    new Ways(),
+    new Copies(),
+    new Queues(),
+    new Exchanges(),
+  ];
   const seen: Seen[] = [];
   let [others, twice] = [0, 0];
   for (const packet of ordered) {
@@ -103,7 +128,20 @@ export function sightingsOf(packets: readonly CapturedPacket[]): Sightings {
       const protocol = heard.format !== null && isData ? prefixOf(heard.format) : transportName(header.protocol);
       // What was heard before says nothing new: it is called as it was then.
       const before = repeats === null ? undefined : seen[repeats];
-      seen.push({ packet, at, header, machine: found.src === found.dst ? found.src : null, sender: heard.sender, protocol, named: before && heard.messages.length === 0 && isData ? before.named : together(header, heard.messages, header.protocol === TCP ? header.length : 0), repeats, moves: queues.take(header, heard) });
+      seen.push({
+        packet,
+        at,
+        header,
+        machine: found.src === found.dst ? found.src : null,
+        sender: heard.sender,
+        protocol,
+        named:
+          before && heard.messages.length === 0 && isData
+            ? before.named
+            : together(header, heard.messages, header.protocol === TCP ? header.length : 0),
+        repeats,
+        moves: queues.take(header, heard),
+      });
     }
   }
   return { seen, ways, exchanges: exchanges.all, others, copies: twice };

@@ -91,7 +91,10 @@ class Connection {
   readonly opened: number | null;
   format: string | null = null;
   conversation: Json = null;
-  readonly directions: { readonly [sender in Sender]: Direction } = { client: new Direction(), server: new Direction() };
+  readonly directions: { readonly [sender in Sender]: Direction } = {
+    client: new Direction(),
+    server: new Direction(),
+  };
 
   constructor(number: number, client: string, opened: number | null) {
     this.number = number;
@@ -127,7 +130,10 @@ class Connection {
     return { messages, conversation, begun };
   }
 
-  #first(bytes: Uint8Array, sender: Sender): { readonly named: Named; readonly length: number } | { readonly missing: number } | null {
+  #first(
+    bytes: Uint8Array,
+    sender: Sender,
+  ): { readonly named: Named; readonly length: number } | { readonly missing: number } | null {
     const protocol = this.format === null ? undefined : protocols.get(this.format);
     if (!protocol) return null;
     try {
@@ -138,7 +144,9 @@ class Connection {
       const values = valuesOf(found.fields);
       const named = nameOf(this.format!, values);
       // gRPC says what it is in the headers of its first request.
-      if (this.format === 'http-2' && JSON.stringify(values['header'] ?? null).includes('"application/grpc')) this.format = 'grpc';
+      if (this.format === 'http-2' && JSON.stringify(values['header'] ?? null).includes('"application/grpc')) {
+        this.format = 'grpc';
+      }
       return { named, length: found.length };
     } catch (error) {
       if (error instanceof WireError) return null;
@@ -161,14 +169,20 @@ export class Streams {
     return header.tcp ? this.#connectionOf(header, header.tcp).connection.number : null;
   }
 
-  #connectionOf({ src, dst, srcPort, dstPort }: Header, { seq, flags }: NonNullable<Header['tcp']>): { readonly connection: Connection; readonly sender: Sender } {
+  #connectionOf(
+    { src, dst, srcPort, dstPort }: Header,
+    { seq, flags }: NonNullable<Header['tcp']>,
+  ): { readonly connection: Connection; readonly sender: Sender } {
     const [from, to] = [`${src} ${srcPort}`, `${dst} ${dstPort}`];
     const key = from < to ? `${from} ${to}` : `${to} ${from}`;
     const opens = flags.syn && !flags.ack;
     let connection = this.#connections.get(key);
     // The same ports serve again for another connection.
     if (!connection || (opens && connection.opened !== seq)) {
-      const asks = opens || (!(flags.syn && flags.ack) && (isServicePort(dstPort) === isServicePort(srcPort) ? srcPort > dstPort : isServicePort(dstPort)));
+      const asks =
+        opens ||
+        (!(flags.syn && flags.ack) &&
+          (isServicePort(dstPort) === isServicePort(srcPort) ? srcPort > dstPort : isServicePort(dstPort)));
       connection = new Connection(this.#count++, asks ? from : to, opens ? seq : null);
       this.#connections.set(key, connection);
     }
@@ -182,7 +196,10 @@ export class Streams {
     if (tcp.flags.syn) own.next = (tcp.seq + 1) % SEQUENCES;
     const fresh = payload.length === 0 ? nothing : own.take(tcp.seq, payload);
     if (fresh.length > 0) connection.format ??= formatOfStream(fresh, [header.srcPort, header.dstPort]);
-    const told = fresh.length === 0 ? { messages: [], conversation: connection.conversation, begun: nothing } : connection.read(sender, fresh);
+    const told =
+      fresh.length === 0
+        ? { messages: [], conversation: connection.conversation, begun: nothing }
+        : connection.read(sender, fresh);
     return { ...told, format: connection.format, sender };
   }
 }
@@ -193,9 +210,24 @@ function packet({ protocol: above, srcPort, dstPort }: Header, payload: Uint8Arr
   const told = { format, sender, conversation: null, begun: nothing };
   const protocol = format === null ? undefined : protocols.get(format);
   try {
-    if (protocol) return { ...told, conversation: protocol.begin, messages: [nameOf(format!, valuesOf(decode(protocol, payload, sender).fields))] };
+    if (protocol) {
+      return {
+        ...told,
+        conversation: protocol.begin,
+        messages: [nameOf(format!, valuesOf(decode(protocol, payload, sender).fields))],
+      };
+    }
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
   }
-  return { ...told, format: null, messages: [{ ...nameOfData(payload), ...(transportName(above) === 'udp' ? {} : { name: transportName(above).toUpperCase() }) }] };
+  return {
+    ...told,
+    format: null,
+    messages: [
+      {
+        ...nameOfData(payload),
+        ...(transportName(above) === 'udp' ? {} : { name: transportName(above).toUpperCase() }),
+      },
+    ],
+  };
 }

@@ -1,4 +1,6 @@
-/** Where the time of an operation went: each stretch of the way from its end back to its beginning is one kind of delay. */
+/**
+ * Where the time of an operation went: each stretch of the way from its end back to its beginning is one kind of delay.
+ */
 import type { Course, Wait } from '../contract.ts';
 import type { Effect, TapeEvent } from '../model/event.ts';
 import type { PacketId } from '../model/packet.ts';
@@ -12,16 +14,19 @@ import type { LinkId } from '../model/topology.ts';
 export function courseOf(events: readonly TapeEvent[], losses: readonly number[]): Course | null {
   const [first, last] = [events[0], events.at(-1)];
   if (!first || !last) return null;
-  const causeOf = ({ cause }: TapeEvent): TapeEvent | undefined => (cause === null ? undefined : events[cause - first.event]);
+  const causeOf = ({ cause }: TapeEvent): TapeEvent | undefined =>
+    cause === null ? undefined : events[cause - first.event];
   const waits: Wait[] = [];
   const links = new Set<LinkId>();
   let [queueing, transmission, propagation] = [0, 0, 0];
-  for (let at = last; at !== first; ) {
+  for (let at = last; at !== first;) {
     const { input, node, process, time } = at;
     const hops = hopsBefore(at, causeOf);
     const from = hops.at(-1);
     if (!from) return null;
-    if (input.kind === 'timer' && node !== null && process !== null && time > from.time) waits.unshift({ node, process, timer: input.timer, from: from.time, to: time });
+    if (input.kind === 'timer' && node !== null && process !== null && time > from.time) {
+      waits.unshift({ node, process, timer: input.timer, from: from.time, to: time });
+    }
     if (input.kind === 'receive' && input.link !== null) {
       queueing += input.queueing;
       transmission += input.transmission;
@@ -37,11 +42,24 @@ export function courseOf(events: readonly TapeEvent[], losses: readonly number[]
     return event?.input.kind === 'drop' ? linksOf(hopsBefore(event, causeOf), event.input.packet) : [];
   });
   const rest = whole - waited - queueing - transmission - propagation;
-  return { from: first.time, to: last.time, waits, queueing, transmission, propagation, rest, rerouted: lastRerouting(events), links: [...links], lost: [...new Set(lost)] };
+  return {
+    from: first.time,
+    to: last.time,
+    waits,
+    queueing,
+    transmission,
+    propagation,
+    rest,
+    rerouted: lastRerouting(events),
+    links: [...links],
+    lost: [...new Set(lost)],
+  };
 }
 
 function lastRerouting(events: readonly TapeEvent[]): Course['rerouted'] {
-  const last = events.findLast(({ effects }) => effects.some((effect) => effect.kind === 'routes' && effect.changed > 0));
+  const last = events.findLast(({ effects }) =>
+    effects.some((effect) => effect.kind === 'routes' && effect.changed > 0),
+  );
   return last?.process ? { process: last.process, time: last.time } : null;
 }
 
@@ -59,6 +77,7 @@ function hopsBefore(event: TapeEvent, causeOf: (event: TapeEvent) => TapeEvent |
 
 /** The links on which these events put a packet. */
 function linksOf(events: readonly TapeEvent[], packet: PacketId): readonly LinkId[] {
-  const isOn = (effect: Effect): effect is Extract<Effect, { kind: 'send' | 'flight' }> => (effect.kind === 'send' || effect.kind === 'flight') && effect.packet === packet;
+  const isOn = (effect: Effect): effect is Extract<Effect, { kind: 'send' | 'flight' }> =>
+    (effect.kind === 'send' || effect.kind === 'flight') && effect.packet === packet;
   return events.flatMap(({ effects }) => effects.filter(isOn).flatMap(({ flight }) => (flight ? [flight.link] : [])));
 }

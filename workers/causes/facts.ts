@@ -4,10 +4,26 @@ import type { DropReason, PacketId } from '../model/packet.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 
 /** A packet that did not arrive. */
-export type Loss = { readonly event: number; readonly packet: PacketId; readonly reason: DropReason; readonly to: NodeId; readonly link: LinkId | null };
+export type Loss = {
+  readonly event: number;
+  readonly packet: PacketId;
+  readonly reason: DropReason;
+  readonly to: NodeId;
+  readonly link: LinkId | null;
+};
 
-/** An event in short. `name` is that of its timer; `weight`: how much is said of it (0 to 100); `since`: where a message was sent that another protocol has carried here. */
-type Action = { readonly kind: TapeEvent['input']['kind']; readonly name: string; readonly node: NodeId | null; readonly process: string | null; readonly weight: number; readonly since: number | null };
+/**
+ * An event in short. `name` is that of its timer; `weight`: how much is said of it (0 to 100); `since`: where a message
+ * was sent that another protocol has carried here.
+ */
+type Action = {
+  readonly kind: TapeEvent['input']['kind'];
+  readonly name: string;
+  readonly node: NodeId | null;
+  readonly process: string | null;
+  readonly weight: number;
+  readonly since: number | null;
+};
 
 const nothing: Action = { kind: 'start', name: '', node: null, process: null, weight: 0, since: null };
 
@@ -40,10 +56,25 @@ export class Facts {
     this.#causes.push(cause ?? -1);
     const said = effects.map((effect) => (effect.kind === 'note' ? (this.#weights.get(effect.key) ?? 0) : 0));
     const weight = input.kind === 'intervention' || input.kind === 'drop' ? 100 : Math.max(0, ...said);
-    this.#actions.push({ kind: input.kind, name: input.kind === 'timer' ? input.timer : '', node, process, weight, since: this.#sentAt(event) });
+    this.#actions.push({
+      kind: input.kind,
+      name: input.kind === 'timer' ? input.timer : '',
+      node,
+      process,
+      weight,
+      since: this.#sentAt(event),
+    });
     if (by !== undefined) this.#by.set(number, by);
     if (input.kind === 'intervention') this.#interventions.set(input.intervention.id, number);
-    if (input.kind === 'drop') this.losses.push({ event: number, packet: input.packet, reason: input.reason, to: input.to, link: input.link ?? null });
+    if (input.kind === 'drop') {
+      this.losses.push({
+        event: number,
+        packet: input.packet,
+        reason: input.reason,
+        to: input.to,
+        link: input.link ?? null,
+      });
+    }
     for (const effect of effects) this.#note(effect, number, node);
   }
 
@@ -94,7 +125,9 @@ export class Facts {
     return at === from;
   }
 
-  /** What made a packet end before its destination: a cut, a crash, a router without a way; null where that was chance. */
+  /**
+   * What made a packet end before its destination: a cut, a crash, a router without a way; null where that was chance.
+   */
   sourceOf({ event, reason, to, link }: Loss): number | null {
     const by = this.#by.get(event);
     if (by !== undefined) return this.#interventions.get(by) ?? null;
@@ -102,9 +135,15 @@ export class Facts {
       case 'cut':
         return this.#cuts.findLast((cut) => cut.event < event && cut.link === link)?.event ?? null;
       case 'receiver-down':
-        return this.#crashes.findLast((crash) => crash.event < event && crash.node === (this.actionOf(event).node ?? to))?.event ?? null;
+        return (
+          this.#crashes.findLast((crash) => crash.event < event && crash.node === (this.actionOf(event).node ?? to))
+            ?.event ?? null
+        );
       case 'no-route':
-        return this.#routes.findLast((routes) => routes.event < event && routes.node === this.actionOf(event).node)?.event ?? null;
+        return (
+          this.#routes.findLast((routes) => routes.event < event && routes.node === this.actionOf(event).node)?.event ??
+          null
+        );
       case 'connection':
         return this.causeOf(event);
       default:

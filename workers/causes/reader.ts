@@ -24,7 +24,15 @@ export class CausesReader {
   constructor(tape: Tape) {
     this.#tape = tape;
     const { setup } = tape;
-    this.#facts = new Facts(new Map(setup.registry.flatMap(({ view: { notes } }) => Object.keys(notes).sort().map((key) => [key, notes[key]!.weight] as const))));
+    this.#facts = new Facts(
+      new Map(
+        setup.registry.flatMap(({ view: { notes } }) =>
+          Object.keys(notes)
+            .sort()
+            .map((key) => [key, notes[key]!.weight] as const),
+        ),
+      ),
+    );
     // Nothing is judged on the way: the tape itself does that.
     this.#kernel = new Kernel({ ...setup, folds: 'none' });
   }
@@ -39,7 +47,8 @@ export class CausesReader {
     }
     const back = wayBack(this.#facts, event);
     // Only what has arrived where it was missed has a duration to account for.
-    const isLate = missing !== null && missing.node === this.#facts.actionOf(event).node && this.#facts.follows(event, missing.from);
+    const isLate =
+      missing !== null && missing.node === this.#facts.actionOf(event).node && this.#facts.follows(event, missing.from);
     return {
       missing: missing ? yield* this.#told(wayOfMissing(this.#facts, event, missing)) : [],
       happened: yield* this.#told(back),
@@ -58,7 +67,10 @@ export class CausesReader {
       events.push(next);
       if (next.event % PAUSE_EVENTS === 0) yield;
     }
-    return courseOf(events, way.filter((event) => event >= from));
+    return courseOf(
+      events,
+      way.filter((event) => event >= from),
+    );
   }
 
   *#told(way: readonly number[]): Steps<readonly Reason[]> {
@@ -89,7 +101,15 @@ function packetOf({ event, process, effects }: TapeEvent, wanted: PacketId): Pac
   for (const effect of effects) {
     if ((effect.kind !== 'send' && effect.kind !== 'flight') || effect.packet !== wanted || !effect.flight) continue;
     const { packet, to, bytes, message, flight } = effect;
-    return { packet, process: effect.kind === 'flight' ? effect.process : (process ?? ''), to, bytes, message, flight, sent: event };
+    return {
+      packet,
+      process: effect.kind === 'flight' ? effect.process : (process ?? ''),
+      to,
+      bytes,
+      message,
+      flight,
+      sent: event,
+    };
   }
   return null;
 }

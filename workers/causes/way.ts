@@ -1,6 +1,7 @@
 /**
- * The way from an effect to its cause. An event names the one that set it off; what that does not say is why something did *not*
- * happen. A timer expires because nothing came that would have ended the wait, and that did not come because it was lost.
+ * The way from an effect to its cause. An event names the one that set it off; what that does not say is why something
+ * did *not* happen. A timer expires because nothing came that would have ended the wait, and that did not come because
+ * it was lost.
  */
 import { joinNames } from '../model/names.ts';
 import type { NodeId } from '../model/topology.ts';
@@ -35,15 +36,19 @@ function firstLoss(losses: readonly Loss[], event: number): number {
   return low;
 }
 
-/** What was lost while somebody waited: first of what he had sent himself and what came of that, then of what was meant for him. */
+/**
+ * What was lost while somebody waited: first of what he had sent himself and what came of that, then of what was meant
+ * for him.
+ */
 function missedSince(facts: Facts, since: number, until: number, node: NodeId | null): Loss | undefined {
   const lost = facts.losses.slice(firstLoss(facts.losses, since), firstLoss(facts.losses, until));
   return lost.find(({ event }) => facts.follows(event, since)) ?? lost.find(({ to }) => to === node);
 }
 
 /**
- * The events from an effect back to its cause, the effect first. What happens every so often, such as the next request of a client, needs
- * no other reason. A message that was carried here in a second packet came so late because the first one was lost.
+ * The events from an effect back to its cause, the effect first. What happens every so often, such as the next request
+ * of a client, needs no other reason. A message that was carried here in a second packet came so late because the first
+ * one was lost.
  */
 export function wayBack(facts: Facts, event: number): readonly number[] {
   const way = [event];
@@ -70,13 +75,17 @@ export function wayBack(facts: Facts, event: number): readonly number[] {
 function firstCopy(facts: Facts, event: number): Loss | undefined {
   const { since, node } = facts.actionOf(event);
   if (since === null) return undefined;
-  return facts.losses.slice(firstLoss(facts.losses, since), firstLoss(facts.losses, event)).find((loss) => loss.to === node && facts.follows(loss.event, since));
+  return facts.losses
+    .slice(firstLoss(facts.losses, since), firstLoss(facts.losses, event))
+    .find((loss) => loss.to === node && facts.follows(loss.event, since));
 }
 
 /** Why what began at `from` has not come to a node: the packet that had it was lost, or came too late. */
 export function wayOfMissing(facts: Facts, at: number, { node, from }: Missing): readonly number[] {
   const later = facts.losses.slice(firstLoss(facts.losses, from));
-  const lost = later.find(({ event, to }) => to === node && facts.follows(event, from)) ?? later.findLast(({ event, to }) => to === node && event < at);
+  const lost =
+    later.find(({ event, to }) => to === node && facts.follows(event, from)) ??
+    later.findLast(({ event, to }) => to === node && event < at);
   if (lost) return [at, ...wayBack(facts, lost.event)];
   for (let event = from + 1; event < facts.events; event++) {
     const action = facts.actionOf(event);
@@ -92,7 +101,9 @@ const WEIGHT_MIN = 40;
 
 /** The steps of a way that tell it: both ends, and of what one program did in a row the weightiest. */
 export function worthTelling(facts: Facts, way: readonly number[]): readonly number[] {
-  const steps = way.map((event, at) => ({ event, ...facts.actionOf(event), isEnd: at === 0 })).filter(({ weight, isEnd }) => isEnd || weight >= WEIGHT_MIN);
+  const steps = way
+    .map((event, at) => ({ event, ...facts.actionOf(event), isEnd: at === 0 }))
+    .filter(({ weight, isEnd }) => isEnd || weight >= WEIGHT_MIN);
   const told: (typeof steps)[number][] = [];
   for (const step of steps) {
     const last = told.at(-1);
@@ -101,6 +112,9 @@ export function worthTelling(facts: Facts, way: readonly number[]): readonly num
     if (isSame) told.pop();
     told.push(step);
   }
-  const light = told.slice(1, -1).toSorted((a, b) => a.weight - b.weight).slice(0, Math.max(0, told.length - TOLD_MAX));
+  const light = told
+    .slice(1, -1)
+    .toSorted((a, b) => a.weight - b.weight)
+    .slice(0, Math.max(0, told.length - TOLD_MAX));
   return told.filter((step) => !light.includes(step)).map(({ event }) => event);
 }

@@ -15,7 +15,11 @@ import { shrink } from './shrink.ts';
  * @param small whether to make it small first
  * @returns the recording, and when the check breaks; null when the seed does not fail
  */
-export function counterexample(hunt: Hunt, seed: number, small: boolean): { readonly recording: Recording; readonly time: Nanoseconds } | null {
+export function counterexample(
+  hunt: Hunt,
+  seed: number,
+  small: boolean,
+): { readonly recording: Recording; readonly time: Nanoseconds } | null {
   const trial = huntSeed(hunt, seed);
   if (trial.outcome.result !== 'violation') return null;
   if (small) {
@@ -27,7 +31,12 @@ export function counterexample(hunt: Hunt, seed: number, small: boolean): { read
 }
 
 /** A run up to a violation, as a recording that stands there. */
-export function recorded({ scenario, registry }: Hunt, seed: number, interventions: readonly AddressedIntervention[], violation: ViolationPlace): Recording {
+export function recorded(
+  { scenario, registry }: Hunt,
+  seed: number,
+  interventions: readonly AddressedIntervention[],
+  violation: ViolationPlace,
+): Recording {
   const { event } = violation;
   const kernel = new Kernel({ scenario, seed, registry, interventions, folds: 'none' });
   const digest = new Digest();
@@ -37,5 +46,17 @@ export function recorded({ scenario, registry }: Hunt, seed: number, interventio
     digest.add(next);
   }
   const behaviours = behavioursOf(scenario, registry);
-  return { netsplit: RECORDING_VERSION, scenario: { ...scenario, seed }, seed, interventions, branches: [], branch: 0, playhead: event, behaviours, events: event + 1, digest: digest.value(), violations: firstViolations([violation]) };
+  return {
+    netsplit: RECORDING_VERSION,
+    scenario: { ...scenario, seed },
+    seed,
+    interventions,
+    branches: [],
+    branch: 0,
+    playhead: event,
+    behaviours,
+    events: event + 1,
+    digest: digest.value(),
+    violations: firstViolations([violation]),
+  };
 }

@@ -1,8 +1,9 @@
 /**
- * Random faults. Swarm testing (Groce, Zhang, Eide, Chen, Regehr: "Swarm Testing", ISSTA 2012): each seed also draws which
- * kinds of fault are on and how many there are, because one kind of fault can hide a bug that another would show.
+ * Random faults. Swarm testing (Groce, Zhang, Eide, Chen, Regehr: "Swarm Testing", ISSTA 2012): each seed also draws
+ * which kinds of fault are on and how many there are, because one kind of fault can hide a bug that another would show.
  *
- * Every draw is keyed by (seed, fault, what it is for), and no draw of a run has such a key: faults change no other draw.
+ * Every draw is keyed by (seed, fault, what it is for), and no draw of a run has such a key: faults change no other
+ * draw.
  */
 import { drawFraction, nameWords, seedKey, type Words } from '../kernel/draws.ts';
 import type { World } from '../kernel/world.ts';
@@ -18,9 +19,15 @@ import { oldNews } from './old-news.ts';
 const ofNodes: readonly FaultKind[] = ['crash', 'skew', 'disk-lost'];
 
 /** An intervention, made at once or `after` some time, and the repair that follows it. */
-export type Action = { readonly do: Intervention; readonly after?: Nanoseconds; readonly mend?: { readonly after: Nanoseconds; readonly do: Intervention } };
+export type Action = {
+  readonly do: Intervention;
+  readonly after?: Nanoseconds;
+  readonly mend?: { readonly after: Nanoseconds; readonly do: Intervention };
+};
 
-/** The run as a fault may look at it: the world, and the event that has just happened; null where only time has passed. */
+/**
+ * The run as a fault may look at it: the world, and the event that has just happened; null where only time has passed.
+ */
 export type Moment = { readonly world: World; readonly event: TapeEvent | null };
 
 /** One thing that is to be done. */
@@ -45,7 +52,10 @@ export function calmAfter(horizon: Nanoseconds): Nanoseconds {
 /** Faults of one seed: 1 to 2^(EXPONENTS). */
 const COUNT_EXPONENTS = 5;
 
-/** The shortest fault, as a part of the horizon; it may last up to 2^(DOUBLINGS) times as long, and mostly short and long are equally likely. */
+/**
+ * The shortest fault, as a part of the horizon; it may last up to 2^(DOUBLINGS) times as long, and mostly short and
+ * long are equally likely.
+ */
 const SHORTEST = 1 / 4096;
 const DOUBLINGS = 10;
 
@@ -60,7 +70,23 @@ const DRIFTS = [-100_000, -1_000, 1_000, 100_000];
 const PACKETS_MAX = 6;
 
 /** What a draw is for; apart from all purposes in `draws.ts`. */
-const Slot = { on: 0, count: 1, kind: 2, begin: 3, close: 4, doublings: 5, length: 6, target: 7, way: 8, strength: 9, aim: 10, passed: 11, side: 1_000, packet: 2_000, hold: 3_000 } as const;
+const Slot = {
+  on: 0,
+  count: 1,
+  kind: 2,
+  begin: 3,
+  close: 4,
+  doublings: 5,
+  length: 6,
+  target: 7,
+  way: 8,
+  strength: 9,
+  aim: 10,
+  passed: 11,
+  side: 1_000,
+  packet: 2_000,
+  hold: 3_000,
+} as const;
 const PURPOSE = 0x10000;
 const WHOSE = nameWords('hunt');
 
@@ -116,7 +142,10 @@ type Span = { readonly begin: Nanoseconds; readonly end: Nanoseconds };
 function spanOf(horizon: Nanoseconds, dice: Dice, last: Nanoseconds): Span {
   const calm = calmAfter(horizon);
   const unit = horizon * SHORTEST;
-  const begin = dice.fraction(Slot.close) < 0.5 ? Math.min(calm - 1, Math.floor(last + 16 * unit * dice.fraction(Slot.begin))) : dice.below(Slot.begin, calm);
+  const begin =
+    dice.fraction(Slot.close) < 0.5
+      ? Math.min(calm - 1, Math.floor(last + 16 * unit * dice.fraction(Slot.begin)))
+      : dice.below(Slot.begin, calm);
   const length = Math.ceil(unit * (1 << dice.below(Slot.doublings, DOUBLINGS)) * (1 + dice.fraction(Slot.length)));
   return { begin, end: Math.min(calm, begin + length) };
 }
@@ -132,18 +161,34 @@ function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): r
       return split(oneWayCuts(links, dice), span);
     case 'partition':
       if (dice.fraction(Slot.aim) < 0.4) return [aimed(dice, span, (node) => isolation(node, links))];
-      return split(partitionCuts(nodes.map((node) => node.id), links, dice), span);
+      return split(
+        partitionCuts(
+          nodes.map((node) => node.id),
+          links,
+          dice,
+        ),
+        span,
+      );
     case 'crash':
     case 'disk-lost': {
       const disk = kind === 'disk-lost' ? 'lost' : dice.pick(Slot.way, ['kept', 'synced'] as const);
-      const crash = (node: NodeId): Pair => [{ kind: 'crash', node, disk }, { kind: 'restart', node }];
+      const crash = (node: NodeId): Pair => [
+        { kind: 'crash', node, disk },
+        { kind: 'restart', node },
+      ];
       if (dice.fraction(Slot.aim) < 0.6) return [aimed(dice, span, crash)];
       return [during(span, ...crash(dice.pick(Slot.target, nodes).id))];
     }
     case 'skew': {
       const { id, clock = { offset: 0, drift: 0 } } = dice.pick(Slot.target, nodes);
       const offset = Math.floor(OFFSET_MAX * (2 * dice.fraction(Slot.way) - 1));
-      return [during(span, { kind: 'set-clock', node: id, offset, drift: dice.pick(Slot.strength, DRIFTS) }, { kind: 'set-clock', node: id, ...clock })];
+      return [
+        during(
+          span,
+          { kind: 'set-clock', node: id, offset, drift: dice.pick(Slot.strength, DRIFTS) },
+          { kind: 'set-clock', node: id, ...clock },
+        ),
+      ];
     }
     case 'loss': {
       const loss = dice.pick(Slot.strength, [0.1, 0.3, 0.6]);
@@ -154,11 +199,19 @@ function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): r
       return changed('latency', (latency) => latency * times, links, dice, span);
     }
     case 'delay':
-      return packets(dice, span, (packet, number) => ({ kind: 'delay', packet, by: Math.ceil((span.end - span.begin) * dice.fraction(Slot.hold + number)) }));
+      return packets(dice, span, (packet, number) => ({
+        kind: 'delay',
+        packet,
+        by: Math.ceil((span.end - span.begin) * dice.fraction(Slot.hold + number)),
+      }));
     case 'duplicate':
       return packets(dice, span, (packet) => ({ kind: 'duplicate', packet }));
     case 'stale':
-      return oldNews(links, span.begin, Math.max(span.end - span.begin, scenario.horizon * STORY), { which: dice.fraction(Slot.packet), passed: dice.below(Slot.passed, PASSED_MAX), late: dice.fraction(Slot.hold) });
+      return oldNews(links, span.begin, Math.max(span.end - span.begin, scenario.horizon * STORY), {
+        which: dice.fraction(Slot.packet),
+        passed: dice.below(Slot.passed, PASSED_MAX),
+        late: dice.fraction(Slot.hold),
+      });
   }
 }
 
@@ -201,7 +254,10 @@ function hasToldSeveral({ effects }: TapeEvent): boolean {
 /** All links of one node. */
 function isolation(node: NodeId, links: readonly LinkSpec[]): Pair {
   const own = links.filter(({ ends }) => ends.includes(node)).map(({ id }) => id);
-  return [{ kind: 'partition', cuts: own.map((link) => ({ link })) }, { kind: 'heal', links: own }];
+  return [
+    { kind: 'partition', cuts: own.map((link) => ({ link })) },
+    { kind: 'heal', links: own },
+  ];
 }
 
 /** Some link one way, or everything that one node says. */
@@ -227,21 +283,36 @@ function split(cuts: readonly Cut[], span: Span): readonly Step[] {
 }
 
 /** Another value of a parameter for one link, or for all of them, and the scenario's own again. */
-function changed(parameter: 'loss' | 'latency', change: (before: number) => number, links: readonly LinkSpec[], dice: Dice, span: Span): readonly Step[] {
+function changed(
+  parameter: 'loss' | 'latency',
+  change: (before: number) => number,
+  links: readonly LinkSpec[],
+  dice: Dice,
+  span: Span,
+): readonly Step[] {
   const chosen = dice.fraction(Slot.way) < 0.7 ? [dice.pick(Slot.target, links)] : links;
   return chosen.flatMap(({ id, ends, directions }) => {
     const [there, back] = directions.map((direction) => direction[parameter]);
     const ways = there === back ? [{}] : ends.map((from) => ({ from }));
     return ways.map((way, side) => {
       const before = directions[side]![parameter];
-      const set = (value: number): Intervention => ({ kind: 'set-link', link: id, ...way, set: { [parameter]: value } });
+      const set = (value: number): Intervention => ({
+        kind: 'set-link',
+        link: id,
+        ...way,
+        set: { [parameter]: value },
+      });
       return during(span, set(change(before)), set(before));
     });
   });
 }
 
 /** Something done to packets that are on their way: the first that there are, from this time on. */
-function packets(dice: Dice, { begin }: Span, action: (packet: string, number: number) => Intervention): readonly Step[] {
+function packets(
+  dice: Dice,
+  { begin }: Span,
+  action: (packet: string, number: number) => Intervention,
+): readonly Step[] {
   return Array.from({ length: 1 + dice.below(Slot.strength, PACKETS_MAX) }, (_, number) => ({
     time: begin,
     choose({ world }: Moment) {

@@ -12,7 +12,9 @@ export type HistoryEvent = {
   readonly request: number | null;
   readonly op: 'get' | 'put' | 'cas';
   readonly key: string;
-  /** What is written, or was read; of a compare-and-set [expected, new]. Of a get that has not returned it says nothing. */
+  /**
+   * What is written, or was read; of a compare-and-set [expected, new]. Of a get that has not returned it says nothing.
+   */
   readonly value: Json;
   readonly time: Nanoseconds | null;
 };
@@ -24,7 +26,9 @@ export type HistoryOperation = {
   readonly key: string;
   /** As in the event that ended it, or else in the one that began it. */
   readonly value: Json;
-  /** `fail`: surely had no effect. `info`: given up, so nobody knows. `open`: still under way where the history ends. */
+  /**
+   * `fail`: surely had no effect. `info`: given up, so nobody knows. `open`: still under way where the history ends.
+   */
   readonly outcome: 'ok' | 'fail' | 'info' | 'open';
   /** Positions in the history. */
   readonly invoked: number;
@@ -61,7 +65,18 @@ export class History {
       if (index !== undefined) return 'still-open';
       const { client, request, op, key, value, time } = event;
       this.#open.set(who, this.#operations.length);
-      this.#operations.push({ client, request, op, key, value, outcome: 'open', invoked: this.#position++, returned: null, invokedAt: time, returnedAt: null });
+      this.#operations.push({
+        client,
+        request,
+        op,
+        key,
+        value,
+        outcome: 'open',
+        invoked: this.#position++,
+        returned: null,
+        invokedAt: time,
+        returnedAt: null,
+      });
       return null;
     }
     if (index === undefined) return 'not-invoked';
@@ -69,7 +84,13 @@ export class History {
     if (operation.op !== event.op || operation.key !== event.key) return 'another-operation';
     const { type, value, time } = event;
     const said = type === 'ok' && operation.op === 'get' ? value : operation.value;
-    this.#operations[index] = { ...operation, value: said, outcome: type, returned: this.#position++, returnedAt: time };
+    this.#operations[index] = {
+      ...operation,
+      value: said,
+      outcome: type,
+      returned: this.#position++,
+      returnedAt: time,
+    };
     this.#open.delete(who);
     return null;
   }
@@ -81,7 +102,10 @@ function whoOf(client: string, request: number | null): string {
 
 export type KeyJudgement = {
   readonly key: string;
-  /** Indices, in the history, of the operations that were judged; `judgement` speaks of them by their place in this list. */
+  /**
+   * Indices, in the history, of the operations that were judged; `judgement` speaks of them by their place in this
+   * list.
+   */
   readonly operations: readonly number[];
   readonly judgement: Judgement;
 };
@@ -105,7 +129,11 @@ export function judgeHistory(
   }
   return [...keys].map(([key, operations], judged) => {
     progress?.(judged, keys.size);
-    const judgement = judgeRegister(operations.map((index) => operationOf(history[index]!)), stepsMax, initial);
+    const judgement = judgeRegister(
+      operations.map((index) => operationOf(history[index]!)),
+      stepsMax,
+      initial,
+    );
     return { key, operations, judgement };
   });
 }
@@ -124,7 +152,8 @@ function saysSomething({ op, outcome }: HistoryOperation): boolean {
 /** As the search wants it. */
 export function operationOf({ op, value, outcome, invoked, returned }: HistoryOperation): Operation {
   const end = outcome === 'ok' ? returned : null;
-  // Written out: this is done for every operation whenever one ends, and each spread would make an object of a kind of its own.
+  // Written out: this is done for every operation whenever one ends, and each spread would make an object of a kind of
+  // its own.
   if (op !== 'cas') return { op, invoked, returned: end, value };
   const [expected, written] = Array.isArray(value) ? (value as readonly Json[]) : [];
   return { op, invoked, returned: end, value: written ?? null, expected: expected ?? null };
@@ -138,5 +167,13 @@ export function historyEventOf(key: string, args: NoteArgs, time: Nanoseconds): 
   const { client, request, op, key: of, value } = args;
   if (type === undefined || typeof client !== 'string' || typeof of !== 'string') return null;
   if (op !== 'get' && op !== 'put' && op !== 'cas') return null;
-  return { type, client, request: typeof request === 'number' ? request : null, op, key: of, value: value ?? null, time };
+  return {
+    type,
+    client,
+    request: typeof request === 'number' ? request : null,
+    op,
+    key: of,
+    value: value ?? null,
+    time,
+  };
 }

@@ -1,5 +1,6 @@
-// Which of Raft's bug switches hunting in raft-chaos brings to light, and with which seeds. The rest is caught by stories
-// written for it (raft/*.test.ts): Figure 8, an unclamped commit and changes of members need more than chance; leases have a scenario of their own.
+// Which of Raft's bug switches hunting in raft-chaos brings to light, and with which seeds. The rest is caught by
+// stories written for it (raft/*.test.ts): Figure 8, an unclamped commit and changes of members need more than chance;
+// leases have a scenario of their own.
 import { describe, expect, test, vi } from 'vitest';
 import { interventionsIn, readRecording } from '../formats/recording.ts';
 import { applySettings } from '../formats/settings.ts';
@@ -18,7 +19,9 @@ function huntFor(bug: string): Hunt {
   return { scenario: applySettings(chaos, { bugs: [bug] }, registry), registry, faults: survivableFaults };
 }
 
-/** The bug, the invariant that breaks, and how many seeds from 1 on bring it to light: now 2, 84, 1 and 2 are the first. */
+/**
+ * The bug, the invariant that breaks, and how many seeds from 1 on bring it to light: now 2, 84, 1 and 2 are the first.
+ */
 const caught: readonly (readonly [bug: string, invariant: string, last: number])[] = [
   ['term-not-persisted', 'raft.term-monotonic', 50],
   ['vote-not-persisted', 'raft.one-vote-a-term', 400],
@@ -43,7 +46,12 @@ describe.each(caught)('raft-chaos with %s', (bug, invariant, last) => {
     const document = JSON.parse(JSON.stringify(counterexample(hunt, seed ?? 0, true)?.recording)) as Json;
     const recording = readRecording(document, registry);
     const violations = (bugs: readonly string[]) => {
-      const kernel = new Kernel({ scenario: { ...recording.scenario, bugs }, seed: recording.seed, registry, interventions: interventionsIn(recording, recording.branch) });
+      const kernel = new Kernel({
+        scenario: { ...recording.scenario, bugs },
+        seed: recording.seed,
+        registry,
+        interventions: interventionsIn(recording, recording.branch),
+      });
       while (kernel.world.event < recording.events && kernel.step()) continue;
       return kernel.world.violations.map(({ invariant: name, event }) => ({ name, event }));
     };

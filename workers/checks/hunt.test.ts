@@ -38,7 +38,9 @@ describe('faults', () => {
   });
 
   test('only the kinds that are allowed are drawn', () => {
-    const kinds = new Set(seeds(30).flatMap((seed) => drawFaults(scenario, seed, ['crash', 'loss']).map((fault) => fault.kind)));
+    const kinds = new Set(
+      seeds(30).flatMap((seed) => drawFaults(scenario, seed, ['crash', 'loss']).map((fault) => fault.kind)),
+    );
     expect([...kinds].sort()).toEqual(['crash', 'loss']);
   });
 
@@ -48,13 +50,26 @@ describe('faults', () => {
 
   test('nothing is done after three fifths of the horizon, and then all is whole again', () => {
     for (const seed of seeds(40)) {
-      const trial = huntSeed({ ...huntWith(...faultKinds), registry: registry.map((entry) => ({ ...entry, invariants: [] })) }, seed);
-      const interventions = actionsOf(trial).sort((a, b) => a.at.time - b.at.time || a.at.done - b.at.done || a.at.order - b.at.order);
-      const kernel = new Kernel({ scenario, seed, registry: registry.map((entry) => ({ ...entry, invariants: [] })), interventions });
+      const trial = huntSeed(
+        { ...huntWith(...faultKinds), registry: registry.map((entry) => ({ ...entry, invariants: [] })) },
+        seed,
+      );
+      const interventions = actionsOf(trial).sort(
+        (a, b) => a.at.time - b.at.time || a.at.done - b.at.done || a.at.order - b.at.order,
+      );
+      const kernel = new Kernel({
+        scenario,
+        seed,
+        registry: registry.map((entry) => ({ ...entry, invariants: [] })),
+        interventions,
+      });
       runOn(kernel, scenario.horizon, () => false);
       expect(interventions.every(({ at }) => at.time <= scenario.horizon * 0.6)).toBe(true);
       expect(kernel.world.intervention).toBe(interventions.length);
-      expect(kernel.look.nodes.every((node) => kernel.look.isUp(node)), `seed ${seed}`).toBe(true);
+      expect(
+        kernel.look.nodes.every((node) => kernel.look.isUp(node)),
+        `seed ${seed}`,
+      ).toBe(true);
       expect(kernel.world.links.map((link) => link.cut)).toEqual(scenario.topology.links.map(() => [null, null]));
       expect(kernel.look.links).toEqual(scenario.topology.links);
     }
@@ -63,9 +78,24 @@ describe('faults', () => {
   test('every kind does something', () => {
     const done = new Set<string>();
     for (const kind of faultKinds) {
-      for (const trial of seeds(12).map((seed) => huntSeed(huntWith(kind), seed))) for (const { do: action } of actionsOf(trial)) done.add(action.kind);
+      for (const trial of seeds(12).map((seed) => huntSeed(huntWith(kind), seed))) {
+        for (const { do: action } of actionsOf(trial)) done.add(action.kind);
+      }
     }
-    expect([...done].sort()).toEqual(['crash', 'cut', 'delay', 'duplicate', 'heal', 'hold', 'partition', 'release', 'restart', 'restore', 'set-clock', 'set-link']);
+    expect([...done].sort()).toEqual([
+      'crash',
+      'cut',
+      'delay',
+      'duplicate',
+      'heal',
+      'hold',
+      'partition',
+      'release',
+      'restart',
+      'restore',
+      'set-clock',
+      'set-link',
+    ]);
   });
 });
 
@@ -76,21 +106,40 @@ describe('hunt', () => {
 
   test('a weakness is found by the faults that bring it out, and only by them', () => {
     expect(failure(huntWith('delay')).outcome).toMatchObject({ result: 'violation', invariant: 'fragile.in-order' });
-    expect(failure(huntWith('crash')).outcome).toMatchObject({ result: 'violation', invariant: 'fragile.never-two-down' });
-    expect(seeds(30).map((seed) => huntSeed(huntWith('cut', 'partition', 'loss'), seed).outcome.result)).toEqual(seeds(30).map(() => 'fine'));
+    expect(failure(huntWith('crash')).outcome).toMatchObject({
+      result: 'violation',
+      invariant: 'fragile.never-two-down',
+    });
+    expect(seeds(30).map((seed) => huntSeed(huntWith('cut', 'partition', 'loss'), seed).outcome.result)).toEqual(
+      seeds(30).map(() => 'fine'),
+    );
   });
 
   test('the interventions of a failure bring it about by themselves', () => {
     const { outcome, faults } = failure(huntWith(...survivableFaults));
-    const interventions = faults.flat().toSorted((a, b) => a.at.time - b.at.time || a.at.done - b.at.done || a.at.order - b.at.order);
+    const interventions = faults
+      .flat()
+      .toSorted((a, b) => a.at.time - b.at.time || a.at.done - b.at.done || a.at.order - b.at.order);
     const kernel = new Kernel({ scenario, seed: outcome.seed, registry, interventions });
     runOn(kernel, scenario.horizon, (world) => world.violations.length > 0);
-    expect(outcome).toMatchObject({ result: 'violation', ...(({ invariant, event, time }) => ({ invariant, event, time }))(kernel.world.violations[0]!) });
+    expect(outcome).toMatchObject({
+      result: 'violation',
+      ...(({ invariant, event, time }) => ({ invariant, event, time }))(kernel.world.violations[0]!),
+    });
   });
 
   test('a check that gave up is told as such, not as fine', () => {
-    const giving = registry.map((entry) => ({ ...entry, invariants: entry.invariants.map((invariant) => ({ ...invariant, unknown: () => invariant.name === 'fragile.in-order' })) }));
-    expect(huntSeed({ scenario, registry: giving, faults: [] }, 1).outcome).toMatchObject({ result: 'unknown', invariant: 'fragile.in-order' });
+    const giving = registry.map((entry) => ({
+      ...entry,
+      invariants: entry.invariants.map((invariant) => ({
+        ...invariant,
+        unknown: () => invariant.name === 'fragile.in-order',
+      })),
+    }));
+    expect(huntSeed({ scenario, registry: giving, faults: [] }, 1).outcome).toMatchObject({
+      result: 'unknown',
+      invariant: 'fragile.in-order',
+    });
   });
 
   test('a run that stops itself is told as such', () => {
@@ -103,7 +152,11 @@ describe('hunt', () => {
         },
       },
     }));
-    expect(huntSeed({ scenario, registry: stopping, faults: [] }, 3).outcome).toMatchObject({ seed: 3, result: 'halted', problem: { key: 'kernel.fault' } });
+    expect(huntSeed({ scenario, registry: stopping, faults: [] }, 3).outcome).toMatchObject({
+      seed: 3,
+      result: 'halted',
+      problem: { key: 'kernel.fault' },
+    });
   });
 });
 
@@ -130,7 +183,11 @@ describe('shrink', () => {
     expect(shrink(hunt, trial)).toEqual(small);
     const kernel = new Kernel({ scenario, seed: small.seed, registry, interventions: small.interventions });
     runOn(kernel, scenario.horizon, (world) => world.violations.length > 0);
-    expect(kernel.world.violations[0]).toMatchObject({ invariant: small.invariant, event: small.event, time: small.time });
+    expect(kernel.world.violations[0]).toMatchObject({
+      invariant: small.invariant,
+      event: small.event,
+      time: small.time,
+    });
   });
 
   test('it stops after so many runs with what it has', () => {
@@ -143,7 +200,11 @@ describe('shrink', () => {
   });
 
   test('the interventions of the scenario itself stay', () => {
-    const own: AddressedIntervention = { id: 'own', at: { time: 1_000_000, done: 0, order: 0 }, do: { kind: 'crash', node: 'a' } };
+    const own: AddressedIntervention = {
+      id: 'own',
+      at: { time: 1_000_000, done: 0, order: 0 },
+      do: { kind: 'crash', node: 'a' },
+    };
     const hunt: Hunt = { scenario: fragileScenario({ interventions: [own] }), registry, faults: ['crash'] };
     const small = shrink(hunt, failure(hunt));
     expect(small.interventions).toContainEqual(own);
@@ -152,8 +213,14 @@ describe('shrink', () => {
 
   // Zeller and Hildebrandt, 2002: what is left fails, and without any one of it no more.
   test.each([
-    [[1, 2, 3, 4, 5, 6, 7, 8], [3, 6]],
-    [[1, 2, 3, 4, 5, 6, 7, 8], [1, 7, 8]],
+    [
+      [1, 2, 3, 4, 5, 6, 7, 8],
+      [3, 6],
+    ],
+    [
+      [1, 2, 3, 4, 5, 6, 7, 8],
+      [1, 7, 8],
+    ],
     [[1], [1]],
     [[1, 2, 3], []],
   ])('of %j, %j fails: the smallest part that holds it', (list, needed) => {

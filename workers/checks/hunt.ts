@@ -49,7 +49,9 @@ class Course {
     this.kernel = new Kernel({ scenario, seed, registry, interventions: this.#interventions, folds: 'invariants' });
     this.#calm = calmAfter(scenario.horizon);
     this.#order = scenario.interventions.length;
-    this.#pending = drawFaults(scenario, seed, faults).flatMap(({ steps }, fault) => steps.map((step) => ({ step, fault })));
+    this.#pending = drawFaults(scenario, seed, faults).flatMap(({ steps }, fault) =>
+      steps.map((step) => ({ step, fault })),
+    );
     this.#pending.sort((a, b) => a.step.time - b.step.time || a.fault - b.fault);
   }
 
@@ -90,14 +92,22 @@ class Course {
     else if (step.time < this.#calm) this.#waiting.push(pending);
   }
 
-  #place({ after = 0, ...action }: Action, fault: number, { time, done }: { readonly time: Nanoseconds; readonly done: number }): void {
+  #place(
+    { after = 0, ...action }: Action,
+    fault: number,
+    { time, done }: { readonly time: Nanoseconds; readonly done: number },
+  ): void {
     if (after > 0) {
       this.#plan(action, fault, time + after);
       return;
     }
     const { mend } = action;
     const own = this.#done.get(fault) ?? [];
-    const made = { id: `fault-${fault + 1}${own.length === 0 ? '' : `.${own.length}`}`, at: { time, done, order: this.#order++ }, do: action.do };
+    const made = {
+      id: `fault-${fault + 1}${own.length === 0 ? '' : `.${own.length}`}`,
+      at: { time, done, order: this.#order++ },
+      do: action.do,
+    };
     this.#done.set(fault, [...own, made]);
     insertBefore(this.#interventions, made, (other) => compareAddresses(other.at, made.at) > 0);
     if (mend) this.#plan({ do: mend.do }, fault, time + mend.after);
@@ -140,6 +150,10 @@ function outcomeOf(kernel: Kernel, seed: number): HuntOutcome {
   return undecided ? { ...said, result: 'unknown', invariant: undecided.name } : { ...said, result: 'fine' };
 }
 
-function placeOf({ invariant, event, time }: Violation): { readonly invariant: string; readonly event: number; readonly time: Nanoseconds } {
+function placeOf({ invariant, event, time }: Violation): {
+  readonly invariant: string;
+  readonly event: number;
+  readonly time: Nanoseconds;
+} {
   return { invariant, event, time };
 }

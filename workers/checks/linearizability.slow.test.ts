@@ -6,8 +6,19 @@ import type { Operation } from './register-search.ts';
 type Value = string | null;
 /** Each begins with the places of its invocation and of its return. */
 const get = (invoked: number, returned: number, value: Value): Operation => ({ op: 'get', invoked, returned, value });
-const put = (invoked: number, returned: number | null, value: Value): Operation => ({ op: 'put', invoked, returned, value });
-const cas = (invoked: number, returned: number | null, expected: Value, value: Value): Operation => ({ op: 'cas', invoked, returned, value, expected });
+const put = (invoked: number, returned: number | null, value: Value): Operation => ({
+  op: 'put',
+  invoked,
+  returned,
+  value,
+});
+const cas = (invoked: number, returned: number | null, expected: Value, value: Value): Operation => ({
+  op: 'cas',
+  invoked,
+  returned,
+  value,
+  expected,
+});
 const verdict = (...operations: readonly Operation[]): string => judgeRegister(operations).verdict;
 
 describe('histories whose verdict is known', () => {
@@ -47,8 +58,12 @@ describe('histories whose verdict is known', () => {
 describe('operations without an answer', () => {
   test('may have taken effect', () => expect(verdict(put(0, null, 'a'), get(1, 2, 'a'))).toBe('linearizable'));
   test('may never take effect', () => expect(verdict(put(0, null, 'a'), get(1, 2, null))).toBe('linearizable'));
-  test('may take effect long after others', () => expect(verdict(put(0, null, 'a'), get(1, 2, null), put(3, 4, 'b'), get(5, 6, 'b'), get(7, 8, 'a'))).toBe('linearizable'));
-  test('take effect only once', () => expect(verdict(put(0, null, 'a'), get(1, 2, 'a'), put(3, 4, 'b'), get(5, 6, 'a'))).toBe('violation'));
+  test('may take effect long after others', () =>
+    expect(verdict(put(0, null, 'a'), get(1, 2, null), put(3, 4, 'b'), get(5, 6, 'b'), get(7, 8, 'a'))).toBe(
+      'linearizable',
+    ));
+  test('take effect only once', () =>
+    expect(verdict(put(0, null, 'a'), get(1, 2, 'a'), put(3, 4, 'b'), get(5, 6, 'a'))).toBe('violation'));
   test('not before they are invoked', () => expect(verdict(get(0, 1, 'a'), put(2, null, 'a'))).toBe('violation'));
   test('a compare-and-set without an answer needs what it expects', () => {
     expect(verdict(put(0, 1, 'a'), cas(2, null, 'a', 'b'), get(3, 4, 'b'))).toBe('linearizable');
@@ -62,8 +77,11 @@ function bruteForce(operations: readonly Operation[], placed: readonly number[] 
   if (rest.every((index) => operations[index]!.returned === null)) return true;
   return rest.some((index) => {
     const operation = operations[index]!;
-    const tooEarly = rest.some((other) => other !== index && (operations[other]!.returned ?? Infinity) < operation.invoked);
-    const fits = operation.op === 'put' || (operation.op === 'get' ? operation.value : (operation.expected ?? null)) === value;
+    const tooEarly = rest.some(
+      (other) => other !== index && (operations[other]!.returned ?? Infinity) < operation.invoked,
+    );
+    const fits =
+      operation.op === 'put' || (operation.op === 'get' ? operation.value : (operation.expected ?? null)) === value;
     return !tooEarly && fits && bruteForce(operations, [...placed, index], operation.value as Value);
   });
 }
@@ -71,19 +89,36 @@ function bruteForce(operations: readonly Operation[], placed: readonly number[] 
 const value = fc.constantFrom<Value>(null, 'a', 'b', 'c');
 const written = fc.constantFrom<Value>('a', 'b', 'c');
 /** Small histories of all shapes: places are drawn, then ranked so that no two are the same. */
-const historyOf = (maxLength: number) => fc
-  .array(fc.record({ op: fc.constantFrom('get', 'put', 'cas'), from: fc.integer({ min: 0, max: 400 }), length: fc.integer({ min: 1, max: 200 }), value: written, read: value, answered: fc.integer({ min: 0, max: 3 }) }), { maxLength })
-  .map((drafts) => {
-    const places = drafts.flatMap((draft, index) => [{ index, end: 0, at: draft.from }, { index, end: 1, at: draft.from + draft.length }]).sort((a, b) => a.at - b.at || a.end - b.end || a.index - b.index);
-    const rank = (index: number, end: number): number => places.findIndex((place) => place.index === index && place.end === end);
-    return drafts.map((draft, index): Operation => {
-      const invoked = rank(index, 0);
-      const returned = rank(index, 1);
-      if (draft.op === 'get') return get(invoked, returned, draft.read);
-      const end = draft.answered === 0 ? null : returned;
-      return draft.op === 'put' ? put(invoked, end, draft.value) : cas(invoked, end, draft.read, draft.value);
+const historyOf = (maxLength: number) =>
+  fc
+    .array(
+      fc.record({
+        op: fc.constantFrom('get', 'put', 'cas'),
+        from: fc.integer({ min: 0, max: 400 }),
+        length: fc.integer({ min: 1, max: 200 }),
+        value: written,
+        read: value,
+        answered: fc.integer({ min: 0, max: 3 }),
+      }),
+      { maxLength },
+    )
+    .map((drafts) => {
+      const places = drafts
+        .flatMap((draft, index) => [
+          { index, end: 0, at: draft.from },
+          { index, end: 1, at: draft.from + draft.length },
+        ])
+        .sort((a, b) => a.at - b.at || a.end - b.end || a.index - b.index);
+      const rank = (index: number, end: number): number =>
+        places.findIndex((place) => place.index === index && place.end === end);
+      return drafts.map((draft, index): Operation => {
+        const invoked = rank(index, 0);
+        const returned = rank(index, 1);
+        if (draft.op === 'get') return get(invoked, returned, draft.read);
+        const end = draft.answered === 0 ? null : returned;
+        return draft.op === 'put' ? put(invoked, end, draft.value) : cas(invoked, end, draft.read, draft.value);
+      });
     });
-  });
 
 const smallHistory = historyOf(7);
 
@@ -110,12 +145,22 @@ describe('against all orders tried one by one', () => {
           let now: Value = null;
           for (const [at, step] of order.entries()) {
             const operation = operations[step]!;
-            expect(operations.some((other, place) => !order.slice(0, at + 1).includes(place) && (other.returned ?? Infinity) < operation.invoked)).toBe(false);
-            expect(operation.op === 'put' ? now : operation.op === 'get' ? operation.value : operation.expected).toBe(now);
+            expect(
+              operations.some(
+                (other, place) =>
+                  !order.slice(0, at + 1).includes(place) && (other.returned ?? Infinity) < operation.invoked,
+              ),
+            ).toBe(false);
+            expect(operation.op === 'put' ? now : operation.op === 'get' ? operation.value : operation.expected).toBe(
+              now,
+            );
             if (operation.op !== 'get') now = operation.value as Value;
           }
           expect(held).toBe(now);
-          expect(blocked === null).toBe(order.filter((step) => operations[step]!.returned !== null).length === operations.filter(({ returned }) => returned !== null).length);
+          expect(blocked === null).toBe(
+            order.filter((step) => operations[step]!.returned !== null).length ===
+              operations.filter(({ returned }) => returned !== null).length,
+          );
         }
       }),
       { numRuns: 1000 },
@@ -126,11 +171,18 @@ describe('against all orders tried one by one', () => {
     fc.assert(
       fc.property(historyOf(10), smallHistory, (before, after) => {
         const shift = 1000;
-        const later = after.map((operation) => ({ ...operation, invoked: operation.invoked + shift, returned: operation.returned === null ? null : operation.returned + shift }));
+        const later = after.map((operation) => ({
+          ...operation,
+          invoked: operation.invoked + shift,
+          returned: operation.returned === null ? null : operation.returned + shift,
+        }));
         const whole = judgeRegister([...before, ...later]).verdict;
         const cut = configurationsAfter(before, [{ value: null, used: [] }], 100_000)!;
         const unanswered = before.flatMap((operation, index) => (operation.returned === null ? [index] : []));
-        const carried = cut.map(({ value: held, used }) => ({ value: held, used: used.map((index) => unanswered.indexOf(index)) }));
+        const carried = cut.map(({ value: held, used }) => ({
+          value: held,
+          used: used.map((index) => unanswered.indexOf(index)),
+        }));
         expect(continues([...unanswered.map((index) => before[index]!), ...later], carried, 100_000)).toBe(whole);
       }),
       { numRuns: 1500 },
@@ -138,7 +190,10 @@ describe('against all orders tried one by one', () => {
   });
 });
 
-/** What clients see of a real register: each operation takes effect at a drawn moment between its invocation and its return. */
+/**
+ * What clients see of a real register: each operation takes effect at a drawn moment between its invocation and its
+ * return.
+ */
 function realHistory(draws: readonly number[], clients: number): Operation[] {
   let state = 1;
   const draw = (below: number): number => {
@@ -157,7 +212,10 @@ function realHistory(draws: readonly number[], clients: number): Operation[] {
   let held: Value = null;
   const results = new Map<number, Operation>();
   for (const plan of [...timed].sort((a, b) => a.point - b.point || a.number - b.number)) {
-    const bounds = [plan.invoked * 2 * draws.length + plan.number, plan.lost ? null : (plan.returned * 2 + 1) * draws.length + plan.number] as const;
+    const bounds = [
+      plan.invoked * 2 * draws.length + plan.number,
+      plan.lost ? null : (plan.returned * 2 + 1) * draws.length + plan.number,
+    ] as const;
     if (plan.kind < 5) results.set(plan.number, get(bounds[0], bounds[1] ?? Infinity, held));
     else if (plan.kind < 7) {
       const expected: Value = held;
@@ -203,7 +261,10 @@ describe('histories of a real register', () => {
 
 describe('the budget', () => {
   test('used up, the answer is "unknown", with what was found until then', () => {
-    const operations = realHistory(Array.from({ length: 300 }, (_item, index) => (index * 7) % 10), 5);
+    const operations = realHistory(
+      Array.from({ length: 300 }, (_item, index) => (index * 7) % 10),
+      5,
+    );
     const { verdict: found, longest } = judgeRegister(operations, 50);
     expect(found).toBe('unknown');
     expect(longest.order.length).toBeGreaterThan(10);
@@ -211,7 +272,10 @@ describe('the budget', () => {
   });
 
   test('10,000 operations of five clients, a tenth of them unanswered, take a few steps each', () => {
-    const operations = realHistory(Array.from({ length: 10_000 }, (_item, index) => (index * 7919 + (index >> 3)) % 10), 5);
+    const operations = realHistory(
+      Array.from({ length: 10_000 }, (_item, index) => (index * 7919 + (index >> 3)) % 10),
+      5,
+    );
     const { verdict: found, steps } = judgeRegister(operations);
     expect(found).toBe('linearizable');
     expect(steps).toBeLessThan(100_000);

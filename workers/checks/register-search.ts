@@ -5,7 +5,10 @@ import type { Json } from '../model/json.ts';
 export type Operation = {
   readonly op: 'get' | 'put' | 'cas';
   readonly invoked: number;
-  /** Null: unanswered. It takes effect at any time after `invoked`, or never. A get always has an answer: others say nothing. */
+  /**
+   * Null: unanswered. It takes effect at any time after `invoked`, or never. A get always has an answer: others say
+   * nothing.
+   */
   readonly returned: number | null;
   /** What a get read, and what the others write. */
   readonly value: Json;
@@ -28,7 +31,10 @@ export type Linearization = {
 
 export type Verdict = 'linearizable' | 'violation' | 'unknown';
 
-/** Values are the same where their texts are. No other JSON begins with a quotation mark, so a string needs no more than that. */
+/**
+ * Values are the same where their texts are. No other JSON begins with a quotation mark, so a string needs no more than
+ * that.
+ */
 export function textOf(value: Json): string {
   if (value === null) return 'null';
   return typeof value === 'string' ? `"${value}` : JSON.stringify(value);
@@ -85,7 +91,9 @@ export class Search {
     this.#operations = operations;
     const all = operations.map((_operation, index) => index);
     const isAsked = operations.map(({ value }) => asked.has(textOf(value)));
-    this.#answered = all.filter((index) => operations[index]!.returned !== null).sort((a, b) => operations[a]!.invoked - operations[b]!.invoked);
+    this.#answered = all
+      .filter((index) => operations[index]!.returned !== null)
+      .sort((a, b) => operations[a]!.invoked - operations[b]!.invoked);
     this.#unanswered = all.filter((index) => operations[index]!.returned === null && isAsked[index]);
     this.#unasked = operations.map(({ op, returned }, index) => op === 'put' && returned !== null && !isAsked[index]!);
     this.#value = operations.map(({ value }) => this.#number(value));
@@ -137,7 +145,9 @@ export class Search {
     const placed = new Set(order);
     let blocked: number | null = null;
     for (const operation of this.#answered) {
-      if (!placed.has(operation) && (blocked === null || this.#returned(operation) < this.#returned(blocked))) blocked = operation;
+      if (!placed.has(operation) && (blocked === null || this.#returned(operation) < this.#returned(blocked))) {
+        blocked = operation;
+      }
     }
     const made: Linearization = { order: order.reverse(), value: this.#values[end.value]!, blocked };
     this.#linearizations.set(end, made);
@@ -189,7 +199,13 @@ export class Search {
   #enter(operation: number, value: number, before: Way): Way {
     let way = before;
     if (this.#operations[operation]!.op === 'put') {
-      for (let covered = this.#nextUnasked(way, operation); covered !== null; covered = this.#nextUnasked(way, operation)) way = this.#place(covered, this.#value[covered]!, way);
+      for (
+        let covered = this.#nextUnasked(way, operation);
+        covered !== null;
+        covered = this.#nextUnasked(way, operation)
+      ) {
+        way = this.#place(covered, this.#value[covered]!, way);
+      }
     }
     return this.#place(operation, value, way);
   }
@@ -232,7 +248,9 @@ export class Search {
       const { operation, before } = at;
       const longest = at.longest ?? at;
       if (longest.answered > this.longest.answered) this.longest = longest;
-      if (operation >= 0 && longest.answered > (this.#longestWith[operation]?.answered ?? -1)) this.#longestWith[operation] = longest;
+      if (operation >= 0 && longest.answered > (this.#longestWith[operation]?.answered ?? -1)) {
+        this.#longestWith[operation] = longest;
+      }
       if (before && longest.answered > (before.longest ?? before).answered) before.longest = longest;
       this.#unplace(at);
     }
@@ -255,7 +273,13 @@ export class Search {
     }
     // Those last: an order that does without them is as good.
     for (const operation of this.#unanswered) {
-      if (this.#placed[operation] === 0 && this.#operations[operation]!.invoked < bound && this.#value[operation] !== value) candidates.push(operation);
+      if (
+        this.#placed[operation] === 0 &&
+        this.#operations[operation]!.invoked < bound &&
+        this.#value[operation] !== value
+      ) {
+        candidates.push(operation);
+      }
     }
     // One is as good as another: what they write, nobody asks for.
     if (unasked !== null) candidates.push(unasked);
@@ -269,7 +293,11 @@ export class Search {
     let count = 0;
     // Which of the operations that overlap the first one without a place have theirs.
     const bound = first < this.#answered.length ? this.#returned(this.#answered[first]!) : 0;
-    for (let at = first + 1; at < this.#answered.length && this.#operations[this.#answered[at]!]!.invoked < bound; at++) {
+    for (
+      let at = first + 1;
+      at < this.#answered.length && this.#operations[this.#answered[at]!]!.invoked < bound;
+      at++
+    ) {
       if (this.#placed[this.#answered[at]!] === 1) bits |= 1 << count;
       if (++count < 30) continue;
       key += `.${bits}`;

@@ -60,16 +60,30 @@ class Judge {
 }
 
 /**
- * Where the invariant is violated with these interventions besides those of the scenario; null where it is not, or where
- * another one is before it: then what goes wrong first is something else.
+ * Where the invariant is violated with these interventions besides those of the scenario; null where it is not, or
+ * where another one is before it: then what goes wrong first is something else.
  */
-function violationIn({ scenario, registry }: Hunt, seed: number, invariant: string, added: readonly AddressedIntervention[]): Place | null {
-  const kernel = new Kernel({ scenario, seed, registry, interventions: together(scenario.interventions, added), folds: 'invariants' });
+function violationIn(
+  { scenario, registry }: Hunt,
+  seed: number,
+  invariant: string,
+  added: readonly AddressedIntervention[],
+): Place | null {
+  const kernel = new Kernel({
+    scenario,
+    seed,
+    registry,
+    interventions: together(scenario.interventions, added),
+    folds: 'invariants',
+  });
   runOn(kernel, scenario.horizon, (world) => world.violations.length > 0);
   return kernel.world.violations.find((violation) => violation.invariant === invariant) ?? null;
 }
 
-function together(own: readonly AddressedIntervention[], added: readonly AddressedIntervention[]): AddressedIntervention[] {
+function together(
+  own: readonly AddressedIntervention[],
+  added: readonly AddressedIntervention[],
+): AddressedIntervention[] {
   return [...own, ...added].sort((a, b) => compareAddresses(a.at, b.at));
 }
 
@@ -80,10 +94,27 @@ export function shrink(hunt: Hunt, { outcome, faults }: Trial, runsMax: number =
   const judge = new Judge(hunt, seed, invariant, { event, time }, runsMax);
   const fewer = fewest(faults, (kept) => judge.fails(kept.flat()));
   // Any liveness property fails if a fault is never repaired, so for those a fault and its repair stay together.
-  const sense = hunt.registry.flatMap((entry) => entry.invariants).find((candidate) => candidate.name === invariant)?.sense;
-  const single = sense === 'eventually' ? fewer.flat() : fewest(fewer.flat().map((one) => [one]), (kept) => judge.fails(kept.flat())).flat();
-  const added = simplest(single.toSorted((a, b) => compareAddresses(a.at, b.at)), judge);
-  return { seed, invariant, ...judge.best, interventions: together(hunt.scenario.interventions, added), runs: judge.runs };
+  const sense = hunt.registry
+    .flatMap((entry) => entry.invariants)
+    .find((candidate) => candidate.name === invariant)?.sense;
+  const single =
+    sense === 'eventually'
+      ? fewer.flat()
+      : fewest(
+          fewer.flat().map((one) => [one]),
+          (kept) => judge.fails(kept.flat()),
+        ).flat();
+  const added = simplest(
+    single.toSorted((a, b) => compareAddresses(a.at, b.at)),
+    judge,
+  );
+  return {
+    seed,
+    invariant,
+    ...judge.best,
+    interventions: together(hunt.scenario.interventions, added),
+    runs: judge.runs,
+  };
 }
 
 /**
@@ -93,7 +124,7 @@ export function shrink(hunt: Hunt, { outcome, faults }: Trial, runsMax: number =
 export function fewest<Item>(list: readonly Item[], fails: (part: readonly Item[]) => boolean): readonly Item[] {
   if (list.length === 0 || fails([])) return [];
   let rest = list;
-  for (let pieces = 2; rest.length >= 2; ) {
+  for (let pieces = 2; rest.length >= 2;) {
     const smaller = withoutOnePiece(rest, pieces, fails);
     if (smaller) {
       rest = smaller;
@@ -107,7 +138,11 @@ export function fewest<Item>(list: readonly Item[], fails: (part: readonly Item[
   return rest;
 }
 
-function withoutOnePiece<Item>(list: readonly Item[], pieces: number, fails: (part: readonly Item[]) => boolean): readonly Item[] | null {
+function withoutOnePiece<Item>(
+  list: readonly Item[],
+  pieces: number,
+  fails: (part: readonly Item[]) => boolean,
+): readonly Item[] | null {
   for (let piece = 0; piece < pieces; piece++) {
     const from = Math.floor((piece * list.length) / pieces);
     const to = Math.floor(((piece + 1) * list.length) / pieces);
@@ -124,7 +159,8 @@ function simplest(list: readonly AddressedIntervention[], judge: Judge): readonl
     for (const simpler of [fewerTargets, earlier, rounder]) {
       const one = now.find((candidate) => candidate.id === id);
       if (!one) continue;
-      const replaced = (other: AddressedIntervention): AddressedIntervention[] => now.map((candidate) => (candidate === one ? other : candidate));
+      const replaced = (other: AddressedIntervention): AddressedIntervention[] =>
+        now.map((candidate) => (candidate === one ? other : candidate));
       now = replaced(simpler(one, (other, sooner) => judge.fails(replaced(other), sooner)));
     }
   }
@@ -161,11 +197,20 @@ const roundings: readonly Nanoseconds[] = [SECOND, 100 * MILLISECOND, 10 * MILLI
 
 function rounder(one: AddressedIntervention, fails: Try): AddressedIntervention {
   const { do: action } = one;
-  const placed = rounded(one.at.time).map((time) => movedTo(one, time)).find((other) => fails(other)) ?? one;
+  const placed =
+    rounded(one.at.time)
+      .map((time) => movedTo(one, time))
+      .find((other) => fails(other)) ?? one;
   if (action.kind !== 'delay') return placed;
-  return rounded(action.by).map((by): AddressedIntervention => ({ ...placed, do: { ...action, by } })).find((other) => fails(other)) ?? placed;
+  return (
+    rounded(action.by)
+      .map((by): AddressedIntervention => ({ ...placed, do: { ...action, by } }))
+      .find((other) => fails(other)) ?? placed
+  );
 }
 
 function rounded(time: Nanoseconds): Nanoseconds[] {
-  return roundings.map((unit) => Math.floor(time / unit) * unit).filter((rough, at, all) => rough > 0 && rough !== time && all.indexOf(rough) === at);
+  return roundings
+    .map((unit) => Math.floor(time / unit) * unit)
+    .filter((rough, at, all) => rough > 0 && rough !== time && all.indexOf(rough) === at);
 }

@@ -9,7 +9,11 @@ export async function bench(parts: readonly string[], terminal: Terminal): Promi
   for (const part of parts) {
     if (benchParts.includes(part)) continue;
     const meant = nearest(part, benchParts);
-    throw new CommandError('the benchmark has no part {part}; it has: {known}{meant}', { part: shown(part), known: benchParts, meant: meant === null ? '' : ` (did you mean ${meant}?)` });
+    throw new CommandError('the benchmark has no part {part}; it has: {known}{meant}', {
+      part: shown(part),
+      known: benchParts,
+      meant: meant === null ? '' : ` (did you mean ${meant}?)`,
+    });
   }
   run(parts, (line) => void terminal.write(`${line}\n`));
   return 0;

@@ -15,28 +15,53 @@ test('prints one JSON document and nothing else, exit status 0', { timeout: 60_0
   expect(JSON.parse(stdout)).toMatchObject({ scenario: 'routing-abilene', events: 100 });
 });
 
-test('hunts in threads that run the same file, and finds what one thread alone finds', { timeout: 120_000 }, async () => {
-  const { status, stdout, stderr } = netsplit('hunt', 'routing-ring', '--seeds', '1..9', '--bug', 'flood-without-sequence', '--shrink', '--json');
-  expect([status, stderr]).toEqual([1, '']);
-  const alone = JSON.parse((await say(['hunt', 'routing-ring', '--seeds', '1..9', '--bug', 'flood-without-sequence', '--shrink', '--json'])).out) as { readonly [part: string]: unknown };
-  expect(JSON.parse(stdout)).toEqual({ ...alone, seconds: expect.any(Number), seedsPerSecond: expect.any(Number) });
-});
+test(
+  'hunts in threads that run the same file, and finds what one thread alone finds',
+  { timeout: 120_000 },
+  async () => {
+    const { status, stdout, stderr } = netsplit(
+      'hunt',
+      'routing-ring',
+      '--seeds',
+      '1..9',
+      '--bug',
+      'flood-without-sequence',
+      '--shrink',
+      '--json',
+    );
+    expect([status, stderr]).toEqual([1, '']);
+    const alone = JSON.parse(
+      (await say(['hunt', 'routing-ring', '--seeds', '1..9', '--bug', 'flood-without-sequence', '--shrink', '--json']))
+        .out,
+    ) as { readonly [part: string]: unknown };
+    expect(JSON.parse(stdout)).toEqual({ ...alone, seconds: expect.any(Number), seedsPerSecond: expect.any(Number) });
+  },
+);
 
 test('says what is wrong in one line without a stack trace, exit status 2', { timeout: 60_000 }, () => {
   const { status, stdout, stderr } = netsplit('run', 'routing-abilene', '--seed', 'x');
-  expect([status, stdout, stderr]).toEqual([2, '', 'netsplit: --seed is "x"; a whole number from 0 to 9007199254740991 is expected\n']);
+  expect([status, stdout, stderr]).toEqual([
+    2,
+    '',
+    'netsplit: --seed is "x"; a whole number from 0 to 9007199254740991 is expected\n',
+  ]);
 });
 
-test('npm run netsplit finds and leaves files where it was typed, not at the top of the checkout', { timeout: 60_000 }, () => {
-  const build = path.join(import.meta.dirname, '../../build');
-  mkdirSync(build, { recursive: true });
-  const folder = mkdtempSync(path.join(build, 'typed-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const typed = (line: string) => spawnSync(`npm run -s netsplit -- ${line}`, { cwd: folder, encoding: 'utf8', shell: true });
-  expect(typed('run routing-ring --events 50 --tape tape.jsonl')).toMatchObject({ status: 0, stderr: '' });
-  expect(existsSync(path.join(folder, 'tape.jsonl'))).toBe(true);
-  expect(typed('check tape.jsonl').stderr).not.toContain('no such file');
-});
+test(
+  'npm run netsplit finds and leaves files where it was typed, not at the top of the checkout',
+  { timeout: 60_000 },
+  () => {
+    const build = path.join(import.meta.dirname, '../../build');
+    mkdirSync(build, { recursive: true });
+    const folder = mkdtempSync(path.join(build, 'typed-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const typed = (line: string) =>
+      spawnSync(`npm run -s netsplit -- ${line}`, { cwd: folder, encoding: 'utf8', shell: true });
+    expect(typed('run routing-ring --events 50 --tape tape.jsonl')).toMatchObject({ status: 0, stderr: '' });
+    expect(existsSync(path.join(folder, 'tape.jsonl'))).toBe(true);
+    expect(typed('check tape.jsonl').stderr).not.toContain('no such file');
+  },
+);
 
 const pair = '{"nodes":[{"id":"a"},{"id":"b"}],"links":[{"source":"a","target":"b"}]}';
 const staleRead = '[{"process":0,"type":"invoke","f":"read"},{"process":0,"type":"ok","f":"read","value":1}]';
@@ -80,7 +105,10 @@ describe.skipIf(process.platform === 'win32')('pipes and signals (needs a POSIX 
     expect(said).toMatchObject({ status: 2, stderr: expect.stringContaining('the same file as standard output') });
   });
 
-  test.each([['SIGINT', 130], ['SIGTERM', 143]] as const)('%s leaves no temporary file', async (signal, status) => {
+  test.each([
+    ['SIGINT', 130],
+    ['SIGTERM', 143],
+  ] as const)('%s leaves no temporary file', async (signal, status) => {
     const tape = temporaryFile('tape.jsonl', 'earlier');
     const child = spawn(process.execPath, [program, 'run', 'raft-chaos', '--until', '1000min', '--tape', tape]);
     const watcher = watch(path.dirname(tape), (change) => {

@@ -2,9 +2,19 @@
 import { describe, expect, test } from 'vitest';
 import { say, temporaryFile } from './testing/terminal.ts';
 
-const event = (type: string, client: string | number, op: string, key: string, value?: unknown, more: object = {}): object => ({ type, client, op, key, ...(value !== undefined && { value }), ...more });
+const event = (
+  type: string,
+  client: string | number,
+  op: string,
+  key: string,
+  value?: unknown,
+  more: object = {},
+): object => ({ type, client, op, key, ...(value !== undefined && { value }), ...more });
 const fileOf = (...lines: readonly (object | string)[]): string =>
-  temporaryFile('history.jsonl', lines.map((line) => `${typeof line === 'string' ? line : JSON.stringify(line)}\n`).join(''));
+  temporaryFile(
+    'history.jsonl',
+    lines.map((line) => `${typeof line === 'string' ? line : JSON.stringify(line)}\n`).join(''),
+  );
 
 /** A stale read: x is 1 when c2 begins to read nothing. */
 const stale = [
@@ -54,7 +64,9 @@ describe('a history that is not linearizable', () => {
 
 test('a history that is linearizable: exit status 0', async () => {
   const file = fileOf(...stale.slice(0, 3), event('invoke', 'c2', 'get', 'x'), '', event('ok', 'c2', 'get', 'x', '1'));
-  expect((await say(['check', file])).out).toMatch(/^history +linearizable\noperations +3\n\nkey +operations +steps +verdict\nx +2 +\d+ +linearizable\ny +1 +\d+ +linearizable\n$/);
+  expect((await say(['check', file])).out).toMatch(
+    /^history +linearizable\noperations +3\n\nkey +operations +steps +verdict\nx +2 +\d+ +linearizable\ny +1 +\d+ +linearizable\n$/,
+  );
   expect(await say(['check', file, '--json'])).toMatchObject({ status: 0, error: '' });
 });
 
@@ -70,14 +82,29 @@ test('a client that is a number, numbers as values, compare-and-set, and request
 
 test('too many steps: "unknown" is said, and nothing is proven: exit status 1', async () => {
   const file = fileOf(...stale);
-  expect(JSON.parse((await say(['check', file, '--steps', '1', '--json'])).out)).toMatchObject({ verdict: 'unknown', keys: [{ key: 'x', verdict: 'unknown' }, { key: 'y' }] });
+  expect(JSON.parse((await say(['check', file, '--steps', '1', '--json'])).out)).toMatchObject({
+    verdict: 'unknown',
+    keys: [{ key: 'x', verdict: 'unknown' }, { key: 'y' }],
+  });
   const { status, out } = await say(['check', file, '--steps', '1']);
   expect([status, out.split('\n')[0]]).toEqual([1, 'history     unknown: too many steps']);
 });
 
 test('a tape: what its clients noted', async () => {
-  const note = (key: string, args: object): object => ({ kind: 'note', key: `client.${key}`, args: { client: 'C1', request: 1, op: 'put', key: 'x', value: '1', ...args } });
-  const tapeEvent = (number: number, ...effects: object[]): object => ({ event: number, time: number, cause: null, node: 'C1', process: 'kv', input: { kind: 'timer', timer: 'next' }, effects });
+  const note = (key: string, args: object): object => ({
+    kind: 'note',
+    key: `client.${key}`,
+    args: { client: 'C1', request: 1, op: 'put', key: 'x', value: '1', ...args },
+  });
+  const tapeEvent = (number: number, ...effects: object[]): object => ({
+    event: number,
+    time: number,
+    cause: null,
+    node: 'C1',
+    process: 'kv',
+    input: { kind: 'timer', timer: 'next' },
+    effects,
+  });
   const file = fileOf(
     { netsplit: 1, scenario: {}, seed: 1, interventions: [] },
     tapeEvent(0, note('invoke', {}), { kind: 'send', packet: 'C1.1', to: 'S1' }),
@@ -85,25 +112,55 @@ test('a tape: what its clients noted', async () => {
     tapeEvent(2, { kind: 'note', key: 'raft.commit', args: {} }, note('ok', { request: 2, op: 'get', value: '0' })),
   );
   const { status, out } = await say(['check', file, '--json']);
-  expect([status, JSON.parse(out)]).toMatchObject([1, { operations: 2, keys: [{ key: 'x', blocked: { client: 'C1', op: 'get', value: '0', lines: [3, 4] } }] }]);
+  expect([status, JSON.parse(out)]).toMatchObject([
+    1,
+    { operations: 2, keys: [{ key: 'x', blocked: { client: 'C1', op: 'get', value: '0', lines: [3, 4] } }] },
+  ]);
 });
 
 describe('what is wrong is one line with file, line and key', () => {
   const good = event('invoke', 'c1', 'put', 'x', '1');
   test.each([
     [[good, '{"type": "ok", "client": }'], 'Line 2, column 26: found "}"; a value is expected.'],
-    [[good, event('done', 'c1', 'put', 'x', '1')], 'line 2: type is "done"; one of these is expected: invoke, ok, fail, info.'],
-    [[{ type: 'invoke', clint: 'c1', op: 'get', key: 'x' }], 'line 1: "clint" is not known here (did you mean "client"?).'],
+    [
+      [good, event('done', 'c1', 'put', 'x', '1')],
+      'line 2: type is "done"; one of these is expected: invoke, ok, fail, info.',
+    ],
+    [
+      [{ type: 'invoke', clint: 'c1', op: 'get', key: 'x' }],
+      'line 1: "clint" is not known here (did you mean "client"?).',
+    ],
     [[good, { type: 'ok', client: 'c1', op: 'put' }], 'line 2: key is missing; other lines have one'],
     [[event('invoke', 'c1', 'put', 'x')], 'line 1: value is missing.'],
     [[event('invoke', 'c1', 'cas', 'x', '1')], 'line 1: value is "1"; [expected, new] is expected'],
-    [['7'], 'line 1: found "7"; an operation is expected, such as {"type": "invoke", "client": 1, "op": "put", "key": "x", "value": 5}'],
-    [['process,type,f,value'], 'line 1: found "process,type,f,value"; an operation is expected, such as {"type": "invoke", "client": 1, "op": "put", "key": "x", "value": 5}'],
-    [['{', '"type": "invoke"}'], 'line 1: this operation goes on in the next line; one a line is expected, as `jq -c` writes them'],
-    [[{ ClientId: 1, Input: {}, Call: 1, Output: {}, Return: 2 }], 'line 1: this is a whole operation; a line for its invocation ("type": "invoke") and one for its result ("ok", "fail" or "info") are expected'],
-    [[event('ok', 'c1', 'put', 'x', '1')], 'line 1: this put of client "c1" has no invocation; {"type": "invoke", …} before it is expected'],
-    [[good, good], 'line 2: client "c1" invokes a put before its last operation has ended; "request" numbers tell operations that overlap apart'],
-    [[good, event('ok', 'c1', 'put', 'y', '1')], 'line 2: "op" and "key" are put and "y"; those of the operation that client "c1" has invoked are expected'],
+    [
+      ['7'],
+      'line 1: found "7"; an operation is expected, such as {"type": "invoke", "client": 1, "op": "put", "key": "x", "value": 5}',
+    ],
+    [
+      ['process,type,f,value'],
+      'line 1: found "process,type,f,value"; an operation is expected, such as {"type": "invoke", "client": 1, "op": "put", "key": "x", "value": 5}',
+    ],
+    [
+      ['{', '"type": "invoke"}'],
+      'line 1: this operation goes on in the next line; one a line is expected, as `jq -c` writes them',
+    ],
+    [
+      [{ ClientId: 1, Input: {}, Call: 1, Output: {}, Return: 2 }],
+      'line 1: this is a whole operation; a line for its invocation ("type": "invoke") and one for its result ("ok", "fail" or "info") are expected',
+    ],
+    [
+      [event('ok', 'c1', 'put', 'x', '1')],
+      'line 1: this put of client "c1" has no invocation; {"type": "invoke", …} before it is expected',
+    ],
+    [
+      [good, good],
+      'line 2: client "c1" invokes a put before its last operation has ended; "request" numbers tell operations that overlap apart',
+    ],
+    [
+      [good, event('ok', 'c1', 'put', 'y', '1')],
+      'line 2: "op" and "key" are put and "y"; those of the operation that client "c1" has invoked are expected',
+    ],
     [[''], 'this history is empty; one operation at least is expected'],
     [[{ netsplit: 1 }], 'this tape has no client in it; a history of operations is expected'],
     [[{ netsplit: 1 }, { event: 1 }], 'line 2: time is missing.'],

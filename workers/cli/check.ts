@@ -12,7 +12,10 @@ import type { Terminal } from './terminal.ts';
 export type CheckOptions = { readonly initial?: string; readonly steps?: string; readonly json?: true };
 
 /** An operation as `--json` shows it; `lines` are those of its invocation and its result in the file. */
-type ShownOperation = Pick<HistoryOperation, 'client' | 'op' | 'key' | 'outcome'> & { readonly value: Value; readonly lines: readonly [number, number | null] };
+type ShownOperation = Pick<HistoryOperation, 'client' | 'op' | 'key' | 'outcome'> & {
+  readonly value: Value;
+  readonly lines: readonly [number, number | null];
+};
 
 type KeyResult = {
   readonly key: string;
@@ -29,7 +32,14 @@ type KeyResult = {
 
 function shownOperation({ operations, events, values }: HistoryFile, index: number): ShownOperation {
   const { client, op, key, value, outcome, invoked, returned } = operations[index]!;
-  return { client, op, key, value: values.of(value), outcome, lines: [events[invoked]!.line, returned === null ? null : events[returned]!.line] };
+  return {
+    client,
+    op,
+    key,
+    value: values.of(value),
+    outcome,
+    lines: [events[invoked]!.line, returned === null ? null : events[returned]!.line],
+  };
 }
 
 function resultOf(file: HistoryFile, { key, operations, judgement }: KeyJudgement): KeyResult {
@@ -63,18 +73,28 @@ function linesText({ lines: [from, to] }: ShownOperation): string {
 function rowsOf({ key, prefix, value, blocked, verdict }: KeyResult): readonly (readonly string[])[] {
   const left = Math.max(0, prefix.length - PRINTED_MAX);
   const skipped = left === 0 ? [] : [[key, '', `${left} operations before these`, '']];
-  const placed = prefix.slice(left).map((operation) => [key, operation.client, saidOf(operation), linesText(operation)]);
-  const why = verdict === 'unknown' ? 'is not placed: too many steps' : `cannot come: the key holds ${canonicalText(value)}`;
+  const placed = prefix
+    .slice(left)
+    .map((operation) => [key, operation.client, saidOf(operation), linesText(operation)]);
+  const why =
+    verdict === 'unknown' ? 'is not placed: too many steps' : `cannot come: the key holds ${canonicalText(value)}`;
   const last = blocked === null ? [] : [[key, blocked.client, `${saidOf(blocked)} ${why}`, linesText(blocked)]];
   return [...skipped, ...placed, ...last];
 }
 
-const verdictTexts: { readonly [verdict in Verdict]: string } = { linearizable: 'linearizable', violation: 'not linearizable', unknown: 'unknown: too many steps' };
+const verdictTexts: { readonly [verdict in Verdict]: string } = {
+  linearizable: 'linearizable',
+  violation: 'not linearizable',
+  unknown: 'unknown: too many steps',
+};
 
 function textOf(verdict: Verdict, operations: number, keys: readonly KeyResult[]): string {
   const rows = keys.map((key) => [key.key, key.operations, key.steps, verdictTexts[key.verdict]] as const);
   const wrong = keys.filter((key) => key.verdict !== 'linearizable');
-  const prefixes = wrong.length === 0 ? '' : `\n${table(['key', 'client', 'longest linearizable prefix', 'where'], wrong.flatMap(rowsOf))}`;
+  const prefixes =
+    wrong.length === 0
+      ? ''
+      : `\n${table(['key', 'client', 'longest linearizable prefix', 'where'], wrong.flatMap(rowsOf))}`;
   return `${table(['history', verdictTexts[verdict]], [['operations', String(operations)]])}\n${table(['key', 'operations', 'steps', 'verdict'], rows)}${prefixes}`;
 }
 

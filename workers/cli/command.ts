@@ -33,10 +33,22 @@ function repeated(value: string, before: readonly string[] = []): readonly strin
 export const examples: { readonly [command: string]: readonly string[] } = {
   list: ['list'],
   show: ['show routing-ring > mine.json', 'show orders.pcapng --simulate > orders.json'],
-  run: ['run routing-abilene --until 10s --json', 'run raft-chaos --seed 7 --tape tape.jsonl', 'run balance --set policy=least-connections --set weights=5,1,1', 'run balance --set trace=@morning.csv'],
+  run: [
+    'run routing-abilene --until 10s --json',
+    'run raft-chaos --seed 7 --tape tape.jsonl',
+    'run balance --set policy=least-connections --set weights=5,1,1',
+    'run balance --set trace=@morning.csv',
+  ],
   routes: ['routes my-network.graphml --protocol link-state --cut A,B'],
-  hunt: ['hunt raft-chaos --seeds 1..1000 --bug term-not-persisted --shrink --out failure.json', 'hunt raft-chaos --seeds 1..1000000 --shard 3/20 --json'],
-  explore: ['explore paxos-count', 'explore paxos-count --bug no-promise --out failure.json', 'explore paxos-count --set clients=1 --losses 1 --json'],
+  hunt: [
+    'hunt raft-chaos --seeds 1..1000 --bug term-not-persisted --shrink --out failure.json',
+    'hunt raft-chaos --seeds 1..1000000 --shard 3/20 --json',
+  ],
+  explore: [
+    'explore paxos-count',
+    'explore paxos-count --bug no-promise --out failure.json',
+    'explore paxos-count --set clients=1 --losses 1 --json',
+  ],
   replay: ['replay failure.json'],
   check: ['check tape.jsonl'],
   decode: ['decode mqtt-5 320a0005706c616e74000100', 'decode mqtt-3.1.1 messages.txt --again'],
@@ -44,18 +56,31 @@ export const examples: { readonly [command: string]: readonly string[] } = {
   bench: ['bench kernel'],
 };
 
-type Adding = { readonly command: (usage: string, says: string) => Command; readonly terminal: Terminal; readonly crew: () => Crew; readonly finished: (status: number) => void };
+type Adding = {
+  readonly command: (usage: string, says: string) => Command;
+  readonly terminal: Terminal;
+  readonly crew: () => Crew;
+  readonly finished: (status: number) => void;
+};
 
 /** The commands. What one of them returns, the exit status, goes to `finished`. */
-export function program(terminal: Terminal, crew: () => Crew = alone, finished: (status: number) => void = () => undefined): Command {
-  const root = new Command('netsplit').description('Runs distributed algorithms in a simulated network: the same simulator as the page.').version(version);
+export function program(
+  terminal: Terminal,
+  crew: () => Crew = alone,
+  finished: (status: number) => void = () => undefined,
+): Command {
+  const root = new Command('netsplit')
+    .description('Runs distributed algorithms in a simulated network: the same simulator as the page.')
+    .version(version);
   const write = (text: string): void => void terminal.write(text);
   // Errors are printed by `netsplit` below, in one line.
   root.exitOverride().configureOutput({ writeOut: write, writeErr: write, outputError: () => undefined });
   const command = (usage: string, says: string): Command => {
     const made = root.command(usage).description(says);
     const lines = examples[made.name()];
-    return lines ? made.addHelpText('after', `\nExamples:\n${lines.map((line) => `  netsplit ${line}\n`).join('')}`) : made;
+    return lines
+      ? made.addHelpText('after', `\nExamples:\n${lines.map((line) => `  netsplit ${line}\n`).join('')}`)
+      : made;
   };
   for (const add of [addRunning, addChecking, addTools]) add({ command, terminal, crew, finished });
   return root;
@@ -68,13 +93,22 @@ function addRunning({ command, terminal, finished }: Adding): void {
   command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own')
     .option('--simulate', 'of a capture: a scenario with the same hosts, delays, sizes and rates')
     .option('--json', 'it is JSON in any case')
-    .action(async (scenario: string, options: { readonly simulate?: true }) => finished(await show(scenario, options, terminal)));
-  command('run <scenario>', 'runs a scenario (a built-in id or a file), or a recording (a file or the text of a share link) to its end')
+    .action(async (scenario: string, options: { readonly simulate?: true }) =>
+      finished(await show(scenario, options, terminal)),
+    );
+  command(
+    'run <scenario>',
+    'runs a scenario (a built-in id or a file), or a recording (a file or the text of a share link) to its end',
+  )
     .option('--seed <n>', 'another seed')
     .option('--until <time>', 'run up to this virtual time, such as 10s')
     .option('--events <n>', 'run this many events')
     .option('--with <file>', 'interventions: a JSON list of {"at": "10s", "do": {…}}')
-    .option('--set <name=value>', 'a parameter of the scenario; a comma makes a list; @FILE reads a trace; may repeat', repeated)
+    .option(
+      '--set <name=value>',
+      'a parameter of the scenario; a comma makes a list; @FILE reads a trace; may repeat',
+      repeated,
+    )
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
     .option('--tape <file>', 'write every event as a line of JSON')
     .option('--states', 'each event on the tape carries the state after it')
@@ -83,12 +117,19 @@ function addRunning({ command, terminal, finished }: Adding): void {
     .option('--shiviz <file>', 'write who told whom, with vector clocks, as ShiViz reads them')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string, options: RunOptions) => finished(await run(scenario, options, terminal)));
-  command('routes <graph>', `runs a routing protocol on a GraphML, GML or node-link JSON file (at most ${NODES_MAX} nodes, ${LINKS_MAX} links, ${BYTES_MAX / 1_000_000} MB) and prints every route`)
+  command(
+    'routes <graph>',
+    `runs a routing protocol on a GraphML, GML or node-link JSON file (at most ${NODES_MAX} nodes, ${LINKS_MAX} links, ${BYTES_MAX / 1_000_000} MB) and prints every route`,
+  )
     .option('--protocol <name>', routingProtocols(), 'dijkstra')
     .option('--from <node>', 'only the routes of this node: its id, or a label that is unique')
     .option('--cost <attribute>', 'the edge attribute that is the cost (default: 1 a hop)')
     .option('--cost-divide <n>', 'divide costs by this, and round them')
-    .option('--set <name=value>', 'a setting of the protocol, such as infinity=100 of distance-vector; may repeat', repeated)
+    .option(
+      '--set <name=value>',
+      'a setting of the protocol, such as infinity=100 of distance-vector; may repeat',
+      repeated,
+    )
     .option('--cut <a,b>', 'cut all links between two nodes after convergence; may repeat', repeated)
     .option('--json', 'print one JSON document')
     .action(async (graph: string, options: RoutesOptions) => finished(await routes(graph, options, terminal)));
@@ -98,15 +139,24 @@ function addChecking({ command, terminal, crew, finished }: Adding): void {
   command('hunt [scenario]', 'tries many seeds with random faults, on all cores')
     .option('--seeds <range>', 'the seeds to try', '1..100')
     .option('--faults <kinds>', `which may happen: ${faultKinds.join(', ')} (default: all but disk-lost)`)
-    .option('--set <name=value>', 'a parameter of the scenario; a comma makes a list; @FILE reads a trace; may repeat', repeated)
+    .option(
+      '--set <name=value>',
+      'a parameter of the scenario; a comma makes a list; @FILE reads a trace; may repeat',
+      repeated,
+    )
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
     .option('--shrink', 'make the first failure small: few interventions, a short tape')
     .option('--shard <i/n>', 'try only the i-th of n equal shares of the seeds')
     .option('--merge <files...>', 'no hunt: put the results (--json) of shards together')
     .option('--out <file>', 'write the recording of the first failure')
     .option('--json', 'print one JSON document')
-    .action(async (scenario: string | undefined, options: HuntOptions) => finished(await hunt(scenario, options, terminal, crew)));
-  command('explore <scenario>', 'visits every state that a small scenario can reach, whatever order its messages and timeouts come in')
+    .action(async (scenario: string | undefined, options: HuntOptions) =>
+      finished(await hunt(scenario, options, terminal, crew)),
+    );
+  command(
+    'explore <scenario>',
+    'visits every state that a small scenario can reach, whatever order its messages and timeouts come in',
+  )
     .option('--losses <n>', 'messages that may be lost on one way (default: what the scenario allows)')
     .option('--duplicates <n>', 'messages that may arrive twice; any: each may arrive any number of times')
     .option('--crashes <n>', 'crashes that may happen; a node may come back at any time, with its disk')
@@ -117,10 +167,18 @@ function addChecking({ command, terminal, crew, finished }: Adding): void {
     .option('--out <file>', 'write the shortest way to a violation as a recording')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string, options: ExploreOptions) => finished(await explore(scenario, options, terminal)));
-  command('replay <recording>', 'runs a recording, or the text of a share link, again; says whether the digest is the same, and whether its violations still happen')
+  command(
+    'replay <recording>',
+    'runs a recording, or the text of a share link, again; says whether the digest is the same, and whether its violations still happen',
+  )
     .option('--json', 'print one JSON document')
-    .action(async (recording: string, options: { readonly json?: true }) => finished(await replay(recording, options, terminal)));
-  command('check <history>', 'judges a history of clients (JSONL of invoke, ok, fail and info, or a tape) for linearizability')
+    .action(async (recording: string, options: { readonly json?: true }) =>
+      finished(await replay(recording, options, terminal)),
+    );
+  command(
+    'check <history>',
+    'judges a history of clients (JSONL of invoke, ok, fail and info, or a tape) for linearizability',
+  )
     .option('--initial <value>', 'what every key holds before the first operation (default: null)')
     .option('--steps <n>', 'steps of the search for each key, after which the answer is "unknown"')
     .option('--json', 'print one JSON document')
@@ -128,22 +186,30 @@ function addChecking({ command, terminal, crew, finished }: Adding): void {
 }
 
 function addTools({ command, terminal, finished }: Adding): void {
-  command('decode <protocol> <bytes>', `prints the fields of messages and the bytes in which each stands. PROTOCOL is one of ${[...protocols.keys()].join(', ')}; BYTES is hexadecimal, or a file with a line a message in the order of the conversation, > or < and then the bytes`)
+  command(
+    'decode <protocol> <bytes>',
+    `prints the fields of messages and the bytes in which each stands. PROTOCOL is one of ${[...protocols.keys()].join(', ')}; BYTES is hexadecimal, or a file with a line a message in the order of the conversation, > or < and then the bytes`,
+  )
     .option('--again', 'encode the fields again; exit status 1 if other bytes come out')
     .option('--json', 'print one JSON document')
-    .action(async (protocol: string, bytes: string, options: DecodeOptions) => finished(await decode(protocol, bytes, options, terminal)));
+    .action(async (protocol: string, bytes: string, options: DecodeOptions) =>
+      finished(await decode(protocol, bytes, options, terminal)),
+    );
   command('serve', 'serves the page on this machine and opens it')
     .option('--port <n>', `another port than ${USUAL_PORT}, or than the next one that is free`)
     .option('--no-open', 'only print the address')
     .action(async (options: ServeOptions) => finished(await serve(options, terminal)));
-  command('bench [parts...]', 'runs the benchmarks, or some of them, and prints their tables')
-    .action(async (parts: readonly string[]) => finished(await bench(parts, terminal)));
+  command('bench [parts...]', 'runs the benchmarks, or some of them, and prints their tables').action(
+    async (parts: readonly string[]) => finished(await bench(parts, terminal)),
+  );
 }
 
 /** What to print for an error that is somebody's to correct; null for a fault of ours. */
 function sentenceOf(error: unknown): string | null {
   if (error instanceof CommandError || error instanceof InputError) return error.message;
-  if (error instanceof CommanderError) return `${error.message.replace(/^error: |\.$/g, '')}; \`netsplit --help\` says what is expected`;
+  if (error instanceof CommanderError) {
+    return `${error.message.replace(/^error: |\.$/g, '')}; \`netsplit --help\` says what is expected`;
+  }
   return null;
 }
 
@@ -161,7 +227,9 @@ export async function netsplit(args: readonly string[], terminal: Terminal, crew
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return 0;
     const sentence = sentenceOf(error);
-    terminal.fail(`netsplit: ${oneLine(sentence ?? `something failed that should not: ${error instanceof Error ? error.message : String(error)}`)}`);
+    terminal.fail(
+      `netsplit: ${oneLine(sentence ?? `something failed that should not: ${error instanceof Error ? error.message : String(error)}`)}`,
+    );
     // A run that stopped itself is no fault of the input's form.
     const stopped = error instanceof InputError && error.key.startsWith('kernel.');
     return sentence === null || stopped ? 1 : 2;

@@ -28,7 +28,8 @@ const methods = {
   hunt(hunting: Hunting, seeds: readonly number[], report: Report = workerpool.workerEmit): void {
     for (const seed of seeds) report(huntSeed({ ...hunting, registry }, seed).outcome);
   },
-  record: (hunting: Hunting, seed: number, shrink: boolean): Recording | null => counterexample({ ...hunting, registry }, seed, shrink)?.recording ?? null,
+  record: (hunting: Hunting, seed: number, shrink: boolean): Recording | null =>
+    counterexample({ ...hunting, registry }, seed, shrink)?.recording ?? null,
 };
 
 /** Everything in this thread. */

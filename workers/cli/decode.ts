@@ -33,14 +33,26 @@ function protocolOf(name: string): Protocol {
   if (protocol) return protocol;
   const known = [...protocols.keys()].join(', ');
   const meant = nearest(name, protocols.keys());
-  throw new CommandError('{name} is not built; {known} are{meant}', { name: shown(name), known, meant: meant === null ? '' : `. Did you mean ${meant}?` });
+  throw new CommandError('{name} is not built; {known} are{meant}', {
+    name: shown(name),
+    known,
+    meant: meant === null ? '' : `. Did you mean ${meant}?`,
+  });
 }
 
-/** `>` (from the one who opened the conversation, and where nothing is said) or `<`, then hexadecimal digits, in groups or not. */
+/**
+ * `>` (from the one who opened the conversation, and where nothing is said) or `<`, then hexadecimal digits, in groups
+ * or not.
+ */
 function lineOf(text: string, place: string): Line {
   const [, arrow, digits = ''] = /^\s*([<>]?)(.*)$/s.exec(text) ?? [];
   const bytes = bytesOfHex(digits.replace(/\s+/g, ''));
-  if (bytes === null || bytes.length === 0) throw new CommandError('{place}{found} is no message; expected > or <, then two hexadecimal digits for each byte', { place, found: shown(text.trim()) });
+  if (bytes === null || bytes.length === 0) {
+    throw new CommandError('{place}{found} is no message; expected > or <, then two hexadecimal digits for each byte', {
+      place,
+      found: shown(text.trim()),
+    });
+  }
   return { place, sender: arrow === '<' ? 'server' : 'client', bytes };
 }
 
@@ -48,7 +60,11 @@ function lineOf(text: string, place: string): Line {
 function messagesOf(name: string): readonly Line[] {
   const typed = /^\s*[<>]?[\s\da-f]+$/i.test(name);
   if (typed && !existsSync(name)) return [lineOf(name, '')];
-  return inFile(name, () => Array.from(linesOf(name), (text, index) => ({ text, place: `line ${index + 1}: ` })).flatMap(({ text, place }) => (text.trim() === '' ? [] : [lineOf(text, place)])));
+  return inFile(name, () =>
+    Array.from(linesOf(name), (text, index) => ({ text, place: `line ${index + 1}: ` })).flatMap(({ text, place }) =>
+      text.trim() === '' ? [] : [lineOf(text, place)],
+    ),
+  );
 }
 
 function withPlace<Value>(place: string, read: () => Value): Value {
@@ -60,7 +76,12 @@ function withPlace<Value>(place: string, read: () => Value): Value {
 }
 
 /** What the fields of a message make, encoded again. */
-function againOf(protocol: Protocol, { sender, bytes }: Line, fields: JsonObject, conversation: Json): { readonly again: string; readonly same: boolean; readonly conversation: Json } {
+function againOf(
+  protocol: Protocol,
+  { sender, bytes }: Line,
+  fields: JsonObject,
+  conversation: Json,
+): { readonly again: string; readonly same: boolean; readonly conversation: Json } {
   try {
     const encoded = encode(protocol, fields, sender, conversation);
     const again = hexOf(encoded.bytes);
@@ -77,7 +98,10 @@ function valueText({ value, meaning, expected }: Field): string {
 }
 
 function rowsOf(fields: readonly Field[], indent = ''): readonly (readonly (string | number)[])[] {
-  return fields.flatMap((field) => [[field.offset, field.length, `${indent}${field.name}`, valueText(field)], ...rowsOf(field.fields ?? [], `${indent}  `)]);
+  return fields.flatMap((field) => [
+    [field.offset, field.length, `${indent}${field.name}`, valueText(field)],
+    ...rowsOf(field.fields ?? [], `${indent}  `),
+  ]);
 }
 
 /** Prints the fields of messages with their places. @returns 1 where `--again` makes other bytes of them */
@@ -88,15 +112,25 @@ export async function decode(name: string, input: string, options: DecodeOptions
   let read = protocol.begin;
   let written = protocol.begin;
   for (const line of messagesOf(input)) {
-    const { fields, conversation } = withPlace(line.place, () => decodeMessage(protocol, line.bytes, line.sender, read));
+    const { fields, conversation } = withPlace(line.place, () =>
+      decodeMessage(protocol, line.bytes, line.sender, read),
+    );
     read = conversation;
     const values = valuesOf(fields);
     const again = options.again && againOf(protocol, line, values, written);
     if (again) written = again.conversation;
     const direction = line.sender === 'client' ? '>' : '<';
-    messages.push({ direction, bytes: hexOf(line.bytes), fields: values, places: placesOf(fields), ...(again && { again: again.again, same: again.same }) });
+    messages.push({
+      direction,
+      bytes: hexOf(line.bytes),
+      fields: values,
+      places: placesOf(fields),
+      ...(again && { again: again.again, same: again.same }),
+    });
     const comparison = again ? `\nagain: ${again.same ? 'the same bytes' : again.again}\n` : '';
-    texts.push(`${direction} ${line.bytes.length} bytes\n${table(['byte', 'length', 'field', 'value'], rowsOf(fields))}${comparison}`);
+    texts.push(
+      `${direction} ${line.bytes.length} bytes\n${table(['byte', 'length', 'field', 'value'], rowsOf(fields))}${comparison}`,
+    );
   }
   await terminal.write(options.json ? jsonText({ protocol: name, messages }) : texts.join('\n'));
   return messages.some(({ same }) => same === false) ? 1 : 0;

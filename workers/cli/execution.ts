@@ -10,7 +10,10 @@ import { registry } from '../protocols/registry.ts';
 import { isInterrupted } from './interrupt.ts';
 import type { Terminal } from './terminal.ts';
 
-/** Everything that is done to the network: what the scenario does itself, and what is added, in the order of their addresses. */
+/**
+ * Everything that is done to the network: what the scenario does itself, and what is added, in the order of their
+ * addresses.
+ */
 export function interventionsOf(scenario: Scenario, added: readonly AddressedIntervention[]): AddressedIntervention[] {
   return [...scenario.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
 }

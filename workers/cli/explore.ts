@@ -33,10 +33,14 @@ const BATCH = 1000;
 
 /** The scenario says what may go wrong, unless the options do. */
 function allowanceOf({ allows }: Scenario, { losses, duplicates, crashes }: ExploreOptions): Allowance {
-  const most = (option: string, text: string | undefined, usual = 0): number => (text === undefined ? usual : wholeNumber(option, text, 100));
+  const most = (option: string, text: string | undefined, usual = 0): number =>
+    text === undefined ? usual : wholeNumber(option, text, 100);
   return {
     losses: most('--losses', losses, allows?.losses),
-    duplicates: duplicates === 'any' || (duplicates === undefined && allows?.duplicates === 'any') ? 'any' : most('--duplicates', duplicates, Number(allows?.duplicates ?? 0)),
+    duplicates:
+      duplicates === 'any' || (duplicates === undefined && allows?.duplicates === 'any')
+        ? 'any'
+        : most('--duplicates', duplicates, Number(allows?.duplicates ?? 0)),
     crashes: most('--crashes', crashes, allows?.crashes),
   };
 }
@@ -44,7 +48,9 @@ function allowanceOf({ allows }: Scenario, { losses, duplicates, crashes }: Expl
 /** Every process on a node would have to be told of the others at once, which no order of events does. */
 function checkOneProtocol({ id, processes }: Scenario): void {
   const names = new Set(processes.map(({ protocol }) => protocol));
-  if (names.size > 1) throw new CommandError('explore takes scenarios of one protocol; {id} has {names}', { id, names: [...names] });
+  if (names.size > 1) {
+    throw new CommandError('explore takes scenarios of one protocol; {id} has {names}', { id, names: [...names] });
+  }
 }
 
 /** One step in a line: who gets what from whom. */
@@ -67,19 +73,34 @@ function stepText(step: Step): string {
   }
 }
 
-function explorationTable(scenario: Scenario, { states, transitions, depth, complete, ends, checks, always, eventually, violations, first: reached }: Exploration): string {
+function explorationTable(
+  scenario: Scenario,
+  { states, transitions, depth, complete, ends, checks, always, eventually, violations, first: reached }: Exploration,
+): string {
   const rows: readonly (readonly [string, string])[] = [
     ['states', `${states}${complete ? ', all there are' : ', and more'}`],
     ['transitions', String(transitions)],
     ['depth', String(depth)],
     ['states at rest', String(ends)],
-    ['first at depth', Object.entries(reached).map(([note, at]) => `${note} ${at}`).join(', ') || 'nothing'],
+    [
+      'first at depth',
+      Object.entries(reached)
+        .map(([note, at]) => `${note} ${at}`)
+        .join(', ') || 'nothing',
+    ],
     ['checked always', always.join(', ') || 'nothing'],
     ['checked at rest', eventually.join(', ') || 'nothing'],
-    ['violations', violations.map((found) => `${found.invariant} after ${found.depth} steps`).join(', ') || (checks > 0 ? 'none' : 'not checked: these invariants need the whole run; try `netsplit hunt`')],
+    [
+      'violations',
+      violations.map((found) => `${found.invariant} after ${found.depth} steps`).join(', ') ||
+        (checks > 0 ? 'none' : 'not checked: these invariants need the whole run; try `netsplit hunt`'),
+    ],
   ];
   const [first] = violations;
-  return table(['scenario', scenario.id], rows) + (first ? `\n${first.steps.map((step, at) => `${String(at + 1).padStart(3)}  ${stepText(step)}\n`).join('')}` : '');
+  return (
+    table(['scenario', scenario.id], rows) +
+    (first ? `\n${first.steps.map((step, at) => `${String(at + 1).padStart(3)}  ${stepText(step)}\n`).join('')}` : '')
+  );
 }
 
 /** Explores batch by batch, up to a limit or until the command is interrupted. */
@@ -117,9 +138,17 @@ export async function explore(name: string, options: ExploreOptions, terminal: T
   try {
     if (way && options.out !== undefined) writeFile(options.out, writeRecording(way.recording));
   } finally {
-    await terminal.write(options.json ? jsonText({ scenario: scenario.id, bugs: scenario.bugs, ...found, seconds }) : explorationTable(scenario, found));
+    await terminal.write(
+      options.json
+        ? jsonText({ scenario: scenario.id, bugs: scenario.bugs, ...found, seconds })
+        : explorationTable(scenario, found),
+    );
   }
-  if (first && options.out !== undefined && !way) terminal.fail('netsplit: this way cannot be run as a tape, because another timeout would come first; nothing was written');
+  if (first && options.out !== undefined && !way) {
+    terminal.fail(
+      'netsplit: this way cannot be run as a tape, because another timeout would come first; nothing was written',
+    );
+  }
   if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.states} states: the result is partial`);
   if (first) return 1;
   return found.interrupted ? interruptedStatus(signal) : 0;

@@ -28,11 +28,24 @@ class Values {
 
   /** What a number, or a list of numbers, stands for. */
   of(number: Json): Value {
-    return typeof number === 'number' ? this.#values[number]! : Array.isArray(number) ? number.map((item: Json) => this.of(item)) : number;
+    return typeof number === 'number'
+      ? this.#values[number]!
+      : Array.isArray(number)
+        ? number.map((item: Json) => this.of(item))
+        : number;
   }
 }
 
-const tapeEventSchema = v.object({ time, effects: v.array(v.object({ kind: v.string(), key: v.optional(v.string()), args: v.optional(v.custom<NoteArgs>((value) => typeof value === 'object' && value !== null)) })) });
+const tapeEventSchema = v.object({
+  time,
+  effects: v.array(
+    v.object({
+      kind: v.string(),
+      key: v.optional(v.string()),
+      args: v.optional(v.custom<NoteArgs>((value) => typeof value === 'object' && value !== null)),
+    }),
+  ),
+});
 
 /** What clients did in one event of a tape. */
 function entriesOfTape(document: Value): Entry[] {
@@ -52,7 +65,9 @@ function* documentsOf(file: string): Generator<Placed<Value>> {
     const own = text.replace(/^\uFEFF/, '');
     if (isBlank(own)) continue;
     const isWhole = own.trimStart().startsWith('[');
-    const documents = isWhole ? documentsIn('\n'.repeat(line - 1) + joined(own, lines)) : inLine(line, () => documentsIn(own));
+    const documents = isWhole
+      ? documentsIn('\n'.repeat(line - 1) + joined(own, lines))
+      : inLine(line, () => documentsIn(own));
     for (const [at, entry] of documents.entries()) yield { entry, line: isWhole ? at + 1 : line };
   }
 }
@@ -64,7 +79,11 @@ function joined(first: string, lines: Iterable<string>): string {
   for (const line of lines) {
     parts.push(line);
     length += line.length + 1;
-    if (length > LINE_MAX) throw new CommandError('this list has more than {maximum} characters; one operation a line is expected', { maximum: LINE_MAX });
+    if (length > LINE_MAX) {
+      throw new CommandError('this list has more than {maximum} characters; one operation a line is expected', {
+        maximum: LINE_MAX,
+      });
+    }
   }
   return parts.join('\n');
 }
@@ -75,17 +94,26 @@ function inLine<Result>(line: number, read: () => Result): Result {
     return read();
   } catch (error) {
     if (!(error instanceof InputError || error instanceof CommandError)) throw error;
-    if (error instanceof InputError && error.key === 'json.ends-early') throw new CommandError('line {line}: this operation goes on in the next line; one a line is expected, as `jq -c` writes them', { line });
+    if (error instanceof InputError && error.key === 'json.ends-early') {
+      throw new CommandError(
+        'line {line}: this operation goes on in the next line; one a line is expected, as `jq -c` writes them',
+        { line },
+      );
+    }
     // A place in the text of one line: which line of the file it is, is known here.
     const placed = error instanceof InputError && 'line' in error.args;
-    throw placed ? new InputError(error.key, { ...error.args, line }) : new CommandError(`line ${line}: ${error.message}`);
+    throw placed
+      ? new InputError(error.key, { ...error.args, line })
+      : new CommandError(`line ${line}: ${error.message}`);
   }
 }
 
 const faults: { readonly [fault in HistoryFault]: string } = {
   'not-invoked': 'this {op} of client {client} has no invocation; {"type": "invoke", …} before it is expected',
-  'still-open': 'client {client} invokes a {op} before its last operation has ended; "request" numbers tell operations that overlap apart',
-  'another-operation': '"op" and "key" are {op} and {key}; those of the operation that client {client} has invoked are expected',
+  'still-open':
+    'client {client} invokes a {op} before its last operation has ended; "request" numbers tell operations that overlap apart',
+  'another-operation':
+    '"op" and "key" are {op} and {key}; those of the operation that client {client} has invoked are expected',
 };
 
 export type HistoryFile = {
@@ -99,7 +127,9 @@ export type HistoryFile = {
 /** The value of an entry by its number; of a compare-and-set by two. */
 function numbered({ type, op, value }: Entry, values: Values): Json {
   if (op !== 'cas' || type !== 'invoke') return values.numberOf(value);
-  if (!isList(value) || value.length !== 2) throw new CommandError('value is {value}; [expected, new] is expected', { value: shown(value) });
+  if (!isList(value) || value.length !== 2) {
+    throw new CommandError('value is {value}; [expected, new] is expected', { value: shown(value) });
+  }
   return value.map((item) => values.numberOf(item));
 }
 
@@ -112,7 +142,14 @@ function historyOf(placed: readonly Placed<KeyedEntry>[], isTape: boolean): Hist
     const event = { ...entry, value: inLine(line, () => numbered(entry, values)), time: null };
     if (isTape && event.type === 'invoke') history.forget(event);
     const fault = history.add(event);
-    if (fault) throw new CommandError(`line {line}: ${faults[fault]}`, { line, op: event.op, key: shown(event.key), client: shown(event.client) });
+    if (fault) {
+      throw new CommandError(`line {line}: ${faults[fault]}`, {
+        line,
+        op: event.op,
+        key: shown(event.key),
+        client: shown(event.client),
+      });
+    }
   }
   return { values, ...(sorted ? overlapping(history.operations, events) : { operations: history.operations, events }) };
 }
@@ -127,13 +164,20 @@ export function readHistory(file: string, progress?: (line: number) => void): Hi
     let isTape: boolean | null = null;
     for (const { entry: document, line } of documentsOf(file)) {
       progress?.(line);
-      const isHead: boolean = isTape === null && typeof document === 'object' && document !== null && 'netsplit' in document;
+      const isHead: boolean =
+        isTape === null && typeof document === 'object' && document !== null && 'netsplit' in document;
       isTape ??= isHead;
       if (isHead) continue;
       const entries = inLine(line, () => (isTape ? entriesOfTape(document) : [entryOf(document)]));
       for (const entry of entries) if (entry) placed.push({ entry, line });
     }
-    if (placed.length === 0) throw new CommandError(isTape ? 'this tape has no client in it; a history of operations is expected' : 'this history is empty; one operation at least is expected');
+    if (placed.length === 0) {
+      throw new CommandError(
+        isTape
+          ? 'this tape has no client in it; a history of operations is expected'
+          : 'this history is empty; one operation at least is expected',
+      );
+    }
     return historyOf(withKeys(placed), isTape === true);
   });
 }

@@ -18,7 +18,12 @@ function hasTuples(placed: readonly Placed[]): boolean {
 }
 
 function fromTuple({ entry, line }: Placed): Placed<KeyedEntry> {
-  if (!isTuple(entry.value)) throw new CommandError('line {line}: value is {value}; [key, value] is expected, as in the reads of this history', { line, value: shown(entry.value) });
+  if (!isTuple(entry.value)) {
+    throw new CommandError('line {line}: value is {value}; [key, value] is expected, as in the reads of this history', {
+      line,
+      value: shown(entry.value),
+    });
+  }
   const [key, value] = entry.value;
   return { entry: { ...entry, key: typeof key === 'string' ? key : canonicalText(key), value }, line };
 }
@@ -31,7 +36,9 @@ export function withKeys(placed: readonly Placed[]): readonly Placed<KeyedEntry>
   const isKeyed = placed.some(({ entry }) => entry.key !== null);
   if (!isKeyed && hasTuples(placed)) return placed.map(fromTuple);
   return placed.map(({ entry, line }) => {
-    if (isKeyed && entry.key === null) throw new CommandError('line {line}: key is missing; other lines have one', { line });
+    if (isKeyed && entry.key === null) {
+      throw new CommandError('line {line}: key is missing; other lines have one', { line });
+    }
     return { entry: { ...entry, key: entry.key ?? '' }, line };
   });
 }

@@ -11,7 +11,10 @@ function compareTimes({ entry: a }: Placed<Timed>, { entry: b }: Placed<Timed>):
   return a.time! < b.time! ? -1 : a.time! > b.time! ? 1 : 0;
 }
 
-/** Whether the lines stand in the order of their times, as far as they have one: then they also tell what came first at one time. */
+/**
+ * Whether the lines stand in the order of their times, as far as they have one: then they also tell what came first at
+ * one time.
+ */
 function isInOrder(placed: readonly Placed<Timed>[]): boolean {
   const timed = placed.filter(({ entry }) => entry.time !== null);
   return timed.every((item, at) => at === 0 || compareTimes(timed[at - 1]!, item) <= 0);
@@ -25,7 +28,12 @@ function isInOrder(placed: readonly Placed<Timed>[]): boolean {
 export function byTime<Item extends Timed>(placed: readonly Placed<Item>[]): readonly Placed<Item>[] | null {
   if (isInOrder(placed)) return null;
   const untimed = placed.find(({ entry }) => entry.time === null);
-  if (untimed) throw new CommandError('line {line}: time is missing; the lines are not in the order of their times, so each needs one', { line: untimed.line });
+  if (untimed) {
+    throw new CommandError(
+      'line {line}: time is missing; the lines are not in the order of their times, so each needs one',
+      { line: untimed.line },
+    );
+  }
   return placed.toSorted(compareTimes);
 }
 
@@ -34,12 +42,21 @@ export function byTime<Item extends Timed>(placed: readonly Placed<Item>[]): rea
  * @param events what stands at each place of the history
  * @returns the operations at their new places, and what stands there
  */
-export function overlapping<Item extends Timed>(operations: readonly HistoryOperation[], events: readonly Placed<Item>[]): { readonly operations: readonly HistoryOperation[]; readonly events: readonly Placed<Item>[] } {
+export function overlapping<Item extends Timed>(
+  operations: readonly HistoryOperation[],
+  events: readonly Placed<Item>[],
+): { readonly operations: readonly HistoryOperation[]; readonly events: readonly Placed<Item>[] } {
   const isResult = (place: number): number => (events[place]!.entry.type === 'invoke' ? 0 : 1);
-  const places = events.map((_, place) => place).sort((a, b) => compareTimes(events[a]!, events[b]!) || isResult(a) - isResult(b) || a - b);
+  const places = events
+    .map((_, place) => place)
+    .sort((a, b) => compareTimes(events[a]!, events[b]!) || isResult(a) - isResult(b) || a - b);
   const moved = new Map(places.map((before, after) => [before, after]));
   return {
-    operations: operations.map((operation) => ({ ...operation, invoked: moved.get(operation.invoked)!, returned: operation.returned === null ? null : moved.get(operation.returned)! })),
+    operations: operations.map((operation) => ({
+      ...operation,
+      invoked: moved.get(operation.invoked)!,
+      returned: operation.returned === null ? null : moved.get(operation.returned)!,
+    })),
     events: places.map((place) => events[place]!),
   };
 }

@@ -46,14 +46,26 @@ type Document = v.InferOutput<typeof schema>;
 export type HuntResult = Omit<Document, 'recording'> & { readonly recording: Recording | null };
 
 /** What became of the seeds, as the parts of a result that hold it. */
-export function tally(outcomes: readonly HuntOutcome[]): Pick<HuntResult, 'tried' | 'fine' | 'violations' | 'unknown' | 'halted'> {
+export function tally(
+  outcomes: readonly HuntOutcome[],
+): Pick<HuntResult, 'tried' | 'fine' | 'violations' | 'unknown' | 'halted'> {
   const sorted = outcomes.toSorted((a, b) => a.seed - b.seed);
   return {
     tried: sorted.length,
     fine: sorted.filter(({ result }) => result === 'fine').length,
-    violations: sorted.flatMap((outcome) => (outcome.result === 'violation' ? [(({ seed, invariant, event, time: at }) => ({ seed, invariant, event, time: at }))(outcome)] : [])),
-    unknown: sorted.flatMap((outcome) => (outcome.result === 'unknown' ? [{ seed: outcome.seed, invariant: outcome.invariant }] : [])),
-    halted: sorted.flatMap((outcome) => (outcome.result === 'halted' ? [{ seed: outcome.seed, problem: outcome.problem.key, args: outcome.problem.args }] : [])),
+    violations: sorted.flatMap((outcome) =>
+      outcome.result === 'violation'
+        ? [(({ seed, invariant, event, time: at }) => ({ seed, invariant, event, time: at }))(outcome)]
+        : [],
+    ),
+    unknown: sorted.flatMap((outcome) =>
+      outcome.result === 'unknown' ? [{ seed: outcome.seed, invariant: outcome.invariant }] : [],
+    ),
+    halted: sorted.flatMap((outcome) =>
+      outcome.result === 'halted'
+        ? [{ seed: outcome.seed, problem: outcome.problem.key, args: outcome.problem.args }]
+        : [],
+    ),
   };
 }
 
@@ -77,17 +89,31 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
   const seen = new Map<number, string>();
   for (const [file, result] of results) {
     for (const part of ['of', 'faults', 'seeds', 'shardCount'] as const) {
-      if (JSON.stringify(result[part]) !== JSON.stringify(one[part])) throw new CommandError('{file} and {firstFile} are of different hunts: {part} is not the same', { file, firstFile, part: partNames[part] });
+      if (JSON.stringify(result[part]) !== JSON.stringify(one[part])) {
+        throw new CommandError('{file} and {firstFile} are of different hunts: {part} is not the same', {
+          file,
+          firstFile,
+          part: partNames[part],
+        });
+      }
     }
     for (const shard of result.shards) {
       const other = seen.get(shard);
-      if (other !== undefined) throw new CommandError('{file} and {other} both hold share {shard} of {count}', { file, other, shard, count: one.shardCount });
+      if (other !== undefined) {
+        throw new CommandError('{file} and {other} both hold share {shard} of {count}', {
+          file,
+          other,
+          shard,
+          count: one.shardCount,
+        });
+      }
       seen.set(shard, file);
     }
   }
   const all = results.map(([, result]) => result);
   const sum = (part: 'tried' | 'fine'): number => all.reduce((total, result) => total + result[part], 0);
-  const bySeed = <Item extends { readonly seed: number }>(items: readonly Item[]): Item[] => items.toSorted((a, b) => a.seed - b.seed);
+  const bySeed = <Item extends { readonly seed: number }>(items: readonly Item[]): Item[] =>
+    items.toSorted((a, b) => a.seed - b.seed);
   const seconds = Math.max(...all.map((result) => result.seconds));
   const recordings = all.flatMap(({ recording }) => (recording ? [recording] : []));
   return {
@@ -105,7 +131,12 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
   };
 }
 
-const partNames = { of: 'the scenario with its settings', faults: 'the list of faults', seeds: 'the range of seeds', shardCount: 'the number of shares' } as const;
+const partNames = {
+  of: 'the scenario with its settings',
+  faults: 'the list of faults',
+  seeds: 'the range of seeds',
+  shardCount: 'the number of shares',
+} as const;
 
 /** Three significant digits are enough. */
 export function rate(seeds: number, seconds: number): number {

@@ -34,8 +34,14 @@ function seedsOf(text: string): { readonly first: number; readonly last: number 
   const match = /^(\d+)(?:\.\.(\d+))?$/.exec(text);
   const first = Number(match?.[1]);
   const last = Number(match?.[2] ?? match?.[1]);
-  const fits = match && Number.isSafeInteger(first) && Number.isSafeInteger(last) && first <= last && last - first < SEEDS_MAX;
-  if (!fits) throw new CommandError('--seeds is {text}; a range such as 1..1000 is expected, of at most {most} seeds', { text: shown(text), most: SEEDS_MAX });
+  const fits =
+    match && Number.isSafeInteger(first) && Number.isSafeInteger(last) && first <= last && last - first < SEEDS_MAX;
+  if (!fits) {
+    throw new CommandError('--seeds is {text}; a range such as 1..1000 is expected, of at most {most} seeds', {
+      text: shown(text),
+      most: SEEDS_MAX,
+    });
+  }
   return { first, last };
 }
 
@@ -46,7 +52,11 @@ function faultsOf(text: string | undefined): readonly FaultKind[] {
   const unknown = named.find((part) => !kinds.some((kind) => kind === part) && part !== 'none');
   if (unknown === undefined) return kinds;
   const meant = nearest(unknown, faultKinds);
-  throw new CommandError('--faults names {unknown}; there are: {known}, or none{meant}', { unknown: shown(unknown), known: faultKinds, meant: meant === null ? '' : ` (did you mean ${meant}?)` });
+  throw new CommandError('--faults names {unknown}; there are: {known}, or none{meant}', {
+    unknown: shown(unknown),
+    known: faultKinds,
+    meant: meant === null ? '' : ` (did you mean ${meant}?)`,
+  });
 }
 
 function shardOf(text: string | undefined): { readonly index: number; readonly count: number } {
@@ -58,7 +68,10 @@ function shardOf(text: string | undefined): { readonly index: number; readonly c
 }
 
 /** Every N-th seed: hard ones stand together, and no share gets them all. */
-function share({ first, last }: { readonly first: number; readonly last: number }, { index, count }: { readonly index: number; readonly count: number }): number[] {
+function share(
+  { first, last }: { readonly first: number; readonly last: number },
+  { index, count }: { readonly index: number; readonly count: number },
+): number[] {
   const seeds: number[] = [];
   for (let seed = first + index - 1; seed <= last; seed += count) seeds.push(seed);
   return seeds;
@@ -87,7 +100,8 @@ async function withCrew<Value>(
 async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Context): Promise<HuntOutcome[]> {
   const outcomes: HuntOutcome[] = [];
   let failed = 0;
-  const showProgress = (): void => context.terminal.progress?.(`${outcomes.length} of ${seeds.length} seeds, ${failed} failed`);
+  const showProgress = (): void =>
+    context.terminal.progress?.(`${outcomes.length} of ${seeds.length} seeds, ${failed} failed`);
   const report = (outcome: HuntOutcome): void => {
     outcomes.push(outcome);
     if (outcome.result === 'violation') failed++;
@@ -96,7 +110,9 @@ async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Con
   let next = 0;
   const work = async (crew: Crew): Promise<void> => {
     const batch = Math.max(1, Math.min(BATCH_MAX, Math.floor(seeds.length / (4 * crew.size))));
-    while (next < seeds.length && !context.signal?.aborted) await crew.hunt(hunting, seeds.slice(next, (next += batch)), report);
+    while (next < seeds.length && !context.signal?.aborted) {
+      await crew.hunt(hunting, seeds.slice(next, (next += batch)), report);
+    }
   };
   showProgress();
   await withCrew(context, async (crew) => Promise.all(Array.from({ length: crew.size }, async () => work(crew))));
@@ -104,7 +120,12 @@ async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Con
 }
 
 /** The recording of a seed that fails. Shrinking takes long, so an interrupted hunt records the failure as found. */
-async function recordSeed(hunting: Hunting, seed: number, shrink: boolean, context: Context): Promise<Recording | null> {
+async function recordSeed(
+  hunting: Hunting,
+  seed: number,
+  shrink: boolean,
+  context: Context,
+): Promise<Recording | null> {
   const { terminal } = context;
   if (shrink) {
     terminal.progress?.(`making seed ${seed} small`);
@@ -157,23 +178,42 @@ function resultTable(result: HuntResult): string {
     ['tried', `${result.tried}${result.interrupted ? ', then interrupted' : ''}`],
     ['fine', String(result.fine)],
     ['violations', String(violations.length)],
-    ...invariants.map((invariant) => [`  ${invariant}`, countText(violations.filter((violation) => violation.invariant === invariant))] as const),
+    ...invariants.map(
+      (invariant) =>
+        [`  ${invariant}`, countText(violations.filter((violation) => violation.invariant === invariant))] as const,
+    ),
     ['unknown', String(unknown.length)],
     ['halted', halted.length === 0 ? '0' : `${halted.length}, first seed ${halted[0]?.seed} (${halted[0]?.problem})`],
     ['seeds a second', String(result.seedsPerSecond)],
-    ...(recording ? [['recording', `seed ${recording.seed}: ${recording.interventions.length} interventions, ${recording.events} events`] as const] : []),
+    ...(recording
+      ? [
+          [
+            'recording',
+            `seed ${recording.seed}: ${recording.interventions.length} interventions, ${recording.events} events`,
+          ] as const,
+        ]
+      : []),
   ];
   return table(['scenario', result.scenario], rows);
 }
 
 function countText(violations: HuntResult['violations']): string {
   const [first] = violations;
-  return first ? `${violations.length}, first seed ${first.seed} at event ${first.event} (${first.time / SECOND} s)` : '0';
+  return first
+    ? `${violations.length}, first seed ${first.seed} at event ${first.event} (${first.time / SECOND} s)`
+    : '0';
 }
 
 /** Tries many seeds with random faults, or puts the results of shares together. @returns 1 when one failed */
-export async function hunt(name: string | undefined, options: HuntOptions, terminal: Terminal, newCrew: () => Crew): Promise<number> {
-  if (options.merge && name !== undefined) throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
+export async function hunt(
+  name: string | undefined,
+  options: HuntOptions,
+  terminal: Terminal,
+  newCrew: () => Crew,
+): Promise<number> {
+  if (options.merge && name !== undefined) {
+    throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
+  }
   if (!options.merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
   checkOutputs({ '--out': options.out }, inputsOf(name, options));
   const signal = options.merge ? undefined : terminal.catchInterrupt?.();

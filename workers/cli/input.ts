@@ -30,7 +30,10 @@ export function codeOf(error: unknown): string {
 /** What the system says of a file, in words. */
 function fileError(file: string, error: unknown): CommandError {
   const code = codeOf(error);
-  return new CommandError('{file}: {problem}', { file, problem: fileProblems[code] ?? `the system says ${code || String(error)}` });
+  return new CommandError('{file}: {problem}', {
+    file,
+    problem: fileProblems[code] ?? `the system says ${code || String(error)}`,
+  });
 }
 
 /** Puts the name of a file before whatever is wrong with it. @throws CommandError */
@@ -38,7 +41,9 @@ export function inFile<Value>(file: string, read: () => Value): Value {
   try {
     return read();
   } catch (error) {
-    if (error instanceof InputError || error instanceof CommandError) throw new CommandError('{file}: {problem}', { file, problem: error.message });
+    if (error instanceof InputError || error instanceof CommandError) {
+      throw new CommandError('{file}: {problem}', { file, problem: error.message });
+    }
     throw error instanceof Error && 'syscall' in error ? fileError(file, error) : error;
   }
 }
@@ -100,7 +105,10 @@ export async function findRun(name: string): Promise<{ readonly scenario: Scenar
 function findBuiltin(name: string): Scenario | undefined {
   const builtin = builtinScenarios.find((scenario) => scenario.id === name);
   if (builtin || existsSync(name) || /[/\\]|\.json$/i.test(name)) return builtin;
-  const meant = nearest(name, builtinScenarios.map((scenario) => scenario.id));
+  const meant = nearest(
+    name,
+    builtinScenarios.map((scenario) => scenario.id),
+  );
   throw new CommandError('{name} is neither a built-in scenario (`netsplit list` names them) nor a file{meant}', {
     name: shown(name),
     meant: meant === null ? '' : `; did you mean ${meant}?`,
@@ -111,12 +119,19 @@ function findBuiltin(name: string): Scenario | undefined {
 export function wholeNumber(option: string, text: string, maximum = Number.MAX_SAFE_INTEGER): number {
   const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
   if (value <= maximum) return value;
-  throw new CommandError('{option} is {text}; a whole number from 0 to {maximum} is expected', { option, text: shown(text), maximum });
+  throw new CommandError('{option} is {text}; a whole number from 0 to {maximum} is expected', {
+    option,
+    text: shown(text),
+    maximum,
+  });
 }
 
 /** @throws CommandError */
 export function duration(option: string, text: string): number {
   const value = parseDuration(text);
   if (value !== null) return value;
-  throw new CommandError('{option} is {text}; a duration such as 10s, 500ms or 2min is expected', { option, text: shown(text) });
+  throw new CommandError('{option} is {text}; a duration such as 10s, 500ms or 2min is expected', {
+    option,
+    text: shown(text),
+  });
 }

@@ -40,7 +40,11 @@ test('a hunt that has found nothing does not pass, nor does a merge of it', slow
 
 test('explore prints and writes the violation that it has found', slow, async () => {
   const file = path.join(temporaryFolder(), 'failure.json');
-  const { status, error, result } = await interrupted(/ 1 violated/, 'explore paxos-count --bug no-promise --out', file);
+  const { status, error, result } = await interrupted(
+    / 1 violated/,
+    'explore paxos-count --bug no-promise --out',
+    file,
+  );
   expect([status, result]).toMatchObject([1, { interrupted: true, complete: false, violations: [{}] }]);
   expect(error).toMatch(/^netsplit: interrupted after \d+ states: the result is partial\n$/);
   expect((await say(['replay', file])).status).toBe(0);

@@ -12,7 +12,9 @@ export function* piecesOf(file: string): Generator<Uint8Array> {
   const buffer = Buffer.allocUnsafe(CHUNK);
   const descriptor = openSync(file, 'r');
   try {
-    for (let length = readSync(descriptor, buffer); length > 0; length = readSync(descriptor, buffer)) yield buffer.subarray(0, length);
+    for (let length = readSync(descriptor, buffer); length > 0; length = readSync(descriptor, buffer)) {
+      yield buffer.subarray(0, length);
+    }
   } finally {
     closeSync(descriptor);
   }
@@ -35,7 +37,10 @@ function* textsOf(file: string): Generator<string> {
     try {
       strict.decode(piece, { stream: true });
     } catch {
-      throw new InputError('file.encoding-broken', { encoding: encoding.toUpperCase(), ...beyond(place, text, text.indexOf('\uFFFD')) });
+      throw new InputError('file.encoding-broken', {
+        encoding: encoding.toUpperCase(),
+        ...beyond(place, text, text.indexOf('\uFFFD')),
+      });
     }
     place = beyond(place, text, text.length);
     yield text;
@@ -61,7 +66,12 @@ export function* linesOf(file: string): Generator<string> {
     }
     parts.push(text.slice(start));
     length += text.length - start;
-    if (length > LINE_MAX) throw new CommandError('line {line}: more than {maximum} characters without a line end; one operation a line is expected', { line, maximum: LINE_MAX });
+    if (length > LINE_MAX) {
+      throw new CommandError(
+        'line {line}: more than {maximum} characters without a line end; one operation a line is expected',
+        { line, maximum: LINE_MAX },
+      );
+    }
   }
   yield parts.join('');
 }

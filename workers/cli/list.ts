@@ -15,13 +15,22 @@ export async function list(options: { readonly json?: true }, terminal: Terminal
     protocols: [...new Set(scenario.processes.map((spec) => spec.protocol))],
     bugs: bugsOf(scenario, registry),
   }));
-  const text = options.json ? jsonText(rows) : table(['id', 'title', 'protocols', 'bug switches'], rows.map((row) => [row.id, row.title, row.protocols.join(', '), row.bugs.join(', ')]));
+  const text = options.json
+    ? jsonText(rows)
+    : table(
+        ['id', 'title', 'protocols', 'bug switches'],
+        rows.map((row) => [row.id, row.title, row.protocols.join(', '), row.bugs.join(', ')]),
+      );
   await terminal.write(text);
   return 0;
 }
 
 /** A scenario is JSON in any case. */
-export async function show(name: string, { simulate }: { readonly simulate?: true }, terminal: Terminal): Promise<number> {
+export async function show(
+  name: string,
+  { simulate }: { readonly simulate?: true },
+  terminal: Terminal,
+): Promise<number> {
   const found = findScenario(name);
   // As it would be read from a file: the keys in the order of the schema.
   const scenario = readScenario(simulate ? simulated(found, registry) : found, registry);

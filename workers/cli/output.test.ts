@@ -106,10 +106,13 @@ describe('an output', () => {
     expect(await runRing('--tape', '/dev/null', '--har', '/dev/null')).toMatchObject({ status: 0, error: '' });
   });
 
-  test.runIf(fs.existsSync('/dev/full'))('on a full disk leaves the earlier files of the others (needs /dev/full)', async () => {
-    const tape = temporaryFile('tape', 'earlier');
-    const said = await runRing('--tape', tape, '--pcapng', '/dev/full');
-    expect(said).toMatchObject({ status: 2, error: 'netsplit: /dev/full: the disk is full\n' });
-    expect([textOf(tape), namesBeside(tape)]).toEqual(['earlier', ['tape']]);
-  });
+  test.runIf(fs.existsSync('/dev/full'))(
+    'on a full disk leaves the earlier files of the others (needs /dev/full)',
+    async () => {
+      const tape = temporaryFile('tape', 'earlier');
+      const said = await runRing('--tape', tape, '--pcapng', '/dev/full');
+      expect(said).toMatchObject({ status: 2, error: 'netsplit: /dev/full: the disk is full\n' });
+      expect([textOf(tape), namesBeside(tape)]).toEqual(['earlier', ['tape']]);
+    },
+  );
 });

@@ -125,7 +125,10 @@ function isRedirectedTo(file: string): boolean {
  * @param outputs files by the options that name them
  * @throws CommandError
  */
-export function checkOutputs(outputs: { readonly [option: string]: string | undefined }, inputs: readonly string[]): void {
+export function checkOutputs(
+  outputs: { readonly [option: string]: string | undefined },
+  inputs: readonly string[],
+): void {
   const existing = inputs.filter((file) => fs.existsSync(file));
   const taken = new Map(existing.map((file) => [identityOf(file), `the input ${file}`]));
   for (const [option, file] of Object.entries(outputs)) {

@@ -4,7 +4,13 @@ import { tableForEach } from '../model/table.ts';
 import { addCosts, costScale } from '../protocols/routing/shortest-path/cost-unit.ts';
 
 /** One line of `netsplit routes`. */
-export type RouteLine = { readonly from: string; readonly to: string; readonly cost: number; readonly next: readonly string[]; readonly path: readonly string[] };
+export type RouteLine = {
+  readonly from: string;
+  readonly to: string;
+  readonly cost: number;
+  readonly next: readonly string[];
+  readonly path: readonly string[];
+};
 
 type Neighbour = { readonly node: number; readonly cost: number };
 
@@ -28,7 +34,9 @@ export class PathFinder {
         cheapest[from]?.set(to, Math.min(cost, cheapest[from].get(to) ?? Infinity));
       }
     }
-    this.#neighbours = cheapest.map((costs) => [...costs].map(([node, cost]) => ({ node, cost })).sort((a, b) => a.node - b.node));
+    this.#neighbours = cheapest.map((costs) =>
+      [...costs].map(([node, cost]) => ({ node, cost })).sort((a, b) => a.node - b.node),
+    );
   }
 
   #index(id: string): number {
@@ -46,7 +54,15 @@ export class PathFinder {
     tableForEach(routes, ({ cost, next }, to) => {
       const target = this.#index(to);
       const hops = [...new Set(next.map((hop) => this.#index(hop.node)))].sort((a, b) => a - b);
-      if (target !== source) lines[target] = { from, to, cost, next: hops.map((hop) => this.#ids[hop] ?? ''), path: this.#path(target, parents) };
+      if (target !== source) {
+        lines[target] = {
+          from,
+          to,
+          cost,
+          next: hops.map((hop) => this.#ids[hop] ?? ''),
+          path: this.#path(target, parents),
+        };
+      }
     });
     return lines.filter((line) => line !== undefined);
   }
@@ -63,7 +79,10 @@ export class PathFinder {
       const { node } = top;
       const edge = this.#neighbours[node]?.[top.next++];
       if (!edge) stack.pop();
-      else if (parents[edge.node] === -1 && addCosts(distances[node]!, edge.cost, this.#scale) === distances[edge.node]) {
+      else if (
+        parents[edge.node] === -1 &&
+        addCosts(distances[node]!, edge.cost, this.#scale) === distances[edge.node]
+      ) {
         parents[edge.node] = node;
         stack.push({ node: edge.node, next: 0 });
       }

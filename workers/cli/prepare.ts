@@ -17,7 +17,9 @@ function settingsOf(scenario: Scenario, texts: readonly string[]): { readonly [n
       const name = text.slice(0, equals);
       const value = text.slice(equals + 1);
       checkParameterNames(scenario, [name], registry);
-      if (value.startsWith('@') && isFromFile(scenario, name)) return [name, readFile(value.slice(1), (_file, bytes) => readTrace(decodeText(bytes)))] as const;
+      if (value.startsWith('@') && isFromFile(scenario, name)) {
+        return [name, readFile(value.slice(1), (_file, bytes) => readTrace(decodeText(bytes)))] as const;
+      }
       return [name, readSetting(scenario, name, value)] as const;
     }),
   );
@@ -25,14 +27,19 @@ function settingsOf(scenario: Scenario, texts: readonly string[]): { readonly [n
 
 /** The scenario with the settings of `--set`. */
 export function withSettings(scenario: Scenario, texts: readonly string[]): Scenario {
-  return texts.length === 0 ? scenario : applySettings(scenario, { seed: scenario.seed, set: settingsOf(scenario, texts), bugs: [] }, registry);
+  return texts.length === 0
+    ? scenario
+    : applySettings(scenario, { seed: scenario.seed, set: settingsOf(scenario, texts), bugs: [] }, registry);
 }
 
 /**
  * The scenario with what the options lay over it.
  * @throws CommandError or InputError for what does not fit
  */
-export function prepared(scenario: Scenario, options: { readonly seed?: string; readonly set?: readonly string[]; readonly bug?: readonly string[] }): Scenario {
+export function prepared(
+  scenario: Scenario,
+  options: { readonly seed?: string; readonly set?: readonly string[]; readonly bug?: readonly string[] },
+): Scenario {
   const set = settingsOf(scenario, options.set ?? []);
   const seed = options.seed === undefined ? scenario.seed : wholeNumber('--seed', options.seed);
   return applySettings(scenario, { seed, set, bugs: options.bug ?? [] }, registry);

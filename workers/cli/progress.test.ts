@@ -24,7 +24,8 @@ test('the line never wraps, and is erased only where there is one', () => {
   expect(shown([0, ''], [1, 'x'.repeat(30)], [2, ''], [500, ''])).toEqual(['x'.repeat(19), '']);
 });
 
-const history = '{"process":0,"type":"invoke","f":"write","value":1}\n{"process":0,"type":"ok","f":"write","value":1}\n';
+const history =
+  '{"process":0,"type":"invoke","f":"write","value":1}\n{"process":0,"type":"ok","f":"write","value":1}\n';
 const graph = '{"nodes":[{"id":"a"},{"id":"b"}],"links":[{"source":"a","target":"b"}]}';
 
 test.each([

@@ -1,8 +1,14 @@
-// The pages under docs/ that are written from the program. `npx vitest run workers/cli/reference.test.ts -u` writes them again.
+// The pages under docs/ that are written from the program. `npx vitest run workers/cli/reference.test.ts -u` writes
+// them again.
 import { expect, test } from 'vitest';
 import { commandLinePage, scenariosPage } from './reference.ts';
 
-const texts: { readonly [key: string]: string } = Object.assign({}, ...Object.values(import.meta.glob(['../protocols/**/text.en.ts', '../kernel/text.en.ts'], { eager: true, import: 'texts' })));
+const texts: { readonly [key: string]: string } = Object.assign(
+  {},
+  ...Object.values(
+    import.meta.glob(['../protocols/**/text.en.ts', '../kernel/text.en.ts'], { eager: true, import: 'texts' }),
+  ),
+);
 
 test('docs/command-line.md is what the program says of itself (-u writes it again)', async () => {
   await expect(commandLinePage()).toMatchFileSnapshot('../../docs/command-line.md');

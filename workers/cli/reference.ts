@@ -1,4 +1,6 @@
-/** The pages under `docs/` that are written from the program: the command line, and the scenarios with their settings. */
+/**
+ * The pages under `docs/` that are written from the program: the command line, and the scenarios with their settings.
+ */
 import type { Command, Option } from 'commander';
 import { bugsOf } from '../formats/scenario.ts';
 import type { Json } from '../model/json.ts';
@@ -129,7 +131,8 @@ const meanings: { readonly [setting: string]: string } = {
   probeFrom: 'where the probe packets start',
   probeTo: 'where the probe packets go',
   probeInterval: 'time between two probe packets',
-  databaseExchange: 'how new neighbours exchange their databases: step by step as in RFC 2328, or with one list each way',
+  databaseExchange:
+    'how new neighbours exchange their databases: step by step as in RFC 2328, or with one list each way',
   helloInterval: 'time between two Hellos of a router',
   deadInterval: 'silence after which a neighbour is given up',
   lateRouter: 'a router that takes longer to compute its paths',
@@ -140,7 +143,8 @@ const meanings: { readonly [setting: string]: string } = {
   preVote: 'a server asks whether it could win before it raises its term',
   checkQuorum: 'a leader that hears from no majority steps down',
   noOp: 'a new leader commits a blank entry of its own term',
-  conflictBackup: 'a follower that refuses entries names the conflicting term, so that the leader finds the place sooner',
+  conflictBackup:
+    'a follower that refuses entries names the conflicting term, so that the leader finds the place sooner',
   membership: 'how servers join and leave: one at a time, or any number by joint consensus',
   snapshotThreshold: 'applied entries after which the log is compacted (0: never)',
   snapshotChunk: 'bytes of a snapshot in one message',
@@ -152,7 +156,8 @@ const meanings: { readonly [setting: string]: string } = {
   loop: 'closed: the next request follows an answer; open: requests come whatever is under way',
   servers: 'how many servers there are',
   clients: 'how many clients there are',
-  backoff: 'longest pause of a proposer after its first refusal; it doubles with each further one (0: it tries again at once)',
+  backoff:
+    'longest pause of a proposer after its first refusal; it doubles with each further one (0: it tries again at once)',
   timeout: 'how long a proposer waits for a majority before it tries a higher ballot (0: for ever)',
   distinguished: 'the only node that proposes',
   protocol: 'which protocol keeps the logs of the servers the same',
@@ -171,7 +176,12 @@ const meanings: { readonly [setting: string]: string } = {
 };
 
 function valueText({ type }: Parameter, value: Json): string {
-  const one = (item: Json): string => (type === 'duration' && typeof item === 'number' ? writeDuration(item) : typeof item === 'string' ? item : JSON.stringify(item));
+  const one = (item: Json): string =>
+    type === 'duration' && typeof item === 'number'
+      ? writeDuration(item)
+      : typeof item === 'string'
+        ? item
+        : JSON.stringify(item);
   return Array.isArray(value) ? value.map(one).join(',') : one(value);
 }
 
@@ -180,8 +190,22 @@ function rangeText(parameter: Parameter): string {
   const { type, list, choices, minimum, maximum, prime } = parameter;
   if (type === 'trace') return 'times, or `@FILE`';
   const bound = (value: number): string => valueText(parameter, value);
-  const bounds = minimum !== undefined && maximum !== undefined ? ` from ${bound(minimum)} to ${bound(maximum)}` : minimum !== undefined ? ` from ${bound(minimum)}` : maximum !== undefined ? ` up to ${bound(maximum)}` : '';
-  const kinds = { integer: prime ? 'a prime' : 'a whole number', number: 'a number', boolean: '`true` or `false`', text: 'a text', duration: 'a time', node: 'a node' } as const;
+  const bounds =
+    minimum !== undefined && maximum !== undefined
+      ? ` from ${bound(minimum)} to ${bound(maximum)}`
+      : minimum !== undefined
+        ? ` from ${bound(minimum)}`
+        : maximum !== undefined
+          ? ` up to ${bound(maximum)}`
+          : '';
+  const kinds = {
+    integer: prime ? 'a prime' : 'a whole number',
+    number: 'a number',
+    boolean: '`true` or `false`',
+    text: 'a text',
+    duration: 'a time',
+    node: 'a node',
+  } as const;
   const kind = choices ? choices.map((choice) => `\`${choice}\``).join(', ') : kinds[type] + bounds;
   return list ? `a list, each ${kind}` : kind;
 }
@@ -199,7 +223,11 @@ function scenarioSection(scenario: Scenario): string {
 function settingsTable(scenarios: readonly Scenario[], meaningOf: (parameter: Parameter) => string): string {
   const parameters = scenarios.flatMap((scenario) => scenario.parameters);
   const each = parameters.filter(({ name }, at) => parameters.findIndex((other) => other.name === name) === at);
-  const rows = each.map((parameter) => [`\`${parameter.name}\``, cell(meaningOf(parameter)), cell(rangeText(parameter))]);
+  const rows = each.map((parameter) => [
+    `\`${parameter.name}\``,
+    cell(meaningOf(parameter)),
+    cell(rangeText(parameter)),
+  ]);
   return tableOf(['setting', 'is', 'may be'], rows);
 }
 
@@ -210,23 +238,32 @@ function bugsTable(scenarios: readonly Scenario[]): string {
     const those = scenarios.filter((scenario) => bugsOf(scenario, registry).includes(bug));
     return those.length === scenarios.length ? 'all' : those.map(({ id }) => `\`${id}\``).join(', ');
   };
-  return tableOf(['bug switch', 'scenarios'], bugs.map((bug) => [`\`${bug}\``, where(bug)]));
+  return tableOf(
+    ['bug switch', 'scenarios'],
+    bugs.map((bug) => [`\`${bug}\``, where(bug)]),
+  );
 }
 
 /** @param texts what the page says in English, by its keys */
 export function scenariosPage(texts: { readonly [key: string]: string }): string {
   const meaningOf = ({ name, sets: [goes] }: Parameter): string => {
     const meaning = meanings[name] ?? texts[`setting.${goes?.protocol}.${goes?.config}`] ?? texts[`setting.${name}`];
-    if (meaning === undefined) throw new Error(`The setting ${name} is explained nowhere: give the page a text setting.${name}, or say it in reference.ts`);
+    if (meaning === undefined) {
+      throw new Error(
+        `The setting ${name} is explained nowhere: give the page a text setting.${name}, or say it in reference.ts`,
+      );
+    }
     return meaning;
   };
-  const sections = families.filter(({ scenarios }) => scenarios.length > 0).flatMap(({ name: { en: title }, scenarios }) => {
-    return [
-      `## ${title}\n`,
-      ...scenarios.map(scenarioSection),
-      `### ${title}: settings\n\n${settingsTable(scenarios, meaningOf)}`,
-      `### ${title}: bug switches\n\n${bugsTable(scenarios)}`,
-    ];
-  });
+  const sections = families
+    .filter(({ scenarios }) => scenarios.length > 0)
+    .flatMap(({ name: { en: title }, scenarios }) => {
+      return [
+        `## ${title}\n`,
+        ...scenarios.map(scenarioSection),
+        `### ${title}: settings\n\n${settingsTable(scenarios, meaningOf)}`,
+        `### ${title}: bug switches\n\n${bugsTable(scenarios)}`,
+      ];
+    });
   return [scenariosIntroduction, ...sections].join('\n');
 }

@@ -12,14 +12,16 @@ import { jsonText, table } from './terminal.ts';
 import type { Terminal } from './terminal.ts';
 
 /**
- * Goes on until the recorded violations have happened again, or to the end of the run: a check at rest is judged after the last event, and a changed run may fail later than it did.
+ * Goes on until the recorded violations have happened again, or to the end of the run: a check at rest is judged after
+ * the last event, and a changed run may fail later than it did.
  * @returns why the run stopped itself, if it did. Beyond the recorded events, that is no failure of the replay.
  */
 function runOn(kernel: Kernel, { violations: recorded = [] }: Recording, terminal: Terminal): Finding[] {
   const { world, setup } = kernel;
   const isViolated = (name: string): boolean => world.violations.some(({ invariant }) => invariant === name);
   // After its first violation a broken protocol may flood the network for minutes.
-  const isReached = (): boolean => world.violations.length > 0 && recorded.every(({ invariant }) => isViolated(invariant));
+  const isReached = (): boolean =>
+    world.violations.length > 0 && recorded.every(({ invariant }) => isViolated(invariant));
   try {
     run(kernel, { until: setup.scenario.horizon, events: Infinity, atQuiescence: true, isReached }, terminal);
     return [];
@@ -67,6 +69,8 @@ export async function replay(name: string, options: { readonly json?: true }, te
     ['violations', violationsText(result.violations)],
   ];
   const sentences = findings.map(({ key, args }) => `\n${filled(english[key], args)}`).join('');
-  await terminal.write(options.json ? jsonText(result) : table(['scenario', result.scenario], rows) + (sentences && `${sentences}\n`));
+  await terminal.write(
+    options.json ? jsonText(result) : table(['scenario', result.scenario], rows) + (sentences && `${sentences}\n`),
+  );
   return result.same ? 0 : 1;
 }

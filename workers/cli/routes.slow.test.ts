@@ -6,7 +6,9 @@ import { goldenOf } from './testing/zoo.ts';
 
 const protocols = ['dijkstra', 'link-state', 'distance-vector', 'path-vector'];
 // Each route of a vector protocol is told from router to router: on the large networks that takes minutes.
-const pairs = Object.keys(golden).flatMap((name) => (goldenOf(name).n > 60 ? protocols.slice(0, 2) : protocols).map((protocol) => [name, protocol] as const));
+const pairs = Object.keys(golden).flatMap((name) =>
+  (goldenOf(name).n > 60 ? protocols.slice(0, 2) : protocols).map((protocol) => [name, protocol] as const),
+);
 
 describe.skipIf(!hasZoo)(`the golden tables ${NEEDS_ZOO}`, () => {
   test.each(pairs)('%s: %s', { timeout: 600_000 }, async (name, protocol) => {

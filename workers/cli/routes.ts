@@ -37,7 +37,9 @@ const toQuiescence = { until: Number.MAX_SAFE_INTEGER, events: Infinity, atQuies
 
 /** The protocols that find routes, as a person reads them. */
 export function routingProtocols(): string {
-  return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(graphProtocolsOf(registry).map(({ name }) => name));
+  return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(
+    graphProtocolsOf(registry).map(({ name }) => name),
+  );
 }
 
 function protocolOf(name: string): string {
@@ -62,7 +64,9 @@ function cutEnds(graph: Graph, text: string): readonly [string, string] {
       problem ??= error;
     }
   }
-  if (problem instanceof InputError) throw new CommandError('--cut {text}: {problem}', { text: shown(text), problem: problem.message });
+  if (problem instanceof InputError) {
+    throw new CommandError('--cut {text}: {problem}', { text: shown(text), problem: problem.message });
+  }
   throw new CommandError('--cut is {text}; two nodes with a comma between them are expected', { text: shown(text) });
 }
 
@@ -70,8 +74,12 @@ function cutEnds(graph: Graph, text: string): readonly [string, string] {
 function cutLinks(graph: Graph, texts: readonly string[]): string[] {
   const links = texts.flatMap((text) => {
     const [a, b] = cutEnds(graph, text);
-    const between = graph.links.filter(({ ends }) => (ends[0] === a && ends[1] === b) || (ends[0] === b && ends[1] === a));
-    if (between.length === 0) throw new CommandError('--cut {text}: no link joins these two nodes', { text: shown(text) });
+    const between = graph.links.filter(
+      ({ ends }) => (ends[0] === a && ends[1] === b) || (ends[0] === b && ends[1] === a),
+    );
+    if (between.length === 0) {
+      throw new CommandError('--cut {text}: no link joins these two nodes', { text: shown(text) });
+    }
     return between.map((link) => link.id);
   });
   return [...new Set(links)];
@@ -84,7 +92,9 @@ function converged(scenario: Scenario, cuts: readonly string[], totals: Totals, 
   if (cuts.length > 0) {
     const { world } = kernel;
     const at = { time: Math.max(world.time, world.lastForeground + kernel.settling), done: 0, order: 0 };
-    const interventions: AddressedIntervention[] = [{ id: 'cut', at, do: { kind: 'partition', cuts: cuts.map((link) => ({ link })) } }];
+    const interventions: AddressedIntervention[] = [
+      { id: 'cut', at, do: { kind: 'partition', cuts: cuts.map((link) => ({ link })) } },
+    ];
     kernel = new Kernel({ ...kernel.setup, interventions }, world);
     run(kernel, toQuiescence, terminal);
   }
@@ -97,15 +107,36 @@ function converged(scenario: Scenario, cuts: readonly string[], totals: Totals, 
 /** Sources whose tables are in memory at a time: all of a large network's would fill it. */
 const SOURCES_AT_ONCE = 64;
 
-/** Runs of the protocol, and which nodes' tables each of them is for. Dijkstra's algorithm runs at the sources alone. */
-function runsOf(scenario: Scenario, sources: readonly string[]): readonly { readonly scenario: Scenario; readonly sources: readonly string[] }[] {
+/**
+ * Runs of the protocol, and which nodes' tables each of them is for. Dijkstra's algorithm runs at the sources alone.
+ */
+function runsOf(
+  scenario: Scenario,
+  sources: readonly string[],
+): readonly { readonly scenario: Scenario; readonly sources: readonly string[] }[] {
   if (scenario.processes.every((process) => process.protocol !== 'dijkstra')) return [{ scenario, sources }];
-  const groups = Array.from({ length: Math.ceil(sources.length / SOURCES_AT_ONCE) }, (_, at) => sources.slice(at * SOURCES_AT_ONCE, (at + 1) * SOURCES_AT_ONCE));
-  return groups.map((group) => ({ scenario: { ...scenario, processes: [{ protocol: 'dijkstra', nodes: group, config: { source: '', stepped: false } }] }, sources: group }));
+  const groups = Array.from({ length: Math.ceil(sources.length / SOURCES_AT_ONCE) }, (_, at) =>
+    sources.slice(at * SOURCES_AT_ONCE, (at + 1) * SOURCES_AT_ONCE),
+  );
+  return groups.map((group) => ({
+    scenario: {
+      ...scenario,
+      processes: [{ protocol: 'dijkstra', nodes: group, config: { source: '', stepped: false } }],
+    },
+    sources: group,
+  }));
 }
 
 /** The lines of one source after the other, so that nobody needs all of them at a time. */
-function* routeLines(graph: Graph, scenario: Scenario, sources: readonly string[], cuts: readonly string[], totals: Totals, broken: Violation[], terminal: Terminal): Generator<RouteLine[]> {
+function* routeLines(
+  graph: Graph,
+  scenario: Scenario,
+  sources: readonly string[],
+  cuts: readonly string[],
+  totals: Totals,
+  broken: Violation[],
+  terminal: Terminal,
+): Generator<RouteLine[]> {
   const ids = graph.nodes.map((node) => node.id);
   let done = 0;
   for (const part of runsOf(scenario, sources)) {
@@ -121,7 +152,13 @@ function* routeLines(graph: Graph, scenario: Scenario, sources: readonly string[
   }
 }
 
-async function writeJson(graph: Graph, groups: Iterable<RouteLine[]>, totals: Totals, warnings: readonly WrittenWarning[], terminal: Terminal): Promise<void> {
+async function writeJson(
+  graph: Graph,
+  groups: Iterable<RouteLine[]>,
+  totals: Totals,
+  warnings: readonly WrittenWarning[],
+  terminal: Terminal,
+): Promise<void> {
   await terminal.write(`{"nodes":${JSON.stringify(graph.nodes.map((node) => node.id))},\n"routes":[`);
   let separator = '\n';
   for (const lines of groups) {
@@ -129,7 +166,9 @@ async function writeJson(graph: Graph, groups: Iterable<RouteLine[]>, totals: To
     await terminal.write(separator + lines.map((line) => JSON.stringify(line)).join(',\n'));
     separator = ',\n';
   }
-  await terminal.write(`\n],\n"events":${totals.events},"time":${totals.time},"messages":${totals.messages},\n"warnings":${JSON.stringify(warnings)}}\n`);
+  await terminal.write(
+    `\n],\n"events":${totals.events},"time":${totals.time},"messages":${totals.messages},\n"warnings":${JSON.stringify(warnings)}}\n`,
+  );
 }
 
 /** What a person reads for an id: the label, with the id behind it where several nodes have the same. */
@@ -139,13 +178,24 @@ function namesOf(graph: Graph): ReadonlyMap<string, string> {
   return new Map(graph.nodes.map(({ id, label }) => [id, counts.get(label) === 1 ? label : `${label} (${id})`]));
 }
 
-async function writeTables(graph: Graph, groups: Iterable<RouteLine[]>, totals: Totals, terminal: Terminal): Promise<void> {
+async function writeTables(
+  graph: Graph,
+  groups: Iterable<RouteLine[]>,
+  totals: Totals,
+  terminal: Terminal,
+): Promise<void> {
   const names = namesOf(graph);
   const nameOf = (id: string): string => names.get(id) ?? id;
   const between = [...names.values()].some((name) => name.includes(' ')) ? ' > ' : ' ';
   for (const lines of groups) {
     if (lines.length === 0) continue;
-    const rows = lines.map(({ from, to, cost, next, path }) => [nameOf(from), nameOf(to), cost, next.map(nameOf).join(', '), path.map(nameOf).join(between)]);
+    const rows = lines.map(({ from, to, cost, next, path }) => [
+      nameOf(from),
+      nameOf(to),
+      cost,
+      next.map(nameOf).join(', '),
+      path.map(nameOf).join(between),
+    ]);
     await terminal.write(`${table(['from', 'to', 'cost', 'next', 'path'], rows)}\n`);
   }
   await terminal.write(`${totals.events} events, ${totals.messages} messages, ${totals.time / SECOND} s\n`);
@@ -155,7 +205,10 @@ function oneWayWarnings({ oneWay: count }: Graph): Warning[] {
   return count === 0 ? [] : [{ key: count === 1 ? 'warning.one-way-edge' : 'warning.one-way-edges', args: { count } }];
 }
 
-/** How far the heap may grow beyond what is kept before it is collected (percent). V8 itself lets a busy one grow to four times as much. */
+/**
+ * How far the heap may grow beyond what is kept before it is collected (percent). V8 itself lets a busy one grow to
+ * four times as much.
+ */
 const GARBAGE = 40;
 
 /** Runs a routing protocol on a graph and prints every route. @returns 1 when an invariant was violated */
@@ -165,10 +218,22 @@ export async function routes(file: string, options: RoutesOptions, terminal: Ter
   const costDivide = divisorOf(options.costDivide);
   const { graph, whole } = readFile(file, (name, bytes) => {
     const read = openGraph(name, bytes, registry);
-    return { graph: read, whole: scenarioOf(read, { protocol, ...(options.cost !== undefined && { cost: options.cost }), ...(costDivide !== undefined && { costDivide }) }, registry) };
+    return {
+      graph: read,
+      whole: scenarioOf(
+        read,
+        {
+          protocol,
+          ...(options.cost !== undefined && { cost: options.cost }),
+          ...(costDivide !== undefined && { costDivide }),
+        },
+        registry,
+      ),
+    };
   });
   const scenario = withSettings(whole, options.set ?? []);
-  const sources = options.from === undefined ? graph.nodes.map((node) => node.id) : [nodeOption(graph, '--from', options.from)];
+  const sources =
+    options.from === undefined ? graph.nodes.map((node) => node.id) : [nodeOption(graph, '--from', options.from)];
   const cuts = cutLinks(graph, options.cut ?? []);
   checkHeap(scenario, toQuiescence.until);
   const processes = runsOf(scenario, sources).flatMap((part) => part.scenario.processes);
@@ -176,7 +241,9 @@ export async function routes(file: string, options: RoutesOptions, terminal: Ter
   const totals: Totals = { events: 0, time: 0, messages: 0 };
   const broken: Violation[] = [];
   const groups = routeLines(graph, scenario, sources, cuts, totals, broken, terminal);
-  await (options.json ? writeJson(graph, groups, totals, warnings, terminal) : writeTables(graph, groups, totals, terminal));
+  await (options.json
+    ? writeJson(graph, groups, totals, warnings, terminal)
+    : writeTables(graph, groups, totals, terminal));
   const [first] = broken;
   if (first) terminal.fail(`netsplit: the invariant ${first.invariant} was violated at event ${first.event}`);
   return first ? 1 : 0;

@@ -60,7 +60,11 @@ function rounded(value: number | null): string {
 }
 
 export function violationsText(violations: readonly Violation[]): string {
-  return firstViolations(violations).map(({ invariant, event, time }) => `${invariant} at event ${event} (${seconds(time)})`).join(', ') || 'none';
+  return (
+    firstViolations(violations)
+      .map(({ invariant, event, time }) => `${invariant} at event ${event} (${seconds(time)})`)
+      .join(', ') || 'none'
+  );
 }
 
 function entriesText(entries: readonly (readonly [string, number | null])[]): string {
@@ -119,7 +123,12 @@ function interruptedText(events: number, options: RunOptions): string {
 }
 
 /** Says the warnings, and returns them. @throws InputError where the run cannot fit into memory */
-function checkedSize(scenario: Scenario, until: number | undefined, events: number | undefined, terminal: Terminal): WrittenWarning[] {
+function checkedSize(
+  scenario: Scenario,
+  until: number | undefined,
+  events: number | undefined,
+  terminal: Terminal,
+): WrittenWarning[] {
   // So many events may fit where the whole run does not.
   if (events === undefined) checkHeap(scenario, until ?? scenario.horizon);
   return warn(warningsOf(scenario, registry), terminal);
@@ -127,13 +136,18 @@ function checkedSize(scenario: Scenario, until: number | undefined, events: numb
 
 /** Runs a scenario. @returns 1 when an invariant was violated */
 export async function run(name: string, options: RunOptions, terminal: Terminal): Promise<number> {
-  if (options.states && options.tape === undefined) throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
+  if (options.states && options.tape === undefined) {
+    throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
+  }
   checkOutputs(outputsOf(options), inputsOf(name, options));
   const found = await findRun(name);
   const scenario = prepared(found.scenario, options);
   const until = options.until === undefined ? undefined : duration('--until', options.until);
   const events = options.events === undefined ? undefined : wholeNumber('--events', options.events);
-  const added = options.with === undefined ? [] : readFile(options.with, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
+  const added =
+    options.with === undefined
+      ? []
+      : readFile(options.with, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
   const interventions = interventionsOf(scenario, added);
   const ofRecording = warn(found.recording ? recordingWarnings(found.recording, registry) : [], terminal);
   const warnings = [...ofRecording, ...checkedSize({ ...scenario, interventions }, until, events, terminal)];
@@ -141,7 +155,12 @@ export async function run(name: string, options: RunOptions, terminal: Terminal)
   const atQuiescence = until === undefined && events === undefined;
   // A recording may look at an event beyond the horizon.
   const eventsMin = atQuiescence ? (found.recording?.playhead ?? -1) + 1 : 0;
-  const end = { until: until ?? (atQuiescence ? scenario.horizon : Infinity), events: events ?? Infinity, atQuiescence, eventsMin };
+  const end = {
+    until: until ?? (atQuiescence ? scenario.horizon : Infinity),
+    events: events ?? Infinity,
+    atQuiescence,
+    eventsMin,
+  };
   const signal = terminal.catchInterrupt?.();
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal);
   const summary = { ...summaryOf(scenario, kernel, digest), warnings, ...(interrupted && { interrupted }) };

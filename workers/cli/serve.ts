@@ -42,7 +42,9 @@ async function listen(server: Server, port: number): Promise<boolean> {
   } catch (error) {
     const code = codeOf(error);
     if (code === 'EADDRINUSE') return false;
-    if (code === 'EACCES') throw new CommandError('port {port} may not be used here; one from 1024 on is expected', { port });
+    if (code === 'EACCES') {
+      throw new CommandError('port {port} may not be used here; one from 1024 on is expected', { port });
+    }
     throw error;
   }
 }
@@ -51,7 +53,9 @@ async function listen(server: Server, port: number): Promise<boolean> {
 async function listenWhere(server: Server, asked: number | undefined): Promise<void> {
   let port = asked ?? USUAL_PORT;
   while (!(await listen(server, port))) {
-    if (port === asked) throw new CommandError('port {port} is in use; --port takes another one, or 0 for any that is free', { port });
+    if (port === asked) {
+      throw new CommandError('port {port} is in use; --port takes another one, or 0 for any that is free', { port });
+    }
     port++;
   }
 }
@@ -68,7 +72,9 @@ export async function serve(options: ServeOptions, terminal: Terminal): Promise<
   const asked = options.port === undefined ? undefined : wholeNumber('--port', options.port, PORT_MAX);
   // This runs from the bundle, which stands beside the page.
   const folder = path.join(import.meta.dirname, '../dist');
-  if (!existsSync(path.join(folder, 'index.html'))) throw new CommandError('the page is not there: {folder} is missing', { folder });
+  if (!existsSync(path.join(folder, 'index.html'))) {
+    throw new CommandError('the page is not there: {folder} is missing', { folder });
+  }
   const server = pageServer(folder);
   await listenWhere(server, asked);
   const url = `http://localhost:${portOf(server)}/`;

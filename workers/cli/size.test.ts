@@ -1,4 +1,5 @@
-// Every protocol states the size that it runs well. Beyond it a run is warned of; what cannot fit into memory is refused.
+// Every protocol states the size that it runs well. Beyond it a run is warned of; what cannot fit into memory is
+// refused.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { grown } from '../formats/grown.ts';
@@ -27,10 +28,13 @@ function tree(what: string, size: number, parent: Parent): Scenario {
 const fileOf = (scenario: Scenario): string => temporaryFile('large.json', JSON.stringify(scenario));
 const page = readFileSync(new URL('../../docs/limits.md', import.meta.url), 'utf8').split('\n');
 
-test.each(registry.map((entry) => [entry.protocol.name, entry] as const))('%s has a limit, which docs/limits.md lists', (name, { limit }) => {
-  expect(limit?.nodes).toBeGreaterThan(0);
-  expect(page.find((row) => row.startsWith(`| ${limit?.nodes.toLocaleString('en')} | `))).toContain(`\`${name}\``);
-});
+test.each(registry.map((entry) => [entry.protocol.name, entry] as const))(
+  '%s has a limit, which docs/limits.md lists',
+  (name, { limit }) => {
+    expect(limit?.nodes).toBeGreaterThan(0);
+    expect(page.find((row) => row.startsWith(`| ${limit?.nodes.toLocaleString('en')} | `))).toContain(`\`${name}\``);
+  },
+);
 
 test('no built-in scenario has a warning', () => {
   expect(builtinScenarios.flatMap((scenario) => warningsOf(scenario, registry))).toEqual([]);
@@ -48,7 +52,10 @@ describe('beyond its limit', () => {
   });
 
   test('show says so on standard error', async () => {
-    expect(await say(['show', fileOf(tree('raft', 101, star))])).toMatchObject({ status: 0, error: `netsplit: ${text}\n` });
+    expect(await say(['show', fileOf(tree('raft', 101, star))])).toMatchObject({
+      status: 0,
+      error: `netsplit: ${text}\n`,
+    });
   });
 
   test('routes has it in its JSON', async () => {
@@ -62,7 +69,9 @@ describe('beyond its limit', () => {
     const sparse = tree('path-vector', 100, star);
     const { nodes } = sparse.topology;
     const links = nodes.flatMap((a, at) => nodes.slice(0, at).map((b) => link(a.id, b.id)));
-    expect(warningsOf({ ...sparse, topology: { nodes, links } }, registry)).toMatchObject([{ key: 'warning.many-links', args: { maximum: 800 } }]);
+    expect(warningsOf({ ...sparse, topology: { nodes, links } }, registry)).toMatchObject([
+      { key: 'warning.many-links', args: { maximum: 800 } },
+    ]);
   });
 
   test('a drawing gets the warning with the node that is too many', async () => {
@@ -70,7 +79,10 @@ describe('beyond its limit', () => {
     const opened = await simulator.open({ scenario: JSON.parse(JSON.stringify(tree('raft', 100, star))) });
     if (!opened.ok) throw new Error(opened.problem.key);
     const { run, warnings } = opened.value;
-    const drawn = await simulator.branch(run, 0, { kind: 'draw', do: { kind: 'add-node', node: { id: 'more', label: 'more' } } });
+    const drawn = await simulator.branch(run, 0, {
+      kind: 'draw',
+      do: { kind: 'add-node', node: { id: 'more', label: 'more' } },
+    });
     await simulator.close(run);
     expect(warnings).toEqual([]);
     expect(drawn).toMatchObject({ value: { facts: { warnings: [{ key: 'warning.many-nodes' }] } } });
@@ -80,10 +92,13 @@ describe('beyond its limit', () => {
 describe('memory', () => {
   const huge = tree('path-vector', 5_000, star);
 
-  test.each(['path-vector', 'distance-vector'])('%s on a star of 5,000 is refused, and on a line, where most routes never come, it is not', (what) => {
-    expect(() => checkMemory(tree(what, 5_000, star), registry, 300 * SECOND)).toThrow('needs more than the 4 GB');
-    expect(() => checkMemory(tree(what, 5_000, line), registry, 300 * SECOND)).not.toThrow();
-  });
+  test.each(['path-vector', 'distance-vector'])(
+    '%s on a star of 5,000 is refused, and on a line, where most routes never come, it is not',
+    (what) => {
+      expect(() => checkMemory(tree(what, 5_000, star), registry, 300 * SECOND)).toThrow('needs more than the 4 GB');
+      expect(() => checkMemory(tree(what, 5_000, line), registry, 300 * SECOND)).not.toThrow();
+    },
+  );
 
   test('a run that ends before the routes have spread is not refused', () => {
     expect(() => checkMemory(huge, registry, SECOND)).not.toThrow();
@@ -91,7 +106,10 @@ describe('memory', () => {
 
   test('the command line refuses the whole run, and runs a few events', { timeout: 60_000 }, async () => {
     const file = fileOf(huge);
-    expect(await say(['run', file])).toMatchObject({ status: 2, error: expect.stringContaining('5000 nodes needs more than') });
+    expect(await say(['run', file])).toMatchObject({
+      status: 2,
+      error: expect.stringContaining('5000 nodes needs more than'),
+    });
     expect(await say(['run', file, '--events', '3'])).toMatchObject({ status: 0 });
   });
 

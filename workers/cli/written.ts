@@ -42,9 +42,10 @@ export class RunFiles {
     for (const form of FORMS) {
       const name = options[form];
       if (name === undefined) continue;
-      const format = form === 'tape'
-        ? tapeFormat(scenario, interventions, options.states === true)
-        : fileWriter(form, { scenario, registry, interventions });
+      const format =
+        form === 'tape'
+          ? tapeFormat(scenario, interventions, options.states === true)
+          : fileWriter(form, { scenario, registry, interventions });
       this.#files.push({ format, output: new OutputFile(name) });
     }
     this.#write((format) => format.begin());

@@ -4,7 +4,9 @@ import type { PlacementText } from '../model/placement.ts';
 import type { Runs } from '../model/scenario.ts';
 import type { NodeId } from '../model/topology.ts';
 
-/** What to run: a built-in scenario by id, or a scenario as such (validated by the worker), with settings laid over it. */
+/**
+ * What to run: a built-in scenario by id, or a scenario as such (validated by the worker), with settings laid over it.
+ */
 export type OpenRequest = {
   readonly scenario: string | Json;
   /** Of a built-in scenario that `open` is asked for: an earlier definition. */
@@ -18,7 +20,10 @@ export type OpenRequest = {
   readonly keyframeBudget?: number;
 };
 
-/** A file that a person opened: a graph, with what should run on it, or a scenario or recording (then the rest is ignored). */
+/**
+ * A file that a person opened: a graph, with what should run on it, or a scenario or recording (then the rest is
+ * ignored).
+ */
 export type OpenFileRequest = {
   readonly name: string;
   readonly bytes: Uint8Array;
@@ -59,6 +64,13 @@ export type GraphSummary = {
 };
 
 /** What can be put onto a network that somebody has drawn. */
-export type Offer = PlacementText & { readonly what: string; /** The id of its family. */ readonly family: string; readonly least: number };
+export type Offer = PlacementText & {
+  readonly what: string;
+  /** The id of its family. */
+  readonly family: string;
+  readonly least: number;
+};
 
-export type FileSummary = GraphSummary | { readonly kind: 'scenario' | 'recording' | 'capture'; readonly title: string };
+export type FileSummary =
+  | GraphSummary
+  | { readonly kind: 'scenario' | 'recording' | 'capture'; readonly title: string };

@@ -29,7 +29,9 @@ export type OperationOrder = {
   readonly before: number;
   /** What the key then holds, as text. */
   readonly value: string;
-  /** The operation that had to come next and could not; null where none is left, −1 where it is older than `operations`. */
+  /**
+   * The operation that had to come next and could not; null where none is left, −1 where it is older than `operations`.
+   */
   readonly blocked: number | null;
 };
 

@@ -4,7 +4,9 @@ import type { PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 
-/** How packets are saved for other programs: a capture for Wireshark, an archive of requests, a log with vector clocks. */
+/**
+ * How packets are saved for other programs: a capture for Wireshark, an archive of requests, a log with vector clocks.
+ */
 export type CaptureForm = 'pcapng' | 'har' | 'shiviz';
 
 /** A packet as it stands in the list. `message` is null for what opened a connection before the run began. */
@@ -65,7 +67,17 @@ export type PacketField = {
   readonly fields?: readonly PacketField[];
 };
 
-export type Layer = { readonly name: string; readonly offset: number; readonly length: number; readonly fields: readonly PacketField[] };
+export type Layer = {
+  readonly name: string;
+  readonly offset: number;
+  readonly length: number;
+  readonly fields: readonly PacketField[];
+};
 
 /** A packet with its bytes, and what both ends have said to each other. */
-export type PacketDetail = { readonly number: number; readonly bytes: Uint8Array; readonly layers: readonly (Layer & { readonly spelling: string })[]; readonly conversation: readonly PacketRow[] };
+export type PacketDetail = {
+  readonly number: number;
+  readonly bytes: Uint8Array;
+  readonly layers: readonly (Layer & { readonly spelling: string })[];
+  readonly conversation: readonly PacketRow[];
+};

@@ -58,10 +58,14 @@ export type Recording = Sight & {
 /** What a recording holds that changes no run. */
 export type Besides = Sight & Pick<Recording, 'comment' | 'beside'>;
 
-/** How the person had the run who made a recording, and the digest of the first `events` events of that branch, where it was taken. */
-export type Recorded = Sight & Pick<Recording, 'branch' | 'playhead' | 'events' | 'digest' | 'violations' | 'comment' | 'beside'> & {
-  /** The page has kept it for whoever made it: what was done in it, he did. */
-  readonly own?: boolean;
-  /** Protocols that behave otherwise now than when the recording was made. */
-  readonly changed: readonly string[];
-};
+/**
+ * How the person had the run who made a recording, and the digest of the first `events` events of that branch, where it
+ * was taken.
+ */
+export type Recorded = Sight &
+  Pick<Recording, 'branch' | 'playhead' | 'events' | 'digest' | 'violations' | 'comment' | 'beside'> & {
+    /** The page has kept it for whoever made it: what was done in it, he did. */
+    readonly own?: boolean;
+    /** Protocols that behave otherwise now than when the recording was made. */
+    readonly changed: readonly string[];
+  };

@@ -10,10 +10,15 @@ import type { Recorded, Recording } from './recording.ts';
 
 export type RunId = string;
 
-/** An error that is the user's to read: what is wrong, where, and what was expected. The page has the sentence under `key`. */
+/**
+ * An error that is the user's to read: what is wrong, where, and what was expected. The page has the sentence under
+ * `key`.
+ */
 export type Problem = { readonly key: string; readonly args: NoteArgs };
 
-export type Answer<Value> = { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly problem: Problem };
+export type Answer<Value> =
+  | { readonly ok: true; readonly value: Value }
+  | { readonly ok: false; readonly problem: Problem };
 
 export type RunInfo = RunFacts & {
   readonly run: RunId;

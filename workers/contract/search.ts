@@ -38,4 +38,10 @@ export type Explored = {
 };
 
 /** How a check comes to be violated: the tape ends there, and there its playhead stands. */
-export type Counterexample = { readonly recording: Recording; /** When the check breaks. */ readonly time: Nanoseconds; /** As in `share`. */ readonly link: string | null };
+export type Counterexample = {
+  readonly recording: Recording;
+  /** When the check breaks. */
+  readonly time: Nanoseconds;
+  /** As in `share`. */
+  readonly link: string | null;
+};

@@ -50,7 +50,9 @@ export type Opening = {
 
 export type ProcessPanels = { readonly node: NodeId; readonly process: string; readonly panels: readonly Panel[] };
 
-/** A piece of tape: an opening picture, and the events after it. Event numbers are consecutive from `opening.event + 1`. */
+/**
+ * A piece of tape: an opening picture, and the events after it. Event numbers are consecutive from `opening.event + 1`.
+ */
 export type Reel = {
   readonly run: RunId;
   readonly branch: BranchId;
@@ -79,7 +81,10 @@ export type ReelRequest = {
   readonly watch: NodeId | null;
 };
 
-/** What a reel is wanted for: the picture under the playhead, where the playhead is going, a drawing of more than that, or a search. */
+/**
+ * What a reel is wanted for: the picture under the playhead, where the playhead is going, a drawing of more than that,
+ * or a search.
+ */
 export type ReelSlot = 'current' | 'ahead' | 'window' | 'sought';
 
 /** A mark on the timeline. */
@@ -94,7 +99,13 @@ export type Mark = {
 };
 
 /** A note that is worth coming back to. */
-export type Moment = { readonly event: number; readonly time: Nanoseconds; readonly node: NodeId | null; readonly key: string; readonly args: NoteArgs };
+export type Moment = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly node: NodeId | null;
+  readonly key: string;
+  readonly args: NoteArgs;
+};
 
 /** A coarse index of what is known of a branch's tape so far. */
 export type TapeIndex = {
@@ -139,8 +150,14 @@ export type Inspection = { readonly event: number; readonly state: Json; readonl
 /** Whether a run is measured where it is looked at, or a little ahead, for what is drawn pale. */
 export type MeasuredAt = 'playhead' | 'ahead';
 
-/** What a cut would move, in parts of all data: to which links, those first that gain most, and how much of it would find no way. */
-export type Detours = { readonly gains: readonly { readonly link: LinkId; readonly more: number }[]; readonly stranded: number };
+/**
+ * What a cut would move, in parts of all data: to which links, those first that gain most, and how much of it would
+ * find no way.
+ */
+export type Detours = {
+  readonly gains: readonly { readonly link: LinkId; readonly more: number }[];
+  readonly stranded: number;
+};
 
 /** Numbers and charts of a run up to an event, that one included. */
 export type Measures = ChartReading & {

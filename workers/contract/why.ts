@@ -16,9 +16,17 @@ export type Reason = {
 };
 
 /** What a timer waited before something went on. */
-export type Wait = { readonly node: NodeId; readonly process: string; readonly timer: string; readonly from: Nanoseconds; readonly to: Nanoseconds };
+export type Wait = {
+  readonly node: NodeId;
+  readonly process: string;
+  readonly timer: string;
+  readonly from: Nanoseconds;
+  readonly to: Nanoseconds;
+};
 
-/** From the beginning of an operation to its end: where the time went. Waits, delays and the rest add up to the whole. */
+/**
+ * From the beginning of an operation to its end: where the time went. Waits, delays and the rest add up to the whole.
+ */
 export type Course = {
   readonly from: Nanoseconds;
   readonly to: Nanoseconds;
@@ -35,7 +43,9 @@ export type Course = {
   readonly lost: readonly LinkId[];
 };
 
-/** The effect comes first; each is so because of the next. `missing`: why something has not come to where it is missed. */
+/**
+ * The effect comes first; each is so because of the next. `missing`: why something has not come to where it is missed.
+ */
 export type Why = {
   readonly missing: readonly Reason[];
   readonly happened: readonly Reason[];
@@ -44,7 +54,9 @@ export type Why = {
 };
 
 /** One thing that is otherwise: something was not done, or a setting has another value. */
-export type Change = { readonly kind: 'without'; readonly id: string; readonly do: Intervention } | { readonly kind: 'set'; readonly name: string; readonly value: Json };
+export type Change =
+  | { readonly kind: 'without'; readonly id: string; readonly do: Intervention }
+  | { readonly kind: 'set'; readonly name: string; readonly value: Json };
 
 /** What became of a loss when the run was played with one change. */
 export type Trial = {

@@ -3,7 +3,9 @@ export type Attribute = string | number | boolean;
 
 const none: ReadonlyMap<string, Attribute> = new Map();
 
-/** The attributes of one element, above the defaults that all of its kind share: many keys cost each element nothing. */
+/**
+ * The attributes of one element, above the defaults that all of its kind share: many keys cost each element nothing.
+ */
 export class Attributes {
   readonly own: ReadonlyMap<string, Attribute>;
   readonly defaults: ReadonlyMap<string, Attribute>;
@@ -33,7 +35,10 @@ export function isTrue(value: unknown): boolean {
 
 /** What `Label`, `d:label` and `node_label` have in common with `label`: a name without prefix, case and marks. */
 export function plainName(name: string): string {
-  return name.replace(/^.*:/, '').toLowerCase().replace(/[\s_.-]/g, '');
+  return name
+    .replace(/^.*:/, '')
+    .toLowerCase()
+    .replace(/[\s_.-]/g, '');
 }
 
 /** Attributes under their plain names. Of `Label` and `label` the one counts that is plain already. */

@@ -1,7 +1,15 @@
 /** Whether what is given to a process is what its protocol declares: its configuration, and what is asked of it. */
 import type { Json, JsonObject } from '../model/json.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
-import { defaultsOf, misfitOf, misfitOfSetting, misfitWithOthers, type Nodes, type Setting, type Settings } from '../model/setting.ts';
+import {
+  defaultsOf,
+  misfitOf,
+  misfitOfSetting,
+  misfitWithOthers,
+  type Nodes,
+  type Setting,
+  type Settings,
+} from '../model/setting.ts';
 import { writeDuration } from '../model/time.ts';
 import { InputError, shown } from './input-error.ts';
 import { refusal } from './parameter.ts';
@@ -12,14 +20,26 @@ export function isCalled(name: string, known: string): boolean {
 }
 
 /** @throws InputError for what the real system can be told, and the simulated one cannot */
-export function checkSimulated(names: readonly string[], entries: readonly Pick<ProtocolEntry, 'unsimulated'>[], nameOf: (key: string) => string): void {
-  const left = names.find((name) => entries.some(({ unsimulated = [] }) => unsimulated.some((known) => isCalled(name, known))));
+export function checkSimulated(
+  names: readonly string[],
+  entries: readonly Pick<ProtocolEntry, 'unsimulated'>[],
+  nameOf: (key: string) => string,
+): void {
+  const left = names.find((name) =>
+    entries.some(({ unsimulated = [] }) => unsimulated.some((known) => isCalled(name, known))),
+  );
   if (left !== undefined) throw new InputError('settings.not-simulated', { name: nameOf(left) });
 }
 
 function checkNames(config: JsonObject, known: readonly string[], nameOf: (key: string) => string): void {
   const unknown = Object.keys(config).find((key) => !known.includes(key));
-  if (unknown !== undefined) throw refusal({ key: 'value.unknown-key', args: { path: shown(nameOf(unknown)), known }, slip: { word: unknown, known } });
+  if (unknown !== undefined) {
+    throw refusal({
+      key: 'value.unknown-key',
+      args: { path: shown(nameOf(unknown)), known },
+      slip: { word: unknown, known },
+    });
+  }
 }
 
 /** What a setting may be, in signs that are the same in every language. */
@@ -28,7 +48,9 @@ function allowed(setting: Setting): string {
   if (setting.type === 'boolean') return ' (true, false)';
   if (setting.type !== 'integer' && setting.type !== 'number' && setting.type !== 'duration') return '';
   const { type, minimum, maximum } = setting;
-  const ends = [type === 'duration' ? (minimum ?? 0) : minimum, maximum].map((end) => (end === undefined ? '' : type === 'duration' ? writeDuration(end) : String(end)));
+  const ends = [type === 'duration' ? (minimum ?? 0) : minimum, maximum].map((end) =>
+    end === undefined ? '' : type === 'duration' ? writeDuration(end) : String(end),
+  );
   return ` (${ends.join(' … ').trim()})`;
 }
 
@@ -37,7 +59,12 @@ function allowed(setting: Setting): string {
  * @param nameOf how a setting is called in a refusal: where it stands, or the parameter that sets it
  * @throws InputError that names every setting whose value does not fit
  */
-export function checkValues(config: JsonObject, settings: Settings, nodes: Nodes, nameOf: (key: string) => string): void {
+export function checkValues(
+  config: JsonObject,
+  settings: Settings,
+  nodes: Nodes,
+  nameOf: (key: string) => string,
+): void {
   checkNames(config, Object.keys(settings), nameOf);
   const wrong = Object.entries(config).flatMap(([key, value]) => {
     const setting = settings[key]!;
@@ -63,7 +90,12 @@ export function checkChange(set: JsonObject, settings: Settings, nodes: Nodes, n
  * Judges the configuration with which a process starts: its values, and whether they go together.
  * @throws InputError as `checkValues`
  */
-export function checkConfiguration(config: JsonObject, settings: Settings, nodes: Nodes, nameOf: (key: string) => string): void {
+export function checkConfiguration(
+  config: JsonObject,
+  settings: Settings,
+  nodes: Nodes,
+  nameOf: (key: string) => string,
+): void {
   checkValues(config, settings, nodes, nameOf);
   const whole = { ...defaultsOf(settings), ...config };
   for (const [key, setting] of Object.entries(settings)) {
@@ -73,7 +105,12 @@ export function checkConfiguration(config: JsonObject, settings: Settings, nodes
 }
 
 /** @throws InputError where a process does not take such a request */
-export function checkRequest(request: Json, { requests }: Pick<ProtocolEntry, 'requests'>, nodes: Nodes, path: string): void {
+export function checkRequest(
+  request: Json,
+  { requests }: Pick<ProtocolEntry, 'requests'>,
+  nodes: Nodes,
+  path: string,
+): void {
   const misfit = misfitOf({ type: 'variant', by: 'kind', of: requests ?? {} }, request, path, nodes);
   if (misfit) throw refusal(misfit);
 }

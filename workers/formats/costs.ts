@@ -39,12 +39,18 @@ export function costsOf(links: readonly GraphLink[]): readonly string[] {
       else wrong.add(name);
     }
   }
-  return [...counts].filter(([name, count]) => !isIdentity(name) && !wrong.has(name) && (count === ways.length || isCost(defaults.get(name)))).map(([name]) => name);
+  return [...counts]
+    .filter(
+      ([name, count]) => !isIdentity(name) && !wrong.has(name) && (count === ways.length || isCost(defaults.get(name))),
+    )
+    .map(([name]) => name);
 }
 
 /** @throws InputError naming what was probably meant */
 export function assertAttribute(links: readonly GraphLink[], costs: readonly string[], attribute: string): void {
-  const names = new Set(links.flatMap(({ attributes, back }) => [...attributes.own.keys(), ...(back?.attributes.own.keys() ?? [])]));
+  const names = new Set(
+    links.flatMap(({ attributes, back }) => [...attributes.own.keys(), ...(back?.attributes.own.keys() ?? [])]),
+  );
   for (const name of links[0]?.attributes.defaults.keys() ?? []) names.add(name);
   if (names.has(attribute)) return;
   const meant = nearest(attribute, names);
@@ -57,11 +63,20 @@ export function assertAttribute(links: readonly GraphLink[], costs: readonly str
  * What one direction of a link costs.
  * @throws InputError with the edge's place in the file when the attribute is no cost that the protocol can carry
  */
-export function costOf({ attributes, place }: GraphWay, [from, to]: readonly [string, string], { wholeCosts, cost: attribute, costDivide }: CostChoice): number {
+export function costOf(
+  { attributes, place }: GraphWay,
+  [from, to]: readonly [string, string],
+  { wholeCosts, cost: attribute, costDivide }: CostChoice,
+): number {
   if (attribute === undefined) return 1;
   const found = attributes.get(attribute);
   const number = numberOf(found);
-  const cost = number === null || number < 0 ? Number.NaN : costDivide === undefined ? number : Math.max(1, Math.round(number / costDivide));
+  const cost =
+    number === null || number < 0
+      ? Number.NaN
+      : costDivide === undefined
+        ? number
+        : Math.max(1, Math.round(number / costDivide));
   if (wholeCosts ? Number.isInteger(cost) && cost >= 1 && cost <= OSPF_COST_MAX : cost >= 0) return cost;
   // A self-loop leads nowhere: what it costs does not matter.
   if (from === to) return 1;
@@ -83,5 +98,9 @@ export function divisorFor(links: readonly GraphLink[], attribute: string): numb
   if (largest <= OSPF_COST_MAX && numbers.every((number) => Number.isInteger(number) && number >= 1)) return null;
   const isWhole = (number: number): boolean => Math.abs(number - Math.round(number)) <= 1e-9 * number;
   const fitting = powersOfTen.filter((power) => largest / power <= OSPF_COST_MAX);
-  return fitting.findLast((power) => largest >= power && numbers.every((number) => isWhole(number / power))) ?? fitting[0] ?? 1;
+  return (
+    fitting.findLast((power) => largest >= power && numbers.every((number) => isWhole(number / power))) ??
+    fitting[0] ??
+    1
+  );
 }

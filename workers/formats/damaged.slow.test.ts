@@ -21,7 +21,12 @@ const SEED = 1;
 async function faultOf(open: () => Scenario | Promise<Scenario>): Promise<unknown> {
   try {
     const scenario = await open();
-    const kernel = new Kernel({ scenario, seed: 1, registry, interventions: scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at)) });
+    const kernel = new Kernel({
+      scenario,
+      seed: 1,
+      registry,
+      interventions: scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at)),
+    });
     kernel.detail = { views: true, states: false };
     while (kernel.world.event < EVENTS && kernel.step());
     kernel.folds.chartReading(kernel.world, kernel.look);
@@ -49,7 +54,10 @@ const small = builtinScenarios.filter(({ topology }) => topology.links.length <=
 
 test.each(small)('$id, with a fault in what runs on it', async (scenario) => {
   const { processes, workload, interventions } = scenario;
-  for (const part of fc.sample(damaged(JSON.stringify({ processes, workload, interventions })), { numRuns: 20, seed: SEED })) {
+  for (const part of fc.sample(damaged(JSON.stringify({ processes, workload, interventions })), {
+    numRuns: 20,
+    seed: SEED,
+  })) {
     const text = JSON.stringify({ ...scenario, ...JSON.parse(part) });
     expect(await faultOf(() => openScenario('damaged.json', bytesOf(text), registry)), `with ${part}`).toBeNull();
   }
@@ -58,16 +66,31 @@ test.each(small)('$id, with a fault in what runs on it', async (scenario) => {
 test('links', async () => {
   for (const [seed, link] of decodeText(fixture('release-0.1/links.txt')).trim().split('\n').entries()) {
     const [address, code = ''] = link.split('?r=');
-    for (const text of fc.sample(damaged(inflateSync(Buffer.from(code, 'base64url')).toString()), { numRuns: 20, seed })) {
+    for (const text of fc.sample(damaged(inflateSync(Buffer.from(code, 'base64url')).toString()), {
+      numRuns: 20,
+      seed,
+    })) {
       const changed = `${address}?r=${deflateSync(text).toString('base64url')}`;
-      expect(await faultOf(async () => (await readLink(changed, builtinScenarios, registry)).scenario), `with ${text}`).toBeNull();
+      expect(
+        await faultOf(async () => (await readLink(changed, builtinScenarios, registry)).scenario),
+        `with ${text}`,
+      ).toBeNull();
     }
   }
 });
 
-test.each(['routing-ring', 'balance', 'broker-work-queue', 'coordination-lock'])('a capture of %s with one byte changed', async (id) => {
-  const file = captured(builtinScenarios.find((scenario) => scenario.id === id)!, EVENTS);
-  for (const [place, byte] of fc.sample(fc.tuple(places, fc.nat(255)), { numRuns: 100, seed: SEED })) {
-    expect(await faultOf(() => openScenario('damaged.pcapng', file.with(place % file.length, byte), registry)), `${byte} at ${place % file.length}`).toBeNull();
-  }
-});
+test.each(['routing-ring', 'balance', 'broker-work-queue', 'coordination-lock'])(
+  'a capture of %s with one byte changed',
+  async (id) => {
+    const file = captured(
+      builtinScenarios.find((scenario) => scenario.id === id)!,
+      EVENTS,
+    );
+    for (const [place, byte] of fc.sample(fc.tuple(places, fc.nat(255)), { numRuns: 100, seed: SEED })) {
+      expect(
+        await faultOf(() => openScenario('damaged.pcapng', file.with(place % file.length, byte), registry)),
+        `${byte} at ${place % file.length}`,
+      ).toBeNull();
+    }
+  },
+);

@@ -58,7 +58,8 @@ const packings: readonly (readonly [start: RegExp, format: string])[] = [
 ];
 
 /**
- * The encoding of a file: by its byte-order mark, else by where zeros stand in it, else the one that an XML declaration names, else UTF-8.
+ * The encoding of a file: by its byte-order mark, else by where zeros stand in it, else the one that an XML declaration
+ * names, else UTF-8.
  * @param start its first bytes
  * @throws InputError where it is no text
  */
@@ -68,7 +69,9 @@ export function encodingOf(start: Uint8Array): string {
   if (packing) throw new InputError('file.packed', { format: packing[1] });
   const signature = signatures.find(([pattern]) => pattern.test(first));
   if (signature) return signature[1];
-  const declared = /^\s*<\?xml[^>]*?\sencoding\s*=\s*["']([^"'>]*)["']/.exec(new TextDecoder('latin1').decode(start.subarray(0, 200)))?.[1];
+  const declared = /^\s*<\?xml[^>]*?\sencoding\s*=\s*["']([^"'>]*)["']/.exec(
+    new TextDecoder('latin1').decode(start.subarray(0, 200)),
+  )?.[1];
   // The declaration was read byte by byte, so whatever it says, this is no UTF-16.
   return declared === undefined || /^utf-?16/i.test(declared) ? 'utf-8' : declared;
 }
@@ -100,6 +103,9 @@ function assertWellFormed(bytes: Uint8Array, encoding: string, text: string): vo
   try {
     decoderOf(encoding, { fatal: true }).decode(bytes);
   } catch {
-    throw new InputError('file.encoding-broken', { encoding: encoding.toUpperCase(), ...placeAt(text, text.indexOf('\uFFFD')) });
+    throw new InputError('file.encoding-broken', {
+      encoding: encoding.toUpperCase(),
+      ...placeAt(text, text.indexOf('\uFFFD')),
+    });
   }
 }

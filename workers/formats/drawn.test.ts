@@ -11,17 +11,34 @@ import { readScenario } from './scenario.ts';
 
 const blank = readScenario(
   {
-    version: 1, id: 'sheet-1', family: 'routing', text: { en: { title: 'My network', watch: '', try: '' }, zh: { title: '我的网络', watch: '', try: '' } },
-    seed: 1, topology: { nodes: [], links: [] }, processes: [], runs: {}, parameters: [], workload: [], interventions: [], bugs: [], ttl: 64, horizon: 1e9, opening: { time: 0, speed: 'even' },
+    version: 1,
+    id: 'sheet-1',
+    family: 'routing',
+    text: { en: { title: 'My network', watch: '', try: '' }, zh: { title: '我的网络', watch: '', try: '' } },
+    seed: 1,
+    topology: { nodes: [], links: [] },
+    processes: [],
+    runs: {},
+    parameters: [],
+    workload: [],
+    interventions: [],
+    bugs: [],
+    ttl: 64,
+    horizon: 1e9,
+    opening: { time: 0, speed: 'even' },
   },
   registry,
 );
 const node = (id: string, label = id): Drawing => ({ kind: 'add-node', node: { id, label } });
 const link = (a: string, b: string, cost: number): Drawing => {
   const direction = { ...defaultDirection, cost };
-  return { kind: 'add-link', link: { id: `${a}-${b}`, ends: [a, b], directions: [direction, direction], detection: DEFAULT_DETECTION } };
+  return {
+    kind: 'add-link',
+    link: { id: `${a}-${b}`, ends: [a, b], directions: [direction, direction], detection: DEFAULT_DETECTION },
+  };
 };
-const after = (scenario: Scenario, ...drawings: readonly Drawing[]): Scenario => drawings.reduce((before, drawing) => drawn(before, drawing, registry), scenario);
+const after = (scenario: Scenario, ...drawings: readonly Drawing[]): Scenario =>
+  drawings.reduce((before, drawing) => drawn(before, drawing, registry), scenario);
 const nodes = ['a', 'b', 'c', 'd'].map((id) => node(id));
 const square = after(blank, ...nodes, link('a', 'b', 1), link('b', 'c', 2), link('c', 'd', 3), link('d', 'a', 4));
 
@@ -61,7 +78,12 @@ describe.each(offersOf(registry))('$what', ({ what, least, roles }) => {
     expect(running.runs).toEqual({ what });
     expect(events(running)).toBeGreaterThan(3);
     expect(events(after(running, node('e'), link('e', 'a', 1)))).toBeGreaterThan(3);
-    const few = after(running, { kind: 'remove-node', node: 'a' }, { kind: 'remove-node', node: 'b' }, { kind: 'remove-node', node: 'c' });
+    const few = after(
+      running,
+      { kind: 'remove-node', node: 'a' },
+      { kind: 'remove-node', node: 'b' },
+      { kind: 'remove-node', node: 'c' },
+    );
     expect(few.processes.length > 0).toBe(least <= 1);
   });
 
@@ -70,14 +92,21 @@ describe.each(offersOf(registry))('$what', ({ what, least, roles }) => {
   });
 });
 
-test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))('%s can be copied and lose any node', (_id, scenario) => {
-  for (const { id } of scenario.topology.nodes.slice(0, 3)) expect(() => drawn(scenario, { kind: 'remove-node', node: id }, registry)).not.toThrow();
-});
+test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))(
+  '%s can be copied and lose any node',
+  (_id, scenario) => {
+    for (const { id } of scenario.topology.nodes.slice(0, 3)) {
+      expect(() => drawn(scenario, { kind: 'remove-node', node: id }, registry)).not.toThrow();
+    }
+  },
+);
 
 test('a node that is drawn into a built-in cluster becomes a voter of it', () => {
   const election = builtinScenarios.find(({ id }) => id === 'raft-election')!;
   const servers = [...election.topology.nodes.map(({ id }) => id), 'new'];
-  expect(after(election, node('new')).processes).toMatchObject([{ protocol: 'raft', nodes: servers, config: { voters: servers } }]);
+  expect(after(election, node('new')).processes).toMatchObject([
+    { protocol: 'raft', nodes: servers, config: { voters: servers } },
+  ]);
 });
 
 test('every small built-in scenario runs with a node more', () => {

@@ -9,7 +9,10 @@ import { InputError, shown } from './input-error.ts';
 import { put } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
 
-/** The scenario with its network, or what runs on it, drawn otherwise. @throws InputError where it names what is not there, or the network would be none */
+/**
+ * The scenario with its network, or what runs on it, drawn otherwise.
+ * @throws InputError where it names what is not there, or the network would be none
+ */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
   const after = put(redrawn(scenario, drawing, registry), scenario, registry);
   checkWhole(after, registry);
@@ -18,9 +21,13 @@ export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry):
 
 function redrawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
   if (drawing.kind === 'run') return { ...changed(scenario, drawing.changes, registry), runs: drawing.runs };
-  if (drawing.kind !== 'rename') return changed(scenario, drawing.kind === 'redraw' ? drawing.changes : [drawing], registry);
+  if (drawing.kind !== 'rename') {
+    return changed(scenario, drawing.kind === 'redraw' ? drawing.changes : [drawing], registry);
+  }
   const { nodes, links } = scenario.topology;
-  if (!nodes.some(({ id }) => id === drawing.node)) throw new InputError('scenario.reference', { path: 'do.node', found: shown(drawing.node) });
+  if (!nodes.some(({ id }) => id === drawing.node)) {
+    throw new InputError('scenario.reference', { path: 'do.node', found: shown(drawing.node) });
+  }
   const named = nodes.map((node) => {
     const { name: _long, ...rest } = node;
     return node.id === drawing.node ? { ...rest, label: drawing.label } : node;
@@ -31,7 +38,9 @@ function redrawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scen
 function changed(scenario: Scenario, changes: readonly NetworkChange[], registry: Registry): Scenario {
   checkIntervention({ kind: 'redraw', changes }, namesOf(scenario, scenario.interventions, registry), 'do');
   const after = joined({ ...scenario, topology: changes.reduce(changedBy, scenario.topology) }, scenario, registry);
-  return changes.some(({ kind }) => kind === 'remove-node' || kind === 'remove-link') ? relieved(after, scenario, registry) : after;
+  return changes.some(({ kind }) => kind === 'remove-node' || kind === 'remove-link')
+    ? relieved(after, scenario, registry)
+    : after;
 }
 
 function changedBy({ nodes, links }: Topology, change: NetworkChange): Topology {
@@ -39,7 +48,10 @@ function changedBy({ nodes, links }: Topology, change: NetworkChange): Topology 
     case 'add-node':
       return { nodes: [...nodes, change.node], links };
     case 'remove-node':
-      return { nodes: nodes.filter(({ id }) => id !== change.node), links: links.filter(({ ends }) => !ends.includes(change.node)) };
+      return {
+        nodes: nodes.filter(({ id }) => id !== change.node),
+        links: links.filter(({ ends }) => !ends.includes(change.node)),
+      };
     case 'add-link':
       return { nodes, links: [...links, change.link] };
     case 'remove-link':
@@ -51,23 +63,36 @@ function changedBy({ nodes, links }: Topology, change: NetworkChange): Topology 
         links: links.map((link) => {
           if (link.id !== changedLink) return link;
           const [there, back] = link.directions;
-          return { ...link, directions: [from === link.ends[1] ? there : { ...there, ...set }, from === link.ends[0] ? back : { ...back, ...set }] };
+          return {
+            ...link,
+            directions: [
+              from === link.ends[1] ? there : { ...there, ...set },
+              from === link.ends[0] ? back : { ...back, ...set },
+            ],
+          };
         }),
       };
     }
   }
 }
 
-/** A scenario that has gained nodes: what ran on every node runs on them too, and a setting that listed every node, such as a cluster's voters, lists them too. */
+/**
+ * A scenario that has gained nodes: what ran on every node runs on them too, and a setting that listed every node, such
+ * as a cluster's voters, lists them too.
+ */
 function joined(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
   const old = new Set(before.topology.nodes.map(({ id }) => id));
   const added = scenario.topology.nodes.flatMap(({ id }) => (old.has(id) ? [] : [id]));
   if (added.length === 0 || scenario.runs) return scenario;
-  const isEveryNode = (list: Json): list is readonly Json[] => Array.isArray(list) && list.length === old.size && list.every((id) => old.has(id));
+  const isEveryNode = (list: Json): list is readonly Json[] =>
+    Array.isArray(list) && list.length === old.size && list.every((id) => old.has(id));
   const processes = scenario.processes.map((spec): ProcessSpec => {
     if (spec.nodes === 'all' || !isEveryNode(spec.nodes)) return spec;
     const settings = registry.find(({ protocol }) => protocol.name === spec.protocol)?.settings ?? {};
-    const config = Object.entries(spec.config).map(([name, value]) => [name, settings[name]?.type === 'node' && isEveryNode(value) ? [...value, ...added] : value] as const);
+    const config = Object.entries(spec.config).map(
+      ([name, value]) =>
+        [name, settings[name]?.type === 'node' && isEveryNode(value) ? [...value, ...added] : value] as const,
+    );
     return { ...spec, nodes: [...spec.nodes, ...added], config: Object.fromEntries(config) };
   });
   return { ...scenario, processes };
@@ -88,8 +113,12 @@ function relieved(scenario: Scenario, before: Scenario, registry: Registry): Sce
   const names = namesOf(fewer, scenario.interventions, registry);
   return {
     ...fewer,
-    workload: fewer.workload.filter(({ node, process, request }) => fits(() => checkIntervention({ kind: 'request', node, process, request }, names, ''))),
-    interventions: fewer.interventions.map((each) => ({ ...each, do: onLinks(each.do, names.links) })).filter(({ do: action }) => fits(() => checkIntervention(action, names, ''))),
+    workload: fewer.workload.filter(({ node, process, request }) =>
+      fits(() => checkIntervention({ kind: 'request', node, process, request }, names, '')),
+    ),
+    interventions: fewer.interventions
+      .map((each) => ({ ...each, do: onLinks(each.do, names.links) }))
+      .filter(({ do: action }) => fits(() => checkIntervention(action, names, ''))),
   };
 }
 
@@ -112,13 +141,20 @@ function fits(check: () => void): boolean {
 function withoutNodes(spec: ProcessSpec, gone: ReadonlySet<NodeId>, settings: Settings): ProcessSpec {
   const config = Object.entries(spec.config).map(([name, value]) => {
     const setting = settings[name];
-    const isLeft = (item: Json): boolean => !setting || typeof item !== 'string' || !namedBy(setting, item).some((node) => gone.has(node));
+    const isLeft = (item: Json): boolean =>
+      !setting || typeof item !== 'string' || !namedBy(setting, item).some((node) => gone.has(node));
     if (Array.isArray(value)) return [name, (value as readonly Json[]).filter(isLeft)] as const;
     return [name, isLeft(value) ? value : (setting?.default ?? null)] as const;
   });
-  return { ...spec, nodes: spec.nodes === 'all' ? 'all' : spec.nodes.filter((node) => !gone.has(node)), config: Object.fromEntries(config) };
+  return {
+    ...spec,
+    nodes: spec.nodes === 'all' ? 'all' : spec.nodes.filter((node) => !gone.has(node)),
+    config: Object.fromEntries(config),
+  };
 }
 
 function namesAny(value: unknown, nodes: ReadonlySet<NodeId>): boolean {
-  return Array.isArray(value) ? value.some((item) => namesAny(item, nodes)) : typeof value === 'string' && nodes.has(value);
+  return Array.isArray(value)
+    ? value.some((item) => namesAny(item, nodes))
+    : typeof value === 'string' && nodes.has(value);
 }

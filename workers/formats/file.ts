@@ -17,7 +17,10 @@ import { readRecording } from './recording.ts';
 import { readScenario } from './scenario.ts';
 import { parseXml } from './xml.ts';
 
-/** A letter and its accent as one character, as people type them: some systems write two, and nobody sees that a name is another one. */
+/**
+ * A letter and its accent as one character, as people type them: some systems write two, and nobody sees that a name is
+ * another one.
+ */
 const composed = (text: string): string => text.normalize('NFC');
 
 /** What a file turns out to hold. */
@@ -45,10 +48,20 @@ function openJson(written: string, name: string, registry: Registry): Opened {
     if (isHar(document)) return { kind: 'capture', scenario: readHar(document, `${name}.har`) };
     if ('netsplit' in document) return { kind: 'recording', recording: readRecording(document, registry) };
     // NetJSON and GNS3 have a version too.
-    if (!isNodeLink(document) && ('version' in document || 'topology' in document)) return { kind: 'scenario', scenario: readScenario(document, registry) };
+    if (!isNodeLink(document) && ('version' in document || 'topology' in document)) {
+      return { kind: 'scenario', scenario: readScenario(document, registry) };
+    }
   }
   // Ids may be numbers that only text holds exactly.
-  if (isNodeLink(document)) return { kind: 'graph', graph: readNodeLink(parseJson(composed(text), (digits) => digits), name) };
+  if (isNodeLink(document)) {
+    return {
+      kind: 'graph',
+      graph: readNodeLink(
+        parseJson(composed(text), (digits) => digits),
+        name,
+      ),
+    };
+  }
   throw new InputError('file.unknown-document');
 }
 
@@ -78,7 +91,9 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
   if (start.startsWith('{') || start.startsWith('[')) return openJson(text, baseName(fileName), registry);
   if (/^(strict\s+)?(di)?graph\b[^[{]*\{/i.test(start)) throw new InputError('file.graphviz');
-  if (/(^|\s)graph\s*\[/i.test(start) || /\.gml$/i.test(fileName)) return { kind: 'graph', graph: readGml(composed(text), baseName(fileName)) };
+  if (/(^|\s)graph\s*\[/i.test(start) || /\.gml$/i.test(fileName)) {
+    return { kind: 'graph', graph: readGml(composed(text), baseName(fileName)) };
+  }
   if (isShiViz(text)) return { kind: 'capture', scenario: readShiViz(text, fileName.replace(/^.*[/\\]/, '')) };
   // What stands before the JSON is named with its place.
   if (/\.json$/i.test(fileName)) parseJson(text);

@@ -3,7 +3,15 @@ import { valuesAt } from '../model/filter.ts';
 import type { Json } from '../model/json.ts';
 import { readFilter } from './filter.ts';
 
-const packet: { readonly [name: string]: readonly Json[] } = { raft: [true], 'raft.term': [4], 'raft.kind': ['AppendEntries'], 'raft.entries': [[{ term: 4 }]], 'raft.success': [false], 'ip.dst': ['10.0.0.5'], 'ip.addr': ['10.0.0.4', '10.0.0.5'] };
+const packet: { readonly [name: string]: readonly Json[] } = {
+  raft: [true],
+  'raft.term': [4],
+  'raft.kind': ['AppendEntries'],
+  'raft.entries': [[{ term: 4 }]],
+  'raft.success': [false],
+  'ip.dst': ['10.0.0.5'],
+  'ip.addr': ['10.0.0.4', '10.0.0.5'],
+};
 const matches = (text: string): boolean => readFilter(text).matches((name) => packet[name] ?? []);
 
 // Wireshark User's Guide, section 6.4: "Building Display Filter Expressions".
@@ -48,5 +56,6 @@ describe('a display filter', () => {
     expect(() => readFilter('('.repeat(100_000))).toThrow('A filter can have at most');
   });
 
-  test('finds no field by the name of what every object inherits', () => expect(valuesAt({ term: 4 }, ['constructor'])).toEqual([]));
+  test('finds no field by the name of what every object inherits', () =>
+    expect(valuesAt({ term: 4 }, ['constructor'])).toEqual([]));
 });

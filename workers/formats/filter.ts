@@ -19,6 +19,10 @@ export function readFilter(text: string): Filter {
  */
 export function checkBreakpoint(text: string, protocols: readonly string[]): void {
   const known: readonly string[] = [...knownWhenSent, ...protocols];
-  const unknown = readFilter(text).names.find((name) => !known.includes(name) && !protocols.includes(name.split('.')[0]!));
-  if (unknown !== undefined) throw new InputError('filter.not-yet', { name: unknown, nearest: nearest(unknown, known) ?? known.join(', ') });
+  const unknown = readFilter(text).names.find(
+    (name) => !known.includes(name) && !protocols.includes(name.split('.')[0]!),
+  );
+  if (unknown !== undefined) {
+    throw new InputError('filter.not-yet', { name: unknown, nearest: nearest(unknown, known) ?? known.join(', ') });
+  }
 }

@@ -9,15 +9,24 @@ import type { XmlElement } from './xml.ts';
 
 /** Elements two levels down: `<nodes><node>`, `<attvalues><attvalue>`. */
 function listed(element: XmlElement, list: string, tag: string): XmlElement[] {
-  return element.children.filter((child) => child.tag === list).flatMap((child) => child.children.filter((item) => item.tag === tag));
+  return element.children
+    .filter((child) => child.tag === list)
+    .flatMap((child) => child.children.filter((item) => item.tag === tag));
 }
 
 /** A graph, and the nodes in it that hold more nodes and edges. */
 function holdersIn(holder: XmlElement): XmlElement[] {
-  return [holder, ...listed(holder, 'nodes', 'node').filter((node) => node.children.some((child) => child.tag === 'nodes')).flatMap(holdersIn)];
+  return [
+    holder,
+    ...listed(holder, 'nodes', 'node')
+      .filter((node) => node.children.some((child) => child.tag === 'nodes'))
+      .flatMap(holdersIn),
+  ];
 }
 
-/** What a node or an edge says of itself: where it is drawn, declared attributes by their titles, and XML attributes. */
+/**
+ * What a node or an edge says of itself: where it is drawn, declared attributes by their titles, and XML attributes.
+ */
 function valuesOf(element: XmlElement, titles: ReadonlyMap<string, string>): JsonObject {
   const position = element.children.find((child) => child.tag === 'position')?.attributes ?? [];
   const declared = listed(element, 'attvalues', 'attvalue').map(({ attributes }): [string, Json] => {
@@ -25,12 +34,24 @@ function valuesOf(element: XmlElement, titles: ReadonlyMap<string, string>): Jso
     return [titles.get(id) ?? id, attributes.get('value') ?? ''];
   });
   const type = element.attributes.get('type');
-  return Object.fromEntries([...position, ...declared, ...element.attributes, ...(type === undefined ? [] : [['directed', type === 'directed'] as const])]);
+  return Object.fromEntries([
+    ...position,
+    ...declared,
+    ...element.attributes,
+    ...(type === undefined ? [] : [['directed', type === 'directed'] as const]),
+  ]);
 }
 
 function titlesOf(graph: XmlElement, kind: 'node' | 'edge'): ReadonlyMap<string, string> {
-  const declared = graph.children.filter((child) => child.tag === 'attributes' && child.attributes.get('class') === kind).flatMap((child) => child.children);
-  return new Map(declared.map(({ attributes }) => [attributes.get('id') ?? '', attributes.get('title') ?? attributes.get('id') ?? '']));
+  const declared = graph.children
+    .filter((child) => child.tag === 'attributes' && child.attributes.get('class') === kind)
+    .flatMap((child) => child.children);
+  return new Map(
+    declared.map(({ attributes }) => [
+      attributes.get('id') ?? '',
+      attributes.get('title') ?? attributes.get('id') ?? '',
+    ]),
+  );
 }
 
 /**
@@ -44,12 +65,18 @@ export function readGexf(root: XmlElement, place: (element: XmlElement) => TextP
   const holders = new Set(holdersIn(graph));
   const elements = (list: string, tag: 'node' | 'edge'): Element[] => {
     const titles = titlesOf(graph, tag);
-    return [...holders].flatMap((holder) => listed(holder, list, tag)).map((element) => ({
-      value: { ...valuesOf(element, titles), isGroup: holders.has(element) },
-      place: place(element),
-    }));
+    return [...holders]
+      .flatMap((holder) => listed(holder, list, tag))
+      .map((element) => ({
+        value: { ...valuesOf(element, titles), isGroup: holders.has(element) },
+        place: place(element),
+      }));
   };
-  const found = elementsOf(elements('nodes', 'node'), elements('edges', 'edge'), graph.attributes.get('defaultedgetype') === 'directed');
+  const found = elementsOf(
+    elements('nodes', 'node'),
+    elements('edges', 'edge'),
+    graph.attributes.get('defaultedgetype') === 'directed',
+  );
   const isWeighted = found.links.some((link) => link.attributes.has('weight'));
   return graphOf({
     name: graph.attributes.get('name') || fallbackName,

@@ -13,7 +13,9 @@ const entities = new EntityDecoder({ namedEntities: { ...LATIN_ACCENTS, ...COMMO
 
 function problemAt(key: ProblemKey, text: string, offset: number): InputError {
   const found = /^\S+/.exec(text.slice(offset, offset + 20))?.[0];
-  return found === undefined ? new InputError('gml.ends-early', placeAt(text, offset)) : new InputError(key, { ...placeAt(text, offset), found: shown(found) });
+  return found === undefined
+    ? new InputError('gml.ends-early', placeAt(text, offset))
+    : new InputError(key, { ...placeAt(text, offset), found: shown(found) });
 }
 
 /** Graphviz leaves quotes inside a text as they are: the closing one has a space or a bracket behind it, or nothing. */
@@ -24,7 +26,7 @@ function endOfText(text: string, start: number): number {
 }
 
 function* tokensOf(text: string): Generator<Token> {
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     token.lastIndex = at;
     const [whole = '', bracket, quote, word] = token.exec(text) ?? [];
     at += whole.length;
@@ -64,14 +66,17 @@ export type GmlText = {
 };
 
 /**
- * Reads the pairs of GML (Himsolt, "GML: A portable Graph File Format"): a key, and a number, a text, or more pairs in brackets.
+ * Reads the pairs of GML (Himsolt, "GML: A portable Graph File Format"): a key, and a number, a text, or more pairs in
+ * brackets.
  * @throws InputError with line and column
  */
 export function parseGml(text: string): GmlText {
   const offsets = new Map<JsonObject, number>();
   const open: Open[] = [{ key: '', offset: 0, entries: new Map() }];
   const closed = ({ offset, entries }: Open): JsonObject => {
-    const object: JsonObject = Object.fromEntries([...entries].map(([key, values]) => [key, values.length === 1 ? (values[0] ?? null) : values]));
+    const object: JsonObject = Object.fromEntries(
+      [...entries].map(([key, values]) => [key, values.length === 1 ? (values[0] ?? null) : values]),
+    );
     offsets.set(object, offset);
     return object;
   };

@@ -11,7 +11,9 @@ import { placedError } from './placed-error.ts';
 
 /** GML leaves the case of keys to whoever writes it. */
 function valuesOf(object: JsonObject, name: string): readonly Json[] {
-  return Object.entries(object).filter(([key]) => key.toLowerCase() === name).flatMap(([, value]) => (isList(value) ? value : [value]));
+  return Object.entries(object)
+    .filter(([key]) => key.toLowerCase() === name)
+    .flatMap(([, value]) => (isList(value) ? value : [value]));
 }
 
 /**
@@ -25,13 +27,18 @@ export function readGml(text: string, fallbackName: string): Graph {
   const [graph, second] = valuesOf(root, 'graph').filter(isObject);
   if (!graph) throw new InputError('gml.no-graph');
   if (second) throw placedError('gml.two-graphs', placeOf(offsetOf(second)), {});
-  const elements = (name: string): Element[] => valuesOf(graph, name).map((value) => ({ value, place: placeOf(isObject(value) ? offsetOf(value) : offsetOf(graph)) }));
+  const elements = (name: string): Element[] =>
+    valuesOf(graph, name).map((value) => ({
+      value,
+      place: placeOf(isObject(value) ? offsetOf(value) : offsetOf(graph)),
+    }));
   const about = attributesOf(graph);
   const creators = [...valuesOf(root, 'creator'), ...valuesOf(graph, 'creator')];
   return graphOf({
     name: String(about.get('Network') ?? about.get('name') ?? about.get('label') ?? fallbackName),
     ...elementsOf(elements('node'), elements('edge'), valuesOf(graph, 'directed').some(isTrue)),
     // Programs that draw on a screen write GML; only Gephi, igraph and Graphviz count upwards.
-    downwards: !creators.some((creator) => typeof creator === 'string' && /gephi|igraph/i.test(creator)) && !('bb' in graph),
+    downwards:
+      !creators.some((creator) => typeof creator === 'string' && /gephi|igraph/i.test(creator)) && !('bb' in graph),
   });
 }

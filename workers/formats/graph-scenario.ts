@@ -36,19 +36,30 @@ export function latencyBetween(a: GeographicPosition, b: GeographicPosition): nu
 
 /** Names of files and networks in any alphabet, as a part of an id. */
 export function slug(name: string): string {
-  const ascii = name.normalize('NFKD').replace(/\p{Mn}/gu, '').toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-+|-+$/g, '');
+  const ascii = name
+    .normalize('NFKD')
+    .replace(/\p{Mn}/gu, '')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-+|-+$/g, '');
   return ascii.slice(0, 60) || 'graph';
 }
 
 /** The graph as a network: what each way costs, and how long light takes on it. */
 function networkOf(graph: Graph, choice: CostChoice): Topology {
   const { cost: attribute, costDivide } = choice;
-  if (costDivide !== undefined && !(Number.isFinite(costDivide) && costDivide > 0)) throw new InputError('graph.divide', { value: shown(costDivide) });
+  if (costDivide !== undefined && !(Number.isFinite(costDivide) && costDivide > 0)) {
+    throw new InputError('graph.divide', { value: shown(costDivide) });
+  }
   if (attribute !== undefined) assertAttribute(graph.links, graph.costs, attribute);
   const positions = new Map(graph.nodes.map((node) => [node.id, node.position]));
   const links = graph.links.map((link): LinkSpec => {
     const [a, b] = [positions.get(link.ends[0]), positions.get(link.ends[1])];
-    const there: LinkDirection = { ...defaultDirection, cost: costOf(link, link.ends, choice), latency: a && b ? latencyBetween(a, b) : defaultDirection.latency };
+    const there: LinkDirection = {
+      ...defaultDirection,
+      cost: costOf(link, link.ends, choice),
+      latency: a && b ? latencyBetween(a, b) : defaultDirection.latency,
+    };
     const back = link.back ? { ...there, cost: costOf(link.back, [link.ends[1], link.ends[0]], choice) } : there;
     return { id: link.id, ends: link.ends, directions: [there, back], detection: DEFAULT_DETECTION };
   });
@@ -61,13 +72,22 @@ function networkOf(graph: Graph, choice: CostChoice): Topology {
  */
 export function scenarioOf(graph: Graph, { protocol, source, ...costs }: GraphChoice, registry: Registry): Scenario {
   const protocols = graphProtocolsOf(registry);
-  const { name: what, wholeCosts } = protocols.find(({ name, most = Infinity }) => (protocol === undefined ? graph.nodes.length <= most : name === protocol)) ?? protocols[0]!;
+  const { name: what, wholeCosts } =
+    protocols.find(({ name, most = Infinity }) =>
+      protocol === undefined ? graph.nodes.length <= most : name === protocol,
+    ) ?? protocols[0]!;
   const network = networkOf(graph, { ...costs, wholeCosts });
   const title = shortened(graph.name);
-  const sheet = sheetOf(`routing-${slug(graph.name)}`, { en: title, zh: title }, network, { what, ...(source !== undefined && { first: source }) });
+  const sheet = sheetOf(`routing-${slug(graph.name)}`, { en: title, zh: title }, network, {
+    what,
+    ...(source !== undefined && { first: source }),
+  });
   const { opening, ...scenario } = put(sheet, sheet, registry);
   const select = source ?? graph.nodes[0]?.id;
-  return { ...scenario, opening: { time: opening.time, speed: opening.speed, ...(select !== undefined && { select }) } };
+  return {
+    ...scenario,
+    opening: { time: opening.time, speed: opening.speed, ...(select !== undefined && { select }) },
+  };
 }
 
 /**
@@ -78,10 +98,15 @@ export function findNode(graph: Graph, typed: string): string {
   const name = typed.normalize('NFC');
   if (graph.nodes.some((node) => node.id === name)) return name;
   const labelled = graph.nodes.filter((node) => node.label === name || node.name === name);
-  if (labelled.length > 1) throw new InputError('graph.label-twice', { name: shown(name), ids: labelled.map((node) => node.id) });
+  if (labelled.length > 1) {
+    throw new InputError('graph.label-twice', { name: shown(name), ids: labelled.map((node) => node.id) });
+  }
   const [node] = labelled;
   if (node) return node.id;
-  const meant = nearest(name, graph.nodes.flatMap(({ id, label }) => [id, label]));
+  const meant = nearest(
+    name,
+    graph.nodes.flatMap(({ id, label }) => [id, label]),
+  );
   if (meant === null) throw new InputError('graph.no-node', { name: shown(name) });
   throw new InputError('graph.no-node-nearest', { name: shown(name), nearest: shown(meant) });
 }

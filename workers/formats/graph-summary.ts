@@ -6,7 +6,10 @@ import type { Graph } from './graph.ts';
 const COSTS_MAX = 100;
 
 /** What a person is told of a graph, and may choose, before anything runs on it. */
-export function summaryOf({ nodes, links, costs: all, oneWay }: Graph, protocols: readonly GraphProtocol[]): GraphSummary {
+export function summaryOf(
+  { nodes, links, costs: all, oneWay }: Graph,
+  protocols: readonly GraphProtocol[],
+): GraphSummary {
   const costs = all.slice(0, COSTS_MAX);
   const divisors = costs.flatMap((cost) => {
     const divisor = divisorFor(links, cost);

@@ -81,10 +81,17 @@ function assertSize(key: 'graph.too-many-nodes' | 'graph.too-many-links', count:
   if (count > maximum) throw new InputError(key, { count, maximum });
 }
 
-function nodesOf(found: readonly FoundNode[], defaults: ReadonlyMap<string, Attribute> | undefined, downwards: boolean): GraphNode[] {
+function nodesOf(
+  found: readonly FoundNode[],
+  defaults: ReadonlyMap<string, Attribute> | undefined,
+  downwards: boolean,
+): GraphNode[] {
   const shared = defaults && plainly(defaults);
   const attributes = found.map((node) => new Attributes(plainly(node.attributes), shared));
-  const names = namesOf(attributes, found.map((node) => node.id));
+  const names = namesOf(
+    attributes,
+    found.map((node) => node.id),
+  );
   const places = placesOf(attributes, downwards);
   return found.map(({ id }, at) => ({ id, label: id, ...names[at], ...places[at] }));
 }
@@ -99,9 +106,19 @@ export function graphOf({ name, nodes, links, defaults, downwards }: Found): Gra
   if (standing.length === 0) throw new InputError('graph.empty');
   assertSize('graph.too-many-nodes', standing.length, NODES_MAX);
   // At best every directed edge has one that leads back, and makes one link with it.
-  assertSize('graph.too-many-links', Math.ceil(links.reduce((count, { directed }) => count + (directed ? 0.5 : 1), 0)), LINKS_MAX);
+  assertSize(
+    'graph.too-many-links',
+    Math.ceil(links.reduce((count, { directed }) => count + (directed ? 0.5 : 1), 0)),
+    LINKS_MAX,
+  );
   assertEnds(links, assertIds(standing));
   const joint = joined(links, defaults?.link);
   assertSize('graph.too-many-links', joint.links.length, LINKS_MAX);
-  return { name, nodes: nodesOf(standing, defaults?.node, downwards), links: joint.links, costs: costsOf(joint.links), oneWay: joint.oneWay };
+  return {
+    name,
+    nodes: nodesOf(standing, defaults?.node, downwards),
+    links: joint.links,
+    costs: costsOf(joint.links),
+    oneWay: joint.oneWay,
+  };
 }

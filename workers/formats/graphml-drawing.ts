@@ -9,16 +9,21 @@ function* descendants(element: XmlElement): Generator<XmlElement> {
 }
 
 /**
- * What yEd and yFiles draw: the first label with a text, and the middle of the box. yEd writes `NodeLabel`, `EdgeLabel` and
- * `Geometry`; yEd Live writes `Label.Text`, or `Label` with an attribute, and `RectD` with capital letters.
+ * What yEd and yFiles draw: the first label with a text, and the middle of the box. yEd writes `NodeLabel`, `EdgeLabel`
+ * and `Geometry`; yEd Live writes `Label.Text`, or `Label` with an attribute, and `RectD` with capital letters.
  */
 export function drawnAttributes(data: XmlElement): Map<string, Attribute> {
   const found = new Map<string, Attribute>();
   for (const { tag, text, attributes } of descendants(data)) {
-    const label = ['NodeLabel', 'EdgeLabel', 'Label.Text'].includes(tag) ? text : tag === 'Label' ? (attributes.get('Text') ?? '') : '';
+    const label = ['NodeLabel', 'EdgeLabel', 'Label.Text'].includes(tag)
+      ? text
+      : tag === 'Label'
+        ? (attributes.get('Text') ?? '')
+        : '';
     if (label !== '' && !found.has('label')) found.set('label', label);
     if ((tag !== 'Geometry' && tag !== 'RectD') || found.has('x')) continue;
-    const of = (name: string): number | null => numberOf(attributes.get(name) ?? attributes.get(`${name.charAt(0).toUpperCase()}${name.slice(1)}`));
+    const of = (name: string): number | null =>
+      numberOf(attributes.get(name) ?? attributes.get(`${name.charAt(0).toUpperCase()}${name.slice(1)}`));
     const [x, y] = [of('x'), of('y')];
     if (x === null || y === null) continue;
     found.set('x', x + (of('width') ?? 0) / 2);

@@ -39,7 +39,9 @@ function keysOf(elements: readonly XmlElement[]): Keys {
 function defaultsOf(keys: Keys, kind: 'node' | 'edge' | 'graph'): Map<string, Attribute> {
   const defaults = new Map<string, Attribute>();
   for (const key of keys.values()) {
-    if (key.default !== undefined && (key.on === kind || key.on === 'all')) defaults.set(key.name, valueOf(key, key.default));
+    if (key.default !== undefined && (key.on === kind || key.on === 'all')) {
+      defaults.set(key.name, valueOf(key, key.default));
+    }
   }
   return defaults;
 }
@@ -48,14 +50,17 @@ function defaultsOf(keys: Keys, kind: 'node' | 'edge' | 'graph'): Map<string, At
 const standard = new Set(['id', 'source', 'target', 'directed', 'sourceport', 'targetport']);
 
 function attributesOf(element: XmlElement, keys: Keys): Map<string, Attribute> {
-  const attributes = new Map<string, Attribute>([...element.attributes].filter(([name, value]) => !standard.has(name) && value !== ''));
+  const attributes = new Map<string, Attribute>(
+    [...element.attributes].filter(([name, value]) => !standard.has(name) && value !== ''),
+  );
   for (const data of element.children) {
     if (data.tag !== 'data') continue;
     const id = data.attributes.get('key') ?? '';
     const key = keys.get(id) ?? { name: id, type: 'string', on: 'all' };
     // A drawing program's data holds elements of its own: of them only the label and the place are attributes.
-    if (data.children.length > 0) for (const [name, value] of drawnAttributes(data)) attributes.set(name, attributes.get(name) ?? value);
-    else if (data.text !== '') attributes.set(key.name, valueOf(key, data.text));
+    if (data.children.length > 0) {
+      for (const [name, value] of drawnAttributes(data)) attributes.set(name, attributes.get(name) ?? value);
+    } else if (data.text !== '') attributes.set(key.name, valueOf(key, data.text));
   }
   return attributes;
 }
@@ -69,8 +74,8 @@ function graphElement(root: XmlElement, place: (element: XmlElement) => TextPlac
 }
 
 /**
- * Reads GraphML (graphml.graphdrawing.org): one graph, with whatever attributes it declares. A node that holds a graph, as
- * yEd's groups do, is a frame around the nodes in it.
+ * Reads GraphML (graphml.graphdrawing.org): one graph, with whatever attributes it declares. A node that holds a graph,
+ * as yEd's groups do, is a frame around the nodes in it.
  * @param fallbackName the graph's name where the file gives none
  * @throws InputError with line and column
  */
@@ -81,18 +86,31 @@ export function readGraphml(root: XmlElement, place: (element: XmlElement) => Te
   const links: FoundLink[] = [];
   const required = (element: XmlElement, name: string): string => {
     const value = element.attributes.get(name);
-    if (value === undefined || value === '') throw placedError('graphml.attribute-missing', place(element), { tag: element.tag, attribute: name });
+    if (value === undefined || value === '') {
+      throw placedError('graphml.attribute-missing', place(element), { tag: element.tag, attribute: name });
+    }
     return value;
   };
   const read = (element: XmlElement, directed: boolean): void => {
     if (element.tag === 'node') {
       const inner = element.children.filter((child) => child.tag === 'graph');
-      nodes.push({ id: required(element, 'id'), attributes: attributesOf(element, keys), place: place(element), frame: inner.length > 0 });
+      nodes.push({
+        id: required(element, 'id'),
+        attributes: attributesOf(element, keys),
+        place: place(element),
+        frame: inner.length > 0,
+      });
       for (const each of inner) readAll(each, directed);
     } else if (element.tag === 'edge') {
       const own = element.attributes.get('directed');
       const [source, target] = [required(element, 'source'), required(element, 'target')];
-      links.push({ source, target, directed: own === undefined ? directed : own === 'true', attributes: attributesOf(element, keys), place: place(element) });
+      links.push({
+        source,
+        target,
+        directed: own === undefined ? directed : own === 'true',
+        attributes: attributesOf(element, keys),
+        place: place(element),
+      });
     } else if (element.tag === 'hyperedge') throw placedError('graphml.hyperedge', place(element), {});
   };
   const readAll = (holder: XmlElement, inherited: boolean): void => {
@@ -104,7 +122,10 @@ export function readGraphml(root: XmlElement, place: (element: XmlElement) => Te
   const defaults = defaultsOf(keys, 'graph');
   const id = graph.attributes.get('id') ?? '';
   // `G` is what yEd, igraph and others call every graph.
-  const names = [...['Network', 'name', 'label'].map((each) => own.get(each) ?? defaults.get(each)), /^g\d*$/i.test(id) ? '' : id];
+  const names = [
+    ...['Network', 'name', 'label'].map((each) => own.get(each) ?? defaults.get(each)),
+    /^g\d*$/i.test(id) ? '' : id,
+  ];
   return graphOf({
     name: String(names.find((name) => name !== undefined && name !== '') ?? fallbackName),
     nodes,

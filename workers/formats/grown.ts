@@ -12,9 +12,9 @@ function membersOf(scenario: Scenario, { protocol, config }: NonNullable<Paramet
 }
 
 /**
- * The scenario with so many of the nodes that a configuration names in a list: the last ones go, or more come that are like
- * the last one, its links included (`S4` after `S3`). Where it is linked to others of the list, the new ones are linked to it
- * and to each other as well.
+ * The scenario with so many of the nodes that a configuration names in a list: the last ones go, or more come that are
+ * like the last one, its links included (`S4` after `S3`). Where it is linked to others of the list, the new ones are
+ * linked to it and to each other as well.
  * @throws InputError where the network would not fit into memory
  */
 export function grown(scenario: Scenario, counts: NonNullable<Parameter['counts']>, count: number): Scenario {
@@ -27,16 +27,22 @@ export function grown(scenario: Scenario, counts: NonNullable<Parameter['counts'
   const among = itsLinks.find(({ ends }) => ends.every((end) => members.includes(end)));
   const more = Math.max(0, count - members.length);
   const moreLinks = more * itsLinks.length + (among ? (more * (more + 1)) / 2 : 0);
-  if (more + moreLinks > PARTS_MAX) throw new InputError('size.grown', { nodes: nodes.length + more, links: moreLinks });
+  if (more + moreLinks > PARTS_MAX) {
+    throw new InputError('size.grown', { nodes: nodes.length + more, links: moreLinks });
+  }
   const stem = last.replace(/\d+$/, '');
   const wanted = Array.from({ length: count }, (_item, index) => members[index] ?? `${stem}${index + 1}`);
   const fresh = wanted.slice(members.length);
   const isLeft = (node: NodeId): boolean => !members.includes(node) || wanted.includes(node);
-  const linked = (a: NodeId, b: NodeId): readonly LinkSpec[] => (among ? [{ ...among, id: `${a}-${b}`, ends: [a, b] }] : []);
+  const linked = (a: NodeId, b: NodeId): readonly LinkSpec[] =>
+    among ? [{ ...among, id: `${a}-${b}`, ends: [a, b] }] : [];
   return {
     ...scenario,
     topology: {
-      nodes: [...nodes.filter(({ id }) => isLeft(id)), ...fresh.flatMap((id) => like.map(({ position: _place, ...node }) => ({ ...node, id, label: id })))],
+      nodes: [
+        ...nodes.filter(({ id }) => isLeft(id)),
+        ...fresh.flatMap((id) => like.map(({ position: _place, ...node }) => ({ ...node, id, label: id }))),
+      ],
       links: [
         ...links.filter(({ ends }) => ends.every(isLeft)),
         ...fresh.flatMap((id) =>
@@ -50,7 +56,8 @@ export function grown(scenario: Scenario, counts: NonNullable<Parameter['counts'
     },
     processes: scenario.processes.map((spec) => ({
       ...spec,
-      nodes: spec.nodes === 'all' ? spec.nodes : [...spec.nodes.filter(isLeft), ...(spec.nodes.includes(last) ? fresh : [])],
+      nodes:
+        spec.nodes === 'all' ? spec.nodes : [...spec.nodes.filter(isLeft), ...(spec.nodes.includes(last) ? fresh : [])],
       config: spec.protocol === counts.protocol ? { ...spec.config, [counts.config]: wanted } : spec.config,
     })),
   };

@@ -1,12 +1,25 @@
-/** A date with a time of day (ISO 8601, RFC 3339), also as logs and spreadsheets write it: a space for the T, a comma before the fraction, no zone. */
+/**
+ * A date with a time of day (ISO 8601, RFC 3339), also as logs and spreadsheets write it: a space for the T, a comma
+ * before the fraction, no zone.
+ */
 const instant = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?\d*)?\s*(Z|[+-]\d\d(?::?\d\d)?)?$/i;
 
-/** The day before the month, as much of Europe writes dates. Points tell it from dates with strokes, of which nobody knows. */
+/**
+ * The day before the month, as much of Europe writes dates. Points tell it from dates with strokes, of which nobody
+ * knows.
+ */
 const withPoints = /^(\d{1,2})\.(\d{1,2})\.(\d{4})(?=[T ])/;
 
 /** @returns nanoseconds since 1970, without a zone as if it were UTC; null where the text is no instant */
 export function instantOf(text: string): bigint | null {
-  const match = instant.exec(text.trim().replace(withPoints, (_, day: string, month: string, year: string) => `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`));
+  const match = instant.exec(
+    text
+      .trim()
+      .replace(
+        withPoints,
+        (_, day: string, month: string, year: string) => `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`,
+      ),
+  );
   if (!match) return null;
   const [, date, minutes, seconds = '00', fraction = '', zone = 'Z'] = match;
   const offset = /^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.slice(3).replace(':', '') || '00'}` : 'Z';

@@ -10,9 +10,19 @@ const DEPTH_MAX = 200;
 export type JsonWith<Long> = Json | Long | readonly JsonWith<Long>[] | { readonly [key: string]: JsonWith<Long> };
 
 /** What may come next: in `key-or-end` and `value-or-end` the bracket just opened may also close. */
-type Expected = 'value' | 'value-or-end' | 'key' | 'key-or-end' | 'colon' | 'comma-or-brace' | 'comma-or-bracket' | 'end';
+type Expected =
+  | 'value'
+  | 'value-or-end'
+  | 'key'
+  | 'key-or-end'
+  | 'colon'
+  | 'comma-or-brace'
+  | 'comma-or-bracket'
+  | 'end';
 
-/** For each of them the tokens that fit (`"` a text, `0` a number or a word), and the sentence when none of them comes. */
+/**
+ * For each of them the tokens that fit (`"` a text, `0` a number or a word), and the sentence when none of them comes.
+ */
 const grammar: { readonly [expected in Expected]: { readonly tokens: string; readonly problem: ProblemKey } } = {
   value: { tokens: '{["0', problem: 'json.expected-value' },
   'value-or-end': { tokens: '{["0]', problem: 'json.expected-value' },
@@ -38,10 +48,16 @@ function endOf(pattern: RegExp, text: string, offset: number): number {
 function errorAt(text: string, offset: number, problem: ProblemKey): InputError {
   const place = placeAt(text, offset);
   if (offset >= text.length) return new InputError('json.ends-early', place);
-  return new InputError(problem, { ...place, found: shown(/^(?:\S{1,20}|\s)/.exec(text.slice(offset, offset + 20))?.[0]) });
+  return new InputError(problem, {
+    ...place,
+    found: shown(/^(?:\S{1,20}|\s)/.exec(text.slice(offset, offset + 20))?.[0]),
+  });
 }
 
-/** Where the text ends whose quotation mark stands at `start`. @throws InputError at the character that cannot stand in it */
+/**
+ * Where the text ends whose quotation mark stands at `start`.
+ * @throws InputError at the character that cannot stand in it
+ */
 function textEnd(text: string, start: number): number {
   let offset = start + 1;
   for (;;) {
@@ -59,8 +75,8 @@ const unbounded: { readonly [word: string]: number } = { NaN: Number.NaN, Infini
 type Open<Long> = { readonly isObject: boolean; readonly names: string[]; readonly items: JsonWith<Long>[] };
 
 /**
- * Reads a text token by token: slower than the engine, but it knows long numbers and `NaN`, and where a mistake is, which every
- * engine tells in another way.
+ * Reads a text token by token: slower than the engine, but it knows long numbers and `NaN`, and where a mistake is,
+ * which every engine tells in another way.
  */
 class TokenReader<Long> {
   readonly #text: string;
@@ -77,7 +93,11 @@ class TokenReader<Long> {
   /** @throws InputError at the first token that cannot come where it stands */
   read(): JsonWith<Long> {
     const text = this.#text;
-    for (let offset = endOf(space, text, 0); this.#expected !== 'end' || offset < text.length; offset = endOf(space, text, offset)) {
+    for (
+      let offset = endOf(space, text, 0);
+      this.#expected !== 'end' || offset < text.length;
+      offset = endOf(space, text, offset)
+    ) {
       const character = text[offset] ?? ' ';
       const kind = '{}[]:,"'.includes(character) ? character : '0';
       const end = kind === '0' ? endOf(word, text, offset) : offset + 1;
@@ -113,7 +133,11 @@ class TokenReader<Long> {
       return;
     }
     // What JavaScript itself has written comes back as the number that it was.
-    this.#add(typeof value === 'number' && /^-?\d{16,}$/.test(written) && String(value) !== written ? this.#long(written) : value);
+    this.#add(
+      typeof value === 'number' && /^-?\d{16,}$/.test(written) && String(value) !== written
+        ? this.#long(written)
+        : value,
+    );
   }
 
   #add(value: JsonWith<Long>): void {
@@ -142,7 +166,8 @@ function assertShallow(text: string): void {
 }
 
 /**
- * Reads JSON (RFC 8259), and `NaN` and `Infinity` as numbers, as Python writes them: whoever needs a number refuses these.
+ * Reads JSON (RFC 8259), and `NaN` and `Infinity` as numbers, as Python writes them: whoever needs a number refuses
+ * these.
  * @param long what becomes of whole numbers that a `number` cannot hold exactly; without it they are rounded
  * @throws InputError with line and column where the text is no JSON
  */

@@ -14,11 +14,21 @@ export type FoundLink = {
 /** What the file says of one direction of a link. */
 export type GraphWay = { readonly attributes: Attributes; readonly place: Place };
 
-/** A link carries both ways. `back` is there where the file has an edge of its own that leads from `ends[1]` to `ends[0]`. */
-export type GraphLink = GraphWay & { readonly id: string; readonly ends: readonly [string, string]; readonly back?: GraphWay };
+/**
+ * A link carries both ways. `back` is there where the file has an edge of its own that leads from `ends[1]` to
+ * `ends[0]`.
+ */
+export type GraphLink = GraphWay & {
+  readonly id: string;
+  readonly ends: readonly [string, string];
+  readonly back?: GraphWay;
+};
 
 /** Link ids: `a-b`, and `a-b.2` for the second between the same two nodes, whichever way round it is written. */
-function linkNames(): (source: string, target: string) => { readonly id: string; readonly ends: readonly [string, string] } {
+function linkNames(): (
+  source: string,
+  target: string,
+) => { readonly id: string; readonly ends: readonly [string, string] } {
   const first = new Map<string, { readonly ends: readonly [string, string]; count: number }>();
   const taken = new Set<string>();
   return (source, target) => {
@@ -44,10 +54,16 @@ export function isIdentity(name: string): boolean {
 /** The numbers of an edge. Of parallel edges, those that cost the same belong together. */
 function likeness({ attributes }: FoundLink): string {
   const numbers = [...attributes].filter(([name, value]) => !isIdentity(name) && numberOf(value) !== null);
-  return numbers.map(([name, value]) => `${name}=${Number(value)}`).sort().join('\n');
+  return numbers
+    .map(([name, value]) => `${name}=${Number(value)}`)
+    .sort()
+    .join('\n');
 }
 
-/** For each directed edge the one that leads back: first one with the same numbers, then any, each in the order of the file. */
+/**
+ * For each directed edge the one that leads back: first one with the same numbers, then any, each in the order of the
+ * file.
+ */
 function opposites(links: readonly FoundLink[]): ReadonlyMap<FoundLink, FoundLink> {
   const found = new Map<FoundLink, FoundLink>();
   for (const kindOf of [likeness, () => '']) {
@@ -73,11 +89,17 @@ function opposites(links: readonly FoundLink[]): ReadonlyMap<FoundLink, FoundLin
  * Makes links of edges. Two directed edges that lead there and back become one, all others stay what they are.
  * @returns `oneWay` counts directed edges without an opposite one: here they carry both ways
  */
-export function joined(edges: readonly FoundLink[], defaults?: ReadonlyMap<string, Attribute>): { readonly links: readonly GraphLink[]; readonly oneWay: number } {
+export function joined(
+  edges: readonly FoundLink[],
+  defaults?: ReadonlyMap<string, Attribute>,
+): { readonly links: readonly GraphLink[]; readonly oneWay: number } {
   const nameOf = linkNames();
   const opposite = opposites(edges);
   const done = new Set<FoundLink>();
-  const wayOf = ({ attributes, place }: FoundLink): GraphWay => ({ attributes: new Attributes(attributes, defaults), place });
+  const wayOf = ({ attributes, place }: FoundLink): GraphWay => ({
+    attributes: new Attributes(attributes, defaults),
+    place,
+  });
   const links: GraphLink[] = [];
   let oneWay = 0;
   for (const edge of edges) {

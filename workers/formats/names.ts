@@ -12,7 +12,10 @@ export type Names = { readonly label: string; readonly name?: string };
 function textOf(attributes: Attributes, name: string): string | null {
   const value = attributes.get(name) ?? '';
   // Tables write a label that is missing as `NaN`.
-  const text = (Number.isNaN(value) ? '' : String(value)).slice(0, 10_000).replace(/[\s\p{Cc}]+/gu, ' ').trim();
+  const text = (Number.isNaN(value) ? '' : String(value))
+    .slice(0, 10_000)
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
   if (text === '' || text === '\\N') return null;
   return shortened(text);
 }
@@ -28,7 +31,10 @@ function tellsApart(nodes: readonly Attributes[], name: string): boolean {
   return nodes.length < 2 || nodes.some((node) => textOf(node, name) !== text);
 }
 
-/** What each node is called: its label, and its name where that is another. @param ids of the nodes, for those without any */
+/**
+ * What each node is called: its label, and its name where that is another.
+ * @param ids of the nodes, for those without any
+ */
 export function namesOf(nodes: readonly Attributes[], ids: readonly string[]): readonly Names[] {
   const known = labels.filter((name) => tellsApart(nodes, name));
   return nodes.map((node, at) => {

@@ -1,4 +1,7 @@
-/** Changes of one letter, or swaps of two neighbours, that make one word the other; `limit + 1` where it takes more than `limit`. */
+/**
+ * Changes of one letter, or swaps of two neighbours, that make one word the other; `limit + 1` where it takes more than
+ * `limit`.
+ */
 function distance(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) > limit) return limit + 1;
   let before: number[] = [];

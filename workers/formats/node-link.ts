@@ -10,8 +10,8 @@ import type { Element } from './objects.ts';
 type Holder = { readonly path: string; readonly object: JsonObject };
 
 /**
- * Where the dialects keep the two lists: Cytoscape.js in `elements`, the JSON Graph Format in `graph` or in one of `graphs`,
- * a GNS3 project in `topology`, all others at the top.
+ * Where the dialects keep the two lists: Cytoscape.js in `elements`, the JSON Graph Format in `graph` or in one of
+ * `graphs`, a GNS3 project in `topology`, all others at the top.
  */
 function holderOf(document: JsonObject): Holder | null {
   const { graph, graphs, elements, topology } = document;
@@ -27,7 +27,9 @@ function holderOf(document: JsonObject): Holder | null {
 /** The entries of a list, or those of an object, where each has a name. */
 function entriesOf(value: Json | undefined, path: string): Element[] {
   if (isList(value)) return value.map((item, at) => ({ value: item, place: { path: `${path}[${at}]` } }));
-  if (isObject(value)) return Object.entries(value).map(([key, item]) => ({ value: item, key, place: { path: `${path}.${key}` } }));
+  if (isObject(value)) {
+    return Object.entries(value).map(([key, item]) => ({ value: item, key, place: { path: `${path}.${key}` } }));
+  }
   throw new InputError(value === undefined ? 'node-link.missing-list' : 'node-link.no-list', { path });
 }
 
@@ -36,7 +38,10 @@ type Lists = { readonly nodes: readonly Element[]; readonly links: readonly Elem
 /** Cytoscape.js may have nodes and edges in one list. */
 function mixed(list: readonly Json[], path: string): Lists {
   const elements = entriesOf(list, path);
-  return { nodes: elements.filter(({ value }) => !isEdge(value)), links: elements.filter(({ value }) => isEdge(value)) };
+  return {
+    nodes: elements.filter(({ value }) => !isEdge(value)),
+    links: elements.filter(({ value }) => isEdge(value)),
+  };
 }
 
 function listsOf({ path, object }: Holder): Lists {
@@ -52,7 +57,10 @@ export function isNodeLink(document: Json): boolean {
   return isObject(document) && (holderOf(document) !== null || isList(document['elements']));
 }
 
-/** Whether edges are directed that do not say so themselves. Those of graphology are, unless the graph is undirected; those of Neo4j always. */
+/**
+ * Whether edges are directed that do not say so themselves. Those of graphology are, unless the graph is undirected;
+ * those of Neo4j always.
+ */
 function isDirected(document: JsonObject, holder: JsonObject, links: readonly Element[]): boolean {
   if (links.some(({ value }) => isObject(value) && value['type'] === 'relationship')) return true;
   const { options } = document;
@@ -61,8 +69,8 @@ function isDirected(document: JsonObject, holder: JsonObject, links: readonly El
 }
 
 /**
- * Gephi and what draws for it (graphology, sigma.js) has `attributes` in each node, NetworkX says whether it is a multigraph:
- * there y grows upwards. Everything else draws on a screen.
+ * Gephi and what draws for it (graphology, sigma.js) has `attributes` in each node, NetworkX says whether it is a
+ * multigraph: there y grows upwards. Everything else draws on a screen.
  */
 function isDownwards(document: JsonObject, nodes: readonly Element[]): boolean {
   return !('multigraph' in document) && !nodes.some(({ value }) => isObject(value) && 'attributes' in value);
@@ -76,9 +84,15 @@ export function readNodeLink(document: Json, fallbackName: string): Graph {
   const whole = isObject(document) ? document : {};
   const holder = holderOf(whole);
   const { elements, graph } = whole;
-  const lists = isList(document) ? mixed(document, '') : isList(elements) ? mixed(elements, 'elements') : listsOf(holder ?? { path: '', object: whole });
+  const lists = isList(document)
+    ? mixed(document, '')
+    : isList(elements)
+      ? mixed(elements, 'elements')
+      : listsOf(holder ?? { path: '', object: whole });
   const about = [isObject(graph) ? graph : {}, holder?.object ?? {}, whole].map((each) => attributesOf(each));
-  const name = about.map((each) => each.get('name')).find((text) => text !== undefined) ?? about.map((each) => each.get('label')).find((text) => text !== undefined);
+  const name =
+    about.map((each) => each.get('name')).find((text) => text !== undefined) ??
+    about.map((each) => each.get('label')).find((text) => text !== undefined);
   return graphOf({
     name: String(name ?? fallbackName),
     ...elementsOf(lists.nodes, lists.links, isDirected(whole, holder?.object ?? whole, lists.links)),

@@ -13,7 +13,10 @@ export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** Objects inside an element whose entries are attributes of the element itself, and those that say where a node is and how it is drawn. */
+/**
+ * Objects inside an element whose entries are attributes of the element itself, and those that say where a node is and
+ * how it is drawn.
+ */
 const holders = ['data', 'attributes', 'attrs', 'metadata', 'properties'];
 const nodeHolders = [...holders, 'position', 'pos', 'geo', 'location', 'coordinates', 'graphics', 'labelgraphics'];
 
@@ -21,16 +24,29 @@ const nodeHolders = [...holders, 'position', 'pos', 'geo', 'location', 'coordina
  * Texts, numbers and truth values, and lists of numbers as their text. What is made of other parts (a path's loads, a
  * list of spans) is no attribute. What stands nearer to the element counts first.
  */
-export function attributesOf(object: JsonObject, inner: readonly string[] = holders, depth = 0): Map<string, Attribute> {
+export function attributesOf(
+  object: JsonObject,
+  inner: readonly string[] = holders,
+  depth = 0,
+): Map<string, Attribute> {
   const attributes = new Map<string, Attribute>();
   const held: JsonObject[] = [];
   for (const [name, value] of Object.entries(object)) {
-    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') attributes.set(name, value);
-    else if (isList(value) && value.length > 1 && value.length <= 3 && value.every((item) => typeof item === 'number')) attributes.set(name, JSON.stringify(value));
-    else if (isObject(value) && depth < 2 && inner.includes(name.toLowerCase())) held.push(value);
+    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') {
+      attributes.set(name, value);
+    } else if (
+      isList(value) &&
+      value.length > 1 &&
+      value.length <= 3 &&
+      value.every((item) => typeof item === 'number')
+    ) {
+      attributes.set(name, JSON.stringify(value));
+    } else if (isObject(value) && depth < 2 && inner.includes(name.toLowerCase())) held.push(value);
   }
   for (const holder of held) {
-    for (const [name, value] of attributesOf(holder, inner, depth + 1)) if (!attributes.has(name)) attributes.set(name, value);
+    for (const [name, value] of attributesOf(holder, inner, depth + 1)) {
+      if (!attributes.has(name)) attributes.set(name, value);
+    }
   }
   return attributes;
 }
@@ -76,13 +92,30 @@ function idsOf(nodes: readonly Element[]): readonly string[] {
   const bad = nodes.findIndex(({ value }, at) => (isNeeded || !isObject(value)) && idText(given[at]) === null);
   const node = nodes[bad];
   if (!node) return nodes.map((_, at) => String(at));
-  throw placedError('node-link.id', isObject(node.value) ? inside(node.place, 'id') : node.place, { found: shown(given[bad] ?? null) });
+  throw placedError('node-link.id', isObject(node.value) ? inside(node.place, 'id') : node.place, {
+    found: shown(given[bad] ?? null),
+  });
 }
 
-/** How edges name their two ends: most, vis.js, ngraph, some editors, Graphviz, network controllers, Neo4j, and containerlab. */
-const endNames = [['source', 'target'], ['from', 'to'], ['fromId', 'toId'], ['sourceId', 'targetId'], ['tail', 'head'], ['src', 'dst'], ['start', 'end'], ['a', 'z']] as const;
+/**
+ * How edges name their two ends: most, vis.js, ngraph, some editors, Graphviz, network controllers, Neo4j, and
+ * containerlab.
+ */
+const endNames = [
+  ['source', 'target'],
+  ['from', 'to'],
+  ['fromId', 'toId'],
+  ['sourceId', 'targetId'],
+  ['tail', 'head'],
+  ['src', 'dst'],
+  ['start', 'end'],
+  ['a', 'z'],
+] as const;
 
-type Ends = { readonly names: readonly [string, string]; readonly values: readonly [Json | undefined, Json | undefined] };
+type Ends = {
+  readonly names: readonly [string, string];
+  readonly values: readonly [Json | undefined, Json | undefined];
+};
 
 function endsOf(edge: Json): Ends {
   if (isList(edge)) return { names: ['0', '1'], values: [edge[0], edge[1]] };
@@ -109,14 +142,23 @@ function endText(value: Json | undefined): string | null {
  * How edges call the nodes: by id, by another of their values, or by their number in the list, as D3 3 and NetworkX 1
  * did. Numbers count so only where no id is one: a mistyped id must not become another node.
  */
-function namesInEdges(nodes: readonly Element[], ids: readonly string[], ends: ReadonlySet<string>): ReadonlyMap<string, string> {
+function namesInEdges(
+  nodes: readonly Element[],
+  ids: readonly string[],
+  ends: ReadonlySet<string>,
+): ReadonlyMap<string, string> {
   const byId = new Map(ids.map((id) => [id, id]));
-  const others = [...identities.map((name) => calledBy(nodes, name)), ids.some((id) => /^\d+$/.test(id)) ? null : ids.map((_, at) => String(at))];
+  const others = [
+    ...identities.map((name) => calledBy(nodes, name)),
+    ids.some((id) => /^\d+$/.test(id)) ? null : ids.map((_, at) => String(at)),
+  ];
   const tables = others.map((names) => names && new Map(names.map((name, at) => [name, ids[at] ?? ''])));
   return [byId, ...tables].find((table) => table && [...ends].every((end) => table.has(end))) ?? byId;
 }
 
-/** The values of an edge but for its ends. A list may have them third: `["a", "b", 5]` or `["a", "b", {"weight": 5}]`. */
+/**
+ * The values of an edge but for its ends. A list may have them third: `["a", "b", 5]` or `["a", "b", {"weight": 5}]`.
+ */
 function edgeAttributes(edge: Json, names: readonly string[]): Map<string, Attribute> {
   if (isList(edge)) return isObject(edge[2]) ? attributesOf(edge[2]) : attributesOf({ weight: edge[2] ?? null });
   const attributes = isObject(edge) ? attributesOf(edge) : new Map<string, Attribute>();
@@ -131,7 +173,9 @@ function isDirected(attributes: ReadonlyMap<string, Attribute>, directed: boolea
 
 /** Graphviz lists clusters among its nodes, Cytoscape.js and yEd put nodes into others. */
 function framesOf(nodes: readonly Element[]): ReadonlySet<string> {
-  return new Set(nodes.flatMap(({ value }) => (isObject(value) ? (idText(fieldOf(value, 'parent') ?? value['gid']) ?? []) : [])));
+  return new Set(
+    nodes.flatMap(({ value }) => (isObject(value) ? (idText(fieldOf(value, 'parent') ?? value['gid']) ?? []) : [])),
+  );
 }
 
 /**
@@ -139,7 +183,11 @@ function framesOf(nodes: readonly Element[]): ReadonlySet<string> {
  * @param directed what an edge is that says nothing of it
  * @throws InputError with the place of a node or an edge that names no id
  */
-export function elementsOf(nodes: readonly Element[], edges: readonly Element[], directed: boolean): { readonly nodes: readonly FoundNode[]; readonly links: readonly FoundLink[] } {
+export function elementsOf(
+  nodes: readonly Element[],
+  edges: readonly Element[],
+  directed: boolean,
+): { readonly nodes: readonly FoundNode[]; readonly links: readonly FoundLink[] } {
   const ids = idsOf(nodes);
   const frames = framesOf(nodes);
   const ends = edges.map(({ value }) => endsOf(value));
@@ -147,7 +195,9 @@ export function elementsOf(nodes: readonly Element[], edges: readonly Element[],
     values.map((value, side) => {
       const text = endText(value);
       if (text !== null) return text;
-      throw placedError('node-link.id', inside(edges[at]?.place ?? { path: '' }, names[side] ?? ''), { found: shown(value ?? null) });
+      throw placedError('node-link.id', inside(edges[at]?.place ?? { path: '' }, names[side] ?? ''), {
+        found: shown(value ?? null),
+      });
     }),
   );
   const idOf = namesInEdges(nodes, ids, new Set(texts.flat()));
@@ -155,7 +205,12 @@ export function elementsOf(nodes: readonly Element[], edges: readonly Element[],
     nodes: nodes.map(({ value, place }, at): FoundNode => {
       const attributes = isObject(value) ? attributesOf(value, nodeHolders) : new Map<string, Attribute>();
       const id = ids[at] ?? '';
-      return { id, attributes, place, frame: frames.has(id) || (isObject(value) && (isList(value['nodes']) || isTrue(value['isGroup']))) };
+      return {
+        id,
+        attributes,
+        place,
+        frame: frames.has(id) || (isObject(value) && (isList(value['nodes']) || isTrue(value['isGroup']))),
+      };
     }),
     links: edges.map(({ value, place }, at): FoundLink => {
       const attributes = edgeAttributes(value, ends[at]?.names ?? []);

@@ -6,13 +6,19 @@ import { InputError } from './input-error.ts';
 import { nearest } from './nearest.ts';
 
 /** The same sentence with what was probably meant. */
-const withNearest = { 'settings.node': 'settings.node-nearest', 'value.one-of': 'value.one-of-nearest', 'value.unknown-key': 'value.unknown-key-nearest' } as const;
+const withNearest = {
+  'settings.node': 'settings.node-nearest',
+  'value.one-of': 'value.one-of-nearest',
+  'value.unknown-key': 'value.unknown-key-nearest',
+} as const;
 
 export function refusal(misfit: Misfit): InputError {
   const { key, slip } = misfit;
   const args = saidWith(misfit, writeDuration);
   const meant = slip ? nearest(slip.word, slip.known) : null;
-  return meant === null || !(key in withNearest) ? new InputError(key, args) : new InputError(withNearest[key as keyof typeof withNearest], { ...args, nearest: meant });
+  return meant === null || !(key in withNearest)
+    ? new InputError(key, args)
+    : new InputError(withNearest[key as keyof typeof withNearest], { ...args, nearest: meant });
 }
 
 /** @throws InputError when the value is not of the parameter's type or range; `path` names it */

@@ -6,6 +6,10 @@ import type { PlacedKey } from './text.en.ts';
 export type Place = TextPlace | { readonly path: string };
 
 /** An error about something that stands in a file: the sentence begins with the place. */
-export function placedError(key: PlacedKey, place: Place, args: { readonly [slot: string]: string | number }): InputError {
+export function placedError(
+  key: PlacedKey,
+  place: Place,
+  args: { readonly [slot: string]: string | number },
+): InputError {
   return new InputError('path' in place ? `${key}.path` : `${key}.line`, { ...args, ...place });
 }

@@ -7,7 +7,9 @@ import { bytesOf } from './testing/read.ts';
 
 function placesIn(nodes: readonly object[], others: object = {}): unknown[] {
   const document = { ...others, nodes: nodes.map((node, id) => ({ id, ...node })), links: [] };
-  return openGraph('p.json', bytesOf(JSON.stringify(document)), []).nodes.map(({ position, drawn }) => position ?? drawn);
+  return openGraph('p.json', bytesOf(JSON.stringify(document)), []).nodes.map(
+    ({ position, drawn }) => position ?? drawn,
+  );
 }
 
 const zurich = { longitude: 8.54, latitude: 47.37 };
@@ -30,16 +32,34 @@ describe('Zürich', () => {
 
 describe('a drawing', () => {
   test('is what the file holds where one position cannot be degrees, for all nodes alike', () => {
-    expect(placesIn([{ pos: [20, 30] }, { pos: [300, 400] }, {}])).toEqual([{ x: 20, y: -30 }, { x: 300, y: -400 }, undefined]);
-    expect(placesIn([{ lon: 180.69, lat: 135.63 }, { lon: 79, lat: 30 }])).toEqual([{ x: 180.69, y: -135.63 }, { x: 79, y: -30 }]);
+    expect(placesIn([{ pos: [20, 30] }, { pos: [300, 400] }, {}])).toEqual([
+      { x: 20, y: -30 },
+      { x: 300, y: -400 },
+      undefined,
+    ]);
+    expect(
+      placesIn([
+        { lon: 180.69, lat: 135.63 },
+        { lon: 79, lat: 30 },
+      ]),
+    ).toEqual([
+      { x: 180.69, y: -135.63 },
+      { x: 79, y: -30 },
+    ]);
   });
 
   test('is what NetworkX lays out between −1 and 1: off Ghana there is sea', () => {
-    expect(placesIn([{ pos: [0.5, -1] }, { pos: [-0.25, 0] }])).toEqual([{ x: 0.5, y: 1 }, { x: -0.25, y: 0 }]);
+    expect(placesIn([{ pos: [0.5, -1] }, { pos: [-0.25, 0] }])).toEqual([
+      { x: 0.5, y: 1 },
+      { x: -0.25, y: 0 },
+    ]);
   });
 
   test('is what Graphviz writes as a text', () => {
-    expect(placesIn([{ pos: '27,18!' }, { pos: '27.5,-90' }])).toEqual([{ x: 27, y: -18 }, { x: 27.5, y: 90 }]);
+    expect(placesIn([{ pos: '27,18!' }, { pos: '27.5,-90' }])).toEqual([
+      { x: 27, y: -18 },
+      { x: 27.5, y: 90 },
+    ]);
   });
 
   test('has y downwards, as a screen, unless Gephi, graphology or NetworkX wrote it', () => {
@@ -49,7 +69,15 @@ describe('a drawing', () => {
   });
 
   test('has no effect on latencies', () => {
-    const graph = openGraph('p.json', bytesOf('{"nodes": [{"id": "a", "pos": [20, 20]}, {"id": "b", "pos": [170, 80]}, {"id": "c", "pos": [300, 400]}], "links": [{"source": "a", "target": "b"}]}'), []);
-    expect(scenarioOf(graph, { protocol: 'link-state' }, registry).topology.links[0]?.directions[0].latency).toBe(1_000_000);
+    const graph = openGraph(
+      'p.json',
+      bytesOf(
+        '{"nodes": [{"id": "a", "pos": [20, 20]}, {"id": "b", "pos": [170, 80]}, {"id": "c", "pos": [300, 400]}], "links": [{"source": "a", "target": "b"}]}',
+      ),
+      [],
+    );
+    expect(scenarioOf(graph, { protocol: 'link-state' }, registry).topology.links[0]?.directions[0].latency).toBe(
+      1_000_000,
+    );
   });
 });

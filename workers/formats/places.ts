@@ -9,7 +9,9 @@ type Pair = { readonly right: number; readonly up: number; readonly kind: 'degre
 
 const pairs = ['pos', 'position', 'coordinates', 'coords', 'location', 'geo'];
 const number = String.raw`([+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)`;
-const twoNumbers = new RegExp(String.raw`^\s*([[(]?)\s*${number}(?:\s*[,;]\s*|\s+)${number}([\s,;][^\])]*)?[\])]?!?\s*$`);
+const twoNumbers = new RegExp(
+  String.raw`^\s*([[(]?)\s*${number}(?:\s*[,;]\s*|\s+)${number}([\s,;][^\])]*)?[\])]?!?\s*$`,
+);
 
 function firstNumber(attributes: Attributes, names: readonly string[]): number | null {
   for (const name of names) {
@@ -27,7 +29,8 @@ function degreesOf(node: Attributes): Pair | null {
 
 /**
  * `[8.5, 47.4]` is a list: longitude and latitude, as GeoJSON and TopoHub have it, or what NetworkX laid out. In a text
- * without brackets, `geo` begins with the latitude, as people write it, and `pos` (`27,18!`) is how Graphviz writes points.
+ * without brackets, `geo` begins with the latitude, as people write it, and `pos` (`27,18!`) is how Graphviz writes
+ * points.
  */
 function pairOf(node: Attributes): Pair | null {
   for (const name of pairs) {
@@ -35,14 +38,18 @@ function pairOf(node: Attributes): Pair | null {
     if (first === undefined || second === undefined) continue;
     const [a, b] = [Number(first), Number(second)];
     if (bracket !== '') return { right: a, up: b, kind: 'either' };
-    return name === 'geo' || name === 'location' ? { right: b, up: a, kind: 'degrees' } : { right: a, up: b, kind: 'points' };
+    return name === 'geo' || name === 'location'
+      ? { right: b, up: a, kind: 'degrees' }
+      : { right: a, up: b, kind: 'points' };
   }
   return null;
 }
 
 /** Layouts between −1 and 1 are not taken for a network in the sea off Ghana, where the equator meets Greenwich. */
 function areDegrees(found: readonly Pair[]): boolean {
-  if (found.some(({ right, up, kind }) => kind === 'points' || Math.abs(right) > 180 || Math.abs(up) > 90)) return false;
+  if (found.some(({ right, up, kind }) => kind === 'points' || Math.abs(right) > 180 || Math.abs(up) > 90)) {
+    return false;
+  }
   return found.some(({ right, up, kind }) => kind === 'degrees' || Math.abs(right) > 1 || Math.abs(up) > 1);
 }
 

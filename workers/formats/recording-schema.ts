@@ -1,6 +1,13 @@
 import * as v from 'valibot';
 import { COMMENT_LENGTH_MAX, RECORDING_VERSION } from '../model/recording.ts';
-import { addressSchema, drawingSchema, interventionSchema, interventionsSchema, scenarioSchema, speedSchema } from './scenario-schema.ts';
+import {
+  addressSchema,
+  drawingSchema,
+  interventionSchema,
+  interventionsSchema,
+  scenarioSchema,
+  speedSchema,
+} from './scenario-schema.ts';
 import { list, name, object, time, whole } from './validate.ts';
 
 /** Far more than all protocols have together. */
@@ -37,7 +44,9 @@ const sight = {
   speed: v.exactOptional(speedSchema),
   positions: v.exactOptional(tableOf(v.strictTuple([coordinate, coordinate]))),
   undone: v.exactOptional(v.array(whole)),
-  story: v.exactOptional(object({ id: name, step: numberOfEvent, told: list(object({ branch: whole, event: numberOfEvent, time }), 100) })),
+  story: v.exactOptional(
+    object({ id: name, step: numberOfEvent, told: list(object({ branch: whole, event: numberOfEvent, time }), 100) }),
+  ),
 };
 
 const oneRun = {

@@ -18,7 +18,13 @@ import { validated } from './validate.ts';
 /** What makes a recording of one version one of the next, by the older version's number. */
 const migrations: { readonly [version: number]: (document: JsonObject) => JsonObject } = {
   // Version 1 held one branch, and nobody knew where its reader had stood: at its end.
-  1: (document) => ({ ...document, netsplit: 2, branches: [], branch: 0, playhead: typeof document['events'] === 'number' ? document['events'] - 1 : -1 }),
+  1: (document) => ({
+    ...document,
+    netsplit: 2,
+    branches: [],
+    branch: 0,
+    playhead: typeof document['events'] === 'number' ? document['events'] - 1 : -1,
+  }),
   // Version 2 did not say how its maker had it before him: it is seen as the scenario opens.
   2: (document) => ({ ...document, netsplit: 3 }),
   // Version 3 named neither its violations, which stay unknown, nor the revision of its scenario: see `withRevision`.
@@ -86,35 +92,58 @@ function checked(recording: Written, registry: Registry, root: string): OneRun {
 function assertUniqueIds(interventions: readonly AddressedIntervention[], root: string): void {
   const seen = new Set<string>();
   interventions.forEach(({ id }, at) => {
-    if (seen.has(id)) throw new InputError('scenario.duplicate', { path: `${root}interventions[${at}].id`, found: shown(id) });
+    if (seen.has(id)) {
+      throw new InputError('scenario.duplicate', { path: `${root}interventions[${at}].id`, found: shown(id) });
+    }
     seen.add(id);
   });
 }
 
 /** No recording from outside keeps its reader waiting for ever. */
 function checkLimits({ events, branches, scenario }: Written, root: string): void {
-  if (events > EVENTS_MAX) throw new InputError('recording.events', { path: `${root}events`, found: events, maximum: EVENTS_MAX });
-  if (branches.length > BRANCHES_MAX) throw new InputError('value.too-many', { path: `${root}branches`, count: branches.length, maximum: BRANCHES_MAX });
+  if (events > EVENTS_MAX) {
+    throw new InputError('recording.events', { path: `${root}events`, found: events, maximum: EVENTS_MAX });
+  }
+  if (branches.length > BRANCHES_MAX) {
+    throw new InputError('value.too-many', { path: `${root}branches`, count: branches.length, maximum: BRANCHES_MAX });
+  }
   const latest = HORIZONS_MAX * scenario.horizon;
   branches.forEach(({ edit }, at) => {
     if (edit.kind !== 'add' || edit.at.time <= latest) return;
-    throw new InputError('recording.late', { path: `${root}branches[${at}].edit.at.time`, found: edit.at.time, maximum: latest });
+    throw new InputError('recording.late', {
+      path: `${root}branches[${at}].edit.at.time`,
+      found: edit.at.time,
+      maximum: latest,
+    });
   });
 }
 
 function checkLength({ events, playhead }: Pick<OneRun, 'events' | 'playhead'>, root: string): void {
-  if (playhead >= Math.max(events, 1)) throw new InputError('recording.events', { path: `${root}playhead`, found: playhead, maximum: events - 1 });
+  if (playhead >= Math.max(events, 1)) {
+    throw new InputError('recording.events', { path: `${root}playhead`, found: playhead, maximum: events - 1 });
+  }
 }
 
 /** Every branch leaves one before it, and changes what is there. */
-function checkBranches(recording: Pick<OneRun, 'interventions' | 'branches' | 'branch'>, scenario: Scenario, registry: Registry, root: string): void {
+function checkBranches(
+  recording: Pick<OneRun, 'interventions' | 'branches' | 'branch'>,
+  scenario: Scenario,
+  registry: Registry,
+  root: string,
+): void {
   const { branches, branch } = recording;
-  checkInterventions(recording.interventions, namesOf(scenario, recording.interventions, registry), `${root}interventions`);
+  checkInterventions(
+    recording.interventions,
+    namesOf(scenario, recording.interventions, registry),
+    `${root}interventions`,
+  );
   const lists = [recording.interventions];
   const scenarios = [scenario];
   branches.forEach(({ parent, edit }, at) => {
     const [before, begun] = [lists[parent], scenarios[parent]];
-    if (!before || !begun) throw new InputError('recording.parent', { path: `${root}branches[${at}].parent`, found: parent, maximum: at });
+    if (!before || !begun) {
+      throw new InputError('recording.parent', { path: `${root}branches[${at}].parent`, found: parent, maximum: at });
+    }
     scenarios.push(edit.kind === 'draw' ? drawn(begun, edit.do, registry) : begun);
     if (edit.kind === 'draw') {
       lists.push(before);
@@ -126,21 +155,36 @@ function checkBranches(recording: Pick<OneRun, 'interventions' | 'branches' | 'b
     if (edit.kind === 'add' && known) throw new InputError('scenario.duplicate', { path, found: shown(id) });
     if (edit.kind !== 'add' && !known) throw new InputError('scenario.reference', { path, found: shown(id) });
     const after = edited(before, edit, id);
-    if (edit.kind !== 'remove') checkIntervention(edit.do, namesOf(begun, after, registry), `${root}branches[${at}].edit.do`);
+    if (edit.kind !== 'remove') {
+      checkIntervention(edit.do, namesOf(begun, after, registry), `${root}branches[${at}].edit.do`);
+    }
     lists.push(after);
   });
-  if (branch > branches.length) throw new InputError('recording.branch', { path: `${root}branch`, found: branch, maximum: branches.length });
+  if (branch > branches.length) {
+    throw new InputError('recording.branch', { path: `${root}branch`, found: branch, maximum: branches.length });
+  }
 }
 
 /** All that is done in one branch of a recording, in the order of its tape. */
-export function interventionsIn({ interventions, branches }: Pick<Recording, 'interventions' | 'branches'>, branch: BranchId): readonly AddressedIntervention[] {
+export function interventionsIn(
+  { interventions, branches }: Pick<Recording, 'interventions' | 'branches'>,
+  branch: BranchId,
+): readonly AddressedIntervention[] {
   const made = branches[branch - 1];
   if (!made) return interventions;
-  return edited(interventionsIn({ interventions, branches }, made.parent), made.edit, 'id' in made.edit ? (made.edit.id ?? '') : '');
+  return edited(
+    interventionsIn({ interventions, branches }, made.parent),
+    made.edit,
+    'id' in made.edit ? (made.edit.id ?? '') : '',
+  );
 }
 
 /** What one branch of a recording begins with. */
-export function scenarioIn(recording: Pick<Recording, 'scenario' | 'branches'>, branch: BranchId, registry: Registry): Scenario {
+export function scenarioIn(
+  recording: Pick<Recording, 'scenario' | 'branches'>,
+  branch: BranchId,
+  registry: Registry,
+): Scenario {
   const made = recording.branches[branch - 1];
   if (!made) return recording.scenario;
   const before = scenarioIn(recording, made.parent, registry);
@@ -169,7 +213,9 @@ function addressOf(at: HandWritten, path: string, before: readonly AddressedInte
   const time = typeof at === 'string' ? parseDuration(at) : at.time;
   if (time === null) throw new InputError('value.when', { path, found: shown(at) });
   const done = typeof at === 'string' ? 0 : (at.done ?? 0);
-  const after = before.filter((other) => other.at.time === time && other.at.done === done).map((other) => other.at.order + 1);
+  const after = before
+    .filter((other) => other.at.time === time && other.at.done === done)
+    .map((other) => other.at.order + 1);
   const order = typeof at === 'string' ? undefined : at.order;
   return { time, done, order: order ?? after.reduce((a, b) => Math.max(a, b), 0) };
 }

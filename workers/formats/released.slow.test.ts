@@ -32,19 +32,26 @@ const releases = [
 ];
 
 describe.each(releases)('$folder', ({ folder, revision, saved }) => {
-  const links = new Map(textOf(`${folder}/links.txt`).split('\n').map((link) => [link.slice(2, link.indexOf('?')), link]));
+  const links = new Map(
+    textOf(`${folder}/links.txt`)
+      .split('\n')
+      .map((link) => [link.slice(2, link.indexOf('?')), link]),
+  );
 
-  test.each([...links])('a link to %s opens with its branches, and has the same events unless a protocol has changed', async (id, link) => {
-    const simulator = createSimulator(registry, builtinScenarios);
-    const opened = await simulator.openLink(link);
-    if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
-    expect(opened.value).toMatchObject({ scenario: { id, revision, seed: 7 }, branches: { length: 3 } });
-    const { run, recorded } = opened.value;
-    const { branch, events, digest, changed } = recorded!;
-    const isExplained = changed.length > 0 || digest === (await simulator.digest(run, branch, events));
-    await simulator.close(run);
-    expect(isExplained, 'other events, and no protocol has raised its `behaviour`').toBe(true);
-  });
+  test.each([...links])(
+    'a link to %s opens with its branches, and has the same events unless a protocol has changed',
+    async (id, link) => {
+      const simulator = createSimulator(registry, builtinScenarios);
+      const opened = await simulator.openLink(link);
+      if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
+      expect(opened.value).toMatchObject({ scenario: { id, revision, seed: 7 }, branches: { length: 3 } });
+      const { run, recorded } = opened.value;
+      const { branch, events, digest, changed } = recorded!;
+      const isExplained = changed.length > 0 || digest === (await simulator.digest(run, branch, events));
+      await simulator.close(run);
+      expect(isExplained, 'other events, and no protocol has raised its `behaviour`').toBe(true);
+    },
+  );
 
   test.each(saved)('a recording of %s loses nothing, and has the scenario of its link', async (id) => {
     const { netsplit: _version, ...written } = JSON.parse(textOf(`${folder}/${id}.json`));

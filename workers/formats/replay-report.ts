@@ -27,7 +27,9 @@ export function recordingWarnings({ behaviours, beside }: Recording, registry: R
 
 /** A sentence where the built-in scenario of a recording has changed since. */
 export async function scenarioFindings(scenario: Scenario, builtins: readonly Scenario[]): Promise<Finding[]> {
-  return (await hasBuiltinChanged(scenario, builtins)) ? [{ key: 'replay.scenario-changed', args: { id: scenario.id } }] : [];
+  return (await hasBuiltinChanged(scenario, builtins))
+    ? [{ key: 'replay.scenario-changed', args: { id: scenario.id } }]
+    : [];
 }
 
 /**
@@ -36,14 +38,20 @@ export async function scenarioFindings(scenario: Scenario, builtins: readonly Sc
  * @param now the violations of the whole run: in a changed run the same fault may come later
  * @param isSameTape whether the recorded events have come out as they were
  */
-export function violationFindings(recorded: Recording['violations'], now: readonly Violation[], isSameTape: boolean): Finding[] {
+export function violationFindings(
+  recorded: Recording['violations'],
+  now: readonly Violation[],
+  isSameTape: boolean,
+): Finding[] {
   if (!recorded && now.length === 0 && !isSameTape) return [{ key: 'replay.unnamed', args: {} }];
   const violatedBefore = new Set(recorded?.map(({ invariant }) => invariant));
   const violatedNow = new Set(now.map(({ invariant }) => invariant));
   const gone = (recorded ?? []).filter(({ invariant }) => !violatedNow.has(invariant));
   return [
     ...gone.map((violation) => finding('replay.gone', violation)),
-    ...firstViolations(now).map((violation) => finding(violatedBefore.has(violation.invariant) ? 'replay.again' : 'replay.violated', violation)),
+    ...firstViolations(now).map((violation) =>
+      finding(violatedBefore.has(violation.invariant) ? 'replay.again' : 'replay.violated', violation),
+    ),
   ];
 }
 

@@ -30,10 +30,14 @@ export async function definitionAt(builtin: Scenario, revision: number): Promise
 /** The keys of a scenario that decide its events. */
 const RUN_KEYS = ['seed', 'topology', 'processes', 'workload', 'interventions', 'bugs', 'ttl', 'horizon'] as const;
 
-/** Whether the built-in scenario from which a scenario derives is set up otherwise today. New wording does not count. */
+/**
+ * Whether the built-in scenario from which a scenario derives is set up otherwise today. New wording does not count.
+ */
 export async function hasBuiltinChanged({ id, revision }: Scenario, builtins: readonly Scenario[]): Promise<boolean> {
   const builtin = builtins.find((scenario) => scenario.id === id);
   if (!builtin || revision === undefined) return false;
   const earlier = await definitionAt(builtin, revision);
-  return earlier !== null && RUN_KEYS.some((key) => canonicalText(earlier[key] ?? null) !== canonicalText(builtin[key]));
+  return (
+    earlier !== null && RUN_KEYS.some((key) => canonicalText(earlier[key] ?? null) !== canonicalText(builtin[key]))
+  );
 }

@@ -23,7 +23,18 @@ const ring = builtin('routing-ring');
 
 function recordingOf(scenario: Scenario, more: Partial<Recording> = {}): Recording {
   const { seed, interventions } = scenario;
-  return { netsplit: RECORDING_VERSION, scenario, seed, interventions, branches: [], branch: 0, playhead: -1, behaviours: {}, events: 0, ...more };
+  return {
+    netsplit: RECORDING_VERSION,
+    scenario,
+    seed,
+    interventions,
+    branches: [],
+    branch: 0,
+    playhead: -1,
+    behaviours: {},
+    events: 0,
+    ...more,
+  };
 }
 
 /** Compared as texts: a difference between two such values would take minutes to print. */
@@ -42,7 +53,12 @@ function graphScenario(graph: object, name = 'graph.json'): Scenario {
 function crashes(count: number, time = 1): RecordedBranch[] {
   return Array.from({ length: count }, (_, at) => ({
     parent: 0,
-    edit: { kind: 'add', id: `c${at}`, at: { time, done: 0, order: 0 }, do: { kind: 'crash', node: ring.topology.nodes[0]!.id } },
+    edit: {
+      kind: 'add',
+      id: `c${at}`,
+      at: { time, done: 0, order: 0 },
+      do: { kind: 'crash', node: ring.topology.nodes[0]!.id },
+    },
   }));
 }
 
@@ -70,12 +86,17 @@ describe('what is saved opens again', () => {
   });
 
   test.each(['pcapng', 'har', 'shiviz'] as const)('a run that was read from %s', (form) => {
-    expect(comesBack(recordingOf(openScenario(`run.${form}`, captured(builtin('balance'), 2_000, form), registry)))).toBe(true);
+    expect(
+      comesBack(recordingOf(openScenario(`run.${form}`, captured(builtin('balance'), 2_000, form), registry))),
+    ).toBe(true);
   });
 
   test('the largest network, with the longest ids, and every node moved', () => {
     const ids = Array.from({ length: NODES_MAX }, (_, at) => String(at).padStart(200, 'n'));
-    const edges = Array.from({ length: LINKS_MAX }, (_, at) => [ids[at % NODES_MAX], ids[(at + 1 + Math.floor(at / NODES_MAX)) % NODES_MAX]]);
+    const edges = Array.from({ length: LINKS_MAX }, (_, at) => [
+      ids[at % NODES_MAX],
+      ids[(at + 1 + Math.floor(at / NODES_MAX)) % NODES_MAX],
+    ]);
     const scenario = graphScenario({ nodes: ids, edges });
     const positions = Object.fromEntries(ids.map((id, at) => [id, [at * 10_000, -at] as const]));
     expect(comesBack(recordingOf(scenario, { positions }))).toBe(true);
@@ -89,7 +110,9 @@ describe('what is saved opens again', () => {
   });
 
   test('the most interventions, branches and events, the latest branch and the longest comment', () => {
-    const interventions = crashes(100_000).flatMap(({ edit }, at) => (edit.kind === 'add' ? [{ id: `i${at}`, at: edit.at, do: edit.do }] : []));
+    const interventions = crashes(100_000).flatMap(({ edit }, at) =>
+      edit.kind === 'add' ? [{ id: `i${at}`, at: edit.at, do: edit.do }] : [],
+    );
     expect(comesBack(recordingOf({ ...ring, interventions }))).toBe(true);
     const branches = crashes(BRANCHES_MAX, HORIZONS_MAX * ring.horizon);
     const most = recordingOf(ring, { branches, branch: BRANCHES_MAX, events: EVENTS_MAX, playhead: EVENTS_MAX - 1 });
@@ -101,7 +124,16 @@ describe('what is saved opens again', () => {
   });
 
   test('any graph that opens, whatever it and its nodes are called and wherever they are moved', () => {
-    const awkward = fc.constantFrom('constructor', '__proto__', 'prototype', 'toString', '"', '\\', '}\n{', '京'.repeat(200));
+    const awkward = fc.constantFrom(
+      'constructor',
+      '__proto__',
+      'prototype',
+      'toString',
+      '"',
+      '\\',
+      '}\n{',
+      '京'.repeat(200),
+    );
     const ids = fc.uniqueArray(fc.oneof(awkward, fc.stringMatching(/^[!-~]{1,9}$/)), { minLength: 2, maxLength: 6 });
     const title = fc.oneof(awkward, fc.string(), fc.constant('long '.repeat(1_000)));
     const coordinate = fc.integer({ min: -100_000_000, max: 100_000_000 });

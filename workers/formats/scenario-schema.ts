@@ -2,7 +2,21 @@ import * as v from 'valibot';
 import { FILTER_LENGTH_MAX } from '../model/filter.ts';
 import { families } from '../protocols/registry.ts';
 import { LINKS_MAX, NODES_MAX } from './graph.ts';
-import { amount, clockDrift, clockOffset, degrees, json, jsonObject, list, name, object, place, probability, time, whole } from './validate.ts';
+import {
+  amount,
+  clockDrift,
+  clockOffset,
+  degrees,
+  json,
+  jsonObject,
+  list,
+  name,
+  object,
+  place,
+  probability,
+  time,
+  whole,
+} from './validate.ts';
 
 /** Processes, workload and interventions that a document may hold: far beyond what a person writes. */
 const ENTRIES_MAX = 100_000;
@@ -25,7 +39,15 @@ const nodeSpec = object({
   clock: v.exactOptional(object({ offset: clockOffset, drift: clockDrift })),
 });
 
-const directionEntries = { cost: amount, latency: time, jitter: time, bandwidth: amount, queue: whole, loss: probability, duplication: probability };
+const directionEntries = {
+  cost: amount,
+  latency: time,
+  jitter: time,
+  bandwidth: amount,
+  queue: whole,
+  loss: probability,
+  duplication: probability,
+};
 const direction = object(directionEntries);
 const directionChange = object({
   cost: v.exactOptional(amount),
@@ -102,19 +124,35 @@ export const interventionSchema = v.variant('kind', [
   setLink,
   object({ kind: v.literal('crash'), node: name, disk: v.exactOptional(v.picklist(['kept', 'synced', 'lost'])) }),
   object({ kind: v.literal('restart'), node: name }),
-  object({ kind: v.literal('set-clock'), node: name, offset: v.exactOptional(clockOffset), drift: v.exactOptional(clockDrift) }),
+  object({
+    kind: v.literal('set-clock'),
+    node: name,
+    offset: v.exactOptional(clockOffset),
+    drift: v.exactOptional(clockDrift),
+  }),
   object({ kind: v.literal('drop'), packet: name }),
   object({ kind: v.literal('delay'), packet: name, by: time }),
   object({ kind: v.literal('hold'), packet: name }),
   object({ kind: v.literal('release'), packet: name }),
   object({ kind: v.literal('duplicate'), packet: name }),
   object({ kind: v.literal('change'), packet: name, message: json }),
-  object({ kind: v.literal('damage'), packet: name, offset: whole, bytes: v.pipe(v.string(), v.regex(/^([0-9a-f]{2}){1,64}$/, 'value.hex')) }),
+  object({
+    kind: v.literal('damage'),
+    packet: name,
+    offset: whole,
+    bytes: v.pipe(v.string(), v.regex(/^([0-9a-f]{2}){1,64}$/, 'value.hex')),
+  }),
   object({ kind: v.literal('set-breakpoint'), filter: v.pipe(v.string(), v.maxLength(FILTER_LENGTH_MAX)) }),
   object({ kind: v.literal('clear-breakpoint'), filter: v.pipe(v.string(), v.maxLength(FILTER_LENGTH_MAX)) }),
   ...comingAndGoing,
   object({ kind: v.literal('request'), node: name, process: name, request: json }),
-  object({ kind: v.literal('configure'), node: v.exactOptional(name), process: name, set: jsonObject, of: v.exactOptional(object({ node: name, place: v.exactOptional(whole) })) }),
+  object({
+    kind: v.literal('configure'),
+    node: v.exactOptional(name),
+    process: name,
+    set: jsonObject,
+    of: v.exactOptional(object({ node: name, place: v.exactOptional(whole) })),
+  }),
   redraw,
 ]);
 
@@ -126,7 +164,10 @@ export const interventionsSchema = list(object({ id: name, at: addressSchema, do
 export const handWrittenInterventionsSchema = list(
   object({
     id: v.exactOptional(name),
-    at: v.union([v.string(), object({ time, done: v.exactOptional(whole), order: v.exactOptional(whole) })], 'value.when'),
+    at: v.union(
+      [v.string(), object({ time, done: v.exactOptional(whole), order: v.exactOptional(whole) })],
+      'value.when',
+    ),
     do: interventionSchema,
   }),
   ENTRIES_MAX,
@@ -153,7 +194,11 @@ export const scenarioSchema = object({
   ttl: v.pipe(v.number(), v.integer('value.ttl'), v.minValue(1, 'value.ttl'), v.maxValue(255, 'value.ttl')),
   horizon: time,
   allows: v.exactOptional(
-    object({ losses: v.exactOptional(faults), duplicates: v.exactOptional(v.union([faults, v.literal('any')])), crashes: v.exactOptional(faults) }),
+    object({
+      losses: v.exactOptional(faults),
+      duplicates: v.exactOptional(v.union([faults, v.literal('any')])),
+      crashes: v.exactOptional(faults),
+    }),
   ),
   opening: object({
     time,

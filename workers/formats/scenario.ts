@@ -45,7 +45,10 @@ export type Names = {
 };
 
 /** The same names, and those of what is added. */
-function withAdded<Known extends Pick<Names, 'nodes' | 'links'>>(names: Known, actions: readonly Intervention[]): Known {
+function withAdded<Known extends Pick<Names, 'nodes' | 'links'>>(
+  names: Known,
+  actions: readonly Intervention[],
+): Known {
   const nodes = new Set(names.nodes);
   const links = new Map(names.links);
   for (const action of actions) {
@@ -56,10 +59,19 @@ function withAdded<Known extends Pick<Names, 'nodes' | 'links'>>(names: Known, a
 }
 
 /** Names of a scenario's topology and of what its interventions add to it. */
-export function namesOf(scenario: Scenario, interventions: readonly AddressedIntervention[], registry: Registry): Names {
+export function namesOf(
+  scenario: Scenario,
+  interventions: readonly AddressedIntervention[],
+  registry: Registry,
+): Names {
   const { nodes, links } = withAdded(
-    { nodes: new Set(scenario.topology.nodes.map((node) => node.id)), links: new Map(scenario.topology.links.map((link) => [link.id, link])) },
-    interventions.flatMap(({ do: action }): readonly Intervention[] => (action.kind === 'redraw' ? action.changes : [action])),
+    {
+      nodes: new Set(scenario.topology.nodes.map((node) => node.id)),
+      links: new Map(scenario.topology.links.map((link) => [link.id, link])),
+    },
+    interventions.flatMap(({ do: action }): readonly Intervention[] =>
+      action.kind === 'redraw' ? action.changes : [action],
+    ),
   );
   const everywhere = scenario.processes.filter((spec) => spec.nodes === 'all').map((spec) => spec.protocol);
   const all = [...new Set(scenario.processes.map((spec) => spec.protocol))];
@@ -87,7 +99,9 @@ function checkCut(cut: Cut, names: Names, path: string): void {
 }
 
 function checkEnd(link: LinkSpec, from: string | undefined, path: string): void {
-  if (from !== undefined && !link.ends.includes(from)) throw new InputError('scenario.not-end', { path: `${path}.from`, found: shown(from), link: shown(link.id) });
+  if (from !== undefined && !link.ends.includes(from)) {
+    throw new InputError('scenario.not-end', { path: `${path}.from`, found: shown(from), link: shown(link.id) });
+  }
 }
 
 function checkProcess(node: string, process: string, names: Names, path: string): void {
@@ -100,7 +114,8 @@ function checkProcess(node: string, process: string, names: Names, path: string)
 }
 
 /** How analysers call what a protocol writes. */
-const formatsOf = ({ bytes }: Pick<ProtocolEntry, 'bytes'>): readonly string[] => (bytes && 'format' in bytes ? [prefixOf(bytes.format)] : []);
+const formatsOf = ({ bytes }: Pick<ProtocolEntry, 'bytes'>): readonly string[] =>
+  bytes && 'format' in bytes ? [prefixOf(bytes.format)] : [];
 
 /** @throws InputError where it names what the network never has */
 export function checkIntervention(action: Intervention, names: Names, path: string): void {
@@ -137,9 +152,17 @@ export function checkIntervention(action: Intervention, names: Names, path: stri
       else checkProcess(action.node, action.process, names, path);
       if (action.of) assertKnown(action.of.node, names.nodes, `${path}.of.node`);
       checkSimulated(Object.keys(action.set), [names.declared(action.process)], (key) => `${path}.set.${key}`);
-      return checkChange(action.set, names.declared(action.process).settings, names.nodes, (key) => `${path}.set.${key}`);
+      return checkChange(
+        action.set,
+        names.declared(action.process).settings,
+        names.nodes,
+        (key) => `${path}.set.${key}`,
+      );
     case 'set-breakpoint':
-      return checkBreakpoint(action.filter, names.processes(null).flatMap((protocol) => [protocol, ...formatsOf(names.declared(protocol))]));
+      return checkBreakpoint(
+        action.filter,
+        names.processes(null).flatMap((protocol) => [protocol, ...formatsOf(names.declared(protocol))]),
+      );
     case 'add-node':
     case 'drop':
     case 'delay':
@@ -162,7 +185,11 @@ export function checkInterventions(interventions: readonly AddressedIntervention
 function entryOf(protocol: string, registry: Registry, path: string): ProtocolEntry {
   const entry = registry.find((candidate) => candidate.protocol.name === protocol);
   if (entry) return entry;
-  throw new InputError('scenario.protocol', { path, found: shown(protocol), known: registry.map((candidate) => candidate.protocol.name) });
+  throw new InputError('scenario.protocol', {
+    path,
+    found: shown(protocol),
+    known: registry.map((candidate) => candidate.protocol.name),
+  });
 }
 
 function checkProcesses(scenario: Scenario, registry: Registry, nodes: ReadonlySet<string>, prefix: string): void {
@@ -177,12 +204,19 @@ function checkProcesses(scenario: Scenario, registry: Registry, nodes: ReadonlyS
   });
 }
 
-function checkParameter(parameter: Parameter, scenario: Scenario, registry: Registry, nodes: ReadonlySet<string>, path: string): void {
+function checkParameter(
+  parameter: Parameter,
+  scenario: Scenario,
+  registry: Registry,
+  nodes: ReadonlySet<string>,
+  path: string,
+): void {
   const exchanged = scenario.parameters.flatMap(({ exchanges, choices = [] }) => (exchanges ? choices : []));
   const protocols = new Set([LINKS, ...scenario.processes.map((spec) => spec.protocol), ...exchanged]);
   parameter.sets.forEach(({ protocol, config }, at) => {
     assertKnown(protocol, protocols, `${path}.sets[${at}].protocol`);
-    const settings = protocol === LINKS ? linkSettings : entryOf(protocol, registry, `${path}.sets[${at}].protocol`).settings;
+    const settings =
+      protocol === LINKS ? linkSettings : entryOf(protocol, registry, `${path}.sets[${at}].protocol`).settings;
     assertKnown(config, new Set(Object.keys(settings)), `${path}.sets[${at}].config`);
   });
   if (parameter.places) assertKnown(parameter.places.protocol, protocols, `${path}.places.protocol`);
@@ -197,27 +231,52 @@ function checkBugs(scenario: Scenario, registry: Registry, prefix: string): void
 /** Names of the bug switches that the scenario's protocols have. */
 export function bugsOf(scenario: Scenario, registry: Registry): string[] {
   const protocols = scenario.processes.map((spec) => spec.protocol);
-  return [...new Set(registry.filter((entry) => protocols.includes(entry.protocol.name)).flatMap((entry) => entry.bugs.map((bug) => bug.name)))];
+  return [
+    ...new Set(
+      registry
+        .filter((entry) => protocols.includes(entry.protocol.name))
+        .flatMap((entry) => entry.bugs.map((bug) => bug.name)),
+    ),
+  ];
 }
 
-/** What the shape alone does not say: names that exist, ids that are unique. @throws InputError for the first that is wrong */
+/**
+ * What the shape alone does not say: names that exist, ids that are unique.
+ * @throws InputError for the first that is wrong
+ */
 export function checkWhole(scenario: Scenario, registry: Registry, prefix = ''): void {
   const { topology } = scenario;
   // Only a sheet on which somebody draws may be blank.
-  if (topology.nodes.length === 0 && !scenario.runs) throw new InputError('value.too-few', { path: `${prefix}topology.nodes` });
-  const nodes = assertUnique(topology.nodes.map((node) => node.id), (at) => `${prefix}topology.nodes[${at}].id`);
-  assertUnique(topology.links.map((link) => link.id), (at) => `${prefix}topology.links[${at}].id`);
+  if (topology.nodes.length === 0 && !scenario.runs) {
+    throw new InputError('value.too-few', { path: `${prefix}topology.nodes` });
+  }
+  const nodes = assertUnique(
+    topology.nodes.map((node) => node.id),
+    (at) => `${prefix}topology.nodes[${at}].id`,
+  );
+  assertUnique(
+    topology.links.map((link) => link.id),
+    (at) => `${prefix}topology.links[${at}].id`,
+  );
   topology.links.forEach((link, at) => checkLinkSpec(link, nodes, `${prefix}topology.links[${at}]`));
   checkProcesses(scenario, registry, nodes, prefix);
   const names = namesOf(scenario, scenario.interventions, registry);
-  assertUnique(scenario.parameters.map((parameter) => parameter.name), (at) => `${prefix}parameters[${at}].name`);
-  scenario.parameters.forEach((parameter, at) => checkParameter(parameter, scenario, registry, nodes, `${prefix}parameters[${at}]`));
+  assertUnique(
+    scenario.parameters.map((parameter) => parameter.name),
+    (at) => `${prefix}parameters[${at}].name`,
+  );
+  scenario.parameters.forEach((parameter, at) =>
+    checkParameter(parameter, scenario, registry, nodes, `${prefix}parameters[${at}]`),
+  );
   scenario.workload.forEach(({ node, process, request }, at) => {
     const path = `${prefix}workload[${at}]`;
     checkProcess(node, process, names, path);
     checkRequest(request, names.declared(process), names.nodes, `${path}.request`);
   });
-  assertUnique(scenario.interventions.map((intervention) => intervention.id), (at) => `${prefix}interventions[${at}].id`);
+  assertUnique(
+    scenario.interventions.map((intervention) => intervention.id),
+    (at) => `${prefix}interventions[${at}].id`,
+  );
   checkInterventions(scenario.interventions, names, `${prefix}interventions`);
   checkBugs(scenario, registry, prefix);
   checkOpening(scenario, nodes, `${prefix}opening`);
@@ -239,7 +298,10 @@ function checkOpening(scenario: Scenario, nodes: ReadonlySet<string>, path: stri
  * its step here, with a test.
  */
 function migrated(document: Json): Json {
-  const version = typeof document === 'object' && document !== null && !Array.isArray(document) ? (document as JsonObject)['version'] : undefined;
+  const version =
+    typeof document === 'object' && document !== null && !Array.isArray(document)
+      ? (document as JsonObject)['version']
+      : undefined;
   if (version !== undefined && version !== SCENARIO_VERSION) {
     throw new InputError('scenario.version', { found: shown(version), expected: SCENARIO_VERSION });
   }
@@ -256,15 +318,24 @@ export function readScenario(document: Json, registry: Registry): Scenario {
 }
 
 /**
- * A scenario of the right shape: its parameters are completed from the settings that they set, then everything is cross-checked.
+ * A scenario of the right shape: its parameters are completed from the settings that they set, then everything is
+ * cross-checked.
  * @param prefix where it stands in the document
  */
-export function scenarioFrom(document: v.InferOutput<typeof scenarioSchema>, registry: Registry, prefix: string): Scenario {
+export function scenarioFrom(
+  document: v.InferOutput<typeof scenarioSchema>,
+  registry: Registry,
+  prefix: string,
+): Scenario {
   const { $schema: _, ...scenario } = document;
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
   const parameters = scenario.parameters.map((draft, at) => {
     const parameter = parameterOf(draft, scenario.processes, settings);
-    if (!parameter) throw new InputError('value.missing', { path: `${prefix}parameters[${at}].${draft.type === undefined ? 'type' : 'default'}` });
+    if (!parameter) {
+      throw new InputError('value.missing', {
+        path: `${prefix}parameters[${at}].${draft.type === undefined ? 'type' : 'default'}`,
+      });
+    }
     return parameter;
   });
   const whole = { ...scenario, parameters };

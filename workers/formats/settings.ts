@@ -31,9 +31,17 @@ function parameterOf(scenario: Scenario, name: string): Parameter {
 }
 
 /** @throws InputError for a setting of the real system that is not simulated: it is no slip of the pen */
-export function checkParameterNames({ parameters, processes }: Scenario, names: readonly string[], registry: Registry): void {
+export function checkParameterNames(
+  { parameters, processes }: Scenario,
+  names: readonly string[],
+  registry: Registry,
+): void {
   const entries = registry.filter(({ protocol }) => processes.some((spec) => spec.protocol === protocol.name));
-  checkSimulated(names.filter((name) => !parameters.some((parameter) => parameter.name === name)), entries, shown);
+  checkSimulated(
+    names.filter((name) => !parameters.some((parameter) => parameter.name === name)),
+    entries,
+    shown,
+  );
 }
 
 /** One value as it is typed; what is no number or truth value stays text, and is refused by its type. */
@@ -57,14 +65,20 @@ export function isFromFile(scenario: Scenario, name: string): boolean {
 export function readSetting(scenario: Scenario, name: string, text: string): Json {
   const parameter = parameterOf(scenario, name);
   if (parameter.list && text.trim() === '') return [];
-  return parameter.list ? text.split(',').map((item) => readOne(parameter, item.trim())) : readOne(parameter, text.trim());
+  return parameter.list
+    ? text.split(',').map((item) => readOne(parameter, item.trim()))
+    : readOne(parameter, text.trim());
 }
 
 /** The processes with a parameter's value in the configurations that it goes to, and on the nodes that it names. */
 function configured(processes: readonly ProcessSpec[], parameter: Parameter, value: Json): readonly ProcessSpec[] {
   return processes.map((spec) => {
-    const set = parameter.sets.filter(({ protocol }) => protocol === spec.protocol).map(({ config }) => [config, value] as const);
-    const named = (Array.isArray(value) ? (value as readonly Json[]) : [value]).filter((item) => typeof item === 'string');
+    const set = parameter.sets
+      .filter(({ protocol }) => protocol === spec.protocol)
+      .map(({ config }) => [config, value] as const);
+    const named = (Array.isArray(value) ? (value as readonly Json[]) : [value]).filter(
+      (item) => typeof item === 'string',
+    );
     const nodes = parameter.places?.protocol === spec.protocol && named.length > 0 ? named : spec.nodes;
     return { ...spec, nodes, config: { ...spec.config, ...Object.fromEntries(set) } };
   });
@@ -76,7 +90,10 @@ function withParameter(scenario: Scenario, name: string, given: Json, registry: 
   checkParameterValue(parameter, value, new Set(scenario.topology.nodes.map(({ id }) => id)), name);
   const count = Array.isArray(value) ? value.length : value;
   const sized = parameter.counts && typeof count === 'number' ? grown(scenario, parameter.counts, count) : scenario;
-  const running = parameter.exchanges && typeof value === 'string' ? exchanged(sized, value, parameter.choices ?? [], registry) : sized;
+  const running =
+    parameter.exchanges && typeof value === 'string'
+      ? exchanged(sized, value, parameter.choices ?? [], registry)
+      : sized;
   return {
     ...running,
     topology: linked(sized.topology, parameter, value),
@@ -88,9 +105,20 @@ function withParameter(scenario: Scenario, name: string, given: Json, registry: 
 
 /** The links, where the parameter sets them. */
 function linked(topology: Topology, { sets }: Parameter, value: Json): Topology {
-  const set = Object.fromEntries(sets.filter(({ protocol }) => protocol === LINKS).map(({ config }) => [config, value]));
+  const set = Object.fromEntries(
+    sets.filter(({ protocol }) => protocol === LINKS).map(({ config }) => [config, value]),
+  );
   if (Object.keys(set).length === 0) return topology;
-  return { ...topology, links: topology.links.map((link) => ({ ...link, directions: [{ ...link.directions[0], ...set }, { ...link.directions[1], ...set }] })) };
+  return {
+    ...topology,
+    links: topology.links.map((link) => ({
+      ...link,
+      directions: [
+        { ...link.directions[0], ...set },
+        { ...link.directions[1], ...set },
+      ],
+    })),
+  };
 }
 
 /** Whoever was to look at the process at its usual place looks where it is now. */
@@ -113,7 +141,8 @@ function checkTogether({ processes, parameters, topology }: Scenario, registry: 
   const nodes = new Set(topology.nodes.map(({ id }) => id));
   for (const { protocol, config } of processes) {
     const settings = registry.find((entry) => entry.protocol.name === protocol)?.settings ?? {};
-    const nameOf = (key: string): string => parameters.find(({ sets }) => sets.some((set) => set.protocol === protocol && set.config === key))?.name ?? key;
+    const nameOf = (key: string): string =>
+      parameters.find(({ sets }) => sets.some((set) => set.protocol === protocol && set.config === key))?.name ?? key;
     checkConfiguration(config, settings, nodes, nameOf);
   }
 }

@@ -15,15 +15,31 @@ const at = { time: 12_000_000_000, done: 0, order: 0 };
 function recordingOf(change: Partial<Recording> = {}): Recording {
   const scenario = applySettings(abilene, { seed: 9, bugs: ['flood-without-sequence'] }, registry);
   const branches = [{ parent: 0, edit: { kind: 'add', id: 'i1', at, do: { kind: 'crash', node: 'DNVR' } } }] as const;
-  return { netsplit: 4, scenario, seed: 9, interventions: abilene.interventions, branches, branch: 1, playhead: 300, behaviours: { 'link-state': 1, probe: 1 }, events: 400, digest: 'ab'.repeat(32), ...change };
+  return {
+    netsplit: 4,
+    scenario,
+    seed: 9,
+    interventions: abilene.interventions,
+    branches,
+    branch: 1,
+    playhead: 300,
+    behaviours: { 'link-state': 1, probe: 1 },
+    events: 400,
+    digest: 'ab'.repeat(32),
+    ...change,
+  };
 }
 
 const read = (link: string) => readLink(link, builtinScenarios, registry);
-const coded = (document: unknown): string => `#/x?r=${deflateSync(typeof document === 'string' ? document : JSON.stringify(document)).toString('base64url')}`;
+const coded = (document: unknown): string =>
+  `#/x?r=${deflateSync(typeof document === 'string' ? document : JSON.stringify(document)).toString('base64url')}`;
 
 /** The sentence for what is wrong with a link. */
 async function complaint(link: string): Promise<string> {
-  const error: unknown = await read(link).then(() => null, (reason: unknown) => reason);
+  const error: unknown = await read(link).then(
+    () => null,
+    (reason: unknown) => reason,
+  );
   if (!(error instanceof InputError)) throw new Error(`It was read, or broke: ${String(error)}`);
   return error.message;
 }
@@ -82,7 +98,11 @@ describe('a recording', () => {
   });
 
   test('that is too long for a link has none; nothing is cut off', async () => {
-    const crashes = Array.from({ length: 3_000 }, (_, order) => ({ id: `i${order}`, at: { time: order * 7919, done: 0, order }, do: { kind: 'crash', node: abilene.topology.nodes[order % 11]!.id } as const }));
+    const crashes = Array.from({ length: 3_000 }, (_, order) => ({
+      id: `i${order}`,
+      at: { time: order * 7919, done: 0, order },
+      do: { kind: 'crash', node: abilene.topology.nodes[order % 11]!.id } as const,
+    }));
     expect(await writeLink(recordingOf({ interventions: crashes }), builtinScenarios)).toBeNull();
     const fits = await writeLink(recordingOf({ interventions: crashes.slice(0, 300) }), builtinScenarios);
     expect(fits?.length).toBeLessThanOrEqual(LINK_LENGTH_MAX);
@@ -100,8 +120,14 @@ describe('what cannot be read is told by its part', () => {
     [coded([]), 'The recording in the link does not say which scenario it is of.'],
     [coded({ netsplit: 2 }), 'The recording in the link does not say which scenario it is of.'],
     [coded({ ...recordingOf(), playhead: 'x' }), 'playhead is "x"; expected number.'],
-    [coded({ ...recordingOf(), base: 2, scenario: { id: 'routing-abilene', seed: -1 } }), 'scenario.seed is -1; a whole number, zero or more, is expected.'],
-    [coded('{"__proto__": {"scenario": {"id": "routing-abilene"}}}'), 'The recording in the link does not say which scenario it is of.'],
+    [
+      coded({ ...recordingOf(), base: 2, scenario: { id: 'routing-abilene', seed: -1 } }),
+      'scenario.seed is -1; a whole number, zero or more, is expected.',
+    ],
+    [
+      coded('{"__proto__": {"scenario": {"id": "routing-abilene"}}}'),
+      'The recording in the link does not say which scenario it is of.',
+    ],
   ])('%.60s', async (link, sentence) => {
     expect(await complaint(link)).toBe(sentence);
   });
@@ -124,6 +150,8 @@ describe('what cannot be read is told by its part', () => {
   test('a few kilobytes that unpack to far more are not unpacked', async () => {
     const bomb = coded(`"${'x'.repeat(10 * UNPACKED_MAX)}"`);
     expect(bomb.length).toBeLessThan(100_000);
-    expect(await complaint(bomb)).toBe('The recording in the link holds more than 4000000 bytes when it is unpacked; that much is not read.');
+    expect(await complaint(bomb)).toBe(
+      'The recording in the link holds more than 4000000 bytes when it is unpacked; that much is not read.',
+    );
   });
 });

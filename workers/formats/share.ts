@@ -63,12 +63,16 @@ export async function readLink(link: string, builtins: readonly Scenario[], regi
 /** The link's document as a recording: each scenario whole, where the link holds only differences. */
 async function completed(document: Json, builtins: readonly Scenario[]): Promise<Json> {
   const changes = isObject(document) ? document['scenario'] : undefined;
-  if (!isObject(document) || !isObject(changes) || typeof changes['id'] !== 'string') throw new InputError('link.document');
+  if (!isObject(document) || !isObject(changes) || typeof changes['id'] !== 'string') {
+    throw new InputError('link.document');
+  }
   const { base: named, ...recording } = document;
   const revision = named ?? impliedRevision(document['netsplit']);
   const builtin = builtins.find(({ id }) => id === changes['id']);
   const base = builtin && typeof revision === 'number' ? await definitionAt(builtin, revision) : null;
-  if (named !== undefined && !base) throw new InputError('link.revision', { id: shown(changes['id']), revision: shown(named) });
+  if (named !== undefined && !base) {
+    throw new InputError('link.revision', { id: shown(changes['id']), revision: shown(named) });
+  }
   const scenario = merged(base ?? {}, changes);
   const { beside } = recording;
   if (!isObject(beside) || !isObject(beside['scenario'])) return { ...recording, scenario };

@@ -47,7 +47,11 @@ export function checkMemory(scenario: Scenario, registry: Registry, until: Nanos
     const reliable = links.filter(({ directions }) => directions.every(({ loss }) => loss === 0));
     const hops = memory.hops({ ...defaultsOf(entry.settings), ...spec.config }, time, worstOf(reliable));
     if (!exceeds(neighboursOf(nodes, reliable), hops, memory, heap)) continue;
-    throw new InputError('size.memory', { what: nameOf(entry), count: nodes.length, gigabytes: Math.round(heap / GIGABYTE) });
+    throw new InputError('size.memory', {
+      what: nameOf(entry),
+      count: nodes.length,
+      gigabytes: Math.round(heap / GIGABYTE),
+    });
   }
 }
 
@@ -59,7 +63,9 @@ type Network = { readonly nodes: readonly NodeId[]; readonly links: readonly Lin
 
 /** The nodes on which these processes run, and the links among them. */
 function networkOf(specs: readonly ProcessSpec[], topology: Topology): Network {
-  const nodes = new Set(specs.flatMap((spec) => (spec.nodes === 'all' ? topology.nodes.map(({ id }) => id) : spec.nodes)));
+  const nodes = new Set(
+    specs.flatMap((spec) => (spec.nodes === 'all' ? topology.nodes.map(({ id }) => id) : spec.nodes)),
+  );
   return { nodes: [...nodes], links: topology.links.filter(({ ends }) => ends.every((end) => nodes.has(end))) };
 }
 

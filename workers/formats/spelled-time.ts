@@ -51,11 +51,18 @@ export function spelledTime(text: string, unit: bigint | null): Spelled | null {
     if (name !== '' && given === null) return null;
     const at = scaled(decimal, given ?? SECOND);
     if (at <= BigInt(TIME_MAX)) return { from: 'start', at };
-    const date = (given === null ? [SECOND, 1_000_000n, 1_000n, 1n] : [given]).map((candidate) => scaled(decimal, candidate)).find(isDate);
+    const date = (given === null ? [SECOND, 1_000_000n, 1_000n, 1n] : [given])
+      .map((candidate) => scaled(decimal, candidate))
+      .find(isDate);
     return date === undefined ? null : { from: '1970', at: date };
   }
   const [, hours, minutes, seconds] = /^(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d+)?)$/.exec(text) ?? [];
-  if (hours !== undefined && minutes !== undefined && seconds !== undefined) return { from: 'midnight', at: BigInt(Number(hours) * 3600 + Number(minutes) * 60) * SECOND + scaled(seconds.replace(',', '.'), SECOND) };
+  if (hours !== undefined && minutes !== undefined && seconds !== undefined) {
+    return {
+      from: 'midnight',
+      at: BigInt(Number(hours) * 3600 + Number(minutes) * 60) * SECOND + scaled(seconds.replace(',', '.'), SECOND),
+    };
+  }
   const instant = instantOf(text);
   return instant === null ? null : { from: '1970', at: instant };
 }

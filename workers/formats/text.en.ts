@@ -1,17 +1,22 @@
 import { atPlaces } from './placed.ts';
 
-/** What is wrong with what somebody gave us, in English. `{name}` is a slot. The Chinese sentences are in `text.zh.ts`. */
+/**
+ * What is wrong with what somebody gave us, in English. `{name}` is a slot. The Chinese sentences are in `text.zh.ts`.
+ */
 
 /** These happen at a place in a file: each is made into two sentences, one with line and column and one with a path. */
 const placed = {
   'graph.duplicate-node': 'the id {id} belongs to two nodes; every node needs its own',
   'graph.long-id': 'the id {id} is longer than {maximum} characters',
   'graph.unknown-end': 'the edge from {source} to {target} names the node {id}, which the file does not have',
-  'graph.unknown-end-nearest': 'the edge from {source} to {target} names the node {id}, which the file does not have (did you mean {nearest}?)',
+  'graph.unknown-end-nearest':
+    'the edge from {source} to {target} names the node {id}, which the file does not have (did you mean {nearest}?)',
   'graph.cost-missing': 'the edge {link} has no {attribute}; to be the cost, every edge must have it',
   'graph.cost-bad': 'the edge {link} has {attribute} = {value}; a cost is a number, zero or more',
-  'graph.cost-whole': 'the edge {link} has {attribute} = {value}; this protocol carries whole numbers from 1 to 65535, --cost-divide N divides and rounds',
-  'graph.cost-large': 'the edge {link} has {attribute} = {value}; this protocol carries costs up to 65535, --cost-divide N makes them smaller',
+  'graph.cost-whole':
+    'the edge {link} has {attribute} = {value}; this protocol carries whole numbers from 1 to 65535, --cost-divide N divides and rounds',
+  'graph.cost-large':
+    'the edge {link} has {attribute} = {value}; this protocol carries costs up to 65535, --cost-divide N makes them smaller',
   'graphml.root': 'the outermost element is {tag}; <graphml> was expected',
   'graphml.no-graph': 'there is no <graph> inside <graphml>',
   'graphml.two-graphs': 'a second <graph> begins; a file can hold only one',
@@ -26,27 +31,34 @@ const plain = {
   'file.too-large-to-write': 'The file would have more than {maximum} bytes.',
   'file.empty': 'The file is empty.',
   'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',
-  'file.encoding-broken': 'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
+  'file.encoding-broken':
+    'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
   'file.graphviz': 'This is a Graphviz file, which is not read; Graphviz writes it as GML with: gv2gml FILE.',
-  'file.unknown-format': 'This file format is not supported. Graphs can be GraphML (.graphml), GEXF (.gexf), GML (.gml) or node-link JSON (.json); scenarios and recordings are JSON.',
+  'file.unknown-format':
+    'This file format is not supported. Graphs can be GraphML (.graphml), GEXF (.gexf), GML (.gml) or node-link JSON (.json); scenarios and recordings are JSON.',
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected: GraphML, GML or node-link JSON.',
   'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
   'file.no-recording': 'This is a {kind}, but a recording is expected.',
-  'file.unknown-document': 'This JSON is neither a graph ("nodes" and "links" or "edges") nor a scenario ("version", "topology" …) nor a recording ("netsplit").',
+  'file.unknown-document':
+    'This JSON is neither a graph ("nodes" and "links" or "edges") nor a scenario ("version", "topology" …) nor a recording ("netsplit").',
 
   'har.entry': 'Entry {number} of the HTTP archive has no "startedDateTime" or no request with a "url".',
   'har.empty': 'The HTTP archive has no entries: there is nothing to show.',
   'shiviz.clock': 'Line {line}: the clock of {host} is {found}; it has to count the events of {host} itself.',
   'capture.no-setting': 'The capture has no requests with responses: there is nothing to simulate.',
-  'capture.damaged': 'The capture is damaged at packet {packet}, byte {offset} of the file: no valid packet begins there.',
+  'capture.damaged':
+    'The capture is damaged at packet {packet}, byte {offset} of the file: no valid packet begins there.',
   'capture.unpacked': 'Unpacked, the file exceeds the limit of {maximum} bytes; editcap -r saves a part of a capture.',
   'capture.too-many': 'The capture has more than {maximum} packets; Wireshark or editcap -r can save a part of it.',
-  'capture.too-long': 'The first and the last packet of the capture are {days} days apart, and at most {maximum} are shown; Wireshark or editcap -A can leave out packets with a wrong time.',
+  'capture.too-long':
+    'The first and the last packet of the capture are {days} days apart, and at most {maximum} are shown; Wireshark or editcap -A can leave out packets with a wrong time.',
   'capture.no-packets': 'The capture has no IP packets: there is nothing to show.',
-  'capture.link': 'The capture has an unsupported link type ({link}); Ethernet, Linux cooked, loopback and raw IP are supported.',
-  'capture.hosts': 'The capture has {count} hosts and {links} communicating pairs; at most {maximum} and {maximumLinks} are shown. A filter in Wireshark can save a part of it.',
+  'capture.link':
+    'The capture has an unsupported link type ({link}); Ethernet, Linux cooked, loopback and raw IP are supported.',
+  'capture.hosts':
+    'The capture has {count} hosts and {links} communicating pairs; at most {maximum} and {maximumLinks} are shown. A filter in Wireshark can save a part of it.',
   'capture.fixed': 'This was recorded: what happened then cannot be changed.',
 
   'xml.broken': 'Line {line}, column {column}: the XML is broken. {detail}',
@@ -57,7 +69,8 @@ const plain = {
 
   'gexf.no-graph': 'There is no <graph> inside <gexf>.',
   'gml.key': 'Line {line}, column {column}: found {found}; a name or a closing bracket is expected.',
-  'gml.value': 'Line {line}, column {column}: found {found}; a number, a text in quotes or an opening bracket is expected.',
+  'gml.value':
+    'Line {line}, column {column}: found {found}; a number, a text in quotes or an opening bracket is expected.',
   'gml.text': 'Line {line}, column {column}: the text that begins here has no closing quote.',
   'gml.ends-early': 'Line {line}, column {column}: the GML ends too early.',
   'gml.no-graph': 'The GML holds no graph; graph [ … ] is expected.',
@@ -65,22 +78,29 @@ const plain = {
   'json.expected-value': 'Line {line}, column {column}: found {found}; a value is expected.',
   'json.expected-key': 'Line {line}, column {column}: found {found}; a name in double quotes is expected.',
   'json.expected-colon': 'Line {line}, column {column}: found {found}; a colon is expected.',
-  'json.expected-comma-or-brace': 'Line {line}, column {column}: found {found}; a comma or a closing brace is expected.',
-  'json.expected-comma-or-bracket': 'Line {line}, column {column}: found {found}; a comma or a closing bracket is expected.',
+  'json.expected-comma-or-brace':
+    'Line {line}, column {column}: found {found}; a comma or a closing brace is expected.',
+  'json.expected-comma-or-bracket':
+    'Line {line}, column {column}: found {found}; a comma or a closing bracket is expected.',
   'json.expected-end': 'Line {line}, column {column}: found {found}; the end of the file is expected.',
-  'json.in-text': 'Line {line}, column {column}: found {found} inside a string, where a line break is written \\n, a tab \\t, a backslash \\\\.',
+  'json.in-text':
+    'Line {line}, column {column}: found {found} inside a string, where a line break is written \\n, a tab \\t, a backslash \\\\.',
   'json.ends-early': 'Line {line}, column {column}: the JSON ends too early.',
   'json.too-deep': 'Line {line}, column {column}: brackets are nested more than {maximum} deep.',
 
-  'warning.many-nodes': '{what} runs well on up to {maximum} nodes, and here it runs on {count}: the run may take minutes and much memory.',
-  'warning.many-links': '{what} on {nodes} nodes runs well with up to {maximum} links, and here it has {count}: the run may take minutes and much memory.',
+  'warning.many-nodes':
+    '{what} runs well on up to {maximum} nodes, and here it runs on {count}: the run may take minutes and much memory.',
+  'warning.many-links':
+    '{what} on {nodes} nodes runs well with up to {maximum} links, and here it has {count}: the run may take minutes and much memory.',
   'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions',
   'warning.one-way-edges': '{count} edges are one-way in the file; they are used in both directions',
-  'size.memory': '{what} on these {count} nodes needs more than the {gigabytes} GB of memory that a run can have; Dijkstra finds the shortest paths of such a network.',
+  'size.memory':
+    '{what} on these {count} nodes needs more than the {gigabytes} GB of memory that a run can have; Dijkstra finds the shortest paths of such a network.',
   'size.grown': 'This setting makes a network of {nodes} nodes and {links} new links, which does not fit into memory.',
 
   'graph.empty': 'The graph has no node; at least one is expected.',
-  'graph.too-many-for': '{what} runs on at most {maximum} nodes, and the network has {count}; Dijkstra computes the same routes.',
+  'graph.too-many-for':
+    '{what} runs on at most {maximum} nodes, and the network has {count}; Dijkstra computes the same routes.',
   'graph.too-many-nodes': 'The graph has {count} nodes; at most {maximum} are read.',
   'graph.too-many-links': 'The graph has {count} links; at most {maximum} are read.',
   'graph.no-cost': 'No edge has the attribute {attribute}, and none has a number that could be the cost.',
@@ -90,7 +110,8 @@ const plain = {
   'graph.no-node-nearest': 'There is no node {name} (did you mean {nearest}?).',
   'graph.label-twice': 'Several nodes are labelled {name}: {ids}. Name the one you mean by its id.',
   'graph.divide': 'The divisor is {value}; a number above zero is expected.',
-  'node-link.no-document': 'The JSON is not an object; node-link JSON is an object with "nodes" and "links" or "edges".',
+  'node-link.no-document':
+    'The JSON is not an object; node-link JSON is an object with "nodes" and "links" or "edges".',
   'node-link.missing-list': '"{path}" is missing; node-link JSON has "nodes" and "links" or "edges".',
   'node-link.no-list': '"{path}" is not a list; a list of objects is expected.',
 
@@ -102,8 +123,10 @@ const plain = {
   'value.one-of-nearest': '{path} is {found} (did you mean "{nearest}"?); one of these is expected: {expected}.',
   'value.time': '{path} is {found}; a whole number of nanoseconds from 0 to 9007199254740991 (104 days) is expected.',
   'value.whole': '{path} is {found}; a whole number, zero or more, is expected.',
-  'value.clock-offset': '{path} is {found}; a whole number of nanoseconds from −4503599627370496 to 4503599627370496 (52 days) is expected.',
-  'value.clock-drift': '{path} is {found}; a whole number of parts per million from −1000000 (the clock stands still) to 1000000 (it runs twice as fast) is expected.',
+  'value.clock-offset':
+    '{path} is {found}; a whole number of nanoseconds from −4503599627370496 to 4503599627370496 (52 days) is expected.',
+  'value.clock-drift':
+    '{path} is {found}; a whole number of parts per million from −1000000 (the clock stands still) to 1000000 (it runs twice as fast) is expected.',
   'value.ttl': '{path} is {found}; a whole number from 1 to 255 is expected.',
   'value.finite': '{path} is {found}; a number, zero or more, is expected.',
   'value.probability': '{path} is {found}; a probability from 0 to 1 is expected.',
@@ -131,10 +154,13 @@ const plain = {
   'link.none': 'This address holds no recording; a share link looks like #/SCENARIO?r=….',
   'link.alphabet': 'The recording in the link: character {position} is {found}, which no such link holds.',
   'link.damaged': 'The recording in the link is incomplete or was changed.',
-  'link.too-large': 'The recording in the link holds more than {maximum} bytes when it is unpacked; that much is not read.',
+  'link.too-large':
+    'The recording in the link holds more than {maximum} bytes when it is unpacked; that much is not read.',
   'link.document': 'The recording in the link does not say which scenario it is of.',
-  'link.revision': 'The link is based on revision {revision} of the scenario {id}, which this version of Netsplit does not have; a newer one is needed.',
-  'warning.protocols-changed': 'These protocols have changed since the recording, so the run may differ from it: {protocols}.',
+  'link.revision':
+    'The link is based on revision {revision} of the scenario {id}, which this version of Netsplit does not have; a newer one is needed.',
+  'warning.protocols-changed':
+    'These protocols have changed since the recording, so the run may differ from it: {protocols}.',
   'warning.second-run-ignored': 'The recording holds two runs side by side; only the first is run.',
   'replay.gone': 'The recorded violation of {invariant} (at {seconds} s) no longer happens.',
   'replay.again': 'The recorded violation of {invariant} still happens, at event {event} ({seconds} s).',
@@ -144,23 +170,30 @@ const plain = {
   'recording.version': 'netsplit is {found}; this program reads recordings of version {expected}.',
   'recording.events': '{path} is {found}; a recording is run again up to event {maximum} at most.',
   'recording.late': '{path} is {found}; a branch leaves at most {maximum} ns after the start.',
-  'recording.parent': '{path} is {found}; a branch leaves one that was made before it: a whole number up to {maximum} is expected.',
+  'recording.parent':
+    '{path} is {found}; a branch leaves one that was made before it: a whole number up to {maximum} is expected.',
   'recording.branch': '{path} is {found}; the recording has branches 0 to {maximum}.',
 
-  'table.quote': 'Line {line}: a quotation mark is in the middle of a field, or is not closed; inside a quoted field, write it as "".',
-  'trace.time': 'Line {line}: the time is {found}; seconds such as 0.25, a duration such as 250ms, 0:00:01.5, or a date such as 2024-01-31T12:00:00.5Z are expected.',
-  'trace.mixed': 'Line {line}: the time is {found}, the first one {first}; either all are dates, or all count from the start of the run.',
+  'table.quote':
+    'Line {line}: a quotation mark is in the middle of a field, or is not closed; inside a quoted field, write it as "".',
+  'trace.time':
+    'Line {line}: the time is {found}; seconds such as 0.25, a duration such as 250ms, 0:00:01.5, or a date such as 2024-01-31T12:00:00.5Z are expected.',
+  'trace.mixed':
+    'Line {line}: the time is {found}, the first one {first}; either all are dates, or all count from the start of the run.',
   'trace.late': 'Line {line}: the time is {found}, the first one {first}; no run is longer than 104 days.',
   'trace.comma': 'Line {line}: {found} is ambiguous; use a decimal point and no thousands separator.',
   'trace.work': 'Line {line}: the work is {found}; seconds such as 0.02, or a duration such as 20ms, are expected.',
-  'trace.column-nearest': 'Line {line}: no column is called {found} (did you mean {nearest}?); the columns of a trace are {known}.',
+  'trace.column-nearest':
+    'Line {line}: no column is called {found} (did you mean {nearest}?); the columns of a trace are {known}.',
   'trace.header': 'Line {line}: the columns are {found}; a column time is expected, and none twice.',
-  'trace.no-header': 'Line {line}: {found} may be several times, or a time and something else; a first line that names the columns is expected, such as time,work.',
+  'trace.no-header':
+    'Line {line}: {found} may be several times, or a time and something else; a first line that names the columns is expected, such as time,work.',
   'trace.fields': 'Line {line}: {found} fields; as many as there are columns are expected, {expected}.',
 
   'branch.no-intervention': 'This branch has no intervention {id}.',
   'kernel.instant': 'The run stopped itself: {events} events at {time} ns, which points to a loop without a delay.',
-  'kernel.storm': 'The run stopped itself at {time} ns: more than {entries} packets and timers are under way at once, which points to a packet storm.',
+  'kernel.storm':
+    'The run stopped itself at {time} ns: more than {entries} packets and timers are under way at once, which points to a packet storm.',
   'kernel.fault': 'The run stopped itself at event {event}: {process} on {node} failed. {what}',
   'kernel.misfit': 'Packet {packet} cannot be changed like this: {path} is {found}; {expected} is expected.',
 
@@ -185,15 +218,19 @@ const plain = {
   'settings.maximum-with': '{name} is {found}; with {because} = {value}, at most {maximum} is expected.',
   'settings.list': '{name} is {found}; a list is expected.',
   'settings.several': '{count} values do not fit: {wrong}.',
-  'settings.trace': '{name} is {found}; a trace is expected: a list of times in ns, or of objects with "time" and if need be "key" and "work".',
+  'settings.trace':
+    '{name} is {found}; a trace is expected: a list of times in ns, or of objects with "time" and if need be "key" and "work".',
   'settings.prime': '{name} is {found}; a prime is expected, such as 251 or 65537.',
   'settings.seed': 'The seed is {found}; a whole number from 0 to 9007199254740991 is expected.',
   'settings.bug': 'No protocol of this scenario has a bug switch {name}; there are: {known}.',
   'settings.bug-none': 'There is no bug switch {name}: the protocols of this scenario have none.',
   'filter.expected': 'Character {at}: found {found}; {expected} is expected.',
-  'filter.not-yet': 'A breakpoint cannot use {name}, which is not known yet when a message is sent. It can use {nearest}.',
-  'filter.pattern.too-large': 'Character {at}: the regular expression {found} is too large. Shorten it, or use smaller counts of repetitions.',
-  'filter.pattern.unsupported': 'Character {at}: {found} is not a valid regular expression, or uses backreferences, lookaround or flags, which are not supported.',
+  'filter.not-yet':
+    'A breakpoint cannot use {name}, which is not known yet when a message is sent. It can use {nearest}.',
+  'filter.pattern.too-large':
+    'Character {at}: the regular expression {found} is too large. Shorten it, or use smaller counts of repetitions.',
+  'filter.pattern.unsupported':
+    'Character {at}: {found} is not a valid regular expression, or uses backreferences, lookaround or flags, which are not supported.',
   'filter.too-long': 'A filter can have at most {maximum} characters.',
   'filter.unfinished': 'The filter ends too early; {expected} is expected next.',
   'filter.unknown': 'No packet has a field {name}.',

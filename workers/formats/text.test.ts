@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { english } from './text.en.ts';
 import { chinese } from './text.zh.ts';
 
-const slots = (sentence: string): string[] => [...sentence.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();
+const slots = (sentence: string): string[] =>
+  [...sentence.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();
 const keys = Object.keys(english) as (keyof typeof english)[];
 
 test('both languages have the same sentences', () => {

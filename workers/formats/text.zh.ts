@@ -7,10 +7,12 @@ const placed: Placed = {
   'graph.duplicate-node': '有两个节点的 id 都是 {id}，每个节点要有自己的 id',
   'graph.long-id': 'id {id} 超过了 {maximum} 个字符',
   'graph.unknown-end': '从 {source} 到 {target} 的边指向节点 {id}，文件里没有这个节点',
-  'graph.unknown-end-nearest': '从 {source} 到 {target} 的边指向节点 {id}，文件里没有这个节点（你是想写 {nearest} 吗？）',
+  'graph.unknown-end-nearest':
+    '从 {source} 到 {target} 的边指向节点 {id}，文件里没有这个节点（你是想写 {nearest} 吗？）',
   'graph.cost-missing': '边 {link} 没有 {attribute}；用作代价的属性，每条边都必须有',
   'graph.cost-bad': '边 {link} 的 {attribute} 是 {value}；代价必须是不小于 0 的数',
-  'graph.cost-whole': '边 {link} 的 {attribute} 是 {value}；这个协议的代价是 1 到 65535 的整数，可用 --cost-divide N 相除并取整',
+  'graph.cost-whole':
+    '边 {link} 的 {attribute} 是 {value}；这个协议的代价是 1 到 65535 的整数，可用 --cost-divide N 相除并取整',
   'graph.cost-large': '边 {link} 的 {attribute} 是 {value}；这个协议的代价最大为 65535，可用 --cost-divide N 把它变小',
   'graphml.root': '最外层的元素是 {tag}，应当是 <graphml>',
   'graphml.no-graph': '<graphml> 里没有 <graph>',
@@ -26,15 +28,18 @@ const plain: Plain = {
   'file.too-large-to-write': '文件会超过 {maximum} 字节。',
   'file.empty': '文件是空的。',
   'file.encoding-unknown': '文件声明的编码是 {encoding}，不支持这种编码；请另存为 UTF-8。',
-  'file.encoding-broken': '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
+  'file.encoding-broken':
+    '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
   'file.packed': '这个文件是压缩文件（{format}）；请先解压，或者另存为文本，表格请存为 CSV。',
   'file.graphviz': '这是 Graphviz 文件，无法直接读取；请用 Graphviz 把它转换成 GML：gv2gml FILE。',
-  'file.unknown-format': '不支持这种文件格式：图可以用 GraphML（.graphml）、GEXF（.gexf）、GML（.gml）或 node-link JSON（.json），场景和录像用 JSON。',
+  'file.unknown-format':
+    '不支持这种文件格式：图可以用 GraphML（.graphml）、GEXF（.gexf）、GML（.gml）或 node-link JSON（.json），场景和录像用 JSON。',
   'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
   'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件：GraphML、GML 或 node-link JSON。',
   'file.no-scenario': '这个文件的类型是 {kind}，这里需要的是场景。',
   'file.no-recording': '这个文件的类型是 {kind}，这里需要的是录像。',
-  'file.unknown-document': '这份 JSON 既不是图（"nodes" 加 "links" 或 "edges"），也不是场景（"version"、"topology" 等），也不是录像（"netsplit"）。',
+  'file.unknown-document':
+    '这份 JSON 既不是图（"nodes" 加 "links" 或 "edges"），也不是场景（"version"、"topology" 等），也不是录像（"netsplit"）。',
 
   'har.entry': 'HTTP 归档的第 {number} 条记录缺少 "startedDateTime"，或者请求缺少 "url"。',
   'har.empty': 'HTTP 归档里没有记录，没有可以显示的内容。',
@@ -43,10 +48,12 @@ const plain: Plain = {
   'capture.damaged': '抓包文件在第 {packet} 个包处损坏（文件的第 {offset} 字节）：该位置不是有效数据包的开头。',
   'capture.unpacked': '文件解压后超过了 {maximum} 字节的上限；可以用 editcap -r 保存抓包的一部分。',
   'capture.too-many': '抓包文件里的数据包超过 {maximum} 个；可以用 Wireshark 或 editcap -r 只保存其中一部分。',
-  'capture.too-long': '抓包文件的首尾两个包相隔 {days} 天，最多只能显示 {maximum} 天；可以用 Wireshark 或 editcap -A 去掉时间有误的包。',
+  'capture.too-long':
+    '抓包文件的首尾两个包相隔 {days} 天，最多只能显示 {maximum} 天；可以用 Wireshark 或 editcap -A 去掉时间有误的包。',
   'capture.no-packets': '抓包文件里没有 IP 数据包，没有可以显示的内容。',
   'capture.link': '不支持这种链路类型（{link}）；支持以太网、Linux cooked、环回和原始 IP。',
-  'capture.hosts': '抓包文件里有 {count} 台主机、{links} 对通信双方；最多显示 {maximum} 台和 {maximumLinks} 对。可以在 Wireshark 中过滤后只保存一部分。',
+  'capture.hosts':
+    '抓包文件里有 {count} 台主机、{links} 对通信双方；最多显示 {maximum} 台和 {maximumLinks} 对。可以在 Wireshark 中过滤后只保存一部分。',
   'capture.fixed': '这是抓包记录，已经发生的事件无法修改。',
 
   'xml.broken': '第 {line} 行第 {column} 列：XML 格式错误。解析器报告：{detail}',
@@ -73,10 +80,12 @@ const plain: Plain = {
   'json.too-deep': '第 {line} 行第 {column} 列：括号嵌套超过了 {maximum} 层。',
 
   'warning.many-nodes': '{what} 在 {maximum} 个节点以内运行流畅，这里有 {count} 个，可能要算好几分钟，并占用大量内存。',
-  'warning.many-links': '{what} 在 {nodes} 个节点上，链路不超过 {maximum} 条时运行流畅，这里有 {count} 条，可能要算好几分钟，并占用大量内存。',
+  'warning.many-links':
+    '{what} 在 {nodes} 个节点上，链路不超过 {maximum} 条时运行流畅，这里有 {count} 条，可能要算好几分钟，并占用大量内存。',
   'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用',
   'warning.one-way-edges': '文件里有 {count} 条单向边，这里都按双向使用',
-  'size.memory': '{what} 在这 {count} 个节点上所需的内存超过了一次运行可用的 {gigabytes} GB；这样的网络可以用 Dijkstra 求最短路径。',
+  'size.memory':
+    '{what} 在这 {count} 个节点上所需的内存超过了一次运行可用的 {gigabytes} GB；这样的网络可以用 Dijkstra 求最短路径。',
   'size.grown': '这个设置会生成 {nodes} 个节点、{links} 条新链路，内存放不下。',
 
   'graph.empty': '图里没有节点，至少要有一个。',
@@ -102,7 +111,8 @@ const plain: Plain = {
   'value.one-of-nearest': '{path} 是 {found}（你是想写 "{nearest}" 吗？），应当是以下之一：{expected}。',
   'value.time': '{path} 是 {found}，应当是 0 到 9007199254740991 之间的整数，单位纳秒（最长 104 天）。',
   'value.whole': '{path} 是 {found}，应当是不小于 0 的整数。',
-  'value.clock-offset': '{path} 是 {found}，应当是 −4503599627370496 到 4503599627370496 之间的整数，单位纳秒（52 天）。',
+  'value.clock-offset':
+    '{path} 是 {found}，应当是 −4503599627370496 到 4503599627370496 之间的整数，单位纳秒（52 天）。',
   'value.clock-drift': '{path} 是 {found}，应当是 −1000000（时钟停住）到 1000000（快一倍）之间的整数，单位百万分之一。',
   'value.ttl': '{path} 是 {found}，应当是 1 到 255 之间的整数。',
   'value.finite': '{path} 是 {found}，应当是不小于 0 的数。',
@@ -148,14 +158,16 @@ const plain: Plain = {
   'recording.branch': '{path} 是 {found}，这份录像的分叉编号是 0 到 {maximum}。',
 
   'table.quote': '第 {line} 行：字段中间出现了引号，或者引号没有闭合；在带引号的字段中，引号要写成 ""。',
-  'trace.time': '第 {line} 行：时刻是 {found}，应当是秒数（例如 0.25）、时长（例如 250ms）、0:00:01.5，或者日期，例如 2024-01-31T12:00:00.5Z。',
+  'trace.time':
+    '第 {line} 行：时刻是 {found}，应当是秒数（例如 0.25）、时长（例如 250ms）、0:00:01.5，或者日期，例如 2024-01-31T12:00:00.5Z。',
   'trace.mixed': '第 {line} 行：时刻是 {found}，而第一个是 {first}；要么全是日期，要么全从运行开始算起。',
   'trace.late': '第 {line} 行：时刻 {found} 距第一个时刻 {first} 太远；一次运行最长 104 天。',
   'trace.comma': '第 {line} 行：{found} 中的逗号可能是小数点，也可能是千位分隔符；请用“.”作小数点，并去掉千位分隔符。',
   'trace.work': '第 {line} 行：工作量是 {found}，应当是秒数，例如 0.02，或者时长，例如 20ms。',
   'trace.column-nearest': '第 {line} 行：没有叫 {found} 的列（你是想写 {nearest} 吗？）；到达记录的列有：{known}。',
   'trace.header': '第 {line} 行：各列为 {found}；必须有 time 列，且列名不能重复。',
-  'trace.no-header': '第 {line} 行：{found} 可能是几个时刻，也可能是一个时刻加别的内容；第一行应当写明各列的名字，例如 time,work。',
+  'trace.no-header':
+    '第 {line} 行：{found} 可能是几个时刻，也可能是一个时刻加别的内容；第一行应当写明各列的名字，例如 time,work。',
   'trace.fields': '第 {line} 行：有 {found} 个字段，应当和列数相同，即 {expected} 个。',
 
   'branch.no-intervention': '这个分叉里没有干预 {id}。',
@@ -185,7 +197,8 @@ const plain: Plain = {
   'settings.maximum-with': '{name} 是 {found}；{because} = {value} 时，不能大于 {maximum}。',
   'settings.list': '{name} 是 {found}，应当是列表。',
   'settings.several': '有 {count} 个值无效：{wrong}。',
-  'settings.trace': '{name} 是 {found}，应当是到达记录：以纳秒为单位的时刻列表，或者带有 "time"（以及可选的 "key" 和 "work"）的对象列表。',
+  'settings.trace':
+    '{name} 是 {found}，应当是到达记录：以纳秒为单位的时刻列表，或者带有 "time"（以及可选的 "key" 和 "work"）的对象列表。',
   'settings.prime': '{name} 是 {found}，应当是素数，例如 251 或 65537。',
   'settings.seed': '种子是 {found}，应当是 0 到 9007199254740991 之间的整数。',
   'settings.bug': '这个场景的协议没有错误开关 {name}；可用的有：{known}。',

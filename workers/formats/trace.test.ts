@@ -21,7 +21,8 @@ describe('what is read', () => {
   test('a time a line, in seconds or with its unit; empty lines and remarks are passed over', () => {
     expect(readTrace('# morning\n0.25\r\n\n500ms\n1\n')).toEqual([SECOND / 4, SECOND / 2, SECOND]);
   });
-  test('several times in a line, as they are typed', () => expect(readTrace('10ms, 20ms,30 ms')).toEqual([10, 20, 30].map((at) => at * MILLISECOND)));
+  test('several times in a line, as they are typed', () =>
+    expect(readTrace('10ms, 20ms,30 ms')).toEqual([10, 20, 30].map((at) => at * MILLISECOND)));
   test('a table with key and work, columns in any order, fields that may be empty', () => {
     expect(readTrace('\uFEFFKey,time,work\nuser-1,0.1,20ms\n,0.2,\nuser-2,0.3,')).toEqual([
       { time: SECOND / 10, key: 'user-1', work: 20 * MILLISECOND },
@@ -30,7 +31,11 @@ describe('what is read', () => {
     ]);
   });
   test('in the order of the times; those at the same time as they stand', () => {
-    expect(readTrace('time,key\n2,b\n1,x\n2,a')).toEqual([{ time: SECOND, key: 'x' }, { time: 2 * SECOND, key: 'b' }, { time: 2 * SECOND, key: 'a' }]);
+    expect(readTrace('time,key\n2,b\n1,x\n2,a')).toEqual([
+      { time: SECOND, key: 'x' },
+      { time: 2 * SECOND, key: 'b' },
+      { time: 2 * SECOND, key: 'a' },
+    ]);
   });
   test('nothing is no request', () => expect(readTrace(' \n# nothing yet\n')).toEqual([]));
   test('any list of times comes back', () => {
@@ -44,20 +49,30 @@ describe('what is read', () => {
 });
 
 /** The table of two requests, at 0.25 and 1.5 s, as programs write it. */
-const two = [{ time: SECOND / 4, key: 'ann', work: 20 * MILLISECOND }, { time: 1.5 * SECOND, key: 'bob' }];
+const two = [
+  { time: SECOND / 4, key: 'ann', work: 20 * MILLISECOND },
+  { time: 1.5 * SECOND, key: 'bob' },
+];
 test.each([
   ['quotes, as spreadsheets and R write them', '"time","key","work"\r\n"0.25","ann","20ms"\r\n"1.5","bob",""\r\n'],
   ['semicolons and decimal commas', 'time;key;work\n0,25;ann;0,02\n1,5;bob;\n'],
   ['decimal commas in quotes', 'time,key,work\n"0,25",ann,"0,02"\n"1,5",bob,'],
   ['tabs, and a title above the names', 'Monday, morning\n\ntime\tkey\twork\n0.25\tann\t20 ms\n1.5\tbob'],
-  ['further columns, also without a name, and empty rows', 'id,time,key,work,,\n#1,0.25,ann,20ms,,\n,,,,,\n#2,1.5,bob,,x,'],
+  [
+    'further columns, also without a name, and empty rows',
+    'id,time,key,work,,\n#1,0.25,ann,20ms,,\n,,,,,\n#2,1.5,bob,,x,',
+  ],
   ['units in the names of columns', 'Key,Time (ms),work_us\nann,250,20000\nbob,1500,'],
   ['exponents, and full-width digits', 'time,key,work\n2.5E-1,ann,2e-2\n１.５,bob,'],
   ['a duration as a clock shows it', 'time,key,work\n0:00:00.25,ann,0:00:00.02\n0:00:01.5,bob,'],
 ])('%s', (_, text) => expect(readTrace(text)).toEqual(two));
 
 test('fields keep separators, quotation marks and line ends that stand in quotes', () => {
-  expect(readTrace('time,key\n1,"a,b"\n2,"say ""hi"""\n3,"two\nlines"')).toMatchObject([{ key: 'a,b' }, { key: 'say "hi"' }, { key: 'two\nlines' }]);
+  expect(readTrace('time,key\n1,"a,b"\n2,"say ""hi"""\n3,"two\nlines"')).toMatchObject([
+    { key: 'a,b' },
+    { key: 'say "hi"' },
+    { key: 'two\nlines' },
+  ]);
 });
 
 test('a key is the same however its accents are written', () => {
@@ -83,26 +98,39 @@ test.each([
   ['time,wrok\n', 'Line 1: no column is called "wrok" (did you mean work?)'],
   ['key,work\n', 'Line 1: the columns are "key,work"; a column time is expected, and none twice.'],
   ['time,time\n', 'Line 1: the columns are "time,time"'],
-  ['0.1,3\n0.2,1', 'Line 1: "0.1,3" may be several times, or a time and something else; a first line that names the columns is expected, such as time,work.'],
+  [
+    '0.1,3\n0.2,1',
+    'Line 1: "0.1,3" may be several times, or a time and something else; a first line that names the columns is expected, such as time,work.',
+  ],
   ['0,25\n0,5', 'Line 1: "0,25" may be several times'],
   ['time\n"1,234"', 'Line 2: "1,234" is ambiguous'],
   ['time,key\n1,a\n\n2,b,c', 'Line 4: 3 fields; as many as there are columns are expected, 2.'],
   ['time,key\n1,"a\n2,b\n3,"c"', 'Line 2: a quotation mark is in the middle of a field, or is not closed'],
   ['time,work\n1,fast', 'Line 2: the work is "fast"; seconds'],
   ['time,key\n#DIV/0!,ann', 'Line 2: the time is "#DIV/0!"'],
-  ['time\n5\n2024-01-31T12:00:00Z', 'Line 3: the time is "2024-01-31T12:00:00Z", the first one "5"; either all are dates'],
-  ['time\n2024-01-31T12:00:00Z\n2025-01-31T12:00:00Z', 'Line 3: the time is "2025-01-31T12:00:00Z", the first one "2024-01-31T12:00:00Z"; no run is longer than 104 days.'],
+  [
+    'time\n5\n2024-01-31T12:00:00Z',
+    'Line 3: the time is "2024-01-31T12:00:00Z", the first one "5"; either all are dates',
+  ],
+  [
+    'time\n2024-01-31T12:00:00Z\n2025-01-31T12:00:00Z',
+    'Line 3: the time is "2025-01-31T12:00:00Z", the first one "2024-01-31T12:00:00Z"; no run is longer than 104 days.',
+  ],
 ])('%j: the line is named', (text, problem) => expect(problemOf(() => readTrace(text))).toContain(problem));
 
 describe('a parameter that is a trace', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance')!;
-  const configOf = (set: { readonly [name: string]: string }) => applySettings(scenario, { set }, registry).processes[0]!.config;
+  const configOf = (set: { readonly [name: string]: string }) =>
+    applySettings(scenario, { set }, registry).processes[0]!.config;
 
   test('it is read from text, and the requests come by it', () => {
     expect(configOf({ trace: '1\n2' })).toMatchObject({ trace: [SECOND, 2 * SECOND], arrivals: 'trace', requests: 0 });
   });
-  test('unless something else is said', () => expect(configOf({ trace: '1\n2', arrivals: 'poisson' })).toMatchObject({ arrivals: 'poisson' }));
+  test('unless something else is said', () =>
+    expect(configOf({ trace: '1\n2', arrivals: 'poisson' })).toMatchObject({ arrivals: 'poisson' }));
   test('what is none is refused', () => {
-    expect(problemOf(() => applySettings(scenario, { set: { trace: [{ time: 1, user: 'a' }] } }, registry))).toMatch(/^trace is .* a trace is expected/);
+    expect(problemOf(() => applySettings(scenario, { set: { trace: [{ time: 1, user: 'a' }] } }, registry))).toMatch(
+      /^trace is .* a trace is expected/,
+    );
   });
 });

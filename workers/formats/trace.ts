@@ -1,6 +1,6 @@
 /**
- * Traces of requests: a time a line, or a table (CSV) with the columns `time`, and if they are there `key` and `work`. A number
- * without a unit is seconds. Empty lines, and lines that begin with #, are passed over.
+ * Traces of requests: a time a line, or a table (CSV) with the columns `time`, and if they are there `key` and `work`.
+ * A number without a unit is seconds. Empty lines, and lines that begin with #, are passed over.
  */
 import { SECOND, TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { timeOf, type Traced } from '../model/trace.ts';
@@ -41,8 +41,15 @@ function columnsOf({ fields, line }: Row): ReadonlyMap<string, Named> {
     columns.set(column, { at, unit });
   }
   for (const { column, at } of named) {
-    const meant = columns.has(column) ? null : nearest(column, COLUMNS.filter((known) => !columns.has(known)));
-    if (meant !== null) throw new InputError('trace.column-nearest', { line, found: shown(fields[at]), known: COLUMNS, nearest: meant });
+    const meant = columns.has(column)
+      ? null
+      : nearest(
+          column,
+          COLUMNS.filter((known) => !columns.has(known)),
+        );
+    if (meant !== null) {
+      throw new InputError('trace.column-nearest', { line, found: shown(fields[at]), known: COLUMNS, nearest: meant });
+    }
   }
   return columns;
 }
@@ -52,7 +59,9 @@ function columnsOf({ fields, line }: Row): ReadonlyMap<string, Named> {
  * @returns what reads one. It throws an InputError where a comma may stand before decimals or between thousands
  */
 function numbersIn(rows: readonly Row[], columns: readonly Named[]): (text: string, line: number) => string {
-  const decimalComma = rows.some(({ fields }) => columns.some(({ at }) => hasDecimalComma(plainCharacters(fields[at] ?? ''))));
+  const decimalComma = rows.some(({ fields }) =>
+    columns.some(({ at }) => hasDecimalComma(plainCharacters(fields[at] ?? ''))),
+  );
   return (text, line) => {
     const cell = plainCharacters(text);
     if (!decimalComma && isAmbiguous(cell)) throw new InputError('trace.comma', { line, found: shown(text) });
@@ -65,7 +74,7 @@ const HOUR: Nanoseconds = 3600 * SECOND;
 /** Makes of times as they are spelled times of the run. */
 class Clock {
   /** Dates are counted from the first one that comes, until the earliest is known. */
-  #first: Spelled & { readonly text: string } | null = null;
+  #first: (Spelled & { readonly text: string }) | null = null;
   #earliest = Infinity;
   #isOfDay = true;
 
@@ -74,10 +83,14 @@ class Clock {
     if (spelled === null) throw new InputError('trace.time', { line, found: shown(text) });
     this.#first ??= { ...spelled, text };
     const isDate = this.#first.from === '1970';
-    if ((spelled.from === '1970') !== isDate) throw new InputError('trace.mixed', { line, found: shown(text), first: shown(this.#first.text) });
+    if ((spelled.from === '1970') !== isDate) {
+      throw new InputError('trace.mixed', { line, found: shown(text), first: shown(this.#first.text) });
+    }
     if (spelled.from !== 'midnight') this.#isOfDay = false;
     const time = Number(isDate ? spelled.at - this.#first.at : spelled.at);
-    if (Math.abs(time) > TIME_MAX) throw new InputError('trace.late', { line, found: shown(text), first: shown(this.#first.text) });
+    if (Math.abs(time) > TIME_MAX) {
+      throw new InputError('trace.late', { line, found: shown(text), first: shown(this.#first.text) });
+    }
     this.#earliest = Math.min(this.#earliest, time);
     return time;
   }
@@ -105,11 +118,15 @@ function tabled(header: Row, rows: readonly Row[], clock: Clock): Traced[] {
     if (fields.every((field) => field === '') || /^#\s/.test(first)) continue;
     const spelled = spelledTime(numberIn(text, line), time.unit);
     if (spelled === null && first.startsWith('#') && !isCellError(text)) continue;
-    if (fields.slice(header.fields.length).some((field) => field !== '')) throw new InputError('trace.fields', { line, found: fields.length, expected: header.fields.length });
+    if (fields.slice(header.fields.length).some((field) => field !== '')) {
+      throw new InputError('trace.fields', { line, found: fields.length, expected: header.fields.length });
+    }
     const worked = work ? (fields[work.at] ?? '') : '';
     const duration = worked === '' ? null : spelledDuration(numberIn(worked, line), work?.unit ?? null);
     if (worked !== '' && duration === null) throw new InputError('trace.work', { line, found: shown(worked) });
-    requests.push(request(clock.time(spelled, text, line), key ? (fields[key.at] ?? '').normalize('NFC') : '', duration));
+    requests.push(
+      request(clock.time(spelled, text, line), key ? (fields[key.at] ?? '').normalize('NFC') : '', duration),
+    );
   }
   return requests;
 }
@@ -128,11 +145,16 @@ function listed(text: string, clock: Clock): Traced[] {
     const plain = plainCharacters(row.replace(/^\uFEFF/, ''));
     if (plain === '' || plain.startsWith('#')) continue;
     const line = at + 1;
-    const fields = plain.split(/[,;\t]/).map((field) => field.trim()).filter((field) => field !== '');
+    const fields = plain
+      .split(/[,;\t]/)
+      .map((field) => field.trim())
+      .filter((field) => field !== '');
     if (lines === 0 && /^[a-z"]/i.test(plain)) throw headerError({ fields, line });
     lines += 1;
     if (fields.length > 1 && !fields.every((field) => /[a-z]$/i.test(field))) several ??= { fields, line };
-    if (several && lines > 1) throw new InputError('trace.no-header', { line: several.line, found: shown(several.fields.join(',')) });
+    if (several && lines > 1) {
+      throw new InputError('trace.no-header', { line: several.line, found: shown(several.fields.join(',')) });
+    }
     for (const field of fields) requests.push(clock.time(spelledTime(field, null), field, line));
   }
   return requests;
@@ -141,7 +163,9 @@ function listed(text: string, clock: Clock): Traced[] {
 /** What is wrong with names of columns among which there is no time. */
 function headerError({ fields, line }: Row): InputError {
   const wrong = fields.map((field) => columnOf(field).column).find((name) => nearest(name, ['time']) !== null);
-  if (wrong !== undefined) return new InputError('trace.column-nearest', { line, found: shown(wrong), known: COLUMNS, nearest: 'time' });
+  if (wrong !== undefined) {
+    return new InputError('trace.column-nearest', { line, found: shown(wrong), known: COLUMNS, nearest: 'time' });
+  }
   return new InputError('trace.header', { line, found: shown(fields.join(',')) });
 }
 
@@ -154,6 +178,9 @@ export function readTrace(text: string): readonly Traced[] {
   const [header, ...rows] = tableIn(text, isHeader) ?? [];
   const requests = header ? tabled(header, rows, clock) : listed(text, clock);
   const { start } = clock;
-  const counted = start === 0 ? requests : requests.map((item) => (typeof item === 'number' ? item - start : { ...item, time: item.time - start }));
+  const counted =
+    start === 0
+      ? requests
+      : requests.map((item) => (typeof item === 'number' ? item - start : { ...item, time: item.time - start }));
   return counted.sort((a, b) => timeOf(a) - timeOf(b));
 }

@@ -13,7 +13,9 @@ function key(name: ProblemKey): ProblemKey {
 
 /** An object with these entries and no other. The message of an unknown entry is the list of the known ones. */
 export function object<const Entries extends v.ObjectEntries>(entries: Entries) {
-  return v.strictObject(entries, (issue) => (issue.expected === 'never' ? Object.keys(entries).join(' ') : issue.message));
+  return v.strictObject(entries, (issue) =>
+    issue.expected === 'never' ? Object.keys(entries).join(' ') : issue.message,
+  );
 }
 
 export function list<const Item extends v.GenericSchema>(item: Item, maximum: number) {
@@ -43,10 +45,24 @@ export const time = v.pipe(v.number(), v.safeInteger(key('value.time')), v.minVa
 export const whole = v.pipe(v.number(), v.safeInteger(key('value.whole')), v.minValue(0, key('value.whole')));
 /** Within ±2^52 ns (52 days), so that what a clock shows is exact. */
 const OFFSET_MAX = 2 ** 52;
-export const clockOffset = v.pipe(v.number(), v.safeInteger(key('value.clock-offset')), v.minValue(-OFFSET_MAX, key('value.clock-offset')), v.maxValue(OFFSET_MAX, key('value.clock-offset')));
-export const clockDrift = v.pipe(v.number(), v.safeInteger(key('value.clock-drift')), v.minValue(DRIFT_MIN, key('value.clock-drift')), v.maxValue(DRIFT_MAX, key('value.clock-drift')));
+export const clockOffset = v.pipe(
+  v.number(),
+  v.safeInteger(key('value.clock-offset')),
+  v.minValue(-OFFSET_MAX, key('value.clock-offset')),
+  v.maxValue(OFFSET_MAX, key('value.clock-offset')),
+);
+export const clockDrift = v.pipe(
+  v.number(),
+  v.safeInteger(key('value.clock-drift')),
+  v.minValue(DRIFT_MIN, key('value.clock-drift')),
+  v.maxValue(DRIFT_MAX, key('value.clock-drift')),
+);
 export const amount = v.pipe(v.number(), v.finite(key('value.finite')), v.minValue(0, key('value.finite')));
-export const probability = v.pipe(v.number(), v.minValue(0, key('value.probability')), v.maxValue(1, key('value.probability')));
+export const probability = v.pipe(
+  v.number(),
+  v.minValue(0, key('value.probability')),
+  v.maxValue(1, key('value.probability')),
+);
 export const place = v.pipe(v.number(), v.minValue(0, key('value.place')), v.maxValue(1, key('value.place')));
 
 /** Characters of a name; a link's is made of two nodes' names. */
@@ -60,7 +76,9 @@ export function degrees(limit: number) {
 /** `topology.links[3].ends`; `root` where the whole document is meant. */
 function pathOf(issue: v.BaseIssue<unknown>, root: string): string {
   let path = '';
-  for (const item of issue.path ?? []) path += typeof item.key === 'number' ? `[${item.key}]` : `${path === '' ? '' : '.'}${String(item.key)}`;
+  for (const item of issue.path ?? []) {
+    path += typeof item.key === 'number' ? `[${item.key}]` : `${path === '' ? '' : '.'}${String(item.key)}`;
+  }
   return path === '' ? root : path;
 }
 
@@ -74,7 +92,9 @@ function unknownEntry(issue: v.BaseIssue<unknown>, root: string): InputError {
   const wrong = typeof last === 'string' ? last : '';
   const meant = nearest(wrong, known);
   const path = shown(pathOf(issue, root));
-  return meant === null ? new InputError('value.unknown-key', { path, known }) : new InputError('value.unknown-key-nearest', { path, nearest: meant });
+  return meant === null
+    ? new InputError('value.unknown-key', { path, known })
+    : new InputError('value.unknown-key-nearest', { path, nearest: meant });
 }
 
 /** A choice of fixed words, as valibot writes it: `("up" | "down")`. */
@@ -91,10 +111,17 @@ function errorOf(issue: v.BaseIssue<unknown>, root: string): InputError {
   if (isKey(issue.message)) {
     const count = Array.isArray(issue.input) ? issue.input.length : 0;
     const maximum = typeof issue.requirement === 'number' ? issue.requirement : NAME_LENGTH_MAX;
-    return new InputError(issue.message, { path, found, count, maximum: issue.type === 'min_length' ? NAME_LENGTH_MAX : maximum });
+    return new InputError(issue.message, {
+      path,
+      found,
+      count,
+      maximum: issue.type === 'min_length' ? NAME_LENGTH_MAX : maximum,
+    });
   }
   const choices = choicesOf(expected);
-  if (choices.length === 0 || /[A-Za-z]/.test(expected.replace(/"[^"]*"/g, ''))) return new InputError('value.type', { path, found, expected });
+  if (choices.length === 0 || /[A-Za-z]/.test(expected.replace(/"[^"]*"/g, ''))) {
+    return new InputError('value.type', { path, found, expected });
+  }
   const meant = typeof issue.input === 'string' ? nearest(issue.input, choices) : null;
   if (meant === null) return new InputError('value.one-of', { path, found, expected: choices });
   return new InputError('value.one-of-nearest', { path, found, nearest: meant, expected: choices });
@@ -103,9 +130,14 @@ function errorOf(issue: v.BaseIssue<unknown>, root: string): InputError {
 /**
  * Reads a document that comes from outside.
  * @param root what the document is called where the whole of it is wrong
- * @throws InputError for the first thing that is wrong. A misspelt name comes first: what is then missing follows from it.
+ * @throws InputError for the first thing that is wrong. A misspelt name comes first: what is then missing follows from
+ *   it.
  */
-export function validated<Schema extends v.GenericSchema>(schema: Schema, document: unknown, root: string): v.InferOutput<Schema> {
+export function validated<Schema extends v.GenericSchema>(
+  schema: Schema,
+  document: unknown,
+  root: string,
+): v.InferOutput<Schema> {
   const result = v.safeParse(schema, document, { abortPipeEarly: true });
   if (result.success) return result.output;
   const misspelt = result.issues.find((issue) => issue.type === 'strict_object' && issue.expected === 'never');

@@ -81,10 +81,20 @@ function detailOf(message: string): string {
 }
 
 /** A file that was cut off leaves elements open, which the validator lists from the outermost on. */
-function brokenXml({ msg, line, col }: { readonly msg: string; readonly line: number; readonly col?: number }): InputError {
+function brokenXml({
+  msg,
+  line,
+  col,
+}: {
+  readonly msg: string;
+  readonly line: number;
+  readonly col?: number;
+}): InputError {
   const open = /(?:"([^"]+)"\]' found|Unclosed tag '([^']+)')\.$/.exec(msg.slice(-300));
   const tag = open?.[1] ?? open?.[2];
-  return tag === undefined ? new InputError('xml.broken', { line, column: col ?? 1, detail: detailOf(msg) }) : new InputError('xml.ends-early', { tag });
+  return tag === undefined
+    ? new InputError('xml.broken', { line, column: col ?? 1, detail: detailOf(msg) })
+    : new InputError('xml.ends-early', { tag });
 }
 
 /**
@@ -101,7 +111,10 @@ export function parseXml(text: string): XmlElement {
     // What the validator lets pass and the parser refuses: nesting beyond the limit, names that JavaScript reserves.
     throw new InputError('xml.refused', { detail: detailOf(error instanceof Error ? error.message : String(error)) });
   }
-  const roots = (Array.isArray(parsed) ? (parsed as readonly unknown[]) : []).filter(isParsed).map(elementOf).filter((root) => root !== null);
+  const roots = (Array.isArray(parsed) ? (parsed as readonly unknown[]) : [])
+    .filter(isParsed)
+    .map(elementOf)
+    .filter((root) => root !== null);
   const [root, second] = roots;
   if (!root) throw new InputError('xml.no-element');
   if (second) throw new InputError('xml.two-roots', { ...placeAt(text, second.offset), tag: second.tag });

@@ -8,8 +8,16 @@ function entryOf(time: number, sequence: number): Entry {
 }
 const inOrder = (a: Entry, b: Entry): number => a.time - b.time || a.sequence - b.sequence;
 
-/** What can be done to it: put in at a time, take out, change every entry of a time, take every entry of a time away. */
-const acts = fc.array(fc.oneof(fc.record({ do: fc.constantFrom('push', 'move', 'remove'), time: fc.nat(6) }), fc.constant({ do: 'pop', time: 0 })), { maxLength: 60 });
+/**
+ * What can be done to it: put in at a time, take out, change every entry of a time, take every entry of a time away.
+ */
+const acts = fc.array(
+  fc.oneof(
+    fc.record({ do: fc.constantFrom('push', 'move', 'remove'), time: fc.nat(6) }),
+    fc.constant({ do: 'pop', time: 0 }),
+  ),
+  { maxLength: 60 },
+);
 
 test('gives entries in the order of (time, sequence), whatever is put in, taken out and rewritten between', () => {
   fc.assert(
@@ -19,7 +27,8 @@ test('gives entries in the order of (time, sequence), whatever is put in, taken 
       const seen: (Entry | undefined)[] = [];
       const expected: (Entry | undefined)[] = [];
       for (const [sequence, act] of list.entries()) {
-        const change = (entry: Entry): Entry | null => (entry.time !== act.time ? entry : act.do === 'move' ? { ...entry, time: 9 - entry.time } : null);
+        const change = (entry: Entry): Entry | null =>
+          entry.time !== act.time ? entry : act.do === 'move' ? { ...entry, time: 9 - entry.time } : null;
         if (act.do === 'push') {
           agenda.push(entryOf(act.time, sequence));
           oracle.push(entryOf(act.time, sequence));

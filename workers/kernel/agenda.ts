@@ -58,7 +58,10 @@ export class Agenda {
     heap[at] = entry;
   }
 
-  /** Replaces entries (null takes one out). Rare: only interventions need it. The order is total, so the result does not depend on the heap's layout. */
+  /**
+   * Replaces entries (null takes one out). Rare: only interventions need it. The order is total, so the result does not
+   * depend on the heap's layout.
+   */
   rewrite(change: (entry: Entry) => Entry | null): void {
     this.#heap = this.#heap.map(change).filter((entry) => entry !== null);
     for (let at = (this.#heap.length >> 1) - 1; at >= 0; at--) this.#sink(at, this.#heap[at]!);

@@ -23,7 +23,16 @@ export class Breakpoints {
       const lookup = lookupOf(world, sender, effect);
       const filter = world.breakpoints.find((text) => this.#filterOf(text).matches(lookup));
       const held = filter === undefined ? null : hold(world, effect.packet);
-      return held ? [held, { kind: 'note', key: 'breakpoint', args: { node: effect.flight.from, to: effect.to, packet: effect.packet, filter: filter! } }] : [];
+      return held
+        ? [
+            held,
+            {
+              kind: 'note',
+              key: 'breakpoint',
+              args: { node: effect.flight.from, to: effect.to, packet: effect.packet, filter: filter! },
+            },
+          ]
+        : [];
     });
   }
 
@@ -36,7 +45,10 @@ export class Breakpoints {
   }
 }
 
-/** What is known of a packet when it is sent, without earlier packets: its messages, its addresses, its length and its link. */
+/**
+ * What is known of a packet when it is sent, without earlier packets: its messages, its addresses, its length and its
+ * link.
+ */
 function lookupOf(world: World, sender: ProcessRecord, sent: Sent): Lookup {
   const { entry, name: process } = sender;
   const { message, packet, to, bytes, flight } = sent;
@@ -57,14 +69,25 @@ function lookupOf(world: World, sender: ProcessRecord, sent: Sent): Lookup {
   };
   const written = (): Json => {
     if (!own) return null;
-    const carriage = { packet, from, to, bytes: entry.protocol.size(message), state: sender.state ?? null, config: sender.config as JsonObject, addressOf };
+    const carriage = {
+      packet,
+      from,
+      to,
+      bytes: entry.protocol.size(message),
+      state: sender.state ?? null,
+      config: sender.config as JsonObject,
+      addressOf,
+    };
     return own.fields(message, carriage);
   };
   return (name) => {
     const known = knownWhenSent.find((one) => one === name);
     if (known) return simple[known];
     const [first = '', ...path] = name.split('.');
-    const said = [...(first === process ? [message] : []), ...carriedIn(entry.bytes, message).flatMap((parcel) => (parcel.process === first ? [parcel.message] : []))];
+    const said = [
+      ...(first === process ? [message] : []),
+      ...carriedIn(entry.bytes, message).flatMap((parcel) => (parcel.process === first ? [parcel.message] : [])),
+    ];
     const values = said.flatMap((one) => (path.length === 0 ? [true] : valuesAt(one, path)));
     if (values.length > 0 || !own || prefixOf(own.formatOf?.(message) ?? own.format) !== first) return values;
     return path.length === 0 ? [true] : valuesAt(written(), path);

@@ -20,7 +20,10 @@ function processesOn(setup: Setup, node: NodeId): readonly ProcessSpec[] {
   return setup.scenario.processes.filter((process) => process.nodes === 'all' || process.nodes.includes(node));
 }
 
-/** How long a run must do only background work to count as quiescent: the longest time that any of its processes declares. */
+/**
+ * How long a run must do only background work to count as quiescent: the longest time that any of its processes
+ * declares.
+ */
 export function settlingOf(world: World): Nanoseconds {
   return world.processes.reduce((longest, { entry, config }) => Math.max(longest, entry.protocol.settling(config)), 0);
 }
@@ -32,13 +35,15 @@ export function findEntry(registry: Registry, protocol: string): ProtocolEntry {
 }
 
 /**
- * Adds a node with the processes that run on every node, or on this one by name. A node that is added again after it was
- * removed has no state, but its counters of packets and draws continue, so that no id is used twice.
+ * Adds a node with the processes that run on every node, or on this one by name. A node that is added again after it
+ * was removed has no state, but its counters of packets and draws continue, so that no id is used twice.
  * @returns its index.
  */
 export function addNode(world: World, setup: Setup, spec: NodeSpec): number {
   const known = world.nodeIndices.get(spec.id);
-  return known !== undefined && world.nodes[known]?.removed ? reviveNode(world, setup, known, spec) : createNode(world, setup, spec);
+  return known !== undefined && world.nodes[known]?.removed
+    ? reviveNode(world, setup, known, spec)
+    : createNode(world, setup, spec);
 }
 
 /** Finds out which of a node's processes stand on another one. */
@@ -46,16 +51,33 @@ function joinLayers(world: World, processes: readonly number[]): void {
   for (const carrier of processes) {
     const { entry, config } = world.processes[carrier]!;
     const carried = entry.protocol.carries?.(config) ?? [];
-    for (const index of processes) if (index !== carrier && carried.includes(world.processes[index]!.name)) world.processes[index]!.carrier = carrier;
+    for (const index of processes) {
+      if (index !== carrier && carried.includes(world.processes[index]!.name)) {
+        world.processes[index]!.carrier = carrier;
+      }
+    }
   }
 }
 
 function reviveNode(world: World, setup: Setup, index: number, spec: NodeSpec): number {
   const node = world.nodes[index]!;
-  Object.assign(node, { spec, up: true, clock: clockOf(spec.clock, world.time), removed: false, routes: null, ways: null, interfaces: null });
+  Object.assign(node, {
+    spec,
+    up: true,
+    clock: clockOf(spec.clock, world.time),
+    removed: false,
+    routes: null,
+    ways: null,
+    interfaces: null,
+  });
   for (const [at, process] of processesOn(setup, spec.id).entries()) {
     const record = world.processes[node.processes[at]!]!;
-    Object.assign(record, { config: processConfig(record.entry, process), state: undefined, disk: undefined, synced: undefined });
+    Object.assign(record, {
+      config: processConfig(record.entry, process),
+      state: undefined,
+      disk: undefined,
+      synced: undefined,
+    });
   }
   return index;
 }

@@ -1,8 +1,8 @@
 /**
- * The digest of a tape: SHA-256, chained over blocks of 1,024 events. A block's text is its events' canonical lines, each
- * ended by a newline; its digest is SHA-256(digest of the block before, as 64 hex digits, followed by the text); before
- * the first block there is nothing. The canonical line of an event is the JSON of it with the keys in the order in which
- * the tape has them, without notes, view and state.
+ * The digest of a tape: SHA-256, chained over blocks of 1,024 events. A block's text is its events' canonical lines,
+ * each ended by a newline; its digest is SHA-256(digest of the block before, as 64 hex digits, followed by the text);
+ * before the first block there is nothing. The canonical line of an event is the JSON of it with the keys in the order
+ * in which the tape has them, without notes, view and state.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';

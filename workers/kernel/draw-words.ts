@@ -18,7 +18,11 @@ export function drawWords({ nodes, nodeIndices }: World, key: Words, whose: Word
   let words = whose;
   for (const part of of) {
     const node = typeof part === 'number' ? undefined : nodeIndices.get(part);
-    words = mixed(key, words, typeof part === 'number' ? numberWords(part) : node === undefined ? purposeWords(part) : nodes[node]!.words);
+    words = mixed(
+      key,
+      words,
+      typeof part === 'number' ? numberWords(part) : node === undefined ? purposeWords(part) : nodes[node]!.words,
+    );
   }
   return words;
 }
@@ -26,7 +30,10 @@ export function drawWords({ nodes, nodeIndices }: World, key: Words, whose: Word
 /** The link, the sender and the receiver are mixed in where the network draws. */
 const NOBODY: Words = [0, 0];
 
-/** The number that keys a packet's draws. Computed only for links with jitter, loss or duplication, which most links lack. */
+/**
+ * The number that keys a packet's draws. Computed only for links with jitter, loss or duplication, which most links
+ * lack.
+ */
 export function packetNumber(world: World, key: Words, packet: Packet): number {
   if (packet.number !== null) return packet.number;
   const identity = world.processes[packet.sender]!.entry.protocol.identity!(packet.message)!;

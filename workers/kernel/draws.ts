@@ -7,10 +7,11 @@
  *
  *   word 0  which draw: the process's k-th, or the packet's number from its process to its receiver
  *   word 1  purpose, and for the network also direction, hops made and copy
- *   word 2, 3  whose draw: 64 bits of SHA-256 of the process's or the link's name; that of a link is mixed with those of the
- *              process that sent the packet and of its receiver
+ *   word 2, 3 whose draw: 64 bits of SHA-256 of the process's or the link's name; that of a link is mixed with those of
+ *   the process that sent the packet and of its receiver
  *
- * A draw that is keyed by several things in a row (client, request, attempt, leg) has them mixed into words 2 and 3 (`mixed`).
+ * A draw that is keyed by several things in a row (client, request, attempt, leg) has them mixed into words 2 and 3
+ * (`mixed`).
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
@@ -20,7 +21,10 @@ export type Words = readonly [number, number];
 /** What a draw is for. */
 export const Purpose = { process: 1, loss: 2, lossPlace: 3, jitter: 4, duplication: 5, path: 6, named: 7 } as const;
 
-/** High 32 bits of the product of two unsigned 32-bit integers. All three are held as signed ones, which engines keep in registers. */
+/**
+ * High 32 bits of the product of two unsigned 32-bit integers. All three are held as signed ones, which engines keep in
+ * registers.
+ */
 function multiplyHigh(a: number, b: number): number {
   const aHigh = a >>> 16;
   const aLow = a & 0xffff;
@@ -33,7 +37,10 @@ function multiplyHigh(a: number, b: number): number {
 
 const block = new Uint32Array(4);
 
-/** Philox4x32-10: ten rounds over a 128-bit counter under a 64-bit key. @returns four words, which the next call overwrites */
+/**
+ * Philox4x32-10: ten rounds over a 128-bit counter under a 64-bit key.
+ * @returns four words, which the next call overwrites
+ */
 export function philox(key: Words, word0: number, word1: number, whose: Words): Readonly<Uint32Array> {
   let key0 = key[0] | 0;
   let key1 = key[1] | 0;

@@ -17,11 +17,24 @@ import { copyWorld, type Setup } from './world.ts';
 const topology = lineOf(['a', 'b'], { latency: MILLISECOND, bandwidth: 0 });
 const SETTLING = 100 * MILLISECOND;
 
-const invariant = (rest: Partial<Invariant>): Invariant => ({ name: 'test', source: 'here', sense: 'always', on: [], initial: null, step: (value) => value, ...rest });
+const invariant = (rest: Partial<Invariant>): Invariant => ({
+  name: 'test',
+  source: 'here',
+  sense: 'always',
+  on: [],
+  initial: null,
+  step: (value) => value,
+  ...rest,
+});
 /** A check that is always wrong when the run has come to rest: its violations show when it was judged. */
 const judge = invariant({ name: 'judge', settled: (look) => ({ at: look.time }) });
 
-function setup(entry: Partial<ProtocolEntry>, workload: readonly WorkloadRequest[], list: readonly Action[] = [], settling = SETTLING): Setup {
+function setup(
+  entry: Partial<ProtocolEntry>,
+  workload: readonly WorkloadRequest[],
+  list: readonly Action[] = [],
+  settling = SETTLING,
+): Setup {
   const processes = [{ protocol: 'courier', nodes: 'all', config: { settling } }] as const;
   return setupOf(scenarioOf(topology, processes, { workload }), [{ ...courierEntry, ...entry }], actions(...list));
 }
@@ -30,14 +43,22 @@ function run(...parts: Parameters<typeof setup>): Kernel {
   eventsOf(kernel, 100 * SECOND, 2000);
   return kernel;
 }
-const violations = (kernel: Kernel) => kernel.world.violations.map(({ invariant: name, event, time }) => [name, event, time]);
+const violations = (kernel: Kernel) =>
+  kernel.world.violations.map(({ invariant: name, event, time }) => [name, event, time]);
 
 const send = (time: number, background = false) => errand(time, 'a', { do: 'send', to: 'b', bytes: 1, background });
-const timer = (time: number, delay: number, background: boolean): WorkloadRequest => errand(time, 'a', { do: 'timer', name: 't', delay, background } satisfies Errand);
+const timer = (time: number, delay: number, background: boolean): WorkloadRequest =>
+  errand(time, 'a', { do: 'timer', name: 't', delay, background } satisfies Errand);
 
 describe('folds', () => {
   test('see the kinds and notes that they ask for, each event once', () => {
-    const counting = (on: readonly string[]): Metric => ({ name: on.join(), on, initial: 0, step: (value) => (value as number) + 1, read: (value) => value as number });
+    const counting = (on: readonly string[]): Metric => ({
+      name: on.join(),
+      on,
+      initial: 0,
+      step: (value) => (value as number) + 1,
+      read: (value) => value as number,
+    });
     const metrics = [counting(['receive']), counting(['start', 'request']), counting(['link']), counting([])];
     const kernel = run({ metrics }, [send(0), send(1)]);
     expect(kernel.folds.metricValues(kernel.world)).toEqual({ receive: 2, 'start,request': 4, link: 0, '': 0 });
@@ -46,25 +67,41 @@ describe('folds', () => {
   test('an event that is asked for by its input and by several of its notes is seen once', () => {
     const on = ['timer', 'chatter.asked', 'chatter.impatient', 'start', 'chatter.started'];
     const seen: number[] = [];
-    const metric: Metric = { name: 'seen', on, initial: 0, step: (value, event) => (seen.push(event.event), value), read: () => null };
+    const metric: Metric = {
+      name: 'seen',
+      on,
+      initial: 0,
+      step: (value, event) => (seen.push(event.event), value),
+      read: () => null,
+    };
     const [chatter, echo] = chatterRegistry;
     const kernel = new Kernel(setupOf(chatterScenario(topology), [{ ...chatter!, metrics: [metric] }, echo!]));
     const events = eventsOf(kernel, SECOND);
-    const asked = events.filter(({ input, effects }) => on.includes(input.kind) || effects.some((effect) => effect.kind === 'note' && on.includes(effect.key)));
+    const asked = events.filter(
+      ({ input, effects }) =>
+        on.includes(input.kind) || effects.some((effect) => effect.kind === 'note' && on.includes(effect.key)),
+    );
     expect(seen).toEqual(asked.map((event) => event.event));
   });
 
   test('metrics that read one record fold it once', () => {
     let steps = 0;
     const record = { on: ['receive'], initial: 0, step: (value: Json): Json => (steps++, (value as number) + 1) };
-    const metrics: Metric[] = [{ ...record, name: 'count', read: (value) => value as number }, { ...record, name: 'double', read: (value) => 2 * (value as number) }];
+    const metrics: Metric[] = [
+      { ...record, name: 'count', read: (value) => value as number },
+      { ...record, name: 'double', read: (value) => 2 * (value as number) },
+    ];
     const kernel = run({ metrics }, [send(0), send(1)]);
     expect(kernel.folds.metricValues(kernel.world)).toEqual({ count: 2, double: 4 });
     expect(steps).toBe(2);
   });
 
   test('an invariant says at which event it was broken, and with what', () => {
-    const broken = invariant({ on: ['receive'], initial: 0, step: (value, _event, _look, wrong) => (wrong({ count: value as number }), (value as number) + 1) });
+    const broken = invariant({
+      on: ['receive'],
+      initial: 0,
+      step: (value, _event, _look, wrong) => (wrong({ count: value as number }), (value as number) + 1),
+    });
     expect(run({ invariants: [broken] }, [send(0), send(1)]).world.violations).toMatchObject([
       { invariant: 'test', time: MILLISECOND, args: { count: 0 } },
       { invariant: 'test', time: MILLISECOND + 1, args: { count: 1 } },
@@ -72,7 +109,15 @@ describe('folds', () => {
   });
 
   test('values stand in the world: a kernel that goes on from a copy goes on with them', () => {
-    const metrics: Metric[] = [{ name: 'received', on: ['receive'], initial: 0, step: (value) => (value as number) + 1, read: (value) => value as number }];
+    const metrics: Metric[] = [
+      {
+        name: 'received',
+        on: ['receive'],
+        initial: 0,
+        step: (value) => (value as number) + 1,
+        read: (value) => value as number,
+      },
+    ];
     const made = setup({ metrics }, [send(0), send(5)]);
     const first = new Kernel(made);
     eventsOf(first, MILLISECOND);
@@ -84,7 +129,20 @@ describe('folds', () => {
 
   test('look shows the world as it is', () => {
     const seen: unknown[] = [];
-    const looking = invariant({ on: ['receive'], step: (value, _event, look) => (seen.push([look.time, look.nodes, look.isUp('a'), look.carries('a-b', 'a'), look.state('b', 'courier') !== undefined, look.state('x', 'courier')]), value) });
+    const looking = invariant({
+      on: ['receive'],
+      step: (value, _event, look) => (
+        seen.push([
+          look.time,
+          look.nodes,
+          look.isUp('a'),
+          look.carries('a-b', 'a'),
+          look.state('b', 'courier') !== undefined,
+          look.state('x', 'courier'),
+        ]),
+        value
+      ),
+    });
     run({ invariants: [looking] }, [send(0)]);
     expect(seen).toEqual([[MILLISECOND, ['a', 'b'], true, true, true, undefined]]);
   });
@@ -108,13 +166,17 @@ describe('quiescence: only background work has been left for the settling time',
   });
 
   test('foreground work does, however long it takes', () => {
-    expect(violations(run({ invariants: [judge] }, [timer(0, SECOND, false)]))).toEqual([['judge', 3, SECOND + SETTLING]]);
+    expect(violations(run({ invariants: [judge] }, [timer(0, SECOND, false)]))).toEqual([
+      ['judge', 3, SECOND + SETTLING],
+    ]);
   });
 
   test('a timer that was cleared or moved does not count any more', () => {
     const workload = [timer(0, SECOND, false), errand(1, 'a', { do: 'clear', name: 't' })];
     expect(violations(run({ invariants: [judge] }, workload))).toEqual([['judge', 3, 1 + SETTLING]]);
-    expect(violations(run({ invariants: [judge] }, [timer(0, SECOND, false), timer(1, 5, false)]))).toEqual([['judge', 4, 6 + SETTLING]]);
+    expect(violations(run({ invariants: [judge] }, [timer(0, SECOND, false), timer(1, 5, false)]))).toEqual([
+      ['judge', 4, 6 + SETTLING],
+    ]);
   });
 
   test('a packet that was taken off its link does not count any more', () => {
@@ -123,12 +185,23 @@ describe('quiescence: only background work has been left for the settling time',
   });
 
   test('a timer that died in a crash does not count any more', () => {
-    const kernel = run({ invariants: [judge] }, [timer(0, SECOND, false)], [[MILLISECOND, { kind: 'crash', node: 'a' }]]);
+    const kernel = run(
+      { invariants: [judge] },
+      [timer(0, SECOND, false)],
+      [[MILLISECOND, { kind: 'crash', node: 'a' }]],
+    );
     expect(violations(kernel)).toEqual([['judge', 4, 11 * MILLISECOND + SETTLING]]);
   });
 
   test('comes again after each disturbance', () => {
-    const kernel = run({ invariants: [judge] }, [], [[SECOND, { kind: 'cut', link: 'a-b' }], [2 * SECOND, { kind: 'restart', node: 'a' }]]);
+    const kernel = run(
+      { invariants: [judge] },
+      [],
+      [
+        [SECOND, { kind: 'cut', link: 'a-b' }],
+        [2 * SECOND, { kind: 'restart', node: 'a' }],
+      ],
+    );
     // A cut is over when both ends have been told of it; an intervention without effect disturbs nothing.
     expect(violations(kernel).map(([, , time]) => time)).toEqual([SETTLING, SECOND + 10 * MILLISECOND + SETTLING]);
   });
@@ -144,19 +217,36 @@ describe('quiescence: only background work has been left for the settling time',
   });
 
   test('the settling time is that of the configuration as it stands', () => {
-    const kernel = run({ invariants: [judge] }, [], [[SECOND, { kind: 'configure', process: 'courier', set: { settling: 7 } }]]);
+    const kernel = run(
+      { invariants: [judge] },
+      [],
+      [[SECOND, { kind: 'configure', process: 'courier', set: { settling: 7 } }]],
+    );
     expect(violations(kernel).map(([, , time]) => time)).toEqual([SETTLING, SECOND + 7]);
     expect(new Kernel(kernel.setup, copyWorld(kernel.world)).settling).toBe(7);
   });
 
   test('is marked on the tape once after each disturbance, in a fork as well', () => {
-    const made = setup({}, [], [[SECOND, { kind: 'cut', link: 'a-b' }], [2 * SECOND, { kind: 'restore', link: 'a-b' }]]);
+    const made = setup(
+      {},
+      [],
+      [
+        [SECOND, { kind: 'cut', link: 'a-b' }],
+        [2 * SECOND, { kind: 'restore', link: 'a-b' }],
+      ],
+    );
     const marks = (tape: Tape) => {
       while (tape.advance()) continue;
       return tape.index(0, false).marks.map(({ kind, time }) => [kind, time]);
     };
     const tape = Tape.start(made, new KeyframeStore(undefined, 1));
-    const expected = [['settled', SETTLING], ['intervention', SECOND], ['settled', SECOND + 110 * MILLISECOND], ['intervention', 2 * SECOND], ['settled', 2 * SECOND + 110 * MILLISECOND]];
+    const expected = [
+      ['settled', SETTLING],
+      ['intervention', SECOND],
+      ['settled', SECOND + 110 * MILLISECOND],
+      ['intervention', 2 * SECOND],
+      ['settled', 2 * SECOND + 110 * MILLISECOND],
+    ];
     expect(marks(tape)).toEqual(expected);
     expect(marks(tape.fork(made.interventions.slice(0, 1)))).toEqual(expected.slice(0, 3));
     expect(finish(tape.eventOf('i2', Infinity))).toBe(5);
@@ -171,18 +261,28 @@ describe('deadlines', () => {
     const loop = [errand(0, 'a', { do: 'timer', name: 'loop', delay: 2 * SECOND })];
     const kernel = new Kernel(setup({ invariants: [late] }, loop));
     eventsOf(kernel, 3 * SECOND, 50);
-    expect(kernel.world.violations).toMatchObject([{ invariant: 'late', time: 2 * SECOND, args: { deadline: SECOND } }]);
+    expect(kernel.world.violations).toMatchObject([
+      { invariant: 'late', time: 2 * SECOND, args: { deadline: SECOND } },
+    ]);
   });
 
   test('each invariant has its own deadline', () => {
     const later = invariant({ name: 'later', sense: 'eventually', deadline: 2 * SECOND });
-    const timers = Array.from({ length: 5 }, (_, index) => errand(0, 'a', { do: 'timer', name: `t${index}`, delay: (index + 1) * 700 * MILLISECOND }));
+    const timers = Array.from({ length: 5 }, (_, index) =>
+      errand(0, 'a', { do: 'timer', name: `t${index}`, delay: (index + 1) * 700 * MILLISECOND }),
+    );
     const kernel = run({ invariants: [later, late] }, timers);
-    expect(kernel.world.violations.map(({ invariant: name, time }) => [name, time])).toEqual([['late', 1400 * MILLISECOND], ['later', 2100 * MILLISECOND]]);
+    expect(kernel.world.violations.map(({ invariant: name, time }) => [name, time])).toEqual([
+      ['late', 1400 * MILLISECOND],
+      ['later', 2100 * MILLISECOND],
+    ]);
   });
 
   test('once it has come to rest, what it does by itself later breaks nothing', () => {
-    const waking = [timer(0, 2 * SECOND, true), errand(0, 'a', { do: 'timer', name: 'loop', delay: 3 * SECOND, background: true })];
+    const waking = [
+      timer(0, 2 * SECOND, true),
+      errand(0, 'a', { do: 'timer', name: 'loop', delay: 3 * SECOND, background: true }),
+    ];
     const kernel = new Kernel(setup({ invariants: [late] }, waking));
     eventsOf(kernel, 3 * SECOND, 30);
     expect(kernel.world.foreground).toBeGreaterThan(0);
@@ -198,7 +298,9 @@ describe('deadlines', () => {
   });
 
   test('a request that lies ahead is no unrest', () => {
-    expect(violations(run({ invariants: [late] }, [send(0), timer(0, 3 * SECOND, true), send(50 * SECOND)]))).toEqual([]);
+    expect(violations(run({ invariants: [late] }, [send(0), timer(0, 3 * SECOND, true), send(50 * SECOND)]))).toEqual(
+      [],
+    );
   });
 });
 
@@ -237,7 +339,10 @@ describe('a run that stops itself', () => {
   test('when a handler throws: the message says where and what, and everything before stays', () => {
     const kernel = new Kernel(setup({}, [send(0), errand(5, 'a', { do: 'fail' }), send(6)]));
     const events = eventsOf(kernel);
-    expect(kernel.halt).toEqual({ key: 'kernel.fault', args: { node: 'a', process: 'courier', event: 3, what: 'asked to fail' } });
+    expect(kernel.halt).toEqual({
+      key: 'kernel.fault',
+      args: { node: 'a', process: 'courier', event: 3, what: 'asked to fail' },
+    });
     expect(events.at(-1)).toMatchObject({ event: 3, time: 5, node: 'a' });
   });
 

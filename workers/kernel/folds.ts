@@ -1,7 +1,14 @@
 /** Invariants and metrics: folds over events, whose values are part of the world and so of every keyframe. */
 import type { ChartFold, ChartReading } from '../model/chart.ts';
 import type { NoteArgs, TapeEvent } from '../model/event.ts';
-import { LOSSES_MAX, VIOLATIONS_MAX, type Circumstances, type Invariant, type Look, type Metric } from '../model/invariant.ts';
+import {
+  LOSSES_MAX,
+  VIOLATIONS_MAX,
+  type Circumstances,
+  type Invariant,
+  type Look,
+  type Metric,
+} from '../model/invariant.ts';
 import type { Json } from '../model/json.ts';
 import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -90,7 +97,10 @@ export class Folds {
   readonly charts: readonly ChartFold[];
   /** Invariants that have a deadline, the soonest first. */
   readonly #deadlines: readonly { readonly invariant: Invariant; readonly deadline: Nanoseconds }[];
-  /** Metrics and charts that read one record (the same `on`, `initial` and `step`) share its fold: here is each fold's first reader. */
+  /**
+   * Metrics and charts that read one record (the same `on`, `initial` and `step`) share its fold: here is each fold's
+   * first reader.
+   */
   readonly #records: readonly (Metric | ChartFold)[];
   /** Each metric's place among them, then each chart's. */
   readonly #recordOf: readonly number[];
@@ -106,13 +116,19 @@ export class Folds {
     this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
     this.metrics = wanted === 'all' ? entries.flatMap((entry) => entry.metrics) : [];
     // Charts are listed from the highest layer down, and those of connections last.
-    const charted = entries.toReversed().toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
+    const charted = entries
+      .toReversed()
+      .toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
     this.charts = wanted === 'all' ? [...charted.flatMap((entry) => entry.charts ?? []), trafficChart] : [];
     this.#deadlines = this.invariants
       .flatMap((invariant) => (invariant.deadline === undefined ? [] : [{ invariant, deadline: invariant.deadline }]))
       .sort((a, b) => a.deadline - b.deadline);
     const readers = [...this.metrics, ...this.charts];
-    const leads = readers.map((reader) => readers.findIndex((other) => other.step === reader.step && other.initial === reader.initial && other.on === reader.on));
+    const leads = readers.map((reader) =>
+      readers.findIndex(
+        (other) => other.step === reader.step && other.initial === reader.initial && other.on === reader.on,
+      ),
+    );
     this.#records = readers.filter((_reader, index) => leads[index] === index);
     this.#recordOf = leads.map((lead) => this.#records.indexOf(readers[lead]!));
     for (const [index, fold] of [...this.invariants, ...this.#records].entries()) {
@@ -182,12 +198,16 @@ export class Folds {
 
   metricValues(world: World): { readonly [name: string]: number | null } {
     const look = new WorldLook(world);
-    return Object.fromEntries(this.metrics.map((metric, index) => [metric.name, metric.read(this.#recorded(world, index), look)]));
+    return Object.fromEntries(
+      this.metrics.map((metric, index) => [metric.name, metric.read(this.#recorded(world, index), look)]),
+    );
   }
 
   /** What the charts say of the world as it is now. */
   chartReading(world: World, look: Look): ChartReading {
-    const readings = this.charts.map((chart, index) => chart.read(this.#recorded(world, this.metrics.length + index), world.time, look));
+    const readings = this.charts.map((chart, index) =>
+      chart.read(this.#recorded(world, this.metrics.length + index), world.time, look),
+    );
     return {
       charts: readings.flatMap(({ charts }) => charts),
       warnings: readings.flatMap(({ warnings }) => warnings),
@@ -208,9 +228,20 @@ export class Folds {
   }
 }
 
-function violate(world: World, { name: invariant }: Invariant, event: number, time: Nanoseconds, args: NoteArgs, { allowed, missing }: Circumstances = {}): void {
+function violate(
+  world: World,
+  { name: invariant }: Invariant,
+  event: number,
+  time: Nanoseconds,
+  args: NoteArgs,
+  { allowed, missing }: Circumstances = {},
+): void {
   const before = allowed ? world.losses : world.violations;
-  if (before.filter((violation) => violation.invariant === invariant).length >= (allowed ? LOSSES_MAX : VIOLATIONS_MAX)) return;
+  if (
+    before.filter((violation) => violation.invariant === invariant).length >= (allowed ? LOSSES_MAX : VIOLATIONS_MAX)
+  ) {
+    return;
+  }
   const after = [...before, { invariant, event, time, args, ...(missing && { missing }) }];
   if (allowed) world.losses = after;
   else world.violations = after;

@@ -1,4 +1,5 @@
-// A golden tape: freezes what `model/` says a tape looks like, and what the kernel makes of a scenario that uses all of it.
+// A golden tape: freezes what `model/` says a tape looks like, and what the kernel makes of a scenario that uses all of
+// it.
 //
 // When it changes on purpose, say why in the commit, raise `behaviour` of the protocols concerned, and write it anew:
 //   npx vitest run workers/kernel/golden.test.ts -u
@@ -9,10 +10,27 @@ import { chatterRegistry, chatterScenario } from '../testing/chatter.ts';
 import { actions, digestOf, eventsOf, linkOf, nodeOf, setupOf } from '../testing/small.ts';
 import { Kernel } from './kernel.ts';
 
-const chance = { latency: 2 * MILLISECOND, jitter: MILLISECOND, bandwidth: 5_000_000, queue: 800, loss: 0.1, duplication: 0.15 } as const;
+const chance = {
+  latency: 2 * MILLISECOND,
+  jitter: MILLISECOND,
+  bandwidth: 5_000_000,
+  queue: 800,
+  loss: 0.1,
+  duplication: 0.15,
+} as const;
 const topology: Topology = {
-  nodes: [...['a', 'b', 'c', 'd'].map(nodeOf), { id: 'é', label: 'É', name: 'École', position: { longitude: 2.5, latitude: -48 } }],
-  links: [linkOf('a', 'b', chance), linkOf('b', 'c', chance), linkOf('c', 'a', chance, MILLISECOND), linkOf('c', 'd', chance, null), linkOf('c', 'd', chance, MILLISECOND, 'second'), linkOf('é', 'é')],
+  nodes: [
+    ...['a', 'b', 'c', 'd'].map(nodeOf),
+    { id: 'é', label: 'É', name: 'École', position: { longitude: 2.5, latitude: -48 } },
+  ],
+  links: [
+    linkOf('a', 'b', chance),
+    linkOf('b', 'c', chance),
+    linkOf('c', 'a', chance, MILLISECOND),
+    linkOf('c', 'd', chance, null),
+    linkOf('c', 'd', chance, MILLISECOND, 'second'),
+    linkOf('é', 'é'),
+  ],
 };
 const d = defaultDirection;
 const interventions = actions(
@@ -42,11 +60,52 @@ test('the tape is what it was', async () => {
   const events = eventsOf(kernel, 40 * MILLISECOND);
   const kinds = (of: readonly { readonly kind: string }[]) => [...new Set(of.map(({ kind }) => kind))].sort();
   // What the fixture freezes, so that it cannot lose anything unseen.
-  expect(kinds(events.map(({ input }) => input))).toEqual(['drop', 'hop', 'intervention', 'link', 'receive', 'request', 'start', 'timer', 'told']);
-  expect(kinds(events.flatMap(({ effects }) => effects))).toEqual([
-    'added-link', 'added-node', 'clear', 'configured', 'flight', 'link', 'lost', 'node', 'note', 'persist', 'removed-link', 'removed-node', 'requested', 'routes', 'send', 'tell', 'timer',
+  expect(kinds(events.map(({ input }) => input))).toEqual([
+    'drop',
+    'hop',
+    'intervention',
+    'link',
+    'receive',
+    'request',
+    'start',
+    'timer',
+    'told',
   ]);
-  expect(kinds(events.flatMap(({ input }) => (input.kind === 'intervention' && input.applied ? [input.intervention.do] : [])))).toHaveLength(16);
-  const lines = [{ netsplit: 1, scenario, seed: scenario.seed, interventions }, ...events, { digest: digestOf(events), violations: kernel.world.violations, drops: kernel.world.drops, metrics: kernel.folds.metricValues(kernel.world) }];
-  await expect(lines.map((line) => `${JSON.stringify(line)}\n`).join('')).toMatchFileSnapshot('../testing/golden/chatter.jsonl');
+  expect(kinds(events.flatMap(({ effects }) => effects))).toEqual([
+    'added-link',
+    'added-node',
+    'clear',
+    'configured',
+    'flight',
+    'link',
+    'lost',
+    'node',
+    'note',
+    'persist',
+    'removed-link',
+    'removed-node',
+    'requested',
+    'routes',
+    'send',
+    'tell',
+    'timer',
+  ]);
+  expect(
+    kinds(
+      events.flatMap(({ input }) => (input.kind === 'intervention' && input.applied ? [input.intervention.do] : [])),
+    ),
+  ).toHaveLength(16);
+  const lines = [
+    { netsplit: 1, scenario, seed: scenario.seed, interventions },
+    ...events,
+    {
+      digest: digestOf(events),
+      violations: kernel.world.violations,
+      drops: kernel.world.drops,
+      metrics: kernel.folds.metricValues(kernel.world),
+    },
+  ];
+  await expect(lines.map((line) => `${JSON.stringify(line)}\n`).join('')).toMatchFileSnapshot(
+    '../testing/golden/chatter.jsonl',
+  );
 });

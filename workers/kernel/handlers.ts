@@ -8,10 +8,24 @@ import type { Words } from './draws.ts';
 import { carries, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
 import { countDrop } from './packets-by-hand.ts';
 import { ProcessSelf } from './self.ts';
-import { atOnce, processNamed, type Delay, type Packet, type Setup, type Transit, type Work, type World } from './world.ts';
+import {
+  atOnce,
+  processNamed,
+  type Delay,
+  type Packet,
+  type Setup,
+  type Transit,
+  type Work,
+  type World,
+} from './world.ts';
 
 /** The result of an entry: an event without its number, time and cause. */
-export type Handled = { readonly node: string | null; readonly process: number | null; readonly input: Input; readonly effects: readonly Effect[] };
+export type Handled = {
+  readonly node: string | null;
+  readonly process: number | null;
+  readonly input: Input;
+  readonly effects: readonly Effect[];
+};
 
 export class Handlers {
   readonly #world: World;
@@ -85,7 +99,10 @@ export class Handlers {
   #fail(index: number, error: unknown): void {
     const process = this.#world.processes[index]!;
     const what = error instanceof Error ? error.message : String(error);
-    this.#world.halt = { key: 'kernel.fault', args: { node: this.#world.nodes[process.node]!.spec.id, process: process.name, event: this.#world.event, what } };
+    this.#world.halt = {
+      key: 'kernel.fault',
+      args: { node: this.#world.nodes[process.node]!.spec.id, process: process.name, event: this.#world.event, what },
+    };
   }
 
   #start(index: number, reason: 'boot' | 'restart'): Handled {
@@ -105,19 +122,30 @@ export class Handlers {
     const world = this.#world;
     const link = world.links[transit.direction >> 1]!;
     const side = transit.direction & 1 ? 1 : 0;
-    if (transit.stage === 'lose') return this.#drop(transit.packet, 'loss', null, transit.direction >> 1, transit.lossAt);
+    if (transit.stage === 'lose') {
+      return this.#drop(transit.packet, 'loss', null, transit.direction >> 1, transit.lossAt);
+    }
     if (transit.stage === 'reach') {
       // Moving or healing a cut replaces this entry, so the cut is still there.
       return this.#drop(transit.packet, 'cut', null, transit.direction >> 1, link.cut[side]);
     }
     const receiver = link.ends[1 - side]!;
     // Every hop checks the frame (IEEE 802.3, section 3.2.9), so what was damaged gets no further.
-    if (transit.damaged && isUp(world, receiver)) return this.#drop(transit.packet, 'checksum', receiver, transit.direction >> 1, 1);
+    if (transit.damaged && isUp(world, receiver)) {
+      return this.#drop(transit.packet, 'checksum', receiver, transit.direction >> 1, 1);
+    }
     if (!isUp(world, receiver)) return this.#drop(transit.packet, 'receiver-down', receiver, transit.direction >> 1, 1);
-    return transit.packet.destination === receiver ? this.#deliver(transit.packet, receiver, transit.flight.link, delayAfter(transit)) : this.#forward(transit, receiver);
+    return transit.packet.destination === receiver
+      ? this.#deliver(transit.packet, receiver, transit.flight.link, delayAfter(transit))
+      : this.#forward(transit, receiver);
   }
 
-  #deliver(packet: Packet, receiver: number, link: LinkId | null, { queueing, transmission, propagation }: Delay): Handled {
+  #deliver(
+    packet: Packet,
+    receiver: number,
+    link: LinkId | null,
+    { queueing, transmission, propagation }: Delay,
+  ): Handled {
     const world = this.#world;
     const node = world.nodes[receiver]!;
     const index = processNamed(world, node, packet.process);
@@ -150,7 +178,9 @@ export class Handlers {
     if (exit === null) return this.#drop(packet, 'no-route', node, null, null);
     const way = { ttl, hops: transit.hops + 1, copies: transit.copies, delay: delayAfter(transit) };
     const effects: Effect[] = [];
-    if (!transmit(world, this.#key, packet, way, exit, effects)) return this.#drop(packet, 'queue', node, exit.direction >> 1, 0);
+    if (!transmit(world, this.#key, packet, way, exit, effects)) {
+      return this.#drop(packet, 'queue', node, exit.direction >> 1, 0);
+    }
     const from = world.nodes[packet.source]!.spec.id;
     const to = world.nodes[packet.destination]!.spec.id;
     return {
@@ -161,7 +191,13 @@ export class Handlers {
     };
   }
 
-  #drop(packet: Packet, reason: DropReason, node: number | null, link: number | null, position: number | null): Handled {
+  #drop(
+    packet: Packet,
+    reason: DropReason,
+    node: number | null,
+    link: number | null,
+    position: number | null,
+  ): Handled {
     const world = this.#world;
     countDrop(world, reason);
     const input: Input = {

@@ -9,9 +9,29 @@ import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../model/topolog
 import { addLink, addNode, settlingOf } from './create.ts';
 import type { Handlers } from './handlers.ts';
 import { carries } from './network.ts';
-import { damage, delay, duplicate, endOnLink, hold, putMessage, release, restage, silence, takeOff } from './packets-by-hand.ts';
+import {
+  damage,
+  delay,
+  duplicate,
+  endOnLink,
+  hold,
+  putMessage,
+  release,
+  restage,
+  silence,
+  takeOff,
+} from './packets-by-hand.ts';
 import { forgetTimers, setNodeClock } from './timers.ts';
-import { findLink, findNode, processNamed, schedule, scheduleRequest, type LinkRecord, type Setup, type World } from './world.ts';
+import {
+  findLink,
+  findNode,
+  processNamed,
+  schedule,
+  scheduleRequest,
+  type LinkRecord,
+  type Setup,
+  type World,
+} from './world.ts';
 
 /**
  * One intervention being done. `effects` tell what it did to the world; where there are none, it had no effect
@@ -98,7 +118,7 @@ export class Hand {
 
   #breakpoint(filter: string, on: boolean): void {
     const others = this.#world.breakpoints.filter((other) => other !== filter);
-    if ((others.length < this.#world.breakpoints.length) === on) return;
+    if (others.length < this.#world.breakpoints.length === on) return;
     this.#world.breakpoints = on ? [...others, filter] : others;
     this.effects.push({ kind: 'breakpoint', filter, on });
   }
@@ -110,7 +130,14 @@ export class Hand {
     if (index < 0) return;
     const link = this.#world.links[index]!;
     const position = cut.position ?? 0.5;
-    const oneWay = cut.from === undefined ? null : link.spec.ends[0] === cut.from ? 0 : link.spec.ends[1] === cut.from ? 1 : undefined;
+    const oneWay =
+      cut.from === undefined
+        ? null
+        : link.spec.ends[0] === cut.from
+          ? 0
+          : link.spec.ends[1] === cut.from
+            ? 1
+            : undefined;
     if (oneWay === undefined) return;
     const after = [oneWay === 1 ? link.cut[0] : position, oneWay === 0 ? link.cut[1] : 1 - position] as const;
     this.#setCut(index, link, after);
@@ -157,7 +184,9 @@ export class Hand {
     const world = this.#world;
     const { detection } = world.links[index]!.spec;
     if (detection !== null) {
-      for (const end of [0, 1] as const) schedule(world, world.time + detection, { kind: 'carrier', link: index, end }, world.event, false, this.#by);
+      for (const end of [0, 1] as const) {
+        schedule(world, world.time + detection, { kind: 'carrier', link: index, end }, world.event, false, this.#by);
+      }
     }
     this.#tellMap(index);
   }
@@ -188,7 +217,9 @@ export class Hand {
     for (const process of node.processes) this.#stop(process, disk);
     silence(world, index, this.#by);
     this.effects.push({ kind: 'node', node: id, up: false });
-    for (const [at, state] of last.entries()) if (state !== undefined) this.effects.push(...this.#handlers.lastWords(node.processes[at]!, state));
+    for (const [at, state] of last.entries()) {
+      if (state !== undefined) this.effects.push(...this.#handlers.lastWords(node.processes[at]!, state));
+    }
     for (const link of node.links) this.#lightChanged(link);
   }
 
@@ -215,14 +246,21 @@ export class Hand {
       if (record.ends[0] === index) record.told[0] = carries(world, record, 1);
       if (record.ends[1] === index) record.told[1] = carries(world, record, 0);
     }
-    for (const process of node.processes) schedule(world, world.time, { kind: 'start', process, reason: 'restart' }, world.event, false, this.#by);
+    for (const process of node.processes) {
+      schedule(world, world.time, { kind: 'start', process, reason: 'restart' }, world.event, false, this.#by);
+    }
     for (const link of node.links) this.#lightChanged(link);
   }
 
   #setClock({ node, offset, drift }: { readonly node: NodeId } & Partial<ClockError>): void {
     const index = findNode(this.#world, node);
     if (index < 0) return;
-    this.#note(setNodeClock(this.#world, index, { ...(offset !== undefined && { offset }), ...(drift !== undefined && { drift }) }));
+    this.#note(
+      setNodeClock(this.#world, index, {
+        ...(offset !== undefined && { offset }),
+        ...(drift !== undefined && { drift }),
+      }),
+    );
   }
 
   // ── adding and removing ──
@@ -235,7 +273,9 @@ export class Hand {
     world.membership++;
     world.settling = settlingOf(world);
     this.effects.push({ kind: 'added-node', node: spec });
-    for (const process of world.nodes[index]!.processes) schedule(world, world.time, { kind: 'start', process, reason: 'boot' }, world.event, false, this.#by);
+    for (const process of world.nodes[index]!.processes) {
+      schedule(world, world.time, { kind: 'start', process, reason: 'boot' }, world.event, false, this.#by);
+    }
   }
 
   #removeNode(id: NodeId): void {
@@ -303,7 +343,16 @@ export class Hand {
       if (record.name !== name || node.removed || (id !== undefined && node.spec.id !== id)) continue;
       found = true;
       record.config = { ...(record.config as { readonly [key: string]: Json }), ...set };
-      if (record.state !== undefined) schedule(world, world.time, { kind: 'told', process, layer: 'config', data: record.config }, world.event, false, this.#by);
+      if (record.state !== undefined) {
+        schedule(
+          world,
+          world.time,
+          { kind: 'told', process, layer: 'config', data: record.config },
+          world.event,
+          false,
+          this.#by,
+        );
+      }
     }
     if (!found) return;
     world.settling = settlingOf(world);
@@ -317,7 +366,14 @@ export class Hand {
 }
 
 /** Tells every process at one end of a link, each in an event of its own, that the link has changed. */
-export function tellProcesses(world: World, link: number, end: 0 | 1, time: Nanoseconds, cause: number | null, by: string | null): void {
+export function tellProcesses(
+  world: World,
+  link: number,
+  end: 0 | 1,
+  time: Nanoseconds,
+  cause: number | null,
+  by: string | null,
+): void {
   const { ends } = world.links[link]!;
   // A self-loop is not an interface.
   if (ends[0] === ends[1]) return;

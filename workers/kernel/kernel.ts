@@ -17,7 +17,10 @@ import type { Entry, Halt, Setup, World } from './world.ts';
 /** So many events at one instant are a loop without a delay, not a run. */
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
 
-/** More pending entries than this mean runaway traffic, such as a broadcast storm. The largest network that can be opened stays below it. */
+/**
+ * More pending entries than this mean runaway traffic, such as a broadcast storm. The largest network that can be
+ * opened stays below it.
+ */
 export const AGENDA_MAX = 300_000;
 
 /** What events carry besides what happened. */
@@ -77,13 +80,18 @@ export class Kernel {
     const entry = this.#nextEntry();
     const intervention = this.#nextIntervention();
     this.#judge(entry, intervention);
-    if (intervention && this.#isDue(intervention, entry)) return intervention.at.time <= until ? this.#intervene(intervention) : null;
+    if (intervention && this.#isDue(intervention, entry)) {
+      return intervention.at.time <= until ? this.#intervene(intervention) : null;
+    }
     if (!entry || entry.time > until) return null;
     this.world.agenda.pop();
     return this.#perform(entry);
   }
 
-  /** The first entry of the agenda that makes an event. Silent entries before it are performed here, unless an intervention is due first. */
+  /**
+   * The first entry of the agenda that makes an event. Silent entries before it are performed here, unless an
+   * intervention is due first.
+   */
   #nextEntry(): Entry | undefined {
     const { agenda } = this.world;
     for (;;) {
@@ -97,7 +105,10 @@ export class Kernel {
     }
   }
 
-  /** Whether this entry makes no event: a stale timer, a check of carrier, or an input for a process that is not running. */
+  /**
+   * Whether this entry makes no event: a stale timer, a check of carrier, or an input for a process that is not
+   * running.
+   */
   #isSilent(entry: Entry): boolean {
     const { processes } = this.world;
     const { work } = entry;
@@ -154,7 +165,10 @@ export class Kernel {
   #judge(entry: Entry | undefined, intervention: AddressedIntervention | undefined): void {
     const { world } = this;
     if (world.settledAt !== null) return;
-    if (world.foreground === 0 && Math.min(entry?.time ?? Infinity, intervention?.at.time ?? Infinity) - world.lastForeground >= world.settling) {
+    if (
+      world.foreground === 0 &&
+      Math.min(entry?.time ?? Infinity, intervention?.at.time ?? Infinity) - world.lastForeground >= world.settling
+    ) {
       const time = world.lastForeground + world.settling;
       world.settledAt = world.event;
       if (!world.rested) this.rest = { event: world.event - 1, time };
@@ -185,7 +199,12 @@ export class Kernel {
     world.intervention++;
     const applied = hand.effects.length > 0;
     if (applied) this.#disturbed();
-    return this.#record(null, intervention.id, { node: null, process: null, input: { kind: 'intervention', intervention, applied }, effects: hand.effects });
+    return this.#record(null, intervention.id, {
+      node: null,
+      process: null,
+      input: { kind: 'intervention', intervention, applied },
+      effects: hand.effects,
+    });
   }
 
   /** An intervention or a request ends quiescence and restarts the deadlines. */
@@ -211,9 +230,13 @@ export class Kernel {
       this.#disturbed();
     }
     const handled = this.#withHeld(this.#handlers.handle(entry.work));
-    if (++world.done >= EVENTS_AT_ONE_INSTANT_MAX) world.halt = { key: 'kernel.instant', args: { time: world.time, events: EVENTS_AT_ONE_INSTANT_MAX } };
+    if (++world.done >= EVENTS_AT_ONE_INSTANT_MAX) {
+      world.halt = { key: 'kernel.instant', args: { time: world.time, events: EVENTS_AT_ONE_INSTANT_MAX } };
+    }
     sweepTimers(world);
-    if (world.agenda.size > AGENDA_MAX) world.halt = { key: 'kernel.storm', args: { time: world.time, entries: AGENDA_MAX } };
+    if (world.agenda.size > AGENDA_MAX) {
+      world.halt = { key: 'kernel.storm', args: { time: world.time, entries: AGENDA_MAX } };
+    }
     return this.#record(entry.cause, entry.by, handled);
   }
 
@@ -237,8 +260,20 @@ export class Kernel {
   }
 }
 
-/** An event as the tape has it. Written out key by key: this runs for every event, and spreading costs ten times as much. */
-function recordOf(event: number, time: Nanoseconds, cause: number | null, by: string | null, process: string | null, handled: Handled): TapeEvent {
+/**
+ * An event as the tape has it. Written out key by key: this runs for every event, and spreading costs ten times as
+ * much.
+ */
+function recordOf(
+  event: number,
+  time: Nanoseconds,
+  cause: number | null,
+  by: string | null,
+  process: string | null,
+  handled: Handled,
+): TapeEvent {
   const { node, input, effects } = handled;
-  return by === null ? { event, time, cause, node, process, input, effects } : { event, time, cause, node, process, by, input, effects };
+  return by === null
+    ? { event, time, cause, node, process, input, effects }
+    : { event, time, cause, node, process, by, input, effects };
 }

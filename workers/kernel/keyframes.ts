@@ -10,7 +10,12 @@ const SMALL_NETWORK_MAX = 256;
 export const KEYFRAME_BUDGET = 256 * 1024 * 1024;
 
 /** The whole world before event `event`. Never changed: a kernel continues from a copy. */
-export type Keyframe = { readonly event: number; readonly time: Nanoseconds; readonly done: number; readonly world: World };
+export type Keyframe = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly done: number;
+  readonly world: World;
+};
 
 /** The keyframes of one tape, ascending. */
 export type Strip = { keyframes: Keyframe[] };
@@ -19,9 +24,9 @@ export type Strip = { keyframes: Keyframe[] };
 type Cost = { added: number; freed: number };
 
 /**
- * Keeps the keyframes within a budget by dropping one at a time: first the one that frees most memory for each event that
- * a seek then has to replay. If all cost the same, every second one goes. Most go where the state changes fastest, as when a
- * network starts, and none where little happens.
+ * Keeps the keyframes within a budget by dropping one at a time: first the one that frees most memory for each event
+ * that a seek then has to replay. If all cost the same, every second one goes. Most go where the state changes fastest,
+ * as when a network starts, and none where little happens.
  */
 export class KeyframeStore {
   #budget: number;

@@ -12,7 +12,10 @@ const ENTRY_BYTES = 240;
 /** Longer arrays are compared place by place only; in shorter ones an element may have moved. */
 const MOVED_LENGTH_MAX = 64;
 
-/** Above this number of processes, an evenly spaced sample is measured: measuring every state would cost more than the run. */
+/**
+ * Above this number of processes, an evenly spaced sample is measured: measuring every state would cost more than the
+ * run.
+ */
 const SAMPLE_MAX = 32;
 
 type Structure = readonly Json[] | { readonly [key: string]: Json };

@@ -4,7 +4,15 @@ import type { TapeEvent } from '../model/event.ts';
 import { Moments } from './moments.ts';
 
 const note = (key: string): TapeEvent['effects'][number] => ({ kind: 'note', key, args: {} });
-const eventWith = (event: number, ...keys: readonly string[]): TapeEvent => ({ event, time: event, cause: null, node: 'S1', process: 'raft', input: { kind: 'start', reason: 'boot' }, effects: keys.map(note) });
+const eventWith = (event: number, ...keys: readonly string[]): TapeEvent => ({
+  event,
+  time: event,
+  cause: null,
+  node: 'S1',
+  process: 'raft',
+  input: { kind: 'start', reason: 'boot' },
+  effects: keys.map(note),
+});
 
 test('an event is told by its weightiest note, if that is a moment; a branch keeps those before it', () => {
   const moments = new Moments(registry);

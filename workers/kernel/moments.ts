@@ -12,7 +12,11 @@ export class Moments {
   private list: readonly Moment[];
 
   constructor(registry: Registry, before: readonly Moment[] = []) {
-    const weights = registry.flatMap(({ view: { notes } }) => Object.keys(notes).sort().map((key) => [key, notes[key]!.weight] as const));
+    const weights = registry.flatMap(({ view: { notes } }) =>
+      Object.keys(notes)
+        .sort()
+        .map((key) => [key, notes[key]!.weight] as const),
+    );
     this.weights = new Map(weights.filter(([, weight]) => weight >= MOMENT_WEIGHT));
     this.list = before;
   }

@@ -1,6 +1,6 @@
 /**
- * The network: packets on links, hop by hop. Each direction of a link is a transmitter with a finite queue before it and
- * a wire behind it. Delay = queueing + size / bandwidth + propagation.
+ * The network: packets on links, hop by hop. Each direction of a link is a transmitter with a finite queue before it
+ * and a wire behind it. Delay = queueing + size / bandwidth + propagation.
  */
 import type { Effect } from '../model/event.ts';
 import type { Traffic } from '../model/invariant.ts';
@@ -12,7 +12,17 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId } from '../model/topology.ts';
 import { packetNumber } from './draw-words.ts';
 import { drawBelow, drawFraction, Purpose, type Words } from './draws.ts';
-import { findLink, schedule, type Delay, type Exit, type LinkRecord, type NodeRecord, type Packet, type Transit, type World } from './world.ts';
+import {
+  findLink,
+  schedule,
+  type Delay,
+  type Exit,
+  type LinkRecord,
+  type NodeRecord,
+  type Packet,
+  type Transit,
+  type World,
+} from './world.ts';
 
 const BITS_PER_BYTE_TIMES_SECOND = 8_000_000_000;
 
@@ -34,8 +44,9 @@ function purposeOf(purpose: number, direction: number, hops: number, copy: numbe
 }
 
 /**
- * What transmit needs to know of a packet's way so far. The delay is an object of its own: a field that holds small numbers at first and
- * large ones later would change the shape of all that have it, and V8 may then move every packet from one shape to the other for ever.
+ * What transmit needs to know of a packet's way so far. The delay is an object of its own: a field that holds small
+ * numbers at first and large ones later would change the shape of all that have it, and V8 may then move every packet
+ * from one shape to the other for ever.
  */
 export type Way = Pick<Transit, 'ttl' | 'hops' | 'copies' | 'delay'>;
 
@@ -61,7 +72,16 @@ export function transmit(world: World, key: Words, packet: Packet, way: Way, exi
   }
   const draws = parameters.jitter > 0 || parameters.loss > 0 || parameters.duplication > 0;
   const packetKey = draws ? packetKeyOf(world, key, link, packet) : null;
-  const jitter = packetKey && parameters.jitter > 0 ? drawBelow(key, packetKey.whose, packetKey.number, purposeOf(Purpose.jitter, side, way.hops, packet.copy), parameters.jitter + 1) : 0;
+  const jitter =
+    packetKey && parameters.jitter > 0
+      ? drawBelow(
+          key,
+          packetKey.whose,
+          packetKey.number,
+          purposeOf(Purpose.jitter, side, way.hops, packet.copy),
+          parameters.jitter + 1,
+        )
+      : 0;
   const transmitEnd = start + transmissionTime(packet.bytes, parameters.bandwidth);
   const arrive = Math.max(transmitEnd + parameters.latency + jitter, link.lastArrive[side]);
   link.busyUntil[side] = transmitEnd;
@@ -77,17 +97,34 @@ export function transmit(world: World, key: Words, packet: Packet, way: Way, exi
     arrive,
   };
   const to = world.nodes[packet.destination]!.spec.id;
-  effects.push({ kind: 'send', packet: packet.id, to, link: flight.link, bytes: packet.bytes, message: packet.message, flight });
+  effects.push({
+    kind: 'send',
+    packet: packet.id,
+    to,
+    link: flight.link,
+    bytes: packet.bytes,
+    message: packet.message,
+    flight,
+  });
   const twice =
     packetKey !== null &&
     parameters.duplication > 0 &&
     packet.copy === 0 &&
-    drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.duplication, side, way.hops, 0)) < parameters.duplication;
+    drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.duplication, side, way.hops, 0)) <
+      parameters.duplication;
   depart(world, key, packet, twice ? { ...way, copies: way.copies + 1 } : way, exit, flight, packetKey);
   if (twice) {
     const copy = copyOf(world, packet, way.copies + 1);
     depart(world, key, copy, { ...way, copies: 0 }, exit, flight, packetKey);
-    effects.push({ kind: 'flight', packet: copy.id, process: packet.process, to, bytes: packet.bytes, message: packet.message, flight });
+    effects.push({
+      kind: 'flight',
+      packet: copy.id,
+      process: packet.process,
+      to,
+      bytes: packet.bytes,
+      message: packet.message,
+      flight,
+    });
   }
   return true;
 }
@@ -95,7 +132,14 @@ export function transmit(world: World, key: Words, packet: Packet, way: Way, exi
 /** Sums of one direction in `LinkRecord.carried`. */
 const SUMS = 5;
 
-function countPacket(carried: number[], from: number, bytes: number, queueing: Nanoseconds, transmission: Nanoseconds, propagates: Nanoseconds): void {
+function countPacket(
+  carried: number[],
+  from: number,
+  bytes: number,
+  queueing: Nanoseconds,
+  transmission: Nanoseconds,
+  propagates: Nanoseconds,
+): void {
   carried[from]! += 1;
   carried[from + 1]! += bytes;
   carried[from + 2]! += queueing;
@@ -121,15 +165,46 @@ export function copyOf({ nodeIndices }: World, packet: Packet, number: number): 
 }
 
 /** Sends one packet on its flight, with its own draw of whether and where it is lost. */
-function depart(world: World, key: Words, packet: Packet, { ttl, hops, copies, delay }: Way, { direction, via }: Exit, flight: Flight, packetKey: PacketKey | null): void {
+function depart(
+  world: World,
+  key: Words,
+  packet: Packet,
+  { ttl, hops, copies, delay }: Way,
+  { direction, via }: Exit,
+  flight: Flight,
+  packetKey: PacketKey | null,
+): void {
   const side = direction & 1 ? 1 : 0;
   const loss = world.links[direction >> 1]!.spec.directions[side].loss;
   const sender = world.processes[packet.sender]!;
-  const lost = packetKey !== null && loss > 0 && drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.loss, side, hops, packet.copy)) < loss;
-  const isDoomed = hops === 0 && sender.entry.protocol.isDoomed?.(packet.message, sender.config, world.nodes[packet.source]!.spec.id) === true;
-  const lossAt = isDoomed ? 0.5 : lost ? drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.lossPlace, side, hops, packet.copy)) : null;
+  const lost =
+    packetKey !== null &&
+    loss > 0 &&
+    drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.loss, side, hops, packet.copy)) < loss;
+  const isDoomed =
+    hops === 0 &&
+    sender.entry.protocol.isDoomed?.(packet.message, sender.config, world.nodes[packet.source]!.spec.id) === true;
+  const lossAt = isDoomed
+    ? 0.5
+    : lost
+      ? drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.lossPlace, side, hops, packet.copy))
+      : null;
   const stage = stageOf(world, direction, flight, lossAt);
-  const transit: Transit = { kind: 'transit', stage, packet, direction, via, flight, sent: world.event, ttl, hops, copies, lossAt, damaged: false, delay };
+  const transit: Transit = {
+    kind: 'transit',
+    stage,
+    packet,
+    direction,
+    via,
+    flight,
+    sent: world.event,
+    ttl,
+    hops,
+    copies,
+    lossAt,
+    damaged: false,
+    delay,
+  };
   world.sent++;
   schedule(world, stageTime(world, transit), transit, world.event, packet.background, null);
 }
@@ -140,7 +215,9 @@ export function stageOf(world: World, direction: number, flight: Flight, lossAt:
   const cut = world.links[direction >> 1]!.cut[direction & 1 ? 1 : 0];
   if (cut !== null) {
     const cutTime = reaches(flight, cut);
-    if (cutTime >= world.time && cutTime <= flight.arrive && (lossAt === null || cutTime <= reaches(flight, lossAt))) return 'reach';
+    if (cutTime >= world.time && cutTime <= flight.arrive && (lossAt === null || cutTime <= reaches(flight, lossAt))) {
+      return 'reach';
+    }
   }
   return lossAt === null ? 'arrive' : 'lose';
 }
@@ -179,7 +256,10 @@ export function routeFrom(world: World, key: Words, from: number, packet: Flow):
   const direction = leaving(world, chosen.link, from);
   if (direction === null) return null;
   const end = world.links[direction >> 1]!.ends[1 - (direction & 1)]!;
-  return { direction, via: world.nodes[end]!.spec.id === chosen.node ? -1 : (world.nodeIndices.get(chosen.node) ?? -1) };
+  return {
+    direction,
+    via: world.nodes[end]!.spec.id === chosen.node ? -1 : (world.nodeIndices.get(chosen.node) ?? -1),
+  };
 }
 
 /** Where a packet leaves a switch, which looks only at the address of the next hop. */
@@ -216,7 +296,9 @@ function directRoute(world: World, from: number, to: number): Exit | null {
   node.ways ??= waysOf(world, node, from);
   const ways = node.ways.get(to);
   if (!ways) return null;
-  return ways.length === 1 ? ways[0]! : (ways.find(({ direction }) => world.links[direction >> 1]!.told[direction & 1 ? 1 : 0]) ?? ways[0]!);
+  return ways.length === 1
+    ? ways[0]!
+    : (ways.find(({ direction }) => world.links[direction >> 1]!.told[direction & 1 ? 1 : 0]) ?? ways[0]!);
 }
 
 /** A node's outgoing links by neighbour, so that a balancer with a thousand servers finds a link without searching. */
@@ -236,13 +318,30 @@ function waysOf(world: World, node: NodeRecord, from: number): NonNullable<NodeR
 function flowChoice(world: World, key: Words, node: NodeRecord, packet: Flow, next: readonly NextHop[]): number {
   const source = world.nodes[packet.source]!.words;
   const destination = world.nodes[packet.destination]!.words;
-  const whose: Words = [(node.words[0] ^ source[0]) >>> 0, (node.words[1] ^ Math.imul(destination[0], 0x9e3779b1)) >>> 0];
+  const whose: Words = [
+    (node.words[0] ^ source[0]) >>> 0,
+    (node.words[1] ^ Math.imul(destination[0], 0x9e3779b1)) >>> 0,
+  ];
   return drawBelow(key, whose, 0, Purpose.path, next.length);
 }
 
 /** Ends a packet in a node, at once, as an event of its own. */
-export function scheduleDrop(world: World, packet: Packet, reason: DropReason, node: number, cause: number | null, link: number | null = null): void {
-  schedule(world, world.time, { kind: 'drop', packet, reason, node, link, position: link === null ? null : 0, transit: null }, cause, packet.background, null);
+export function scheduleDrop(
+  world: World,
+  packet: Packet,
+  reason: DropReason,
+  node: number,
+  cause: number | null,
+  link: number | null = null,
+): void {
+  schedule(
+    world,
+    world.time,
+    { kind: 'drop', packet, reason, node, link, position: link === null ? null : 0, transit: null },
+    cause,
+    packet.background,
+    null,
+  );
 }
 
 /** Whether this direction of a link works: it is not cut, and both ends are running. */

@@ -12,5 +12,7 @@ test('packets and their copies have names of their own and tell their senders, a
   const events = eventsOf(new Kernel(setupOf(scenario, [courierEntry])));
   const received = events.flatMap(({ input }) => (input.kind === 'receive' ? [input] : []));
   expect(new Set(received.map(({ packet }) => packet)).size).toBe(2 * senders.length);
-  expect(received.map(({ packet }) => senderOf(packet, (id) => ids.includes(id)))).toEqual(received.map(({ from }) => from));
+  expect(received.map(({ packet }) => senderOf(packet, (id) => ids.includes(id)))).toEqual(
+    received.map(({ from }) => from),
+  );
 });

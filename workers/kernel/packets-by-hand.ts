@@ -31,7 +31,10 @@ export function delay(world: World, packet: PacketId, by: Nanoseconds): Effect |
   return fly(world, packet, (flight) => (isInHand(flight) ? null : heldLonger(flight, world.time, by)));
 }
 
-/** Holds a packet where it is, and cancels the rest of any delay. @returns the effect; null if it is not on a link, or is held already. */
+/**
+ * Holds a packet where it is, and cancels the rest of any delay.
+ * @returns the effect; null if it is not on a link, or is held already.
+ */
 export function hold(world: World, packet: PacketId): Effect | null {
   return fly(world, packet, (flight) => {
     if (isInHand(flight)) return null;
@@ -66,7 +69,8 @@ function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight 
 
 /**
  * Puts another message into a packet.
- * @returns the effect, or where the message does not have the form of the one that was there; null when the packet is on no link
+ * @returns the effect, or where the message does not have the form of the one that was there; null when the packet is
+ *   on no link
  */
 export function putMessage(world: World, packet: PacketId, message: Json): Effect | Misfit | null {
   const found = find(world, packet);
@@ -75,12 +79,17 @@ export function putMessage(world: World, packet: PacketId, message: Json): Effec
   const { protocol } = world.processes[transit.packet.sender]!.entry;
   const misfit = misfitOf(message, transit.packet.message, (name) => findNode(world, name) >= 0);
   if (misfit) return misfit;
-  const changed = transitWith(transit, { packet: { ...transit.packet, message, bytes: protocol.header + protocol.size(message) } });
+  const changed = transitWith(transit, {
+    packet: { ...transit.packet, message, bytes: protocol.header + protocol.size(message) },
+  });
   replace(world, found.entry, changed);
   return flightEffect(world, changed);
 }
 
-/** Damages a packet, so that the next node discards it. @returns the effect; null when it is on no link, or damaged already */
+/**
+ * Damages a packet, so that the next node discards it.
+ * @returns the effect; null when it is on no link, or damaged already
+ */
 export function damage(world: World, packet: PacketId, by: string): Effect | null {
   const found = find(world, packet);
   if (!found || found.transit.damaged) return null;
@@ -95,7 +104,10 @@ export function duplicate(world: World, packet: PacketId, by: string): Effect | 
   if (!found) return null;
   const copies = found.transit.copies + 1;
   replace(world, found.entry, transitWith(found.transit, { copies }));
-  const transit = staged(world, transitWith(found.transit, { packet: copyOf(world, found.transit.packet, copies), copies: 0, sent: world.event }));
+  const transit = staged(
+    world,
+    transitWith(found.transit, { packet: copyOf(world, found.transit.packet, copies), copies: 0, sent: world.event }),
+  );
   schedule(world, stageTime(world, transit), transit, world.event, transit.packet.background, by);
   return flightEffect(world, transit);
 }
@@ -158,14 +170,35 @@ function staged(world: World, transit: Transit): Transit {
 }
 
 /** The entry of a packet that ends here and now. */
-function dropped(world: World, entry: Entry, transit: Transit, reason: DropReason, node: number | null, position: number, by: string): Entry {
+function dropped(
+  world: World,
+  entry: Entry,
+  transit: Transit,
+  reason: DropReason,
+  node: number | null,
+  position: number,
+  by: string,
+): Entry {
   const link = transit.direction >> 1;
-  return replaced(entry, world.time, { kind: 'drop', packet: transit.packet, reason, node, link, position, transit }, by);
+  return replaced(
+    entry,
+    world.time,
+    { kind: 'drop', packet: transit.packet, reason, node, link, position, transit },
+    by,
+  );
 }
 
 function flightEffect(world: World, { packet, flight }: Transit): Effect {
   const to = world.nodes[packet.destination]!.spec.id;
-  return { kind: 'flight', packet: packet.id, process: packet.process, to, bytes: packet.bytes, message: packet.message, flight };
+  return {
+    kind: 'flight',
+    packet: packet.id,
+    process: packet.process,
+    to,
+    bytes: packet.bytes,
+    message: packet.message,
+    flight,
+  };
 }
 
 /** Held where it is at `now` for `by`: everything after `now` comes that much later. */
@@ -180,6 +213,20 @@ function heldLonger(flight: Flight, now: Nanoseconds, by: Nanoseconds): Flight {
 }
 
 /** A flight that was held. @param lasted how much later its first and last bit left, seen from now on */
-function heldFlight({ link, from, to, queuedAt, transmitStart, transmitEnd }: Flight, lasted: Nanoseconds, arrive: Nanoseconds, held: NonNullable<Flight['held']>): Flight {
-  return { link, from, to, queuedAt, transmitStart: transmitStart + lasted, transmitEnd: transmitEnd + lasted, arrive, held };
+function heldFlight(
+  { link, from, to, queuedAt, transmitStart, transmitEnd }: Flight,
+  lasted: Nanoseconds,
+  arrive: Nanoseconds,
+  held: NonNullable<Flight['held']>,
+): Flight {
+  return {
+    link,
+    from,
+    to,
+    queuedAt,
+    transmitStart: transmitStart + lasted,
+    transmitEnd: transmitEnd + lasted,
+    arrive,
+    held,
+  };
 }

@@ -25,7 +25,9 @@ export function* recordReel(tape: Tape, request: ReelRequest): Steps<Reel | null
     if (!event) break;
     events.push(event);
     if (watch !== null && event.node === watch && event.process !== null) {
-      for (const shown of panelsOf(kernel.world, watch, event.process)) panels.push({ event: event.event, panels: shown });
+      for (const shown of panelsOf(kernel.world, watch, event.process)) {
+        panels.push({ event: event.event, panels: shown });
+      }
     }
     if (events.length % PAUSE_EVENTS === 0) yield;
   }
@@ -39,8 +41,17 @@ function openingOf(kernel: Kernel, watch: NodeId | null): Opening {
   return {
     event: world.event - 1,
     time: world.time,
-    nodes: world.nodes.filter((node) => !node.removed).map((node): NodeFrame => ({ spec: node.spec, up: node.up, ...(!isTrue(node.clock) && { clock: node.clock }), processes: viewsOf(world, node.processes) })),
-    links: world.links.filter((link) => !link.removed).map((link): LinkFrame => ({ spec: link.origin, state: { cut: link.cut, directions: link.spec.directions } })),
+    nodes: world.nodes
+      .filter((node) => !node.removed)
+      .map((node): NodeFrame => ({
+        spec: node.spec,
+        up: node.up,
+        ...(!isTrue(node.clock) && { clock: node.clock }),
+        processes: viewsOf(world, node.processes),
+      })),
+    links: world.links
+      .filter((link) => !link.removed)
+      .map((link): LinkFrame => ({ spec: link.origin, state: { cut: link.cut, directions: link.spec.directions } })),
     flights: flightsOf(world),
     panels: watch === null ? [] : panelsOf(world, watch),
   };
@@ -62,7 +73,18 @@ function flightsOf(world: World): PacketInFlight[] {
     if (!transit) continue;
     const { packet, flight, sent } = transit;
     const to = world.nodes[packet.destination]!.spec.id;
-    flights.push({ sequence, packet: { packet: packet.id, process: packet.process, to, bytes: packet.bytes, message: packet.message, flight, sent } });
+    flights.push({
+      sequence,
+      packet: {
+        packet: packet.id,
+        process: packet.process,
+        to,
+        bytes: packet.bytes,
+        message: packet.message,
+        flight,
+        sent,
+      },
+    });
   }
   return flights.sort((a, b) => a.packet.sent - b.packet.sent || a.sequence - b.sequence).map(({ packet }) => packet);
 }

@@ -11,7 +11,19 @@ import { drawWords } from './draw-words.ts';
 import { drawBelow, Purpose, type Words } from './draws.ts';
 import { carries, leaving, routeFrom, scheduleDrop, transmit, type Way } from './network.ts';
 import { forgetTimer, setTimer } from './timers.ts';
-import { atOnce, findLink, processNamed, schedule, type Delay, type Exit, type NodeRecord, type Packet, type ProcessRecord, type Setup, type World } from './world.ts';
+import {
+  atOnce,
+  findLink,
+  processNamed,
+  schedule,
+  type Delay,
+  type Exit,
+  type NodeRecord,
+  type Packet,
+  type ProcessRecord,
+  type Setup,
+  type World,
+} from './world.ts';
 
 /** One object serves all processes in turn: `attend` says whose event it is. */
 export class ProcessSelf implements Self<Json, Json, string> {
@@ -73,14 +85,18 @@ export class ProcessSelf implements Self<Json, Json, string> {
     }
     const known = this.#peers.find((entry) => entry.protocol === this.#process.name);
     if (known) return known.ids;
-    const ids = world.processes.filter((process) => process.name === this.#process.name && !world.nodes[process.node]!.removed).map((process) => world.nodes[process.node]!.spec.id);
+    const ids = world.processes
+      .filter((process) => process.name === this.#process.name && !world.nodes[process.node]!.removed)
+      .map((process) => world.nodes[process.node]!.spec.id);
     this.#peers.push({ protocol: this.#process.name, ids });
     return ids;
   }
 
   get followers(): readonly string[] {
     const above = this.#node.processes.map((index) => this.#world.processes[index]!);
-    return above.filter(({ carrier, entry }) => carrier === this.#index && entry.protocol.followsConnections).map(({ name }) => name);
+    return above
+      .filter(({ carrier, entry }) => carrier === this.#index && entry.protocol.followsConnections)
+      .map(({ name }) => name);
   }
 
   map(): Topology {
@@ -116,7 +132,9 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const direction = link === undefined ? null : leaving(world, link, this.#process.node);
     const destination = this.#destination(to, direction);
     const { carrier, entry, sentTo } = this.#process;
-    if (carrier !== null && link === undefined && destination !== this.#process.node) return this.#handDown(carrier, to, message, background);
+    if (carrier !== null && link === undefined && destination !== this.#process.node) {
+      return this.#handDown(carrier, to, message, background);
+    }
     const bytes = entry.protocol.header + entry.protocol.size(message);
     const number = entry.protocol.identity?.(message) ? null : (sentTo.get(destination) ?? 0) + 1;
     if (number !== null) sentTo.set(destination, number);
@@ -132,14 +150,15 @@ export class ProcessSelf implements Self<Json, Json, string> {
       number,
       copy: 0,
     };
-    if (link !== undefined) this.#depart(packet, to, destination < 0 || direction === null ? null : { direction, via: -1 });
-    else if (destination === packet.source) this.#keep(packet, to);
+    if (link !== undefined) {
+      this.#depart(packet, to, destination < 0 || direction === null ? null : { direction, via: -1 });
+    } else if (destination === packet.source) this.#keep(packet, to);
     else this.#depart(packet, to, destination < 0 ? null : routeFrom(world, this.#key, packet.source, packet));
   }
 
   /**
-   * Index of the node that a packet is for, or −1. Mostly it is the one at the far end of the link, and then nothing is looked up.
-   * A node that was removed keeps its name: a packet for it is dropped with `no-route`.
+   * Index of the node that a packet is for, or −1. Mostly it is the one at the far end of the link, and then nothing is
+   * looked up. A node that was removed keeps its name: a packet for it is dropped with `no-route`.
    */
   #destination(to: NodeId, direction: number | null): number {
     const { links, nodes, nodeIndices } = this.#world;
@@ -150,7 +169,15 @@ export class ProcessSelf implements Self<Json, Json, string> {
   /** Gives a packet to a process on this node. */
   #keep(packet: Packet, to: NodeId): void {
     schedule(this.#world, this.#world.time, { kind: 'local', packet }, this.#world.event, packet.background, null);
-    this.#effects.push({ kind: 'send', packet: packet.id, to, link: null, bytes: packet.bytes, message: packet.message, flight: null });
+    this.#effects.push({
+      kind: 'send',
+      packet: packet.id,
+      to,
+      link: null,
+      bytes: packet.bytes,
+      message: packet.message,
+      flight: null,
+    });
   }
 
   #depart(packet: Packet, to: NodeId, exit: Exit | null): void {
@@ -159,7 +186,15 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const full = exit && exit.direction >> 1;
     scheduleDrop(world, packet, full === null ? 'no-route' : 'queue', packet.source, world.event, full);
     const out = full === null ? null : world.links[full]!.spec.id;
-    this.#effects.push({ kind: 'send', packet: packet.id, to, link: out, bytes: packet.bytes, message: packet.message, flight: null });
+    this.#effects.push({
+      kind: 'send',
+      packet: packet.id,
+      to,
+      link: out,
+      bytes: packet.bytes,
+      message: packet.message,
+      flight: null,
+    });
   }
 
   /** Gives a message to the process that carries it to the other node. */
@@ -169,8 +204,26 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const bytes = entry.protocol.size(message);
     const connection = entry.protocol.connection?.(message) ?? 0;
     const stream = world.processes[carrier]!.entry.protocol.hasStreams ? (entry.protocol.stream?.(message) ?? 0) : 0;
-    const parcel: Parcel = { packet: nextPacketId(this.#node), process, from: this.id, to, bytes, message, background, sentAt: world.time, ...(connection > 0 && { connection }), ...(stream > 0 && { stream }) };
-    schedule(world, world.time, { kind: 'told', process: carrier, layer: process, data: parcel }, world.event, background, null);
+    const parcel: Parcel = {
+      packet: nextPacketId(this.#node),
+      process,
+      from: this.id,
+      to,
+      bytes,
+      message,
+      background,
+      sentAt: world.time,
+      ...(connection > 0 && { connection }),
+      ...(stream > 0 && { stream }),
+    };
+    schedule(
+      world,
+      world.time,
+      { kind: 'told', process: carrier, layer: process, data: parcel },
+      world.event,
+      background,
+      null,
+    );
     this.#effects.push({ kind: 'send', packet: parcel.packet, to, link: null, bytes, message, flight: null });
   }
 
@@ -181,7 +234,14 @@ export class ProcessSelf implements Self<Json, Json, string> {
     // What it waited for before its last leg, in a buffer or behind a gap, is queueing.
     const transmission = Math.min(whole, this.arrived.transmission);
     const propagation = Math.min(whole - transmission, this.arrived.propagation);
-    schedule(world, world.time, { kind: 'carried', packet, way: { queueing: whole - transmission - propagation, transmission, propagation } }, world.event, parcel.background, null);
+    schedule(
+      world,
+      world.time,
+      { kind: 'carried', packet, way: { queueing: whole - transmission - propagation, transmission, propagation } },
+      world.event,
+      parcel.background,
+      null,
+    );
   }
 
   abandon(parcel: Parcel): void {
@@ -190,7 +250,18 @@ export class ProcessSelf implements Self<Json, Json, string> {
 
   #unpacked({ packet: id, process, from, to, message, bytes, background }: Parcel): Packet {
     const { nodeIndices } = this.#world;
-    return { id, sender: this.#index, source: nodeIndices.get(from) ?? -1, destination: nodeIndices.get(to) ?? -1, process, message, bytes, background, number: 0, copy: 0 };
+    return {
+      id,
+      sender: this.#index,
+      source: nodeIndices.get(from) ?? -1,
+      destination: nodeIndices.get(to) ?? -1,
+      process,
+      message,
+      bytes,
+      background,
+      number: 0,
+      copy: 0,
+    };
   }
 
   setTimer(timer: string, delay: Nanoseconds, background = false): void {
@@ -216,7 +287,9 @@ export class ProcessSelf implements Self<Json, Json, string> {
   tell(layer: string, data: Json): void {
     const world = this.#world;
     const process = processNamed(world, this.#node, layer);
-    if (process !== undefined) schedule(world, world.time, { kind: 'told', process, layer: this.#process.name, data }, world.event, false, null);
+    if (process !== undefined) {
+      schedule(world, world.time, { kind: 'told', process, layer: this.#process.name, data }, world.event, false, null);
+    }
     this.#effects.push({ kind: 'tell', layer, data });
   }
 
@@ -234,7 +307,10 @@ export class ProcessSelf implements Self<Json, Json, string> {
 
 const lastDigits = Array.from({ length: 1000 }, (_, number) => String(number).padStart(3, '0'));
 
-/** `id.count`. Making the text of every fresh number would be a tenth of all work, so the node keeps all but the last digits. */
+/**
+ * `id.count`. Making the text of every fresh number would be a tenth of all work, so the node keeps all but the last
+ * digits.
+ */
 function nextPacketId(sender: NodeRecord): PacketId {
   const count = ++sender.sent;
   if (count % 1000 === 0) sender.packetStem = `${sender.spec.id}.${count / 1000}`;

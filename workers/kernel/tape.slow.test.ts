@@ -18,10 +18,22 @@ import { edited, Tape } from './tape.ts';
 // Generous: the machine may be busy with other things.
 vi.setConfig({ testTimeout: 60_000 });
 
-const chance = { latency: 2 * MILLISECOND, jitter: MILLISECOND, loss: 0.1, duplication: 0.1, bandwidth: 10_000_000 } as const;
+const chance = {
+  latency: 2 * MILLISECOND,
+  jitter: MILLISECOND,
+  loss: 0.1,
+  duplication: 0.1,
+  bandwidth: 10_000_000,
+} as const;
 const square: Topology = {
   nodes: ['a', 'b', 'c', 'd'].map(nodeOf),
-  links: [linkOf('a', 'b', chance), linkOf('b', 'c', chance), linkOf('c', 'd', chance), linkOf('d', 'a', chance), linkOf('a', 'c', chance)],
+  links: [
+    linkOf('a', 'b', chance),
+    linkOf('b', 'c', chance),
+    linkOf('c', 'd', chance),
+    linkOf('d', 'a', chance),
+    linkOf('a', 'c', chance),
+  ],
 };
 const hands = actions(
   [6 * MILLISECOND, { kind: 'cut', link: 'a-b', position: 0.3 }],
@@ -34,7 +46,8 @@ const hands = actions(
   [40 * MILLISECOND, { kind: 'remove-link', link: 'c-d' }],
   [50 * MILLISECOND, { kind: 'remove-node', node: 'e' }],
 );
-const chatter = (interventions: readonly AddressedIntervention[] = hands) => setupOf(chatterScenario(square, { rounds: 30 }), chatterRegistry, interventions);
+const chatter = (interventions: readonly AddressedIntervention[] = hands) =>
+  setupOf(chatterScenario(square, { rounds: 30 }), chatterRegistry, interventions);
 
 const EVENTS = 1500;
 const all = eventsOf(new Kernel(chatter()), Infinity, EVENTS);
@@ -75,7 +88,13 @@ describe('determinism', () => {
 
   test('the digest depends on everything else of an event', () => {
     const [event] = all.filter(({ effects }) => effects.some((effect) => effect.kind === 'send'));
-    const others: TapeEvent[] = [{ ...event!, time: event!.time + 1 }, { ...event!, cause: 0 }, { ...event!, node: 'z' }, { ...event!, by: 'i9' }, { ...event!, effects: [] }];
+    const others: TapeEvent[] = [
+      { ...event!, time: event!.time + 1 },
+      { ...event!, cause: 0 },
+      { ...event!, node: 'z' },
+      { ...event!, by: 'i9' },
+      { ...event!, effects: [] },
+    ];
     expect(new Set([event!, ...others].map((each) => digestOf([each]))).size).toBe(others.length + 1);
   });
 });
@@ -93,7 +112,15 @@ describe('replay', () => {
     const scenario = ringScenario(5);
     const tape = computed(Tape.start(setupOf(scenario, [ringEntry]), new KeyframeStore()), 5 * KEYFRAME_GAP + 17);
     expect(tape.replayed).toBe(0);
-    for (const event of [0, 1, KEYFRAME_GAP - 1, KEYFRAME_GAP, 3 * KEYFRAME_GAP + 5, 2 * KEYFRAME_GAP - 1, 5 * KEYFRAME_GAP + 17]) {
+    for (const event of [
+      0,
+      1,
+      KEYFRAME_GAP - 1,
+      KEYFRAME_GAP,
+      3 * KEYFRAME_GAP + 5,
+      2 * KEYFRAME_GAP - 1,
+      5 * KEYFRAME_GAP + 17,
+    ]) {
       const before = tape.replayed;
       expect(finish(tape.kernelAt(event))!.world.event).toBe(event);
       expect(tape.replayed - before).toBeLessThanOrEqual(event % KEYFRAME_GAP);
@@ -116,9 +143,22 @@ describe('replay', () => {
   });
 
   test('beyond what is known the tape is computed; beyond its end there is nothing', () => {
-    const tape = Tape.start(setupOf(chatterScenario({ nodes: [nodeOf('a')], links: [] }, { rounds: 1 }), [...chatterRegistry]), store());
+    const tape = Tape.start(
+      setupOf(chatterScenario({ nodes: [nodeOf('a')], links: [] }, { rounds: 1 }), [...chatterRegistry]),
+      store(),
+    );
     expect(finish(tape.kernelAt(3))!.world.event).toBe(3);
-    const crashed = Tape.start(chatter(actions([1, { kind: 'crash', node: 'a' }], [1, { kind: 'crash', node: 'b' }], [1, { kind: 'crash', node: 'c' }], [1, { kind: 'crash', node: 'd' }])), store());
+    const crashed = Tape.start(
+      chatter(
+        actions(
+          [1, { kind: 'crash', node: 'a' }],
+          [1, { kind: 'crash', node: 'b' }],
+          [1, { kind: 'crash', node: 'c' }],
+          [1, { kind: 'crash', node: 'd' }],
+        ),
+      ),
+      store(),
+    );
     expect(finish(crashed.kernelAt(EVENTS))).toBeNull();
     expect(crashed.nextTime).toBeNull();
     expect(finish(crashed.kernelAt(crashed.events))!.world.event).toBe(crashed.events);
@@ -129,7 +169,9 @@ describe('replay', () => {
     for (const time of [0, 1, 6 * MILLISECOND, 15 * MILLISECOND, all[500]!.time, all[500]!.time - 1, all[1400]!.time]) {
       expect(finish(tape.locate(time))).toBe(all.findLastIndex((event) => event.time <= time));
     }
-    expect(finish(Tape.start(chatter(), store()).locate(all[300]!.time))).toBe(all.findLastIndex((event) => event.time <= all[300]!.time));
+    expect(finish(Tape.start(chatter(), store()).locate(all[300]!.time))).toBe(
+      all.findLastIndex((event) => event.time <= all[300]!.time),
+    );
   });
 
   test('before the first event there is none', () => {
@@ -174,7 +216,13 @@ describe('memory', () => {
     const kept = store();
     const parent = computed(Tape.start(chatter(), kept), EVENTS);
     const before = kept.bytes;
-    parent.fork(edited(hands, { kind: 'add', at: { time: all[1300]!.time, done: 0, order: 0 }, do: { kind: 'restart', node: 'a' } }, 'late'));
+    parent.fork(
+      edited(
+        hands,
+        { kind: 'add', at: { time: all[1300]!.time, done: 0, order: 0 }, do: { kind: 'restart', node: 'a' } },
+        'late',
+      ),
+    );
     expect(kept.bytes).toBe(before);
   });
 });
@@ -189,23 +237,30 @@ describe('branches', () => {
     expect(digest(parent)).toBe(digestOf(all));
   });
 
-  test.each([0, 100, 700, 1499])('one that cuts another link after event %i equals the run that it would be by itself, and leaves its parent alone', (event) => {
-    const parent = computed(Tape.start(chatter(), store()), EVENTS);
-    expect(digest(parent)).toBe(digestOf(all));
-    const { time } = all[event]!;
-    const changed = edited(hands, { kind: 'add', at: { time, done: 1, order: 9 }, do: restore }, 'new');
-    const fork = parent.fork(changed);
-    expect(digest(fork)).toBe(digestOf(eventsOf(new Kernel(chatter(changed)), Infinity, EVENTS)));
-    expect(digest(parent)).toBe(digestOf(all));
-    const number = finish(fork.eventOf('new', Infinity))!;
-    expect(finish(fork.kernelAt(number))!.step()).toMatchObject({ by: 'new', time });
-    expect(eventsOf(finish(fork.kernelAt(0))!, Infinity, number)).toEqual(all.slice(0, number));
-  });
+  test.each([0, 100, 700, 1499])(
+    'one that cuts another link after event %i equals the run that it would be by itself, and leaves its parent alone',
+    (event) => {
+      const parent = computed(Tape.start(chatter(), store()), EVENTS);
+      expect(digest(parent)).toBe(digestOf(all));
+      const { time } = all[event]!;
+      const changed = edited(hands, { kind: 'add', at: { time, done: 1, order: 9 }, do: restore }, 'new');
+      const fork = parent.fork(changed);
+      expect(digest(fork)).toBe(digestOf(eventsOf(new Kernel(chatter(changed)), Infinity, EVENTS)));
+      expect(digest(parent)).toBe(digestOf(all));
+      const number = finish(fork.eventOf('new', Infinity))!;
+      expect(finish(fork.kernelAt(number))!.step()).toMatchObject({ by: 'new', time });
+      expect(eventsOf(finish(fork.kernelAt(0))!, Infinity, number)).toEqual(all.slice(0, number));
+    },
+  );
 
   test('one that parts within an instant begins before the place of its intervention', () => {
     const parent = computed(Tape.start(chatter([]), new KeyframeStore(undefined, 1)), 40);
     for (const done of [0, 1, 3, 8]) {
-      const added = edited([], { kind: 'add', at: { time: 0, done, order: 0 }, do: { kind: 'cut', link: 'a-b' } }, 'new');
+      const added = edited(
+        [],
+        { kind: 'add', at: { time: 0, done, order: 0 }, do: { kind: 'cut', link: 'a-b' } },
+        'new',
+      );
       expect(finish(parent.fork(added).eventOf('new', Infinity))).toBe(done);
     }
   });
@@ -213,14 +268,22 @@ describe('branches', () => {
   test('a fork goes on from where somebody looked shortly before it, and is the same run', () => {
     // No keyframe but the first: all that is near is what a reader has left.
     const parent = computed(Tape.start(chatter(), new KeyframeStore()), EVENTS);
-    const late = edited(hands, { kind: 'add', at: { time: all[1400]!.time, done: 0, order: 9 }, do: { kind: 'crash', node: 'a' } }, 'new');
+    const late = edited(
+      hands,
+      { kind: 'add', at: { time: all[1400]!.time, done: 0, order: 9 }, do: { kind: 'crash', node: 'a' } },
+      'new',
+    );
     expect(parent.fork(late).events).toBe(0);
     finish(parent.kernelAt(1300));
     const fork = parent.fork(late);
     expect(fork.events).toBe(1024);
     expect(digest(fork)).toBe(digestOf(eventsOf(new Kernel(chatter(late)), Infinity, EVENTS)));
     // What was left after the first difference is of no use.
-    const early = edited(hands, { kind: 'add', at: { time: all[600]!.time, done: 0, order: 9 }, do: { kind: 'crash', node: 'a' } }, 'new');
+    const early = edited(
+      hands,
+      { kind: 'add', at: { time: all[600]!.time, done: 0, order: 9 }, do: { kind: 'crash', node: 'a' } },
+      'new',
+    );
     expect(parent.fork(early).events).toBe(512);
     expect(digest(parent.fork(early))).toBe(digestOf(eventsOf(new Kernel(chatter(early)), Infinity, EVENTS)));
   });
@@ -228,7 +291,9 @@ describe('branches', () => {
   test('what was known of a branch’s digest is shared with its forks', () => {
     const parent = computed(Tape.start(chatter(), store()), EVENTS);
     digest(parent);
-    const fork = parent.fork(edited(hands, { kind: 'add', at: { time: all[1400]!.time, done: 0, order: 9 }, do: restore }, 'new'));
+    const fork = parent.fork(
+      edited(hands, { kind: 'add', at: { time: all[1400]!.time, done: 0, order: 9 }, do: restore }, 'new'),
+    );
     digest(fork);
     expect(fork.replayed).toBeLessThan(EVENTS - 1024 + 64);
   });
@@ -245,7 +310,12 @@ describe('branches', () => {
     const fork = computed(parent.fork(hands.slice(0, 5)), EVENTS);
     const alone = computed(Tape.start(chatter(hands.slice(0, 5)), store()), EVENTS);
     expect(fork.index(1, false)).toEqual(alone.index(1, false));
-    expect(fork.index(1, false).marks.filter((mark) => mark.kind === 'intervention').map((mark) => mark.id)).toEqual(['i1', 'i2', 'i3', 'i4', 'i5']);
+    expect(
+      fork
+        .index(1, false)
+        .marks.filter((mark) => mark.kind === 'intervention')
+        .map((mark) => mark.id),
+    ).toEqual(['i1', 'i2', 'i3', 'i4', 'i5']);
   });
 });
 
@@ -254,15 +324,27 @@ describe('what an intervention does not reach stays as it was', () => {
   const right = ['p', 'q', 'r'];
   const ringOf = (ids: readonly string[]) => ids.map((id, index) => linkOf(id, ids[(index + 1) % ids.length]!, chance));
   const two: Topology = { nodes: [...left, ...right].map(nodeOf), links: [...ringOf(left), ...ringOf(right)] };
-  const setup = (list: readonly AddressedIntervention[]) => setupOf(chatterScenario(two, { rounds: 20 }), chatterRegistry, list);
+  const setup = (list: readonly AddressedIntervention[]) =>
+    setupOf(chatterScenario(two, { rounds: 20 }), chatterRegistry, list);
 
   test('a cut in one component leaves the events of the other: times, packets, inputs and effects', () => {
     const until = SECOND / 2;
     const whole = eventsOf(new Kernel(setup([])), until);
-    const cut = eventsOf(new Kernel(setup(actions([5 * MILLISECOND, { kind: 'cut', link: 'a-b' }], [9 * MILLISECOND, { kind: 'crash', node: 'c' }]))), until);
+    const cut = eventsOf(
+      new Kernel(
+        setup(
+          actions([5 * MILLISECOND, { kind: 'cut', link: 'a-b' }], [9 * MILLISECOND, { kind: 'crash', node: 'c' }]),
+        ),
+      ),
+      until,
+    );
     const ofRight = (events: readonly TapeEvent[]) =>
       events
-        .filter(({ node, input }) => (node === null ? input.kind === 'drop' && right.some((id) => input.packet.startsWith(`${id}.`)) : right.includes(node)))
+        .filter(({ node, input }) =>
+          node === null
+            ? input.kind === 'drop' && right.some((id) => input.packet.startsWith(`${id}.`))
+            : right.includes(node),
+        )
         .map(({ event: _event, cause: _cause, ...rest }) => rest);
     expect(ofRight(whole).length).toBeGreaterThan(500);
     expect(ofRight(cut)).toEqual(ofRight(whole));
@@ -272,7 +354,8 @@ describe('what an intervention does not reach stays as it was', () => {
 
 describe('reels', () => {
   const tape = computed(Tape.start(chatter(), store()), EVENTS);
-  const reelOf = (first: number, length: number) => finish(recordReel(tape, { run: 'r', branch: 0, first, length, watch: 'a' }))!;
+  const reelOf = (first: number, length: number) =>
+    finish(recordReel(tape, { run: 'r', branch: 0, first, length, watch: 'a' }))!;
 
   test('events are numbered on from the opening, and are those of the tape', () => {
     const reel = reelOf(300, 50);
@@ -291,9 +374,14 @@ describe('reels', () => {
   });
 
   test('a packet that a crash ended is in the picture until its drop says so', () => {
-    const scenario = scenarioOf(lineOf(['a', 'b']), [couriers], { workload: [errand(0, 'a', { do: 'send', to: 'b', bytes: 1500, times: 2 })] });
+    const scenario = scenarioOf(lineOf(['a', 'b']), [couriers], {
+      workload: [errand(0, 'a', { do: 'send', to: 'b', bytes: 1500, times: 2 })],
+    });
     const crashed = Tape.start(setupOf(scenario, [courierEntry], actions([1, { kind: 'crash', node: 'a' }])), store());
-    const flying = (first: number) => finish(recordReel(crashed, { run: 'r', branch: 0, first, length: 1, watch: null }))!.opening.flights.map((flight) => flight.packet);
+    const flying = (first: number) =>
+      finish(recordReel(crashed, { run: 'r', branch: 0, first, length: 1, watch: null }))!.opening.flights.map(
+        (flight) => flight.packet,
+      );
     expect([3, 4, 5, 6].map(flying)).toEqual([['a.1', 'a.2'], ['a.1', 'a.2'], ['a.2'], []]);
   });
 
@@ -302,7 +390,9 @@ describe('reels', () => {
     const opening = reelOf(777, 1).opening;
     for (const first of [700, 777, 778, 64, 777]) reelOf(first, 30);
     expect(reelOf(777, 1).opening).toEqual(opening);
-    expect(finish(recordReel(fresh, { run: 'r', branch: 0, first: 777, length: 1, watch: 'a' }))!.opening).toEqual(opening);
+    expect(finish(recordReel(fresh, { run: 'r', branch: 0, first: 777, length: 1, watch: 'a' }))!.opening).toEqual(
+      opening,
+    );
   });
 
   test('the watched node’s panels come along: at the opening, and after each of its events', () => {
@@ -313,14 +403,22 @@ describe('reels', () => {
   });
 
   test('a reel at the end of the tape is short and says that nothing more happens; beyond it there is none', () => {
-    const setup = chatter(actions(...['a', 'b', 'c', 'd'].map((node) => [20 * MILLISECOND, { kind: 'crash', node }] as const)));
+    const setup = chatter(
+      actions(...['a', 'b', 'c', 'd'].map((node) => [20 * MILLISECOND, { kind: 'crash', node }] as const)),
+    );
     const ending = Tape.start(setup, store());
     const { length } = eventsOf(new Kernel(setup));
     const request = { run: 'r', branch: 0, watch: null };
-    expect(finish(recordReel(ending, { ...request, first: length - 5, length: 10 }))).toMatchObject({ events: { length: 5 }, nextTime: null });
+    expect(finish(recordReel(ending, { ...request, first: length - 5, length: 10 }))).toMatchObject({
+      events: { length: 5 },
+      nextTime: null,
+    });
     // The light that goes out 10 ms later is seen by nobody: the last event is the last.
     expect(finish(recordReel(ending, { ...request, first: length - 5, length: 5 }))!.nextTime).toBeNull();
-    expect(finish(recordReel(ending, { ...request, first: length, length: 5 }))).toMatchObject({ events: [], nextTime: null });
+    expect(finish(recordReel(ending, { ...request, first: length, length: 5 }))).toMatchObject({
+      events: [],
+      nextTime: null,
+    });
     expect(finish(recordReel(ending, { ...request, first: length + 1, length: 5 }))).toBeNull();
   });
 });
@@ -341,7 +439,9 @@ describe('the coarse index', () => {
   test('events before each bucket are those of earlier times', () => {
     const { bucket, eventsBefore } = computed(Tape.start(chatter(), store()), EVENTS).index(0, false);
     expect(eventsBefore.length).toBeGreaterThan(2);
-    for (const [index, before] of eventsBefore.entries()) expect(before).toBe(all.filter((event) => event.time < index * bucket).length);
+    for (const [index, before] of eventsBefore.entries()) {
+      expect(before).toBe(all.filter((event) => event.time < index * bucket).length);
+    }
   });
 
   test('a long run makes the buckets wider, not more', () => {

@@ -39,7 +39,16 @@ export class Tape {
   /** Worlds at which recent reads ended, latest last: the next read often begins nearby. */
   #waypoints: Keyframe[] = [];
 
-  private constructor(setup: Setup, store: KeyframeStore, strip: Strip, head: Kernel, rates: TapeRates, marks: Mark[], moments: Moments, blocks: readonly string[]) {
+  private constructor(
+    setup: Setup,
+    store: KeyframeStore,
+    strip: Strip,
+    head: Kernel,
+    rates: TapeRates,
+    marks: Mark[],
+    moments: Moments,
+    blocks: readonly string[],
+  ) {
     this.setup = setup;
     this.#store = store;
     this.#strip = strip;
@@ -52,23 +61,45 @@ export class Tape {
   }
 
   static start(setup: Setup, store: KeyframeStore): Tape {
-    return new Tape(setup, store, store.open([]), new Kernel(setup), new TapeRates(setup.scenario.horizon), [], new Moments(setup.registry), []);
+    return new Tape(
+      setup,
+      store,
+      store.open([]),
+      new Kernel(setup),
+      new TapeRates(setup.scenario.horizon),
+      [],
+      new Moments(setup.registry),
+      [],
+    );
   }
 
   /** The same run with other interventions: it shares everything before the first that differs. */
   fork(interventions: readonly AddressedIntervention[]): Tape {
     const at = firstDifference(this.setup.interventions, interventions);
-    const isShared = (keyframe: Keyframe): boolean => at === null || (keyframe.world.intervention <= at.index && isBefore(keyframe, at.address));
+    const isShared = (keyframe: Keyframe): boolean =>
+      at === null || (keyframe.world.intervention <= at.index && isBefore(keyframe, at.address));
     const kept = this.#strip.keyframes.filter(isShared);
     // The parent often has a waypoint nearby, because that is where the person was looking.
     const waypoints = this.#waypoints.filter(isShared);
-    const last = waypoints.reduce((latest, waypoint) => (waypoint.event > latest.event ? waypoint : latest), kept.at(-1)!);
+    const last = waypoints.reduce(
+      (latest, waypoint) => (waypoint.event > latest.event ? waypoint : latest),
+      kept.at(-1)!,
+    );
     // A run that has come to rest just before this keyframe comes to rest again after it.
     const marks = this.#marks.filter((mark) => (mark.kind === 'settled' ? mark.event + 1 : mark.event) < last.event);
     const moments = new Moments(this.setup.registry, this.#moments.before(last.event));
     const blocks = this.#blocks.slice(0, Math.floor(last.event / BLOCK_EVENTS));
     const setup = { ...this.setup, interventions };
-    const fork = new Tape(setup, this.#store, this.#store.open(kept), new Kernel(setup, copyWorld(last.world)), this.#rates.copyTo(last.world), marks, moments, blocks);
+    const fork = new Tape(
+      setup,
+      this.#store,
+      this.#store.open(kept),
+      new Kernel(setup, copyWorld(last.world)),
+      this.#rates.copyTo(last.world),
+      marks,
+      moments,
+      blocks,
+    );
     fork.#waypoints = waypoints;
     return fork;
   }
@@ -101,11 +132,20 @@ export class Tape {
   advance(until: Nanoseconds = Infinity): TapeEvent | null {
     const { world, rest } = this.#head;
     const event = this.#head.step(until);
-    if (this.#head.rest && this.#head.rest !== rest) this.#marks.push({ kind: 'settled', ...this.#head.rest, id: 'settled' });
+    if (this.#head.rest && this.#head.rest !== rest) {
+      this.#marks.push({ kind: 'settled', ...this.#head.rest, id: 'settled' });
+    }
     if (!event) return null;
     if (event.input.kind === 'intervention') {
       const { intervention, applied } = event.input;
-      this.#marks.push({ kind: 'intervention', event: event.event, time: event.time, id: intervention.id, do: intervention.do, applied });
+      this.#marks.push({
+        kind: 'intervention',
+        event: event.event,
+        time: event.time,
+        id: intervention.id,
+        do: intervention.do,
+        applied,
+      });
     }
     this.#moments.add(event);
     this.#rates.add(event.time, world);
@@ -124,7 +164,9 @@ export class Tape {
     while (kernel.world.event < event) {
       if (!kernel.step()) return null;
       if (++this.replayed % PAUSE_EVENTS === 0) yield;
-      if (kernel.world.event % WAYPOINT_GAP === 0 && event - kernel.world.event < WAYPOINTS_MAX * WAYPOINT_GAP) this.leave(copyWorld(kernel.world));
+      if (kernel.world.event % WAYPOINT_GAP === 0 && event - kernel.world.event < WAYPOINTS_MAX * WAYPOINT_GAP) {
+        this.leave(copyWorld(kernel.world));
+      }
     }
     return kernel;
   }
@@ -132,7 +174,10 @@ export class Tape {
   /** The last keyframe or waypoint at or before an event. */
   #nearest(event: number): Keyframe {
     const keyframe = keyframeBefore(this.#strip, event);
-    return this.#waypoints.reduce((best, waypoint) => (waypoint.event <= event && waypoint.event > best.event ? waypoint : best), keyframe);
+    return this.#waypoints.reduce(
+      (best, waypoint) => (waypoint.event <= event && waypoint.event > best.event ? waypoint : best),
+      keyframe,
+    );
   }
 
   /** Drops the waypoints of a tape that is not being read. */
@@ -143,7 +188,10 @@ export class Tape {
   /** Keeps a world as a waypoint. The caller must not change it afterwards. */
   leave(world: World): void {
     const others = this.#waypoints.filter((waypoint) => waypoint.event !== world.event);
-    this.#waypoints = [...others.slice(-WAYPOINTS_MAX + 1), { event: world.event, time: world.time, done: world.done, world }];
+    this.#waypoints = [
+      ...others.slice(-WAYPOINTS_MAX + 1),
+      { event: world.event, time: world.time, done: world.done, world },
+    ];
   }
 
   /** The last event at or before a time; −1 when there is none. */
@@ -187,7 +235,12 @@ export class Tape {
   /** @param computing Whether someone is computing it further. */
   index(branch: number, computing: boolean): TapeIndex {
     const { world, folds, halt } = this.#head;
-    const violations = world.violations.map((violation): Mark => ({ kind: 'violation', event: violation.event, time: violation.time, id: violation.invariant }));
+    const violations = world.violations.map((violation): Mark => ({
+      kind: 'violation',
+      event: violation.event,
+      time: violation.time,
+      id: violation.invariant,
+    }));
     return {
       branch,
       events: world.event,
@@ -202,7 +255,13 @@ export class Tape {
       invariants: folds.invariants.map((invariant, at) => {
         const { name, source, on } = invariant;
         const lapsedAt = invariant.lapsedAt?.(world.folds[at]!) ?? null;
-        return { name, source, atRest: on.length === 0, broken: world.violations.some((violation) => violation.invariant === name), ...(lapsedAt !== null && { lapsedAt }) };
+        return {
+          name,
+          source,
+          atRest: on.length === 0,
+          broken: world.violations.some((violation) => violation.invariant === name),
+          ...(lapsedAt !== null && { lapsedAt }),
+        };
       }),
       problem: halt satisfies Problem | null,
     };
@@ -222,7 +281,11 @@ export class Tape {
 }
 
 /** The interventions after an edit, in the order of the tape. A new one comes after all others at its place. */
-export function edited(interventions: readonly AddressedIntervention[], edit: BranchEdit, id: string): readonly AddressedIntervention[] {
+export function edited(
+  interventions: readonly AddressedIntervention[],
+  edit: BranchEdit,
+  id: string,
+): readonly AddressedIntervention[] {
   switch (edit.kind) {
     case 'draw':
       return interventions;
@@ -231,12 +294,17 @@ export function edited(interventions: readonly AddressedIntervention[], edit: Br
     case 'remove':
       return interventions.filter((intervention) => intervention.id !== edit.id);
     case 'replace':
-      return interventions.map((intervention) => (intervention.id === edit.id ? { ...intervention, do: edit.do } : intervention));
+      return interventions.map((intervention) =>
+        intervention.id === edit.id ? { ...intervention, do: edit.do } : intervention,
+      );
   }
 }
 
 /** The first place at which two lists of interventions differ. */
-function firstDifference(a: readonly AddressedIntervention[], b: readonly AddressedIntervention[]): { readonly index: number; readonly address: Address } | null {
+function firstDifference(
+  a: readonly AddressedIntervention[],
+  b: readonly AddressedIntervention[],
+): { readonly index: number; readonly address: Address } | null {
   for (let index = 0; index < Math.max(a.length, b.length); index++) {
     const left = a[index];
     const right = b[index];
@@ -249,5 +317,9 @@ function firstDifference(a: readonly AddressedIntervention[], b: readonly Addres
 
 /** Whether a keyframe stands before the place where an address applies. */
 function isBefore(keyframe: Keyframe, address: Address): boolean {
-  return keyframe.time < address.time || (keyframe.time === address.time && keyframe.done <= address.done) || keyframe.event === 0;
+  return (
+    keyframe.time < address.time ||
+    (keyframe.time === address.time && keyframe.done <= address.done) ||
+    keyframe.event === 0
+  );
 }

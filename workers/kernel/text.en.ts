@@ -3,7 +3,8 @@ export const texts = {
   'network.delay_propagation': '{part}% of the delay is propagation',
   'network.delay_transmission': '{part}% of the delay is transmission',
   'network.delay_queueing': '{part}% of the delay is queueing',
-  'network.delay.sum': '<v>delay</v> queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
+  'network.delay.sum':
+    '<v>delay</v> queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
   'network.delivery_all': 'No packet has been lost',
   'network.delivery_some': '{lost} of {ended} packets were lost',
   'network.delivery.sum': '<v>reliability</v> {arrived} delivered ÷ ({arrived} + {lost} lost) = <b>{part}%</b>',

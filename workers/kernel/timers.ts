@@ -9,17 +9,32 @@ import { entryOf, put, replaced, type Entry, type ProcessRecord, type Work, type
  * @returns when it expires if nothing changes; null when the clock stands.
  * @throws Error when it would expire at no whole number of ns below 2^53.
  */
-export function setTimer(world: World, index: number, timer: string, delay: Nanoseconds, background: boolean): Nanoseconds | null {
+export function setTimer(
+  world: World,
+  index: number,
+  timer: string,
+  delay: Nanoseconds,
+  background: boolean,
+): Nanoseconds | null {
   const process = world.processes[index]!;
   const { clock } = world.nodes[process.node]!;
   const before = process.timers.get(timer);
   if (before && counts(before)) world.foreground--;
   const setAt = ownTime(clock, world.time);
   const due = setAt + Math.max(0, delay);
-  if (!Number.isInteger(due) || due > TIME_MAX) throw new Error(`The timer ${timer} is set to ${due} ns; expected a whole number up to ${TIME_MAX}`);
+  if (!Number.isInteger(due) || due > TIME_MAX) {
+    throw new Error(`The timer ${timer} is set to ${due} ns; expected a whole number up to ${TIME_MAX}`);
+  }
   const at = whenOwnTime(clock, due, world.time);
   const alarm = alarmFor(before, at);
-  const entry = entryOf(world, at ?? Infinity, { kind: 'timer', process: index, timer, setAt, due, alarm }, world.event, background, null);
+  const entry = entryOf(
+    world,
+    at ?? Infinity,
+    { kind: 'timer', process: index, timer, setAt, due, alarm },
+    world.event,
+    background,
+    null,
+  );
   // Replacing is cheaper than deleting and adding: V8 rehashes a map after a few deletions.
   process.timers.set(timer, entry);
   if (alarm === null && at !== null) put(world, entry);
@@ -28,8 +43,9 @@ export function setTimer(world: World, index: number, timer: string, delay: Nano
 }
 
 /**
- * The existing entry of a timer that is postponed. Most timers are postponed again and again, as an election timeout is by every
- * heartbeat. The old entry stays as an alarm, and only when that is due is the timer put on the agenda with its new time.
+ * The existing entry of a timer that is postponed. Most timers are postponed again and again, as an election timeout is
+ * by every heartbeat. The old entry stays as an alarm, and only when that is due is the timer put on the agenda with
+ * its new time.
  */
 function alarmFor(before: Entry | undefined, at: Nanoseconds | null): Entry | null {
   if (at === null || before?.work.kind !== 'timer') return null;
@@ -48,7 +64,11 @@ export function passAlarm({ processes, agenda }: World, entry: Entry): void {
   agenda.push(due);
 }
 
-function withoutAlarm(entry: Entry, time: Nanoseconds, { kind, process, timer, setAt, due }: Extract<Work, { kind: 'timer' }>): Entry {
+function withoutAlarm(
+  entry: Entry,
+  time: Nanoseconds,
+  { kind, process, timer, setAt, due }: Extract<Work, { kind: 'timer' }>,
+): Entry {
   return replaced(entry, time, { kind, process, timer, setAt, due, alarm: null }, entry.by);
 }
 
@@ -77,8 +97,8 @@ export function forgetTimers(world: World, process: ProcessRecord): void {
 export const SWEEP_MIN = 1024;
 
 /**
- * Takes the stale timers off an agenda that has doubled since the last time: a router that sets one anew for every LSA it
- * learns would leave tens of thousands of them. The tape does not change, because stale timers make no events.
+ * Takes the stale timers off an agenda that has doubled since the last time: a router that sets one anew for every LSA
+ * it learns would leave tens of thousands of them. The tape does not change, because stale timers make no events.
  */
 export function sweepTimers(world: World): void {
   const { agenda } = world;
@@ -92,7 +112,10 @@ function counts(entry: Entry): boolean {
   return !entry.background && entry.time !== Infinity;
 }
 
-/** Sets a node's clock. Its timers keep their remaining time by that clock. @returns the effect; null if nothing changes. */
+/**
+ * Sets a node's clock. Its timers keep their remaining time by that clock.
+ * @returns the effect; null if nothing changes.
+ */
 export function setNodeClock(world: World, index: number, set: Partial<ClockError>): Effect | null {
   const node = world.nodes[index]!;
   const clock = setClock(node.clock, world.time, set);
@@ -103,7 +126,10 @@ export function setNodeClock(world: World, index: number, set: Partial<ClockErro
   return { kind: 'clock', node: node.spec.id, clock };
 }
 
-/** Reschedules the timers of a process after the drift of its clock has changed. While the clock is stopped they are off the agenda. */
+/**
+ * Reschedules the timers of a process after the drift of its clock has changed. While the clock is stopped they are off
+ * the agenda.
+ */
 function retime(world: World, process: ProcessRecord): void {
   const { clock } = world.nodes[process.node]!;
   const moved = new Map<Entry, Entry>();

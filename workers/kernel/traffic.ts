@@ -1,4 +1,6 @@
-/** What every run has, whatever its protocols are: how long packets took and why, how much arrived, and what was lost. */
+/**
+ * What every run has, whatever its protocols are: how long packets took and why, how much arrived, and what was lost.
+ */
 import type { ChartFold, Delays, Timed, Track, TrackFigure } from '../model/chart.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { Look } from '../model/invariant.ts';
@@ -44,28 +46,49 @@ function see(seen: Seen, { input, effects, time }: TapeEvent): Seen {
       lostOn: seen.lostOn,
     };
   }
-  if (input.kind === 'drop') return input.reason === 'connection' ? seen : lose(seen, input.reason, time, input.reason === 'queue' ? undefined : input.link);
+  if (input.kind === 'drop') {
+    return input.reason === 'connection'
+      ? seen
+      : lose(seen, input.reason, time, input.reason === 'queue' ? undefined : input.link);
+  }
   const dropped = effects.find((effect) => effect.kind === 'lost');
   return dropped ? lose(seen, 'hand', time, dropped.link) : seen;
 }
 
 function lose(seen: Seen, reason: DropReason, time: Nanoseconds, link: string | undefined): Seen {
   const known = seen.lost.some(([other]) => other === reason);
-  const lost = known ? seen.lost.map(([other, count]) => [other, other === reason ? count + 1 : count] as const) : [...seen.lost, [reason, 1] as const];
+  const lost = known
+    ? seen.lost.map(([other, count]) => [other, other === reason ? count + 1 : count] as const)
+    : [...seen.lost, [reason, 1] as const];
   const lostOn = link === undefined ? seen.lostOn : tableSet(seen.lostOn, link, (tableGet(seen.lostOn, link) ?? 0) + 1);
   return { ...seen, lost, lostOn, losses: withNewest(seen.losses, [time], MARKS) };
 }
 
-function marksOf(arrivals: Seen['arrivals'], mark: (arrival: readonly [time: Nanoseconds, delay: Nanoseconds, bytes: number]) => Timed): readonly Timed[] {
+function marksOf(
+  arrivals: Seen['arrivals'],
+  mark: (arrival: readonly [time: Nanoseconds, delay: Nanoseconds, bytes: number]) => Timed,
+): readonly Timed[] {
   const numbers = newest(arrivals);
-  return Array.from({ length: numbers.length / 3 }, (_mark, at) => mark([numbers[3 * at]!, numbers[3 * at + 1]!, numbers[3 * at + 2]!]));
+  return Array.from({ length: numbers.length / 3 }, (_mark, at) =>
+    mark([numbers[3 * at]!, numbers[3 * at + 1]!, numbers[3 * at + 2]!]),
+  );
 }
 
 function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen, look: Look): Delays {
-  const whole = { queueing: queueing / arrived, transmission: transmission / arrived, propagation: propagation / arrived };
-  const form = (['propagation', 'transmission', 'queueing'] as const).reduce((most, part) => (whole[part] > whole[most] ? part : most));
+  const whole = {
+    queueing: queueing / arrived,
+    transmission: transmission / arrived,
+    propagation: propagation / arrived,
+  };
+  const form = (['propagation', 'transmission', 'queueing'] as const).reduce((most, part) =>
+    whole[part] > whole[most] ? part : most,
+  );
   const mean = whole.queueing + whole.transmission + whole.propagation;
-  const parts = { queueing: millisecondsOf(whole.queueing, 1000), transmission: millisecondsOf(whole.transmission, 1000), propagation: millisecondsOf(whole.propagation, 1000) };
+  const parts = {
+    queueing: millisecondsOf(whole.queueing, 1000),
+    transmission: millisecondsOf(whole.transmission, 1000),
+    propagation: millisecondsOf(whole.propagation, 1000),
+  };
   const delay = Math.round((parts.queueing + parts.transmission + parts.propagation) * 1000) / 1000;
   return {
     finding: { key: 'network.delay', args: { form, part: mean === 0 ? 0 : Math.round((100 * whole[form]) / mean) } },
@@ -80,13 +103,24 @@ function linkDelays({ links, traffic }: Look, lostOn: Seen['lostOn']): Delays['l
   return links
     .flatMap(({ id, ends: [a, b] }, at) => {
       const [there, back] = traffic[at]!;
-      return [{ link: id, from: a, to: b, sent: there }, { link: id, from: b, to: a, sent: back }];
+      return [
+        { link: id, from: a, to: b, sent: there },
+        { link: id, from: b, to: a, sent: back },
+      ];
     })
     .filter(({ sent }) => sent.packets > 0)
     .sort((one, other) => other.sent.bytes - one.sent.bytes)
     .slice(0, LINKS)
     .map(({ link, from, to, sent: { packets, bytes, queueing, transmission, propagation } }) => ({
-      link, from, to, packets, bytes, lost: tableGet(lostOn, link) ?? 0, queueing: queueing / packets, transmission: transmission / packets, propagation: propagation / packets,
+      link,
+      from,
+      to,
+      packets,
+      bytes,
+      lost: tableGet(lostOn, link) ?? 0,
+      queueing: queueing / packets,
+      transmission: transmission / packets,
+      propagation: propagation / packets,
     }));
 }
 
@@ -96,9 +130,19 @@ function deliveryTrack({ arrived, arrivals, lost, losses }: Seen): Track {
   return {
     id: 'delivery',
     finding: { key: 'network.delivery', args: { form: gone === 0 ? 'all' : 'some', lost: gone, ended } },
-    sums: [{ key: 'network.delivery.sum', args: { arrived, lost: gone, part: Math.round((10_000 * arrived) / ended) / 100 } }],
+    sums: [
+      {
+        key: 'network.delivery.sum',
+        args: { arrived, lost: gone, part: Math.round((10_000 * arrived) / ended) / 100 },
+      },
+    ],
     lanes: [
-      { kind: 'values', name: { key: 'network.lane.delay' }, unit: 'time', marks: marksOf(arrivals, ([time, delay]) => [time, delay]) },
+      {
+        kind: 'values',
+        name: { key: 'network.lane.delay' },
+        unit: 'time',
+        marks: marksOf(arrivals, ([time, delay]) => [time, delay]),
+      },
       { kind: 'marks', name: { key: 'network.lane.lost' }, look: 'lost', marks: newest(losses) },
     ],
     figures: [
@@ -116,7 +160,8 @@ function grouped(count: number): string {
 
 /** Bits a second, as they are written in both languages. */
 function bandwidthText(rate: number): string {
-  const [unit, size]: readonly [string, number] = rate >= 1e9 ? ['Gb/s', 1e9] : rate >= 1e6 ? ['Mb/s', 1e6] : rate >= 1e3 ? ['kb/s', 1e3] : ['b/s', 1];
+  const [unit, size]: readonly [string, number] =
+    rate >= 1e9 ? ['Gb/s', 1e9] : rate >= 1e6 ? ['Mb/s', 1e6] : rate >= 1e3 ? ['kb/s', 1e3] : ['b/s', 1];
   return `${Math.round((100 * rate) / size) / 100} ${unit}`;
 }
 
@@ -125,8 +170,20 @@ function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
   return {
     id: 'throughput',
     finding: { key: 'network.throughput', args: { rate: bandwidthText(rate) } },
-    sums: [{ key: 'network.throughput.sum', args: { bytes: grouped(bytes), seconds: Math.round(time / 1000) / 1_000_000, rate: bandwidthText(rate) } }],
-    lanes: [{ kind: 'rate', name: { key: 'network.lane.throughput' }, unit: 'bits', marks: marksOf(arrivals, ([at, , size]) => [at, 8 * size]) }],
+    sums: [
+      {
+        key: 'network.throughput.sum',
+        args: { bytes: grouped(bytes), seconds: Math.round(time / 1000) / 1_000_000, rate: bandwidthText(rate) },
+      },
+    ],
+    lanes: [
+      {
+        kind: 'rate',
+        name: { key: 'network.lane.throughput' },
+        unit: 'bits',
+        marks: marksOf(arrivals, ([at, , size]) => [at, 8 * size]),
+      },
+    ],
     figures: [
       { name: { key: 'network.bytes' }, value: bytes, unit: 'bytes' },
       { name: { key: 'network.time' }, value: time, unit: 'time' },
@@ -138,12 +195,26 @@ function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
 export const trafficChart: ChartFold = {
   name: 'network.traffic',
   on: ['receive', 'drop', 'intervention'],
-  initial: { arrived: 0, bytes: 0, queueing: 0, transmission: 0, propagation: 0, arrivals: none, lost: [], losses: none, lostOn: emptyTable<number>() },
+  initial: {
+    arrived: 0,
+    bytes: 0,
+    queueing: 0,
+    transmission: 0,
+    propagation: 0,
+    arrivals: none,
+    lost: [],
+    losses: none,
+    lostOn: emptyTable<number>(),
+  },
   step: (value, event) => see(value as Seen, event),
   read(value, time, look) {
     const seen = value as Seen;
     const nothing = { charts: [], warnings: [] };
     if (seen.arrived === 0) return seen.lost.length === 0 ? nothing : { ...nothing, tracks: [deliveryTrack(seen)] };
-    return { ...nothing, tracks: [deliveryTrack(seen), throughputTrack(seen, Math.max(1, time))], delays: delaysOf(seen, look) };
+    return {
+      ...nothing,
+      tracks: [deliveryTrack(seen), throughputTrack(seen, Math.max(1, time))],
+      delays: delaysOf(seen, look),
+    };
   },
 };

@@ -34,13 +34,20 @@ export type Packet = {
   readonly message: Json;
   readonly bytes: number;
   readonly background: boolean;
-  /** What names it in keyed draws: its number from this process to this receiver (null: its protocol names it), and which copy it is. */
+  /**
+   * What names it in keyed draws: its number from this process to this receiver (null: its protocol names it), and
+   * which copy it is.
+   */
   readonly number: number | null;
   readonly copy: number;
 };
 
 /** The three parts of a packet's delay, over all hops. */
-export type Delay = { readonly queueing: Nanoseconds; readonly transmission: Nanoseconds; readonly propagation: Nanoseconds };
+export type Delay = {
+  readonly queueing: Nanoseconds;
+  readonly transmission: Nanoseconds;
+  readonly propagation: Nanoseconds;
+};
 
 /** The delay of a message that crossed no link. */
 export const atOnce: Delay = { queueing: 0, transmission: 0, propagation: 0 };
@@ -53,7 +60,10 @@ export type Transit = {
   readonly packet: Packet;
   /** 2 × link + direction. */
   readonly direction: number;
-  /** The node to which it is handed, where that lies behind others that only pass it on, as a switch does; −1: the one at the end of this hop. */
+  /**
+   * The node to which it is handed, where that lies behind others that only pass it on, as a switch does; −1: the one
+   * at the end of this hop.
+   */
   readonly via: number;
   readonly flight: Flight;
   /** The event that put it on this link. */
@@ -70,7 +80,10 @@ export type Transit = {
   readonly delay: Delay;
 };
 
-/** Where a packet leaves a node: the direction of a link (2 × link + side), and to whom it is handed over it (`Transit.via`). */
+/**
+ * Where a packet leaves a node: the direction of a link (2 × link + side), and to whom it is handed over it
+ * (`Transit.via`).
+ */
 export type Exit = { readonly direction: number; readonly via: number };
 
 /** What is to be done at some time. */
@@ -81,8 +94,18 @@ export type Work =
   | { readonly kind: 'local'; readonly packet: Packet }
   /** What another process has carried here; the parts of its delay are known. */
   | { readonly kind: 'carried'; readonly packet: Packet; readonly way: Delay }
-  /** `setAt` and `due` in the node's own time. `alarm`: the entry on the agenda that stands for it until then; null when it is there itself. */
-  | { readonly kind: 'timer'; readonly process: number; readonly timer: string; readonly setAt: Nanoseconds; readonly due: Nanoseconds; readonly alarm: Entry | null }
+  /**
+   * `setAt` and `due` in the node's own time. `alarm`: the entry on the agenda that stands for it until then; null when
+   * it is there itself.
+   */
+  | {
+      readonly kind: 'timer';
+      readonly process: number;
+      readonly timer: string;
+      readonly setAt: Nanoseconds;
+      readonly due: Nanoseconds;
+      readonly alarm: Entry | null;
+    }
   | { readonly kind: 'request'; readonly process: number; readonly request: Json }
   | { readonly kind: 'told'; readonly process: number; readonly layer: string; readonly data: Json }
   /** One end of a link checks its carrier, after the detection delay. */
@@ -99,7 +122,10 @@ export type Work =
       readonly transit: Transit | null;
     };
 
-/** An entry of the agenda. Never changed once it is in. Its time is Infinity where only an intervention can bring it about. */
+/**
+ * An entry of the agenda. Never changed once it is in. Its time is Infinity where only an intervention can bring it
+ * about.
+ */
 export type Entry = {
   readonly time: Nanoseconds;
   readonly sequence: number;
@@ -147,12 +173,18 @@ export type ProcessRecord = {
   draws: number;
   /** Packets sent so far to each node, by its index. */
   sentTo: Map<number, number>;
-  /** The entry that counts for each timer; others of that name are stale. One that stands (time Infinity) or has an alarm is not on the agenda. */
+  /**
+   * The entry that counts for each timer; others of that name are stale. One that stands (time Infinity) or has an
+   * alarm is not on the agenda.
+   */
   timers: Map<string, Entry>;
 };
 
 /** A run that cannot go on: what stopped it, for the user to read. */
-export type Halt = { readonly key: 'kernel.instant' | 'kernel.storm' | 'kernel.fault' | 'kernel.misfit'; readonly args: { readonly [slot: string]: string | number } };
+export type Halt = {
+  readonly key: 'kernel.instant' | 'kernel.storm' | 'kernel.fault' | 'kernel.misfit';
+  readonly args: { readonly [slot: string]: string | number };
+};
 
 export type LinkRecord = {
   /** As it was added, and as it is now. */
@@ -166,7 +198,10 @@ export type LinkRecord = {
   /** Until when each direction's transmitter is busy, and when its last packet arrives. */
   busyUntil: [Nanoseconds, Nanoseconds];
   lastArrive: [Nanoseconds, Nanoseconds];
-  /** What each direction has carried: the five sums of `Traffic` in their order, first of the one and then of the other. Added to in place, for every packet. */
+  /**
+   * What each direction has carried: the five sums of `Traffic` in their order, first of the one and then of the other.
+   * Added to in place, for every packet.
+   */
   carried: number[];
   /** Carrier as each end has been told. */
   told: [boolean, boolean];
@@ -216,31 +251,56 @@ export type World = {
   /** Values of the folds, invariants first, in the registry's order. */
   folds: Json[];
   violations: readonly Violation[];
-  /** Violations of properties that the system does not promise with these settings, such as a write lost by asynchronous replication. */
+  /**
+   * Violations of properties that the system does not promise with these settings, such as a write lost by asynchronous
+   * replication.
+   */
   losses: readonly Violation[];
 };
 
 /** Puts work on the agenda. */
-export function schedule(world: World, time: Nanoseconds, work: Work, cause: number | null, background: boolean, by: string | null): Entry {
+export function schedule(
+  world: World,
+  time: Nanoseconds,
+  work: Work,
+  cause: number | null,
+  background: boolean,
+  by: string | null,
+): Entry {
   const entry = entryOf(world, time, work, cause, background, by);
   put(world, entry);
   return entry;
 }
 
 /** Entries are made here alone, so that all have one shape. */
-export function entryOf(world: World, time: Nanoseconds, work: Work, cause: number | null, background: boolean, by: string | null): Entry {
+export function entryOf(
+  world: World,
+  time: Nanoseconds,
+  work: Work,
+  cause: number | null,
+  background: boolean,
+  by: string | null,
+): Entry {
   return { time, sequence: world.sequence++, cause, by, background, work };
 }
 
 /** An entry that takes the place of another one. Written out, so that it has the shape of all the others. */
-export function replaced({ sequence, cause, background }: Entry, time: Nanoseconds, work: Work, by: string | null): Entry {
+export function replaced(
+  { sequence, cause, background }: Entry,
+  time: Nanoseconds,
+  work: Work,
+  by: string | null,
+): Entry {
   return { time, sequence, cause, by, background, work };
 }
 
 /** A packet's hop with other values in some fields. Written out, so that all have one shape: every event reads them. */
 export function transitWith(transit: Transit, fields: Partial<Transit>): Transit {
   const { kind, stage, packet, direction, via, flight, sent, ttl, hops, copies, lossAt, damaged, delay } = transit;
-  return Object.assign({ kind, stage, packet, direction, via, flight, sent, ttl, hops, copies, lossAt, damaged, delay }, fields);
+  return Object.assign(
+    { kind, stage, packet, direction, via, flight, sent, ttl, hops, copies, lossAt, damaged, delay },
+    fields,
+  );
 }
 
 export function put(world: World, entry: Entry): void {
@@ -249,7 +309,14 @@ export function put(world: World, entry: Entry): void {
 }
 
 /** Puts a client's request on the agenda. */
-export function scheduleRequest(world: World, time: Nanoseconds, process: number, request: Json, cause: number | null, by: string | null): void {
+export function scheduleRequest(
+  world: World,
+  time: Nanoseconds,
+  process: number,
+  request: Json,
+  cause: number | null,
+  by: string | null,
+): void {
   world.requests++;
   schedule(world, time, { kind: 'request', process, request }, cause, false, by);
 }
@@ -259,8 +326,18 @@ export function copyWorld(world: World): World {
   return {
     ...world,
     nodes: world.nodes.map((node) => ({ ...node })),
-    processes: world.processes.map((process) => ({ ...process, sentTo: new Map(process.sentTo), timers: new Map(process.timers) })),
-    links: world.links.map((link) => ({ ...link, busyUntil: [...link.busyUntil], lastArrive: [...link.lastArrive], carried: link.carried.slice(), told: [...link.told] })),
+    processes: world.processes.map((process) => ({
+      ...process,
+      sentTo: new Map(process.sentTo),
+      timers: new Map(process.timers),
+    })),
+    links: world.links.map((link) => ({
+      ...link,
+      busyUntil: [...link.busyUntil],
+      lastArrive: [...link.lastArrive],
+      carried: link.carried.slice(),
+      told: [...link.told],
+    })),
     agenda: world.agenda.copy(),
     folds: world.folds.slice(),
   };

@@ -10,10 +10,23 @@ import type { TextRef } from './view.ts';
 export type ChartUnit = 'count' | 'time' | 'rate' | 'part';
 
 /** One line of a chart. `title` is what it is called where its name is no node's. */
-export type ChartLine = { readonly name: string; readonly title?: TextRef; readonly points: readonly (readonly [time: Nanoseconds, value: number])[] };
+export type ChartLine = {
+  readonly name: string;
+  readonly title?: TextRef;
+  readonly points: readonly (readonly [time: Nanoseconds, value: number])[];
+};
 
-/** An event on the line of this name: a cross where something was `refused`, a dot otherwise. `text` stands beside it where there is room. */
-export type ChartMark = { readonly name: string; readonly time: Nanoseconds; readonly value: number; readonly refused: boolean; readonly text: TextRef };
+/**
+ * An event on the line of this name: a cross where something was `refused`, a dot otherwise. `text` stands beside it
+ * where there is room.
+ */
+export type ChartMark = {
+  readonly name: string;
+  readonly time: Nanoseconds;
+  readonly value: number;
+  readonly refused: boolean;
+  readonly text: TextRef;
+};
 
 /** A chart of a run up to an event. The vocabulary is closed. Each also reads as a table. */
 export type Chart =
@@ -43,7 +56,10 @@ export type Chart =
       /** Samples in all, and the key of what they are: `{shown} requests`, and under KEY.both the same of two runs. */
       readonly count: number;
       readonly counted: string;
-      /** Only samples of the last so many seconds count: what a change does is seen soon. Its figures stand beside the run's name. */
+      /**
+       * Only samples of the last so many seconds count: what a change does is seen soon. Its figures stand beside the
+       * run's name.
+       */
       readonly seconds?: number;
       /** The metric that says how many per cent failed of what ended in the same time. */
       readonly failed?: string;
@@ -66,7 +82,12 @@ export type Chart =
       readonly title: TextRef;
       readonly readers: readonly string[];
       /** `read`: where each reader goes on, in their order; null where it does not read this log. */
-      readonly logs: readonly { readonly name: string; readonly start: number; readonly end: number; readonly read: readonly (number | null)[] }[];
+      readonly logs: readonly {
+        readonly name: string;
+        readonly start: number;
+        readonly end: number;
+        readonly read: readonly (number | null)[];
+      }[];
     };
 
 /** A replicated log, one of those that are laid side by side. */
@@ -77,7 +98,10 @@ export type LogRow = {
   readonly entries: readonly LogCell[];
   readonly lastIndex: number;
   readonly committed: number;
-  /** What its leader will send it next, and up to where it knows that both logs are the same; null where nobody leads it. */
+  /**
+   * What its leader will send it next, and up to where it knows that both logs are the same; null where nobody leads
+   * it.
+   */
   readonly next: number | null;
   readonly match: number | null;
   /** What it had to delete last, until its log has outgrown that. */
@@ -86,22 +110,47 @@ export type LogRow = {
 
 export type LogCell = { readonly index: number; readonly term: number; readonly text: string };
 
-/** A packet between two rows: it is transmitted from `leaves` for `transmission`, and its last bit ends at `ends`, having come `part` of the way (1: it arrived). */
-export type Band = { readonly down: boolean; readonly isAnswer: boolean; readonly text: string; readonly leaves: Nanoseconds; readonly transmission: Nanoseconds; readonly ends: Nanoseconds; readonly part: number };
+/**
+ * A packet between two rows: it is transmitted from `leaves` for `transmission`, and its last bit ends at `ends`,
+ * having come `part` of the way (1: it arrived).
+ */
+export type Band = {
+  readonly down: boolean;
+  readonly isAnswer: boolean;
+  readonly text: string;
+  readonly leaves: Nanoseconds;
+  readonly transmission: Nanoseconds;
+  readonly ends: Nanoseconds;
+  readonly part: number;
+};
 
-/** What a node does over time, or what is done with a message: a row of those that are laid on one clock. Of each list only the newest are kept. */
+/**
+ * What a node does over time, or what is done with a message: a row of those that are laid on one clock. Of each list
+ * only the newest are kept.
+ */
 export type ActivityRow = {
   /** Where it is about something else than a node, that has a name. */
   readonly node: NodeId;
   readonly name?: string;
   /** It is not shown by itself, but goes on with a row of an earlier moment. */
   readonly aside?: true;
-  /** When it waited for others, when nothing came yet, when somebody had it, and when it worked or was worked on; `until` is null while it goes on. */
-  readonly spans: readonly { readonly kind: 'waits' | 'pauses' | 'held' | 'works'; readonly from: Nanoseconds; readonly until: Nanoseconds | null; readonly text: string }[];
+  /**
+   * When it waited for others, when nothing came yet, when somebody had it, and when it worked or was worked on;
+   * `until` is null while it goes on.
+   */
+  readonly spans: readonly {
+    readonly kind: 'waits' | 'pauses' | 'held' | 'works';
+    readonly from: Nanoseconds;
+    readonly until: Nanoseconds | null;
+    readonly text: string;
+  }[];
   /** When it sent something, and when something was lost at it. */
   readonly marks: readonly { readonly kind: 'sends' | 'lost'; readonly at: Nanoseconds; readonly text: string }[];
   /** How many wait at it, each value until the next one, and how many may; null where nothing waits at such a node. */
-  readonly line: { readonly points: readonly (readonly [time: Nanoseconds, value: number])[]; readonly room: number } | null;
+  readonly line: {
+    readonly points: readonly (readonly [time: Nanoseconds, value: number])[];
+    readonly room: number;
+  } | null;
   /** What went between this row and the next. */
   readonly ladder?: readonly Band[];
   /** How it does, in a few words; the first counts most. */
@@ -111,17 +160,40 @@ export type ActivityRow = {
 /** One thing at its time, and how much there is of it: a delay, or bits. */
 export type Timed = readonly [time: Nanoseconds, value: number];
 
-/** What is drawn along the axis of time: a mark is one packet, message or decision. Of marks only the newest are kept. */
+/**
+ * What is drawn along the axis of time: a mark is one packet, message or decision. Of marks only the newest are kept.
+ */
 export type Lane = { readonly name: TextRef } & (
-  | { readonly kind: 'values'; readonly unit: ChartUnit; readonly marks: readonly Timed[]; /** Values that say something of all marks, such as their median. */ readonly levels?: readonly { readonly name: string; readonly value: number }[] }
+  | {
+      readonly kind: 'values';
+      readonly unit: ChartUnit;
+      readonly marks: readonly Timed[];
+      /** Values that say something of all marks, such as their median. */
+      readonly levels?: readonly {
+        readonly name: string;
+        readonly value: number;
+      }[];
+    }
   /** How much comes in a second: bits, or things. */
   | { readonly kind: 'rate'; readonly unit: 'bits' | 'rate'; readonly marks: readonly Timed[] }
   | { readonly kind: 'marks'; readonly look: 'lost' | 'sent' | 'done'; readonly marks: readonly Nanoseconds[] }
-  | { readonly kind: 'spans'; readonly spans: readonly { readonly from: Nanoseconds; readonly until: Nanoseconds | null; readonly look: 'solid' | 'tries' | 'plain'; readonly text: TextRef }[] }
+  | {
+      readonly kind: 'spans';
+      readonly spans: readonly {
+        readonly from: Nanoseconds;
+        readonly until: Nanoseconds | null;
+        readonly look: 'solid' | 'tries' | 'plain';
+        readonly text: TextRef;
+      }[];
+    }
 );
 
 /** A figure of a track's table. */
-export type TrackFigure = { readonly name: TextRef; readonly value: number; readonly unit: ChartUnit | 'bits' | 'bytes' };
+export type TrackFigure = {
+  readonly name: TextRef;
+  readonly value: number;
+  readonly unit: ChartUnit | 'bits' | 'bytes';
+};
 
 /** What happened when: all tracks of a run share one axis, and the playhead. */
 export type Track = {
@@ -146,7 +218,15 @@ export type Delays = {
   /** From end to end, over all packets that arrived. */
   readonly whole: DelayParts;
   /** Of what was sent over each link in one direction: those first that carried most. */
-  readonly links: readonly (DelayParts & { readonly link: LinkId; readonly from: NodeId; readonly to: NodeId; readonly packets: number; readonly bytes: number; /** On the link, in both directions. */ readonly lost: number })[];
+  readonly links: readonly (DelayParts & {
+    readonly link: LinkId;
+    readonly from: NodeId;
+    readonly to: NodeId;
+    readonly packets: number;
+    readonly bytes: number;
+    /** On the link, in both directions. */
+    readonly lost: number;
+  })[];
 };
 
 /** How much of all data goes over a link: 1 is all of it, and more where it comes by several times. */
@@ -171,7 +251,10 @@ export type ChartReading = {
   readonly logs?: readonly LogRow[];
   /** What some nodes do, on one clock. */
   readonly activity?: readonly ActivityRow[];
-  /** What the run comes to, as sums with its numbers; shown with the activity. One that is `fixed` follows from the settings alone, and is shown once where two runs have it alike. */
+  /**
+   * What the run comes to, as sums with its numbers; shown with the activity. One that is `fixed` follows from the
+   * settings alone, and is shown once where two runs have it alike.
+   */
   readonly sums?: readonly (TextRef & { readonly fixed?: true })[];
   /** Of a fold with `activity`: they stand first in the inspector. */
   readonly panels?: readonly NodePanel[];
@@ -194,7 +277,10 @@ export interface ChartFold {
   readonly activity?: true;
   /** It tells tracks alone. */
   readonly tracks?: true;
-  /** It tells how much each link carries, which is shown where the protocol runs several times: of a single stream, the way is seen. */
+  /**
+   * It tells how much each link carries, which is shown where the protocol runs several times: of a single stream, the
+   * way is seen.
+   */
   readonly loads?: true;
   /** A chart that has a tab of its own on a phone; all that have none share one. */
   readonly tab?: ChartTab;

@@ -1,6 +1,7 @@
 /**
- * A node's own clock: a quartz that runs too fast, too slow or not at all, and a reading that a hand may set. Its timers
- * run by the quartz, so that setting the reading moves none of them (as with CLOCK_MONOTONIC and CLOCK_REALTIME of POSIX).
+ * A node's own clock: a quartz that runs too fast, too slow or not at all, and a reading that a hand may set. Its
+ * timers run by the quartz, so that setting the reading moves none of them (as with CLOCK_MONOTONIC and CLOCK_REALTIME
+ * of POSIX).
  */
 import { TIME_MAX, type Nanoseconds } from './time.ts';
 
@@ -35,7 +36,10 @@ export function clockOf(error: ClockError | undefined, now: Nanoseconds): Clock 
   return error === undefined ? trueClock : { at: now, elapsed: now, offset: error.offset, drift: error.drift };
 }
 
-/** What a clock gains in `time`. Every step is exact in doubles: the quotient is taken apart before anything exceeds 2^53. */
+/**
+ * What a clock gains in `time`. Every step is exact in doubles: the quotient is taken apart before anything exceeds
+ * 2^53.
+ */
 function gained(time: Nanoseconds, drift: number): Nanoseconds {
   if (drift === 0) return 0;
   const whole = Math.floor(time / PARTS);
@@ -58,7 +62,10 @@ export function clockReading(clock: Clock, now: Nanoseconds): Nanoseconds {
   return Math.max(0, now + clockOffset(clock, now));
 }
 
-/** The first virtual time, `now` or later, at which the node's own time is at least `own`; null where that never comes, as on a clock that stands. */
+/**
+ * The first virtual time, `now` or later, at which the node's own time is at least `own`; null where that never comes,
+ * as on a clock that stands.
+ */
 export function whenOwnTime(clock: Clock, own: Nanoseconds, now: Nanoseconds): Nanoseconds | null {
   if (own <= ownTime(clock, now)) return now;
   if (clock === trueClock) return own <= TIME_MAX ? own : null;
@@ -72,7 +79,12 @@ export function whenOwnTime(clock: Clock, own: Nanoseconds, now: Nanoseconds): N
 
 /** The clock as it runs from `now` on when a hand sets its reading, its drift or both. */
 export function setClock(clock: Clock, now: Nanoseconds, set: Partial<ClockError>): Clock {
-  return { at: now, elapsed: ownTime(clock, now), offset: set.offset ?? clockOffset(clock, now), drift: set.drift ?? clock.drift };
+  return {
+    at: now,
+    elapsed: ownTime(clock, now),
+    offset: set.offset ?? clockOffset(clock, now),
+    drift: set.drift ?? clock.drift,
+  };
 }
 
 /** Whether the clock tells virtual time. */

@@ -2,7 +2,10 @@
 
 export type CsvCell = string | number;
 
-/** What a spreadsheet computes (OWASP, "CSV Injection"). A text with apostrophes before it gets one more, so that no two texts become one. */
+/**
+ * What a spreadsheet computes (OWASP, "CSV Injection"). A text with apostrophes before it gets one more, so that no two
+ * texts become one.
+ */
 const formula = /^'*(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
 
 function written(cell: CsvCell): string {

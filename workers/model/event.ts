@@ -28,7 +28,13 @@ export type Input =
   /** Carrier lost or back, or the administrator changed the interface. */
   | { readonly kind: 'link'; readonly link: LinkId; readonly up: boolean; readonly cost: number }
   /** A packet for somebody else, forwarded here by this node's table. */
-  | { readonly kind: 'hop'; readonly packet: PacketId; readonly from: NodeId; readonly to: NodeId; readonly ttl: number }
+  | {
+      readonly kind: 'hop';
+      readonly packet: PacketId;
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly ttl: number;
+    }
   | {
       readonly kind: 'drop';
       readonly packet: PacketId;
@@ -40,7 +46,6 @@ export type Input =
       readonly position?: number;
     }
   | { readonly kind: 'intervention'; readonly intervention: AddressedIntervention; readonly applied: boolean };
-
 
 /** What an event did. */
 export type Effect =
@@ -71,7 +76,15 @@ export type Effect =
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
   | { readonly kind: 'clock'; readonly node: NodeId; readonly clock: Clock }
   /** A packet in flight was delayed, held or released, or a copy of it was made. */
-  | { readonly kind: 'flight'; readonly packet: PacketId; readonly process: string; readonly to: NodeId; readonly bytes: number; readonly message: Json; readonly flight: Flight }
+  | {
+      readonly kind: 'flight';
+      readonly packet: PacketId;
+      readonly process: string;
+      readonly to: NodeId;
+      readonly bytes: number;
+      readonly message: Json;
+      readonly flight: Flight;
+    }
   /** A packet was taken off its link. `position` from the hop's sender (0) to its receiver (1). */
   | { readonly kind: 'lost'; readonly packet: PacketId; readonly link: LinkId; readonly position: number }
   | { readonly kind: 'added-node'; readonly node: NodeSpec }

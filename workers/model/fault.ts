@@ -1,5 +1,17 @@
 /** What a hunt does to a network. All but `disk-lost` is what a correct protocol survives. */
-export const faultKinds = ['cut', 'one-way', 'partition', 'crash', 'loss', 'slow', 'delay', 'duplicate', 'skew', 'disk-lost', 'stale'] as const;
+export const faultKinds = [
+  'cut',
+  'one-way',
+  'partition',
+  'crash',
+  'loss',
+  'slow',
+  'delay',
+  'duplicate',
+  'skew',
+  'disk-lost',
+  'stale',
+] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
 

@@ -19,8 +19,18 @@ export class FilterError extends Error {
 /** The values that a packet has under a name; none where it has no such field. */
 export type Lookup = (name: string) => readonly Json[];
 
-/** What is known of a packet when it is sent, besides what its message says: more than that, no breakpoint can ask for. */
-export const knownWhenSent = ['frame.interface_name', 'frame.len', 'frame.time', 'frame.time_relative', 'ip.addr', 'ip.dst', 'ip.src'] as const;
+/**
+ * What is known of a packet when it is sent, besides what its message says: more than that, no breakpoint can ask for.
+ */
+export const knownWhenSent = [
+  'frame.interface_name',
+  'frame.len',
+  'frame.time',
+  'frame.time_relative',
+  'ip.addr',
+  'ip.dst',
+  'ip.src',
+] as const;
 
 export interface Filter {
   readonly text: string;
@@ -29,7 +39,10 @@ export interface Filter {
   matches(packet: Lookup): boolean;
 }
 
-/** Characters of a filter, and states of all its regular expressions: they bound the depth of brackets and the time for a packet. */
+/**
+ * Characters of a filter, and states of all its regular expressions: they bound the depth of brackets and the time for
+ * a packet.
+ */
 export const FILTER_LENGTH_MAX = 1_000;
 const STATES_MAX = 256;
 
@@ -44,17 +57,35 @@ function tokensOf(text: string): readonly Token[] {
   tokenPattern.lastIndex = 0;
   for (let at = 0; at < end; at = tokenPattern.lastIndex) {
     const match = tokenPattern.exec(text);
-    if (!match) throw new FilterError('filter.expected', { at: at + 1 + text.slice(at).search(/\S/), found: shown(text.slice(at).trim()), expected: 'raft.term > 3 && ip.dst == 10.0.0.5' });
+    if (!match) {
+      throw new FilterError('filter.expected', {
+        at: at + 1 + text.slice(at).search(/\S/),
+        found: shown(text.slice(at).trim()),
+        expected: 'raft.term > 3 && ip.dst == 10.0.0.5',
+      });
+    }
     const [whole, quoted, word, sign] = match;
     const start = match.index + whole.length - whole.trimStart().length;
     // Other backslashes stay, for regular expressions: `"\d+"` means the same as `"\\d+"`.
-    if (quoted !== undefined) tokens.push({ kind: 'text', text: quoted.slice(1, -1).replace(/\\(["\\])/g, '$1'), at: start });
-    else tokens.push({ kind: word === undefined ? 'sign' : 'word', text: word ?? sign ?? '', at: start });
+    if (quoted !== undefined) {
+      tokens.push({ kind: 'text', text: quoted.slice(1, -1).replace(/\\(["\\])/g, '$1'), at: start });
+    } else tokens.push({ kind: word === undefined ? 'sign' : 'word', text: word ?? sign ?? '', at: start });
   }
   return [...tokens, { kind: 'end', text: '', at: end }];
 }
 
-const spelled: { readonly [word: string]: string } = { and: '&&', or: '||', not: '!', eq: '==', ne: '!=', gt: '>', lt: '<', ge: '>=', le: '<=', '~': 'matches' };
+const spelled: { readonly [word: string]: string } = {
+  and: '&&',
+  or: '||',
+  not: '!',
+  eq: '==',
+  ne: '!=',
+  gt: '>',
+  lt: '<',
+  ge: '>=',
+  le: '<=',
+  '~': 'matches',
+};
 const comparisons = ['==', '!=', '>', '<', '>=', '<=', 'contains', 'matches', 'in'];
 
 type Test = (packet: Lookup) => boolean;
@@ -67,8 +98,12 @@ function compare(value: Json, asked: Token): number | undefined {
   const { text } = asked;
   // Of a list, its length: `raft.entries > 0`.
   const own = Array.isArray(value) ? value.length : typeof value === 'boolean' ? Number(value) : value;
-  if (text === 'true' || text === 'false') return typeof value === 'boolean' ? Number(value) - Number(text === 'true') : undefined;
-  if (typeof own === 'number') return asked.kind === 'word' && text !== '' && !Number.isNaN(Number(text)) ? own - Number(text) : undefined;
+  if (text === 'true' || text === 'false') {
+    return typeof value === 'boolean' ? Number(value) - Number(text === 'true') : undefined;
+  }
+  if (typeof own === 'number') {
+    return asked.kind === 'word' && text !== '' && !Number.isNaN(Number(text)) ? own - Number(text) : undefined;
+  }
   if (typeof own !== 'string') return undefined;
   const [, network, bits] = /^(\d+\.\d+\.\d+\.\d+)\/(\d+)$/.exec(text) ?? [];
   if (network !== undefined) {
@@ -95,7 +130,9 @@ function holds(value: Json, sign: string, asked: Token): boolean {
 /** A member of a set is a value, or a range with both ends: `2..5`. */
 function isMember(value: Json, member: Token): boolean {
   const [low = '', high] = member.kind === 'word' ? member.text.split('..') : [];
-  return high === undefined ? holds(value, '==', member) : holds(value, '>=', { ...member, text: low }) && holds(value, '<=', { ...member, text: high });
+  return high === undefined
+    ? holds(value, '==', member)
+    : holds(value, '>=', { ...member, text: low }) && holds(value, '<=', { ...member, text: high });
 }
 
 const textOf = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
@@ -121,7 +158,11 @@ class Parser {
 
   #refuse(expected: string): never {
     const { kind, text, at } = this.#token;
-    throw new FilterError(kind === 'end' ? 'filter.unfinished' : 'filter.expected', { at: at + 1, found: shown(text), expected });
+    throw new FilterError(kind === 'end' ? 'filter.unfinished' : 'filter.expected', {
+      at: at + 1,
+      found: shown(text),
+      expected,
+    });
   }
 
   #take(sign: string): void {
@@ -188,7 +229,9 @@ class Parser {
     const asked = this.#value();
     if (sign === 'contains') return (packet) => packet(name).some((value) => textOf(value).includes(asked.text));
     // As in Wireshark 4: every value differs.
-    if (sign === '!=') return (packet) => packet(name).length > 0 && packet(name).every((value) => compare(value, asked) !== 0);
+    if (sign === '!=') {
+      return (packet) => packet(name).length > 0 && packet(name).every((value) => compare(value, asked) !== 0);
+    }
     return (packet) => packet(name).some((value) => holds(value, sign, asked));
   }
 
@@ -196,7 +239,9 @@ class Parser {
   #pattern(): Pattern {
     const { text, at } = this.#value();
     const pattern = compilePattern(text, STATES_MAX - this.#states, 'is');
-    if (typeof pattern === 'string') throw new FilterError(`filter.pattern.${pattern}`, { at: at + 1, found: shown(text) });
+    if (typeof pattern === 'string') {
+      throw new FilterError(`filter.pattern.${pattern}`, { at: at + 1, found: shown(text) });
+    }
     this.#states += pattern.size;
     return pattern;
   }
@@ -229,7 +274,10 @@ export function parseFilter(text: string): Filter {
 }
 
 /** What two names mean together. */
-const pairs = new Map([['addr', ['src', 'dst']], ['port', ['srcport', 'dstport']]]);
+const pairs = new Map([
+  ['addr', ['src', 'dst']],
+  ['port', ['srcport', 'dstport']],
+]);
 
 /** Everything that stands at a path, in each element of the lists on the way. */
 export function valuesAt(value: Json, path: readonly string[]): readonly Json[] {

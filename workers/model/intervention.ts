@@ -13,7 +13,10 @@ export type Cut = { readonly link: LinkId; readonly position?: number; readonly 
  */
 export type DiskFate = 'kept' | 'synced' | 'lost';
 
-/** A change of what the network is made of. `from` names one direction of a link by its sending end; without it both change. */
+/**
+ * A change of what the network is made of. `from` names one direction of a link by its sending end; without it both
+ * change.
+ */
 export type NetworkChange =
   | { readonly kind: 'add-node'; readonly node: NodeSpec }
   | { readonly kind: 'remove-node'; readonly node: NodeId }
@@ -40,19 +43,35 @@ export type Intervention =
   | { readonly kind: 'hold'; readonly packet: PacketId }
   | { readonly kind: 'release'; readonly packet: PacketId }
   | { readonly kind: 'duplicate'; readonly packet: PacketId }
-  /** Puts another message into a packet on its way, as a proxy does: lengths and checksums follow. It has the form of the one that was there. */
+  /**
+   * Puts another message into a packet on its way, as a proxy does: lengths and checksums follow. It has the form of
+   * the one that was there.
+   */
   | { readonly kind: 'change'; readonly packet: PacketId; readonly message: Json }
-  /** Puts other bytes (hexadecimal digits) at a place of a packet on its way, as a bad cable does: its checksums fit no longer. */
+  /**
+   * Puts other bytes (hexadecimal digits) at a place of a packet on its way, as a bad cable does: its checksums fit no
+   * longer.
+   */
   | { readonly kind: 'damage'; readonly packet: PacketId; readonly offset: number; readonly bytes: string }
-  /** From now on, whatever is sent and matches a display filter is held at once, until `clear-breakpoint` names the same filter. */
+  /**
+   * From now on, whatever is sent and matches a display filter is held at once, until `clear-breakpoint` names the same
+   * filter.
+   */
   | { readonly kind: 'set-breakpoint'; readonly filter: string }
   | { readonly kind: 'clear-breakpoint'; readonly filter: string }
   | { readonly kind: 'request'; readonly node: NodeId; readonly process: string; readonly request: Json }
   /**
-   * Without `node`, on every node that runs the process. `of`: of whom it says something, where the value is a list and only this
-   * node's part of it was changed; `place` is where that stands, in a list of one value a node. Sentences need it, the run does not.
+   * Without `node`, on every node that runs the process. `of`: of whom it says something, where the value is a list and
+   * only this node's part of it was changed; `place` is where that stands, in a list of one value a node. Sentences
+   * need it, the run does not.
    */
-  | { readonly kind: 'configure'; readonly node?: NodeId; readonly process: string; readonly set: JsonObject; readonly of?: { readonly node: NodeId; readonly place?: number } };
+  | {
+      readonly kind: 'configure';
+      readonly node?: NodeId;
+      readonly process: string;
+      readonly set: JsonObject;
+      readonly of?: { readonly node: NodeId; readonly place?: number };
+    };
 
 /**
  * When an intervention happens: at `time`, after `done` of that instant's events (interventions not counted),

@@ -4,8 +4,17 @@ import type { Nanoseconds } from './time.ts';
 import type { LinkId, LinkSpec, NodeId } from './topology.ts';
 import type { Routes } from './protocol.ts';
 
-/** What was sent over a link in one direction so far, and what its parts of the delay add up to (ns), as far as that was known when it left. */
-export type Traffic = { readonly packets: number; readonly bytes: number; readonly queueing: Nanoseconds; readonly transmission: Nanoseconds; readonly propagation: Nanoseconds };
+/**
+ * What was sent over a link in one direction so far, and what its parts of the delay add up to (ns), as far as that was
+ * known when it left.
+ */
+export type Traffic = {
+  readonly packets: number;
+  readonly bytes: number;
+  readonly queueing: Nanoseconds;
+  readonly transmission: Nanoseconds;
+  readonly propagation: Nanoseconds;
+};
 
 /** The world as a check may see it: everything, but only to read. */
 export interface Look {
@@ -17,11 +26,17 @@ export interface Look {
   readonly links: readonly LinkSpec[];
   /** Whether a packet that enters this link at this end gets to the other one (not cut, both ends up). */
   carries(link: LinkId, from: NodeId): boolean;
-  /** From the first end of the link to the second, and back; of the links that are part of the network now, in their order. */
+  /**
+   * From the first end of the link to the second, and back; of the links that are part of the network now, in their
+   * order.
+   */
   readonly traffic: readonly (readonly [Traffic, Traffic])[];
   /** The state of a process, or undefined where it does not run. */
   state(node: NodeId, process: string): Json | undefined;
-  /** The configuration of a process as it stands, whether its node is up, down or removed; undefined where there is no such process. */
+  /**
+   * The configuration of a process as it stands, whether its node is up, down or removed; undefined where there is no
+   * such process.
+   */
   config(node: NodeId, process: string): Json | undefined;
   routes(node: NodeId): Routes;
 }
@@ -31,7 +46,9 @@ export type Missing = { readonly node: NodeId; readonly from: number };
 
 /** What else is known where a statement is false. */
 export type Circumstances = {
-  /** The system, as it is set, does not promise it: that is a loss and no failure. It is told, and no run ends there. */
+  /**
+   * The system, as it is set, does not promise it: that is a loss and no failure. It is told, and no run ends there.
+   */
   readonly allowed?: true;
   readonly missing?: Missing;
 };
@@ -50,7 +67,10 @@ export interface Invariant {
   readonly initial: Json;
   /** @returns the next value; calls `broken` when the statement is false at this event. */
   step(value: Json, event: TapeEvent, look: Look, broken: (args: NoteArgs, more?: Circumstances) => void): Json;
-  /** What is wrong with the world as it stands, as far as that can be told without what went before: `explore` judges every state by it. */
+  /**
+   * What is wrong with the world as it stands, as far as that can be told without what went before: `explore` judges
+   * every state by it.
+   */
   wrong?(look: Look): NoteArgs | null;
   /**
    * Judged when the run has become quiescent.
@@ -58,9 +78,14 @@ export interface Invariant {
    * @returns what is wrong, or null
    */
   settled?(look: Look, value: Json | undefined): NoteArgs | null;
-  /** Whether its value says that it gave up: it ran out of its budget and cannot tell any more whether the statement is true. */
+  /**
+   * Whether its value says that it gave up: it ran out of its budget and cannot tell any more whether the statement is
+   * true.
+   */
   unknown?(value: Json): boolean;
-  /** The event from which on it is judged no longer, because what it assumes was changed there; null while it is judged. */
+  /**
+   * The event from which on it is judged no longer, because what it assumes was changed there; null while it is judged.
+   */
   lapsedAt?(value: Json): number | null;
   /** With sense 'eventually': how long after the last disturbance the run must have become quiescent. */
   readonly deadline?: Nanoseconds;
@@ -70,7 +95,9 @@ export interface Invariant {
  * An invariant that needs no memory: a statement about the world as it stands, whatever went before.
  * @param statement `wrong` tells what is wrong with the world, or null
  */
-export function ofState(statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'wrong'>>): Invariant {
+export function ofState(
+  statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'wrong'>>,
+): Invariant {
   return {
     ...statement,
     sense: 'always',

@@ -1,4 +1,7 @@
-/** Whatever survives `JSON.parse(JSON.stringify(x))` unchanged: states, messages, configurations and fold values are made of it. */
+/**
+ * Whatever survives `JSON.parse(JSON.stringify(x))` unchanged: states, messages, configurations and fold values are
+ * made of it.
+ */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 export type JsonObject = { readonly [key: string]: Json };
@@ -9,8 +12,8 @@ export function isObject(value: Json | undefined): value is JsonObject {
 }
 
 /**
- * A copy with further keys, for handlers that run at every message. In Node 20, `{ ...object, more }` makes a new hidden class each
- * time if `more` is a new key, which slows down everything that reads the result.
+ * A copy with further keys, for handlers that run at every message. In Node 20, `{ ...object, more }` makes a new
+ * hidden class each time if `more` is a new key, which slows down everything that reads the result.
  */
 export function extended<Base extends object, More extends object>(base: Base, more: More): Base & More {
   return Object.assign({}, base, more);

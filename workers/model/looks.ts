@@ -12,16 +12,28 @@ export type MessageGlyph = {
   readonly line?: 'solid' | 'dashed' | 'dotted' | 'dash-dot';
 };
 
-/** What a message's glyph also shows: white bars for the entries that it carries, a stroke through a refusal, a smaller glyph where it carries nothing, the number of the attempt from the second on. */
-export type MessageMarks = { readonly entries?: number; readonly refused?: boolean; readonly small?: boolean; readonly attempt?: number };
+/**
+ * What a message's glyph also shows: white bars for the entries that it carries, a stroke through a refusal, a smaller
+ * glyph where it carries nothing, the number of the attempt from the second on.
+ */
+export type MessageMarks = {
+  readonly entries?: number;
+  readonly refused?: boolean;
+  readonly small?: boolean;
+  readonly attempt?: number;
+};
 
-/** A kind of node. The page knows none by its name: it draws what stands here, and a process's view says what it is (`View.glyph`). */
+/**
+ * A kind of node. The page knows none by its name: it draws what stands here, and a process's view says what it is
+ * (`View.glyph`).
+ */
 export type NodeKind = {
   /** The key of its name. */
   readonly name: string;
   /**
-   * A `tag` is as broad as its label. A `disc` is large: around it there is room for a timer, and beside it for its role, its log
-   * and a few words. A `box` shows what it works on, and before it stand those who wait (`View.line`). A `frame` holds queues (`View.queues`).
+   * A `tag` is as broad as its label. A `disc` is large: around it there is room for a timer, and beside it for its
+   * role, its log and a few words. A `box` shows what it works on, and before it stand those who wait (`View.line`). A
+   * `frame` holds queues (`View.queues`).
    */
   readonly outline: 'tag' | 'disc' | 'circle' | 'diamond' | 'box' | 'frame';
   /** Where there are nodes of several columns, the network is laid out in these, from left to right. */
@@ -30,11 +42,16 @@ export type NodeKind = {
   readonly abreast?: true;
   /** Nothing passes through it to others. */
   readonly end?: true;
-  /** The setting that names this node, or lists these nodes; all that no such setting names are of the kind without one. */
+  /**
+   * The setting that names this node, or lists these nodes; all that no such setting names are of the kind without one.
+   */
   readonly setting?: string;
 };
 
-/** How a role looks: a filled disc, a dashed ring, or an open disc; it wears the hue of what it says. Its lifeline follows. */
+/**
+ * How a role looks: a filled disc, a dashed ring, or an open disc; it wears the hue of what it says. Its lifeline
+ * follows.
+ */
 export type RoleLook = {
   readonly look: 'solid' | 'dashed' | 'open';
   readonly hue: MessageGlyph['hue'];
@@ -57,9 +74,15 @@ export type Ask = {
  * A task under "Break it": violate an invariant, or bring a node into a role with a single crash and no other fault.
  * The text ID says what to do, and `ID.answer` how, or why it cannot be done.
  */
-export type Challenge = { readonly id: string } & ({ readonly violates: string } | { readonly roleAfterOneCrash: string });
+export type Challenge = { readonly id: string } & (
+  | { readonly violates: string }
+  | { readonly roleAfterOneCrash: string }
+);
 
-/** What the page shows of a protocol by itself, as data and pure selectors: the looks and the weights. `view.ts` of a protocol exports it. */
+/**
+ * What the page shows of a protocol by itself, as data and pure selectors: the looks and the weights. `view.ts` of a
+ * protocol exports it.
+ */
 export interface ProtocolLooks<Message> {
   /** How its name is written in every language, where a capital letter is not all: `ZooKeeper`, `TCP`. */
   readonly spelling?: string;
@@ -107,11 +130,20 @@ export interface ProtocolLooks<Message> {
   requestText?(request: Json): string;
   /** What a receiver has of the same kind as a field of a message, to be shown beside it. */
   readonly compares?: { readonly [field: string]: (receiver: View) => number | undefined };
-  /** Whether, so configured, its clients ask again only when they are answered (a closed loop): two runs side by side then cannot get the same requests. */
+  /**
+   * Whether, so configured, its clients ask again only when they are answered (a closed loop): two runs side by side
+   * then cannot get the same requests.
+   */
   asksOnAnswers?(config: JsonObject): boolean;
-  /** Whether, so configured, its ends draw tickets (`View.ticket`): they then stand in a row below their line, and all others below them. */
+  /**
+   * Whether, so configured, its ends draw tickets (`View.ticket`): they then stand in a row below their line, and all
+   * others below them.
+   */
   drawsTickets?(config: JsonObject): boolean;
-  /** Every note the protocol can write: how heavy it is when one sentence must be chosen (0 to 100), and the slots it fills. */
+  /**
+   * Every note the protocol can write: how heavy it is when one sentence must be chosen (0 to 100), and the slots it
+   * fills.
+   */
   readonly notes: { readonly [key: string]: NoteKind };
   /** Settings that can be changed while a run plays and are times (ns). */
   readonly times?: readonly string[];
@@ -123,11 +155,19 @@ export const MOMENT_WEIGHT = 80;
 export type NoteKind = {
   readonly weight: number;
   readonly slots: readonly string[];
-  /** What its argument `form` may be, with the slots that are filled only then: the texts KEY.sentence_FORM and KEY.why_FORM serve where they exist. */
+  /**
+   * What its argument `form` may be, with the slots that are filled only then: the texts KEY.sentence_FORM and
+   * KEY.why_FORM serve where they exist.
+   */
   readonly forms?: { readonly [form: string]: readonly string[] };
-  /** The slots that say what it is about: of two runs side by side, notes of one kind about the same are told together. */
+  /**
+   * The slots that say what it is about: of two runs side by side, notes of one kind about the same are told together.
+   */
   readonly about?: readonly string[];
-  /** Then the text KEY.both says what it is about, and KEY.each.VALUE, by the value of this slot, what `{run}` makes of it. */
+  /**
+   * Then the text KEY.both says what it is about, and KEY.each.VALUE, by the value of this slot, what `{run}` makes of
+   * it.
+   */
   readonly each?: string;
 };
 

@@ -1,4 +1,7 @@
-/** Names that people give (of nodes, links, topics, queues, keys) can be any text. These functions keep them from meaning anything. */
+/**
+ * Names that people give (of nodes, links, topics, queues, keys) can be any text. These functions keep them from
+ * meaning anything.
+ */
 
 /** What an object holds under a name. Plain indexing would find `constructor` and `__proto__` in every object. */
 export function lookUp<Value>(record: { readonly [name: string]: Value }, name: string): Value | undefined {

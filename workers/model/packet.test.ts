@@ -2,14 +2,35 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arrival, isHeld, isInHand, isWaiting, positionAt, propagation, reaches, type Flight } from './packet.ts';
 
-const flight: Flight = { link: 'l', from: 'a', to: 'b', queuedAt: 0, transmitStart: 100, transmitEnd: 150, arrive: 350 };
+const flight: Flight = {
+  link: 'l',
+  from: 'a',
+  to: 'b',
+  queuedAt: 0,
+  transmitStart: 100,
+  transmitEnd: 150,
+  arrive: 350,
+};
 
 /** Any flight, held or not. */
 const anyFlight: fc.Arbitrary<Flight> = fc
-  .record({ wait: fc.nat(100), length: fc.nat(100), way: fc.nat(1000), held: fc.option(fc.record({ at: fc.nat(1300), for: fc.nat(1000) })) })
+  .record({
+    wait: fc.nat(100),
+    length: fc.nat(100),
+    way: fc.nat(1000),
+    held: fc.option(fc.record({ at: fc.nat(1300), for: fc.nat(1000) })),
+  })
   .map(({ wait, length, way, held }) => {
     const end = wait + length + way;
-    const plain = { link: 'l', from: 'a', to: 'b', queuedAt: 0, transmitStart: wait, transmitEnd: wait + length, arrive: end };
+    const plain = {
+      link: 'l',
+      from: 'a',
+      to: 'b',
+      queuedAt: 0,
+      transmitStart: wait,
+      transmitEnd: wait + length,
+      arrive: end,
+    };
     return held && held.at < end ? { ...plain, arrive: end + held.for, held } : plain;
   });
 
@@ -21,7 +42,9 @@ describe('where a packet is', () => {
     [300, 1, 0.75],
     [350, 1, 1],
     [400, 1, 1],
-  ])('at %i its first bit is at %f, its last at %f', (time, head, tail) => expect(positionAt(flight, time)).toEqual({ head, tail }));
+  ])('at %i its first bit is at %f, its last at %f', (time, head, tail) =>
+    expect(positionAt(flight, time)).toEqual({ head, tail }),
+  );
 
   test('while it is held it stands still, and goes on afterwards', () => {
     const held: Flight = { ...flight, arrive: 450, held: { at: 200, for: 100 } };

@@ -5,18 +5,27 @@ import type { LinkId, NodeId } from './topology.ts';
 /** `sender.count`, or `sender.count.copy` for a duplicate: the same packet in every branch in which it is sent. */
 export type PacketId = string;
 
-/** The packet of which this one is a copy. Zeros before the number of a copy keep its name apart from another node's packets. */
+/**
+ * The packet of which this one is a copy. Zeros before the number of a copy keep its name apart from another node's
+ * packets.
+ */
 export function originalOf(copy: PacketId): PacketId {
   return copy.replace(/(\.0)*\.\d+$/, '');
 }
 
-/** The node that sent a packet. A name such as `10.0.0.1` ends like a packet's, so only the network can tell where the count begins. */
+/**
+ * The node that sent a packet. A name such as `10.0.0.1` ends like a packet's, so only the network can tell where the
+ * count begins.
+ */
 export function senderOf(packet: PacketId, isNode: (id: NodeId) => boolean): NodeId {
   const stem = packet.slice(0, packet.lastIndexOf('.'));
   return isNode(stem) || !/\.\d+\.\d+$/.test(packet) ? stem : senderOf(originalOf(packet), isNode);
 }
 
-/** A message that another protocol carries, on both ends: what a process sent, for the process of the same protocol on `to`. */
+/**
+ * A message that another protocol carries, on both ends: what a process sent, for the process of the same protocol on
+ * `to`.
+ */
 export type Parcel = {
   readonly packet: PacketId;
   readonly process: string;

@@ -24,7 +24,9 @@ export type Field = {
   readonly hand?: boolean;
 };
 
-/** What the inspector shows of a process. The vocabulary is closed: a new kind is one member here and one file there. */
+/**
+ * What the inspector shows of a process. The vocabulary is closed: a new kind is one member here and one file there.
+ */
 export type Panel =
   | {
       readonly kind: 'table';
@@ -35,7 +37,10 @@ export type Panel =
       readonly rows: readonly { readonly cells: readonly Cell[]; readonly highlight?: boolean }[];
     }
   | {
-      /** A shortest-path tree: `links` are drawn heavy on the stage while its node is selected, distances beside the nodes. */
+      /**
+       * A shortest-path tree: `links` are drawn heavy on the stage while its node is selected, distances beside the
+       * nodes.
+       */
       readonly kind: 'tree';
       readonly id: string;
       readonly title: TextRef;
@@ -83,12 +88,17 @@ export type Panel =
       readonly title: TextRef;
       readonly aside?: TextRef;
       readonly size: number;
-      /** Whose each cell is; a table of more than 512 entries is shown in cells of several, by whose most of them are. */
+      /**
+       * Whose each cell is; a table of more than 512 entries is shown in cells of several, by whose most of them are.
+       */
       readonly owners: readonly NodeId[];
       /** The same before the set of servers changed last; null where it did not. */
       readonly ownersBefore: readonly NodeId[] | null;
       readonly keys: readonly PlacedKey[];
     };
 
-/** A key, where it lies (a turn of the ring, or the part of the table), whose it is, and whose it was before the set of servers changed last. */
+/**
+ * A key, where it lies (a turn of the ring, or the part of the table), whose it is, and whose it was before the set of
+ * servers changed last.
+ */
 export type PlacedKey = { readonly key: string; readonly at: number; readonly node: NodeId; readonly was?: NodeId };

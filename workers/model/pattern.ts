@@ -1,26 +1,41 @@
 /**
- * Regular expressions that cannot hang: filters and policies arrive in links and files, and the engine's own `RegExp` needs exponential time for `(a+)+b`.
- * This is Thompson's construction, whose time is the number of states times the length of the text.
+ * Regular expressions that cannot hang: filters and policies arrive in links and files, and the engine's own `RegExp`
+ * needs exponential time for `(a+)+b`. This is Thompson's construction, whose time is the number of states times the
+ * length of the text.
  */
 
-/** A state takes one character that fits `reads`, or none; with `holds` it is passed only at certain places of the text. */
-type State = { readonly reads?: RegExp; readonly holds?: (text: string, at: number) => boolean; readonly next: State[] };
+/**
+ * A state takes one character that fits `reads`, or none; with `holds` it is passed only at certain places of the text.
+ */
+type State = {
+  readonly reads?: RegExp;
+  readonly holds?: (text: string, at: number) => boolean;
+  readonly next: State[];
+};
 
 /** Makes the states of a part of the expression, given the state that follows it. */
 type Part = (next: State) => State;
 
-export type Pattern = { /** What each character of a text costs. */ readonly size: number; test(text: string): boolean };
+export type Pattern = {
+  /** What each character of a text costs. */
+  readonly size: number;
+  test(text: string): boolean;
+};
 
 /** The expression is wrong or needs backtracking (`\1`, `(?<=`, `a(?=`); or it has too many states. */
 export type Refusal = 'unsupported' | 'too-large';
 
 const repetition = String.raw`(?:[*+?]|\{\d+(?:,\d*)?\})\??`;
 /** A repetition, the opening of a group, a class, an escape, or any other character. */
-const tokenPattern = new RegExp(String.raw`${repetition}|\((?:\?[:=!]|\?<\w+>|\?)?|\[(?:[^\]\\]|\\.)*\]|\\(?:x[\da-fA-F]{2}|u[\da-fA-F]{4}|c[a-zA-Z]|0[0-7]{0,2}|.)|.`, 'gs');
+const tokenPattern = new RegExp(
+  String.raw`${repetition}|\((?:\?[:=!]|\?<\w+>|\?)?|\[(?:[^\]\\]|\\.)*\]|\\(?:x[\da-fA-F]{2}|u[\da-fA-F]{4}|c[a-zA-Z]|0[0-7]{0,2}|.)|.`,
+  'gs',
+);
 const isRepetition = new RegExp(`^${repetition}$`);
 const isLookahead = (token: string): boolean => token === '(?=' || token === '(?!';
 /** A lookahead directly after `^`, as in `^(?!amq\.)`, is tried only once. */
-const needsBacktracking = (token: string, before: string | undefined): boolean => (isLookahead(token) ? before !== '^' : /^(\(\?|\\[1-9k])$/.test(token));
+const needsBacktracking = (token: string, before: string | undefined): boolean =>
+  isLookahead(token) ? before !== '^' : /^(\(\?|\\[1-9k])$/.test(token);
 
 const isWord = (text: string, at: number): boolean => /\w/.test(text.charAt(at));
 const anchors = new Map<string, NonNullable<State['holds']>>([
@@ -60,9 +75,24 @@ class Compiler {
     const options: Part[][] = [[]];
     for (let token = this.#tokens.shift(); token !== undefined && token !== ')'; token = this.#tokens.shift()) {
       if (token === '|') options.push([]);
-      else options.at(-1)!.push(this.#repeated(isLookahead(token) ? this.#lookahead(token === '(?=') : token.startsWith('(') ? this.either() : this.#single(token)));
+      else {
+        options
+          .at(-1)!
+          .push(
+            this.#repeated(
+              isLookahead(token)
+                ? this.#lookahead(token === '(?=')
+                : token.startsWith('(')
+                  ? this.either()
+                  : this.#single(token),
+            ),
+          );
+      }
     }
-    return (next) => this.#state({ next: options.map((parts) => parts.reduceRight((after, part) => part(after), this.#state({ next: [next] }))) });
+    return (next) =>
+      this.#state({
+        next: options.map((parts) => parts.reduceRight((after, part) => part(after), this.#state({ next: [next] }))),
+      });
   }
 
   #lookahead(wanted: boolean): Part {

@@ -5,7 +5,10 @@ import type { ParameterDraft } from './parameter.ts';
 import type { Runs, Scenario } from './scenario.ts';
 import type { NodeId, Topology } from './topology.ts';
 
-/** What a person reads of it. In each text `{first}` is the node that has the first part, `{second}` the next one, `{count}` how many there are, `{others}` how many besides the first. */
+/**
+ * What a person reads of it. In each text `{first}` is the node that has the first part, `{second}` the next one,
+ * `{count}` how many there are, `{others}` how many besides the first.
+ */
 export type PlacementText = {
   readonly title: InEachLanguage;
   /** Which part the nodes take, in a few words. */
@@ -27,19 +30,20 @@ export type Placement = PlacementText & {
   /** With more nodes it takes more memory than a usual machine gives: it is refused. */
   readonly most?: number;
   /**
-   * It finds the routes between all nodes: the dialog that opens a file offers it, and `netsplit routes` runs it. Some protocols carry
-   * whole costs only, from 1 to 65,535.
+   * It finds the routes between all nodes: the dialog that opens a file offers it, and `netsplit routes` runs it. Some
+   * protocols carry whole costs only, from 1 to 65,535.
    */
   readonly routes?: { readonly costs: 'any' | 'whole' };
   /** @param first the node that was chosen for the first part, or the first one of the network */
   put(network: Topology, first: NodeId): Put;
 };
 
-export type Put = Pick<Scenario, 'processes' | 'horizon'> & Partial<Pick<Scenario, 'workload'>> & {
-  readonly parameters?: readonly ParameterDraft[];
-  /** How fast it is shown at first. */
-  readonly speed: Scenario['opening']['speed'];
-};
+export type Put = Pick<Scenario, 'processes' | 'horizon'> &
+  Partial<Pick<Scenario, 'workload'>> & {
+    readonly parameters?: readonly ParameterDraft[];
+    /** How fast it is shown at first. */
+    readonly speed: Scenario['opening']['speed'];
+  };
 
 /** A change of what a run begins with. */
 export type Drawing =

@@ -41,11 +41,19 @@ export interface Self<Config, Message, Timer extends string> {
   readonly links: readonly Interface[];
   /** Ids of the nodes that run the same protocol, itself included, in a defined order. */
   readonly peers: readonly NodeId[];
-  /** What the node's own clock shows: virtual time, unless the clock is off. It goes back only when an intervention sets it. */
+  /**
+   * What the node's own clock shows: virtual time, unless the clock is off. It goes back only when an intervention sets
+   * it.
+   */
   readonly now: Nanoseconds;
-  /** The node's monotonic clock, by which its timers run: interventions set `now`, never this. Durations are measured by it. */
+  /**
+   * The node's monotonic clock, by which its timers run: interventions set `now`, never this. Durations are measured by
+   * it.
+   */
   readonly monotonic: Nanoseconds;
-  /** The whole network as it is, for an algorithm that works on a map instead of in a network (see `Protocol.seesMap`). */
+  /**
+   * The whole network as it is, for an algorithm that works on a map instead of in a network (see `Protocol.seesMap`).
+   */
   map(): Topology;
   /** Whether the link is physically whole; for the same algorithms. */
   carries(link: LinkId, from: NodeId): boolean;
@@ -54,8 +62,8 @@ export interface Self<Config, Message, Timer extends string> {
   /** A whole number in [0, below), keyed by (seed, node, process, how many draws it made before). */
   random(below: number): number;
   /**
-   * A whole number in [0, below), keyed by (seed, node, process) and by what it is of, such as (client, request, attempt): the
-   * same key always gives the same number, whatever else was drawn and in whatever order.
+   * A whole number in [0, below), keyed by (seed, node, process) and by what it is of, such as (client, request,
+   * attempt): the same key always gives the same number, whatever else was drawn and in whatever order.
    */
   draw(of: DrawKey, below: number): number;
   /**
@@ -66,15 +74,24 @@ export interface Self<Config, Message, Timer extends string> {
   /** Sets or moves the timer of that name. Its delay is measured by the node's own clock. */
   setTimer(timer: Timer, delay: Nanoseconds, background?: boolean): void;
   clearTimer(timer: Timer): void;
-  /** Replaces what survives a crash. What is not `synced` is only written, not yet flushed: a power failure loses it, a crash of the process does not. */
+  /**
+   * Replaces what survives a crash. What is not `synced` is only written, not yet flushed: a power failure loses it, a
+   * crash of the process does not.
+   */
   persist(disk: Json, synced?: boolean): void;
   /** Flushes what was written: from now on it survives a power failure too. */
   sync(): void;
   /** Tells another process on this node; it is an event of its own, at once. */
   tell(layer: string, data: Json): void;
-  /** Of a protocol that carries others: which of them on this node want to know what becomes of their connections (`Protocol.followsConnections`). */
+  /**
+   * Of a protocol that carries others: which of them on this node want to know what becomes of their connections
+   * (`Protocol.followsConnections`).
+   */
   readonly followers: readonly string[];
-  /** Of a protocol that carries others: gives a message to the process on this node that it is for; or says that it will never arrive. */
+  /**
+   * Of a protocol that carries others: gives a message to the process on this node that it is for; or says that it will
+   * never arrive.
+   */
   deliver(parcel: Parcel): void;
   abandon(parcel: Parcel): void;
   installRoutes(routes: Routes): void;
@@ -100,20 +117,27 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** Exact length of the message's encoding in bytes. */
   size(message: Message): number;
   /**
-   * What a message is part of, and which part: (client, request, attempt, leg). The network's draws for its packet are keyed
-   * by that; without it, or where it is null, by the packet's number from this sender to this receiver. So whether the answer
-   * to a client's tenth request is lost does not depend on how many other messages went the same way before.
+   * What a message is part of, and which part: (client, request, attempt, leg). The network's draws for its packet are
+   * keyed by that; without it, or where it is null, by the packet's number from this sender to this receiver. So
+   * whether the answer to a client's tenth request is lost does not depend on how many other messages went the same way
+   * before.
    */
   identity?(message: Message): DrawKey | null;
   /**
-   * The protocols on its nodes whose messages it carries, instead of letting them travel as packets of their own. It is told of
-   * each (`told(PROTOCOL, parcel)`), and delivers it at the other end. They know nothing of it. What they send over a certain link is meant
-   * for that neighbour's interface, and stays a packet.
+   * The protocols on its nodes whose messages it carries, instead of letting them travel as packets of their own. It is
+   * told of each (`told(PROTOCOL, parcel)`), and delivers it at the other end. They know nothing of it. What they send
+   * over a certain link is meant for that neighbour's interface, and stays a packet.
    */
   carries?(config: Config): readonly string[];
-  /** Where it is carried over connections: over which of those to the same node a message travels; without it, over the first (0). */
+  /**
+   * Where it is carried over connections: over which of those to the same node a message travels; without it, over the
+   * first (0).
+   */
   connection?(message: Message): number;
-  /** Of a protocol that carries others: each stream of a connection is in order by itself. Then `stream` says of a message to which it belongs. */
+  /**
+   * Of a protocol that carries others: each stream of a connection is in order by itself. Then `stream` says of a
+   * message to which it belongs.
+   */
   readonly hasStreams?: true;
   stream?(message: Message): number;
   /** It is told when a connection that carries its messages ends: `News` in `messaging/tcp/socket.ts`. */
@@ -153,7 +177,10 @@ export interface ProtocolEntry {
   readonly limit?: SizeLimit;
   /** What can be set, and what `config` holds where a scenario says nothing. */
   readonly settings: Settings;
-  /** Names of settings that the real system has as well, and that would change nothing here; one that ends in `*` stands for all that begin so. */
+  /**
+   * Names of settings that the real system has as well, and that would change nothing here; one that ends in `*` stands
+   * for all that begin so.
+   */
   readonly unsimulated?: readonly string[];
   /** What may be asked of a process; without it, nothing. */
   readonly requests?: Requests;

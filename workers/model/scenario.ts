@@ -22,24 +22,44 @@ export type ProcessSpec = {
 export type Parameter = Range & {
   readonly name: string;
   readonly default: Json;
-  /** Which protocols' configuration the value goes to, under which name; `nodes` also moves the process to the named node. */
+  /**
+   * Which protocols' configuration the value goes to, under which name; `nodes` also moves the process to the named
+   * node.
+   */
   readonly sets: readonly { readonly protocol: string; readonly config: string }[];
   readonly places?: { readonly protocol: string };
-  /** Its value is the protocol that runs in the place of the other choices, with those of their settings that it has as well. */
+  /**
+   * Its value is the protocol that runs in the place of the other choices, with those of their settings that it has as
+   * well.
+   */
   readonly exchanges?: true;
-  /** What other parameters become when this one is set and they are not: a trace is of no use to requests that come by a law. */
+  /**
+   * What other parameters become when this one is set and they are not: a trace is of no use to requests that come by a
+   * law.
+   */
   readonly implies?: JsonObject;
   /** How many nodes the configuration names under this name: as many as this number, or as this list has values. */
   readonly counts?: { readonly protocol: string; readonly config: string };
 };
 
 /** A request of a client, at a time known beforehand. */
-export type WorkloadRequest = { readonly time: Nanoseconds; readonly node: NodeId; readonly process: string; readonly request: Json };
+export type WorkloadRequest = {
+  readonly time: Nanoseconds;
+  readonly node: NodeId;
+  readonly process: string;
+  readonly request: Json;
+};
 
-/** What was put onto a drawn network, by its name (the first there is, without one), and the node that has the first part in it. Nodes that come later take part as well. */
+/**
+ * What was put onto a drawn network, by its name (the first there is, without one), and the node that has the first
+ * part in it. Nodes that come later take part as well.
+ */
 export type Runs = { readonly what?: string; readonly first?: NodeId };
 
-/** What may go wrong on one way while every order of events is tried. A message that may come `any` number of times never leaves the network. */
+/**
+ * What may go wrong on one way while every order of events is tried. A message that may come `any` number of times
+ * never leaves the network.
+ */
 export type Allowance = { readonly losses: number; readonly duplicates: number | 'any'; readonly crashes: number };
 
 export type Scenario = {
@@ -67,7 +87,10 @@ export type Scenario = {
   readonly horizon: Nanoseconds;
   /** What may go wrong when it is explored; without it, nothing. */
   readonly allows?: Partial<Allowance>;
-  /** How it is first shown: from when, how fast (virtual seconds a second, or 'even': every event the same time), what selected. */
+  /**
+   * How it is first shown: from when, how fast (virtual seconds a second, or 'even': every event the same time), what
+   * selected.
+   */
   readonly opening: {
     readonly time: Nanoseconds;
     readonly speed: number | 'even';

@@ -1,6 +1,6 @@
 /**
- * What a value from outside may be. A protocol's settings, a scenario's parameters and the fields of a request all say it
- * in these words, so that a scenario, a link, `--set`, a recording and a field on the page are judged alike.
+ * What a value from outside may be. A protocol's settings, a scenario's parameters and the fields of a request all say
+ * it in these words, so that a scenario, a link, `--set`, a recording and a field on the page are judged alike.
  */
 import type { Live } from './control.ts';
 import type { NoteArgs } from './event.ts';
@@ -27,7 +27,10 @@ export type Range = {
   readonly between?: string;
 };
 
-/** Named values that belong together; `variant`: several such groups, told apart by the text that stands under the name `by`. */
+/**
+ * Named values that belong together; `variant`: several such groups, told apart by the text that stands under the name
+ * `by`.
+ */
 type Composed =
   | { readonly type: 'object'; readonly fields: Fields; readonly list?: true }
   | { readonly type: 'variant'; readonly by: string; readonly of: { readonly [name: string]: Fields } }
@@ -56,7 +59,9 @@ export type Setting = Shape & {
   readonly live?: Live;
 };
 
-/** All settings of a protocol, by their names. A `Config` type follows from them (`ConfigOf`), and so do the defaults. */
+/**
+ * All settings of a protocol, by their names. A `Config` type follows from them (`ConfigOf`), and so do the defaults.
+ */
 export type Settings = { readonly [name: string]: Setting };
 
 /** The requests that a process takes, by their `kind`. */
@@ -80,10 +85,16 @@ type One<S> = S extends { readonly type: 'integer' | 'number' | 'duration' }
               ? VariantOf<By, Of>
               : Json;
 
-type ValueOf<S> = (S extends { readonly list: true } ? readonly One<S>[] : One<S>) | (S extends { readonly default: null } | { readonly orNull: true } ? null : never);
+type ValueOf<S> =
+  | (S extends { readonly list: true } ? readonly One<S>[] : One<S>)
+  | (S extends { readonly default: null } | { readonly orNull: true } ? null : never);
 type OptionalIn<F> = { [Name in keyof F]: F[Name] extends { readonly optional: true } ? Name : never }[keyof F];
-type ObjectOf<F> = { readonly [Name in Exclude<keyof F, OptionalIn<F>>]: ValueOf<F[Name]> } & { readonly [Name in OptionalIn<F>]?: ValueOf<F[Name]> };
-type VariantOf<By extends string, Of> = { [Name in keyof Of]: { readonly [key in By]: Name } & ObjectOf<Of[Name]> }[keyof Of];
+type ObjectOf<F> = { readonly [Name in Exclude<keyof F, OptionalIn<F>>]: ValueOf<F[Name]> } & {
+  readonly [Name in OptionalIn<F>]?: ValueOf<F[Name]>;
+};
+type VariantOf<By extends string, Of> = {
+  [Name in keyof Of]: { readonly [key in By]: Name } & ObjectOf<Of[Name]>;
+}[keyof Of];
 
 /** The configuration that such settings make. */
 export type ConfigOf<S extends Settings> = { readonly [Name in keyof S]: ValueOf<S[Name]> };
@@ -108,13 +119,21 @@ export type Misfit = {
 
 /** What stands in the sentence, times as they are written where it is read. */
 export function saidWith({ args, times }: Misfit, write: (time: Nanoseconds) => string): NoteArgs {
-  return times ? Object.fromEntries(Object.entries(args).map(([slot, value]) => [slot, typeof value === 'number' ? write(value) : value])) : args;
+  return times
+    ? Object.fromEntries(
+        Object.entries(args).map(([slot, value]) => [slot, typeof value === 'number' ? write(value) : value]),
+      )
+    : args;
 }
 
 /** The nodes that a value may name; null: any. */
 export type Nodes = ReadonlySet<NodeId> | null;
 
-function misfitOfNumber({ type, minimum = type === 'duration' ? 0 : -Infinity, maximum = Infinity, prime }: Range, value: number, name: string): Misfit | null {
+function misfitOfNumber(
+  { type, minimum = type === 'duration' ? 0 : -Infinity, maximum = Infinity, prime }: Range,
+  value: number,
+  name: string,
+): Misfit | null {
   const times = type === 'duration';
   if (value < minimum) return { key: 'settings.minimum', args: { name, found: value, minimum }, times };
   if (value > maximum) return { key: 'settings.maximum', args: { name, found: value, maximum }, times };
@@ -139,7 +158,9 @@ function misfitOfOne(range: Range, value: Json, name: string, nodes: Nodes): Mis
     case 'text':
       if (typeof value !== 'string') return wrong();
       if (range.between !== undefined) return misfitOfNames(value, range.between, name, nodes);
-      return !range.choices || range.choices.includes(value) ? null : { key: 'settings.choice', args: { name, found: shown(value), known: range.choices } };
+      return !range.choices || range.choices.includes(value)
+        ? null
+        : { key: 'settings.choice', args: { name, found: shown(value), known: range.choices } };
     case 'node':
       if (typeof value !== 'string') return wrong();
       return nodes === null || nodes.has(value) ? null : { ...wrong(), slip: { word: value, known: nodes } };
@@ -156,9 +177,13 @@ export function namedBy(setting: Setting, value: string): readonly NodeId[] {
 
 function misfitOfNames(value: string, between: string, name: string, nodes: Nodes): Misfit | null {
   const names = splitNames(value, between);
-  if (names.length < 2) return { key: 'settings.between', args: { name, found: shown(value), between: shown(between) } };
+  if (names.length < 2) {
+    return { key: 'settings.between', args: { name, found: shown(value), between: shown(between) } };
+  }
   const stranger = nodes && names.find((one) => !nodes.has(one));
-  return typeof stranger === 'string' ? { key: 'settings.node', args: { name, found: shown(stranger) }, slip: { word: stranger, known: nodes! } } : null;
+  return typeof stranger === 'string'
+    ? { key: 'settings.node', args: { name, found: shown(stranger) }, slip: { word: stranger, known: nodes! } }
+    : null;
 }
 
 function misfitOfList(range: Range, value: Json, name: string, nodes: Nodes): Misfit | null {
@@ -175,8 +200,15 @@ function misfitOfList(range: Range, value: Json, name: string, nodes: Nodes): Mi
   return { key: 'scenario.duplicate', args: { path: `${name}[${twice}]`, found: shown(items[twice]) } };
 }
 
-function misfitOfObject({ fields }: { readonly fields: Fields }, value: Json, name: string, nodes: Nodes): Misfit | null {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return { key: 'value.type', args: { path: name, found: shown(value), expected: 'Object' } };
+function misfitOfObject(
+  { fields }: { readonly fields: Fields },
+  value: Json,
+  name: string,
+  nodes: Nodes,
+): Misfit | null {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    return { key: 'value.type', args: { path: name, found: shown(value), expected: 'Object' } };
+  }
   return misfitOfFields(fields, value as JsonObject, name, nodes);
 }
 
@@ -189,26 +221,51 @@ function misfitOfObjects(shape: { readonly fields: Fields }, value: Json, name: 
   return null;
 }
 
-function misfitOfFields(fields: Fields, value: JsonObject, name: string, nodes: Nodes, others: readonly string[] = []): Misfit | null {
+function misfitOfFields(
+  fields: Fields,
+  value: JsonObject,
+  name: string,
+  nodes: Nodes,
+  others: readonly string[] = [],
+): Misfit | null {
   const known = [...others, ...Object.keys(fields)];
   const unknown = Object.keys(value).find((key) => !known.includes(key));
-  if (unknown !== undefined) return { key: 'value.unknown-key', args: { path: shown(`${name}.${unknown}`), known }, slip: { word: unknown, known } };
+  if (unknown !== undefined) {
+    return {
+      key: 'value.unknown-key',
+      args: { path: shown(`${name}.${unknown}`), known },
+      slip: { word: unknown, known },
+    };
+  }
   for (const key of Object.keys(fields)) {
     const field = fields[key]!;
     const given = value[key];
     if (given === undefined && !field.optional) return { key: 'value.missing', args: { path: `${name}.${key}` } };
-    const wrong = given === undefined || (given === null && field.orNull) ? null : misfitOf(field, given, `${name}.${key}`, nodes);
+    const wrong =
+      given === undefined || (given === null && field.orNull) ? null : misfitOf(field, given, `${name}.${key}`, nodes);
     if (wrong) return wrong;
   }
   return null;
 }
 
-function misfitOfVariant(by: string, of: { readonly [name: string]: Fields }, value: JsonObject, name: string, nodes: Nodes): Misfit | null {
+function misfitOfVariant(
+  by: string,
+  of: { readonly [name: string]: Fields },
+  value: JsonObject,
+  name: string,
+  nodes: Nodes,
+): Misfit | null {
   const which = value[by];
   if (which === undefined) return { key: 'value.missing', args: { path: `${name}.${by}` } };
   const fields = typeof which === 'string' && Object.hasOwn(of, which) ? of[which] : undefined;
   const known = Object.keys(of);
-  if (!fields) return { key: 'value.one-of', args: { path: `${name}.${by}`, found: shown(which), expected: known }, ...(typeof which === 'string' && { slip: { word: which, known } }) };
+  if (!fields) {
+    return {
+      key: 'value.one-of',
+      args: { path: `${name}.${by}`, found: shown(which), expected: known },
+      ...(typeof which === 'string' && { slip: { word: which, known } }),
+    };
+  }
   return misfitOfFields(fields, value, name, nodes, [by]);
 }
 
@@ -218,9 +275,15 @@ function misfitOfVariant(by: string, of: { readonly [name: string]: Fields }, va
  */
 export function misfitOf(shape: Shape, value: Json, name: string, nodes: Nodes): Misfit | null {
   if (shape.type === 'json') return null;
-  if (shape.type === 'object') return shape.list ? misfitOfObjects(shape, value, name, nodes) : misfitOfObject(shape, value, name, nodes);
-  if (shape.type !== 'variant') return shape.list ? misfitOfList(shape, value, name, nodes) : misfitOfOne(shape, value, name, nodes);
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return { key: 'value.type', args: { path: name, found: shown(value), expected: 'Object' } };
+  if (shape.type === 'object') {
+    return shape.list ? misfitOfObjects(shape, value, name, nodes) : misfitOfObject(shape, value, name, nodes);
+  }
+  if (shape.type !== 'variant') {
+    return shape.list ? misfitOfList(shape, value, name, nodes) : misfitOfOne(shape, value, name, nodes);
+  }
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    return { key: 'value.type', args: { path: name, found: shown(value), expected: 'Object' } };
+  }
   return misfitOfVariant(shape.by, shape.of, value as JsonObject, name, nodes);
 }
 
@@ -228,7 +291,9 @@ export function misfitOf(shape: Shape, value: Json, name: string, nodes: Nodes):
 export function misfitOfSetting(setting: Setting, value: Json, name: string, nodes: Nodes): Misfit | null {
   if (value === setting.default) return null;
   const { least = 0, type } = setting;
-  if (typeof value === 'number' && value > 0 && value < least) return { key: 'settings.least', args: { name, found: value, minimum: least }, times: type === 'duration' };
+  if (typeof value === 'number' && value > 0 && value < least) {
+    return { key: 'settings.least', args: { name, found: value, minimum: least }, times: type === 'duration' };
+  }
   return misfitOf(setting, value, name, nodes);
 }
 
@@ -244,7 +309,12 @@ export function misfitWithOthers(setting: Setting, config: JsonObject, key: stri
   return value > maximum ? { key: 'settings.maximum-with', args: { ...args, maximum }, times } : null;
 }
 
-/** What a configuration holds where a scenario says nothing, in the order of the declaration: a process that is told of its configuration has it on its tape. */
+/**
+ * What a configuration holds where a scenario says nothing, in the order of the declaration: a process that is told of
+ * its configuration has it on its tape.
+ */
 export function defaultsOf<const S extends Settings>(settings: S): ConfigOf<S> {
-  return Object.fromEntries(Object.entries<Setting>(settings).map(([name, setting]) => [name, setting.default])) as ConfigOf<S>;
+  return Object.fromEntries(
+    Object.entries<Setting>(settings).map(([name, setting]) => [name, setting.default]),
+  ) as ConfigOf<S>;
 }

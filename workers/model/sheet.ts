@@ -4,7 +4,12 @@ import { SECOND } from './time.ts';
 import type { Topology } from './topology.ts';
 
 /** A network that somebody draws or opens, before what `runs` on it has been put there. */
-export function sheetOf(id: string, title: InEachLanguage, topology: Topology = { nodes: [], links: [] }, runs: Runs = {}): Scenario {
+export function sheetOf(
+  id: string,
+  title: InEachLanguage,
+  topology: Topology = { nodes: [], links: [] },
+  runs: Runs = {},
+): Scenario {
   return {
     version: SCENARIO_VERSION,
     id,

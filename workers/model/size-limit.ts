@@ -1,11 +1,16 @@
-/** How large a network a protocol runs well: what `limit` in its `definition.ts` says. docs/limits.md has the method. */
+/**
+ * How large a network a protocol runs well: what `limit` in its `definition.ts` says. docs/limits.md has the method.
+ */
 import type { JsonObject } from './json.ts';
 import type { Nanoseconds } from './time.ts';
 
 export type SizeLimit = {
   /** Nodes that run the protocol. With more, a person is warned that the run may be slow. */
   readonly nodes: number;
-  /** Where every link carries news of every node: links among so many nodes. Fewer nodes may have more links, in proportion. */
+  /**
+   * Where every link carries news of every node: links among so many nodes. Fewer nodes may have more links, in
+   * proportion.
+   */
   readonly links?: number;
   /** Where the routes of a network that can be opened may not fit into memory. */
   readonly memory?: RouteMemory;

@@ -1,10 +1,16 @@
-/** Stories: a run told in plain sentences, with something to do now and then. All of it is data; the page judges it on the run as it stands. */
+/**
+ * Stories: a run told in plain sentences, with something to do now and then. All of it is data; the page judges it on
+ * the run as it stands.
+ */
 import type { InEachLanguage } from './language.ts';
 import type { Intervention } from './intervention.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId } from './topology.ts';
 
-/** Something that is so at one moment of a run, or is not. A node that is not named is the one at which the moment's event happened. */
+/**
+ * Something that is so at one moment of a run, or is not. A node that is not named is the one at which the moment's
+ * event happened.
+ */
 export type Fact =
   | { readonly kind: 'link'; readonly link: LinkId; readonly cut: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
@@ -15,14 +21,26 @@ export type Fact =
   /** Of those who decide by majority, so many groups that can reach each other have one. */
   | { readonly kind: 'majorities'; readonly count: 0 | 1 }
   /** A number that a view tells. */
-  | { readonly kind: 'number'; readonly name: string; readonly node?: NodeId; readonly from?: number; readonly to?: number }
+  | {
+      readonly kind: 'number';
+      readonly name: string;
+      readonly node?: NodeId;
+      readonly from?: number;
+      readonly to?: number;
+    }
   /** Messages of this name are on their way, over this link where one is named; with `none`, there are none. */
   | { readonly kind: 'underway'; readonly message: string; readonly link?: LinkId; readonly none?: true }
   /** Somebody has done this by hand, at least so many times (1). */
   | { readonly kind: 'action'; readonly action: Intervention['kind']; readonly times?: number };
 
-/** What a hand does. Where a run may have gone several ways, it says whom it means: who has a role, the next message of a name. */
-export type Action = Intervention | { readonly kind: 'crash-role'; readonly role: string } | { readonly kind: 'drop-message'; readonly message: string };
+/**
+ * What a hand does. Where a run may have gone several ways, it says whom it means: who has a role, the next message of
+ * a name.
+ */
+export type Action =
+  | Intervention
+  | { readonly kind: 'crash-role'; readonly role: string }
+  | { readonly kind: 'drop-message'; readonly message: string };
 
 /** Something to do by hand: it is done as soon as all of this is so, however that came about. */
 export type Task = {

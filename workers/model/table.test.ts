@@ -1,9 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CHUNK_MAX, emptyTable, tableForEach, tableFrom, tableGet, tableKeys, tableRemove, tableSet, tableValues, type Table } from './table.ts';
+import {
+  CHUNK_MAX,
+  emptyTable,
+  tableForEach,
+  tableFrom,
+  tableGet,
+  tableKeys,
+  tableRemove,
+  tableSet,
+  tableValues,
+  type Table,
+} from './table.ts';
 
 /** Few enough that they meet, with some that sort differently by number, by language and by code unit. */
-const key = fc.oneof(fc.nat(120).map(String), fc.constantFrom('', 'Z', 'a', 'ä', 'é', '中', '😀', '\uffff', '__proto__'));
+const key = fc.oneof(
+  fc.nat(120).map(String),
+  fc.constantFrom('', 'Z', 'a', 'ä', 'é', '中', '😀', '\uffff', '__proto__'),
+);
 const acts = fc.array(fc.record({ key, value: fc.option(fc.nat(3)) }), { maxLength: 400 });
 const byUnits = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
@@ -20,7 +34,10 @@ function assertSame(table: Table<number>, oracle: ReadonlyMap<string, number>): 
 }
 
 /** Sets where there is a value, removes where there is none. */
-function played(list: readonly { readonly key: string; readonly value: number | null }[]): { table: Table<number>; oracle: Map<string, number> } {
+function played(list: readonly { readonly key: string; readonly value: number | null }[]): {
+  table: Table<number>;
+  oracle: Map<string, number>;
+} {
   let table = emptyTable<number>();
   const oracle = new Map<string, number>();
   for (const { key: name, value } of list) {
@@ -48,7 +65,9 @@ describe('a table', () => {
         const { table, oracle } = played(before);
         const text = JSON.stringify(table);
         let next = table;
-        for (const { key: name, value } of after) next = value === null ? tableRemove(next, name) : tableSet(next, name, value);
+        for (const { key: name, value } of after) {
+          next = value === null ? tableRemove(next, name) : tableSet(next, name, value);
+        }
         expect(JSON.stringify(table)).toBe(text);
         assertSame(table, oracle);
       }),
@@ -79,19 +98,37 @@ describe('a table', () => {
     const after = tableSet(table, '500', -1);
     expect(after.chunks.length).toBe(table.chunks.length);
     expect(after.chunks.filter((chunk, index) => chunk !== table.chunks[index])).toHaveLength(1);
-    expect(after.chunks.every((chunk, index) => chunk === table.chunks[index] || chunk.keys === table.chunks[index]!.keys)).toBe(true);
+    expect(
+      after.chunks.every((chunk, index) => chunk === table.chunks[index] || chunk.keys === table.chunks[index]!.keys),
+    ).toBe(true);
   });
 
   test('visits entries in order', () => {
     const seen: [string, number][] = [];
-    tableForEach(played([{ key: 'b', value: 1 }, { key: 'a', value: 2 }]).table, (value, name) => seen.push([name, value]));
-    expect(seen).toEqual([['a', 2], ['b', 1]]);
+    tableForEach(
+      played([
+        { key: 'b', value: 1 },
+        { key: 'a', value: 2 },
+      ]).table,
+      (value, name) => seen.push([name, value]),
+    );
+    expect(seen).toEqual([
+      ['a', 2],
+      ['b', 1],
+    ]);
   });
 });
 
 describe('tableFrom', () => {
-  const entries = fc.uniqueArray(fc.record({ key, value: fc.nat(3) }), { selector: (entry) => entry.key, maxLength: 200 }).map((list) => list.toSorted((a, b) => byUnits(a.key, b.key)));
-  const from = (list: readonly { readonly key: string; readonly value: number }[], previous?: Table<number>) => tableFrom(list.map((entry) => entry.key), list.map((entry) => entry.value), previous);
+  const entries = fc
+    .uniqueArray(fc.record({ key, value: fc.nat(3) }), { selector: (entry) => entry.key, maxLength: 200 })
+    .map((list) => list.toSorted((a, b) => byUnits(a.key, b.key)));
+  const from = (list: readonly { readonly key: string; readonly value: number }[], previous?: Table<number>) =>
+    tableFrom(
+      list.map((entry) => entry.key),
+      list.map((entry) => entry.value),
+      previous,
+    );
 
   test('holds the entries, whatever it shares with', () => {
     fc.assert(
@@ -115,7 +152,10 @@ describe('tableFrom', () => {
   test('shares the chunks that are the same', () => {
     const list = Array.from({ length: 200 }, (_, index) => ({ key: String(1000 + index), value: index }));
     const table = from(list);
-    const changed = from(list.map((entry) => (entry.key === '1100' ? { ...entry, value: -1 } : entry)), table);
+    const changed = from(
+      list.map((entry) => (entry.key === '1100' ? { ...entry, value: -1 } : entry)),
+      table,
+    );
     expect(changed.chunks.filter((chunk, index) => chunk !== table.chunks[index])).toHaveLength(1);
   });
 });

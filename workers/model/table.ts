@@ -54,7 +54,10 @@ export function tableSet<Value>(table: Table<Value>, key: string, value: Value):
   const at = lowerBound(chunk.keys, key);
   if (chunk.keys[at] === key) {
     if (chunk.values[at] === value) return table;
-    return { size: table.size, chunks: table.chunks.with(index, { keys: chunk.keys, values: chunk.values.with(at, value) }) };
+    return {
+      size: table.size,
+      chunks: table.chunks.with(index, { keys: chunk.keys, values: chunk.values.with(at, value) }),
+    };
   }
   const keys = chunk.keys.toSpliced(at, 0, key);
   const values = chunk.values.toSpliced(at, 0, value);
@@ -77,7 +80,10 @@ export function tableRemove<Value>(table: Table<Value>, key: string): Table<Valu
   if (chunk.keys.length === 1) return { size: table.size - 1, chunks: table.chunks.toSpliced(index, 1) };
   return {
     size: table.size - 1,
-    chunks: table.chunks.toSpliced(index, 1, { keys: chunk.keys.toSpliced(at, 1), values: chunk.values.toSpliced(at, 1) }),
+    chunks: table.chunks.toSpliced(index, 1, {
+      keys: chunk.keys.toSpliced(at, 1),
+      values: chunk.values.toSpliced(at, 1),
+    }),
   };
 }
 
@@ -92,8 +98,15 @@ function isNext(key: string | undefined, other: string | undefined): boolean {
   return key !== undefined && (other === undefined || key <= other);
 }
 
-/** Visits the keys at which two tables differ (by identity), ascending; a value is undefined where a table lacks the key. What they share costs nothing. */
-export function tableDifferences<Value>(before: Table<Value>, after: Table<Value>, visit: (key: string, was: Value | undefined, is: Value | undefined) => void): void {
+/**
+ * Visits the keys at which two tables differ (by identity), ascending; a value is undefined where a table lacks the
+ * key. What they share costs nothing.
+ */
+export function tableDifferences<Value>(
+  before: Table<Value>,
+  after: Table<Value>,
+  visit: (key: string, was: Value | undefined, is: Value | undefined) => void,
+): void {
   let [oldChunk, oldAt, newChunk, newAt] = [0, 0, 0, 0];
   for (;;) {
     const old = before.chunks[oldChunk];
@@ -117,7 +130,9 @@ export function tableDifferences<Value>(before: Table<Value>, after: Table<Value
 }
 
 /** The entry with the lowest key: the oldest, where keys count up. */
-export function tableFirst<Value>({ chunks: [first] }: Table<Value>): { readonly key: string; readonly value: Value } | undefined {
+export function tableFirst<Value>({
+  chunks: [first],
+}: Table<Value>): { readonly key: string; readonly value: Value } | undefined {
   return first && { key: first.keys[0]!, value: first.values[0]! };
 }
 
@@ -135,22 +150,37 @@ export function tableValues<Value>(table: Table<Value>): Value[] {
 }
 
 /**
- * A table of these entries (keys ascending, no key twice) that shares with `previous` every chunk whose keys and values,
- * compared by identity, are the same.
+ * A table of these entries (keys ascending, no key twice) that shares with `previous` every chunk whose keys and
+ * values, compared by identity, are the same.
  */
-export function tableFrom<Value>(keys: readonly string[], values: readonly Value[], previous: Table<Value> = empty): Table<Value> {
+export function tableFrom<Value>(
+  keys: readonly string[],
+  values: readonly Value[],
+  previous: Table<Value> = empty,
+): Table<Value> {
   const half = CHUNK_MAX >> 1;
   const chunks: Chunk<Value>[] = [];
   for (let start = 0; start < keys.length; start += half) {
     const before = previous.chunks[chunks.length];
     const end = Math.min(keys.length, start + half);
-    chunks.push(before && sameEntries(before, keys, values, start, end) ? before : { keys: keys.slice(start, end), values: values.slice(start, end) });
+    chunks.push(
+      before && sameEntries(before, keys, values, start, end)
+        ? before
+        : { keys: keys.slice(start, end), values: values.slice(start, end) },
+    );
   }
-  const same = chunks.length === previous.chunks.length && chunks.every((chunk, index) => chunk === previous.chunks[index]);
+  const same =
+    chunks.length === previous.chunks.length && chunks.every((chunk, index) => chunk === previous.chunks[index]);
   return same ? previous : { size: keys.length, chunks };
 }
 
-function sameEntries<Value>(chunk: Chunk<Value>, keys: readonly string[], values: readonly Value[], start: number, end: number): boolean {
+function sameEntries<Value>(
+  chunk: Chunk<Value>,
+  keys: readonly string[],
+  values: readonly Value[],
+  start: number,
+  end: number,
+): boolean {
   if (chunk.keys.length !== end - start) return false;
   for (let at = start; at < end; at++) {
     if (chunk.keys[at - start] !== keys[at] || chunk.values[at - start] !== values[at]) return false;

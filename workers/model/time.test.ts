@@ -20,9 +20,26 @@ describe('parseDuration', () => {
     [`${TIME_MAX}`, TIME_MAX],
   ])('%j is %i ns', (text, expected) => expect(parseDuration(text)).toBe(expected));
 
-  test.each(['', 's', '-1s', '+1s', '1e3', '1.s', '.5s', '1,5s', '1 S', '1sec', '1m', '10s 5ms', 'Infinity', 'NaN', '0x10', '１s', `${TIME_MAX}0`, '2503h'])('%j is no duration', (text) =>
-    expect(parseDuration(text)).toBeNull(),
-  );
+  test.each([
+    '',
+    's',
+    '-1s',
+    '+1s',
+    '1e3',
+    '1.s',
+    '.5s',
+    '1,5s',
+    '1 S',
+    '1sec',
+    '1m',
+    '10s 5ms',
+    'Infinity',
+    'NaN',
+    '0x10',
+    '１s',
+    `${TIME_MAX}0`,
+    '2503h',
+  ])('%j is no duration', (text) => expect(parseDuration(text)).toBeNull());
 
   test('104 days are the most', () => {
     expect(parseDuration('2501h')).toBe(2501 * 3_600_000_000_000);

@@ -33,7 +33,11 @@ export function parseDuration(text: string): Nanoseconds | null {
 
 /** A duration as `parseDuration` reads it: `250ms`. */
 export function writeDuration(value: Nanoseconds): string {
-  for (const [unit, size] of [['s', SECOND], ['ms', MILLISECOND], ['us', MICROSECOND]] as const) {
+  for (const [unit, size] of [
+    ['s', SECOND],
+    ['ms', MILLISECOND],
+    ['us', MICROSECOND],
+  ] as const) {
     if (value >= size && Number.isInteger((value / size) * 1000)) return `${value / size}${unit}`;
   }
   return value === 0 ? '0s' : `${value}ns`;

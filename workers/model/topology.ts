@@ -7,7 +7,9 @@ export type LinkId = string;
 /** A place on Earth in degrees. */
 export type GeographicPosition = { readonly longitude: number; readonly latitude: number };
 
-/** A place on a drawing, in units of whoever drew it: `x` grows to the right, `y` downwards. It means nothing to a run. */
+/**
+ * A place on a drawing, in units of whoever drew it: `x` grows to the right, `y` downwards. It means nothing to a run.
+ */
 export type DrawingPosition = { readonly x: number; readonly y: number };
 
 export type NodeSpec = {
@@ -28,11 +30,17 @@ export type LinkDirection = {
   /** What routing pays for this direction. */
   readonly cost: number;
   readonly latency: Nanoseconds;
-  /** The largest extra delay; each packet draws uniformly from [0, jitter]. A direction is first in, first out all the same. */
+  /**
+   * The largest extra delay; each packet draws uniformly from [0, jitter]. A direction is first in, first out all the
+   * same.
+   */
   readonly jitter: Nanoseconds;
   /** Bits a second; 0 is unlimited. */
   readonly bandwidth: number;
-  /** The most bytes that may be in the line, what is left of the packet being transmitted included; what does not fit is dropped. An idle transmitter takes any packet. */
+  /**
+   * The most bytes that may be in the line, what is left of the packet being transmitted included; what does not fit is
+   * dropped. An idle transmitter takes any packet.
+   */
   readonly queue: number;
   /** Probability in [0, 1] that a packet is lost on the way. */
   readonly loss: number;

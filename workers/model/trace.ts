@@ -1,7 +1,10 @@
 import type { Json } from './json.ts';
 import { TIME_MAX, type Nanoseconds } from './time.ts';
 
-/** A request of a trace: when it comes, counted from the start of the run, and its key and its work where the trace says. A time alone stands for itself. */
+/**
+ * A request of a trace: when it comes, counted from the start of the run, and its key and its work where the trace
+ * says. A time alone stands for itself.
+ */
 export type Traced = Nanoseconds | { readonly time: Nanoseconds; readonly key?: string; readonly work?: Nanoseconds };
 
 export function timeOf(traced: Traced): Nanoseconds {
@@ -16,5 +19,10 @@ function isTime(value: Json | undefined): boolean {
 export function isTraced(value: Json): value is Traced {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return isTime(value);
   const { time, key, work, ...others } = value as { readonly [name: string]: Json };
-  return isTime(time) && (key === undefined || typeof key === 'string') && (work === undefined || isTime(work)) && Object.keys(others).length === 0;
+  return (
+    isTime(time) &&
+    (key === undefined || typeof key === 'string') &&
+    (work === undefined || isTime(work)) &&
+    Object.keys(others).length === 0
+  );
 }

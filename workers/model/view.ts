@@ -7,19 +7,28 @@ export type Version = readonly [item: string, version: number];
 
 /** The small projection of a process that every event carries. */
 export type View = {
-  /** What it makes of its node: one of its protocol's `nodes`. One that is none of them leaves that to the processes below it. */
+  /**
+   * What it makes of its node: one of its protocol's `nodes`. One that is none of them leaves that to the processes
+   * below it.
+   */
   readonly glyph: string;
   /** A few characters beside the node, such as a distance or a term. */
   readonly badge?: string;
   /** One of the protocol's `roles`; its name is the text `role.ROLE`. */
   readonly role?: string;
-  /** A timer running out, drawn as a ring around the node. The kernel fills it in for the timer that `ProtocolView.ring` names. */
+  /**
+   * A timer running out, drawn as a ring around the node. The kernel fills it in for the timer that `ProtocolView.ring`
+   * names.
+   */
   readonly ring?: Ring;
   /** A log, drawn as a strip of its newest entries. */
   readonly strip?: Strip;
   /** Those who wait at it, drawn as slots before it. */
   readonly line?: Line;
-  /** Where it keeps messages: queues, partitions, sessions, or the places of a worker. Drawn as rows of cells, in the node or beside it. */
+  /**
+   * Where it keeps messages: queues, partitions, sessions, or the places of a worker. Drawn as rows of cells, in the
+   * node or beside it.
+   */
   readonly queues?: readonly Queue[];
   /** Whom it chose last, drawn as lanes. */
   readonly choice?: LaneChoice;
@@ -31,7 +40,10 @@ export type View = {
   readonly votersOld?: readonly NodeId[];
   /** Its copy of a line in which others have drawn numbers. The newest of all copies is drawn above them. */
   readonly tickets?: Tickets;
-  /** The ticket that it believes to have, the newest version of the line that it knows of, and whether it is told of every change there. */
+  /**
+   * The ticket that it believes to have, the newest version of the line that it knows of, and whether it is told of
+   * every change there.
+   */
   readonly ticket?: Ticket & { readonly version: number; readonly watchesAll: boolean };
   /** It has asked to be told when the ticket of this node goes. */
   readonly watches?: NodeId;
@@ -55,13 +67,26 @@ export type View = {
   readonly hearsay?: Hearsay;
 };
 
-/** Who told a node the newest thing that it knows, and whom it takes for doubtful or gone: drawn as arrows, and around those whom it concerns. */
-export type Hearsay = { readonly from: NodeId | null; readonly doubted: readonly NodeId[]; readonly gone: readonly NodeId[] };
+/**
+ * Who told a node the newest thing that it knows, and whom it takes for doubtful or gone: drawn as arrows, and around
+ * those whom it concerns.
+ */
+export type Hearsay = {
+  readonly from: NodeId | null;
+  readonly doubted: readonly NodeId[];
+  readonly gone: readonly NodeId[];
+};
 
-/** When a timer was set and when it runs out, in the node's own time (`ownTime` in clock.ts), which is virtual time unless its clock is off. */
+/**
+ * When a timer was set and when it runs out, in the node's own time (`ownTime` in clock.ts), which is virtual time
+ * unless its clock is off.
+ */
 export type Ring = { readonly from: Nanoseconds; readonly until: Nanoseconds };
 
-/** A log in short: how many entries it has, how many of them are committed, and the terms of its newest (at most 8), oldest first. */
+/**
+ * A log in short: how many entries it has, how many of them are committed, and the terms of its newest (at most 8),
+ * oldest first.
+ */
 export type Strip = { readonly length: number; readonly committed: number; readonly terms: readonly number[] };
 
 /**
@@ -83,7 +108,10 @@ export type Line = {
 /** A place in a line, such as the node of a lock. Its name ends with its number. */
 export type Ticket = { readonly owner: NodeId; readonly name: string; readonly number: number };
 
-/** The lowest number stands first, and has what all wait for. Of two copies the one with the higher version is the newer. */
+/**
+ * The lowest number stands first, and has what all wait for. Of two copies the one with the higher version is the
+ * newer.
+ */
 export type Tickets = { readonly title: TextRef; readonly version: number; readonly list: readonly Ticket[] };
 
 /** Messages in their order, drawn as a row of cells. */
@@ -107,15 +135,28 @@ export type Queue = {
   readonly says?: TextRef;
 };
 
-/** A message that waits; one that is worked on; one that somebody else has, whose place is kept; or one that is over. `attempt` is drawn from the second on. */
-export type QueueCell = { readonly text: string; readonly state: 'waits' | 'works' | 'held' | 'over'; readonly attempt?: number };
+/**
+ * A message that waits; one that is worked on; one that somebody else has, whose place is kept; or one that is over.
+ * `attempt` is drawn from the second on.
+ */
+export type QueueCell = {
+  readonly text: string;
+  readonly state: 'waits' | 'works' | 'held' | 'over';
+  readonly attempt?: number;
+};
 
-/** Where a balancer sent its last request, which nodes it looked at for that, and which of its nodes get nothing now, and why. */
+/**
+ * Where a balancer sent its last request, which nodes it looked at for that, and which of its nodes get nothing now,
+ * and why.
+ */
 export type LaneChoice = {
   readonly to: NodeId | null;
   /** Looked at and not taken; at most 8. */
   readonly among: readonly NodeId[];
-  readonly out: readonly { readonly node: NodeId; readonly why: 'down' | 'ejected' | 'draining' | 'standby' | 'starting' }[];
+  readonly out: readonly {
+    readonly node: NodeId;
+    readonly why: 'down' | 'ejected' | 'draining' | 'standby' | 'starting';
+  }[];
 };
 
 /**
@@ -127,8 +168,16 @@ export type Stream = {
   readonly peer: NodeId;
   readonly segmentBytes: number;
   readonly acknowledged: number;
-  /** Segments that are not acknowledged, in order, at most 64: on their way, known to have arrived, or taken for lost; and how often each was sent. */
-  readonly flight: readonly { readonly from: number; readonly to: number; readonly fate: 'flying' | 'arrived' | 'lost'; readonly times: number }[];
+  /**
+   * Segments that are not acknowledged, in order, at most 64: on their way, known to have arrived, or taken for lost;
+   * and how often each was sent.
+   */
+  readonly flight: readonly {
+    readonly from: number;
+    readonly to: number;
+    readonly fate: 'flying' | 'arrived' | 'lost';
+    readonly times: number;
+  }[];
   readonly next: number;
   readonly allowed: number;
   readonly written: number;
@@ -151,7 +200,11 @@ export type Search = {
 };
 
 /** A node of the map and the length of the best way to it; null while none is known (∞). */
-export type SearchedNode = { readonly node: NodeId; readonly distance: number | null; readonly standing: 'settled' | 'queued' | 'unfound' };
+export type SearchedNode = {
+  readonly node: NodeId;
+  readonly distance: number | null;
+  readonly standing: 'settled' | 'queued' | 'unfound';
+};
 
 /** A link that was tried (relaxed): `distance` to its near end, plus its cost, beside what was known of its far end. */
 export type TriedLink = {

@@ -26,6 +26,8 @@ export function writeJson(file: string, document: object): void {
 function indented(value: Json, indent: string): string {
   const isUnfolded = typeof value === 'object' && value !== null && !Array.isArray(value) && indent.length < 4;
   if (!isUnfolded || Object.keys(value).length === 0) return JSON.stringify(value);
-  const lines = Object.entries(value).map(([key, part]) => `${indent}  ${JSON.stringify(key)}: ${indented(part, `${indent}  `)}`);
+  const lines = Object.entries(value).map(
+    ([key, part]) => `${indent}  ${JSON.stringify(key)}: ${indented(part, `${indent}  `)}`,
+  );
   return `{\n${lines.join(',\n')}\n${indent}}`;
 }

@@ -47,7 +47,12 @@ test('a changed metric is named with both values', () => {
 test('a patch restores any earlier definition, with the order of the keys in each part', () => {
   const key = fc.constantFrom('a', 'b', 'c', 'a/b');
   const { value } = fc.letrec((tie) => ({
-    value: fc.oneof({ maxDepth: 3 }, fc.nat(3), fc.array(tie('value'), { maxLength: 3 }), fc.dictionary(key, tie('value'), { noNullPrototype: true })),
+    value: fc.oneof(
+      { maxDepth: 3 },
+      fc.nat(3),
+      fc.array(tie('value'), { maxLength: 3 }),
+      fc.dictionary(key, tie('value'), { noNullPrototype: true }),
+    ),
   }));
   const definition = fc.dictionary(fc.constantFrom('x', 'y', 'z'), value).map((made) => JSON.stringify(made));
   const restores = fc.property(definition, definition, (later, earlier) => {

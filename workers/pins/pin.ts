@@ -1,4 +1,6 @@
-/** A pin holds a built-in scenario's definition and the outcome of its run, so that no change to either goes unnoticed. */
+/**
+ * A pin holds a built-in scenario's definition and the outcome of its run, so that no change to either goes unnoticed.
+ */
 import { createHash } from 'node:crypto';
 import { Digest } from '../kernel/digest.ts';
 import { behavioursOf } from '../kernel/folds.ts';
@@ -67,7 +69,10 @@ export function changeOf(scenario: Scenario, pin: Pin | undefined, registry: Reg
     return { kind: 'behaviour', advice };
   }
   if (hashOf(scenario) !== hashOf(definition)) {
-    return { kind: 'definition', advice: `The definition of ${id} has changed, so its revision has to go up: run \`npm run pin\`.` };
+    return {
+      kind: 'definition',
+      advice: `The definition of ${id} has changed, so its revision has to go up: run \`npm run pin\`.`,
+    };
   }
   const differences = differencesOf(flattened(pinned), flattened(outcome));
   if (differences.length === 0) return null;

@@ -17,9 +17,12 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
     expect(changeOf(scenario, pin, registry)?.advice).toBeUndefined();
   });
 
-  test.each(Object.entries(pin?.earlier ?? {}))('is restored to revision %s, which is still a valid scenario', async (revision, hash) => {
-    const definition = (await definitionAt(pin!.definition, Number(revision))) ?? {};
-    expect(hashOf(definition)).toBe(hash);
-    expect(readScenario(definition, registry).id).toBe(id);
-  });
+  test.each(Object.entries(pin?.earlier ?? {}))(
+    'is restored to revision %s, which is still a valid scenario',
+    async (revision, hash) => {
+      const definition = (await definitionAt(pin!.definition, Number(revision))) ?? {};
+      expect(hashOf(definition)).toBe(hash);
+      expect(readScenario(definition, registry).id).toBe(id);
+    },
+  );
 });

@@ -30,7 +30,11 @@ export function mergedCounts(a: Counts, b: Counts, combine: (x: number, y: numbe
   return long.map((chunk, place) => mergedChunks(chunk, short[place] ?? nothing, combine));
 }
 
-function mergedChunks(a: readonly number[], b: readonly number[], combine: (x: number, y: number) => number): readonly number[] {
+function mergedChunks(
+  a: readonly number[],
+  b: readonly number[],
+  combine: (x: number, y: number) => number,
+): readonly number[] {
   if (a.length === 0) return b;
   return b.length === 0 ? a : a.map((count, at) => combine(count, b[at]!));
 }

@@ -9,16 +9,25 @@ const percents = [0, 1, 25, 50, 75, 90, 92.5, 95, 99, 99.5, 99.9, 100];
 const histogramOf = (latencies: readonly number[]): Histogram => latencies.reduce(withSample, emptyHistogram);
 
 /** Latencies of every order of magnitude, from 0 to an hour. */
-const latency = fc.oneof(...[MICROSECOND, 1000 * MICROSECOND, SECOND, 3600 * SECOND].map((max) => fc.integer({ min: 0, max })));
+const latency = fc.oneof(
+  ...[MICROSECOND, 1000 * MICROSECOND, SECOND, 3600 * SECOND].map((max) => fc.integer({ min: 0, max })),
+);
 const latencies = fc.array(latency, { minLength: 1, maxLength: 300 });
 
 test('percentiles are those of HdrHistogram with two significant digits', () => {
   fc.assert(
     fc.property(latencies, (samples) => {
-      const oracle = build({ lowestDiscernibleValue: 1, highestTrackableValue: 2, autoResize: true, numberOfSignificantValueDigits: 2 });
+      const oracle = build({
+        lowestDiscernibleValue: 1,
+        highestTrackableValue: 2,
+        autoResize: true,
+        numberOfSignificantValueDigits: 2,
+      });
       for (const sample of samples) oracle.recordValue(Math.round(sample / MICROSECOND));
       const histogram = histogramOf(samples);
-      for (const percent of percents.slice(1)) expect(percentile(histogram, percent)).toBe(oracle.getValueAtPercentile(percent) * MICROSECOND);
+      for (const percent of percents.slice(1)) {
+        expect(percentile(histogram, percent)).toBe(oracle.getValueAtPercentile(percent) * MICROSECOND);
+      }
     }),
   );
 });
@@ -35,7 +44,9 @@ test('a percentile is within 1 %, or a microsecond, of the sample that so many d
       const histogram = histogramOf(samples);
       for (const percent of percents) {
         const exact = sorted[Math.max(1, Math.ceil((sorted.length * percent * 10) / 1000)) - 1]!;
-        expect(Math.abs(percentile(histogram, percent)! - exact)).toBeLessThanOrEqual(Math.max(MICROSECOND, exact / 100));
+        expect(Math.abs(percentile(histogram, percent)! - exact)).toBeLessThanOrEqual(
+          Math.max(MICROSECOND, exact / 100),
+        );
       }
     }),
   );

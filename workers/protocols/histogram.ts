@@ -1,6 +1,6 @@
 /**
- * Counts of latencies in classes, so that a percentile is right to within 1 %, in bounded memory: the layout of HdrHistogram
- * (G. Tene) with two significant digits, 128 classes to each doubling, as JSON that a fold can keep.
+ * Counts of latencies in classes, so that a percentile is right to within 1 %, in bounded memory: the layout of
+ * HdrHistogram (G. Tene) with two significant digits, 128 classes to each doubling, as JSON that a fold can keep.
  */
 import type { Nanoseconds } from '../model/time.ts';
 import { COUNTS_CHUNK, countAt, mergedCounts, noCounts, plus, withCount, type Counts } from './counts.ts';
@@ -44,7 +44,10 @@ export function mergedHistograms(a: Histogram, b: Histogram): Histogram {
   return { count: a.count + b.count, classes: mergedCounts(a.classes, b.classes, plus) };
 }
 
-/** The latency (ns) that so many per cent of the samples (to a tenth) do not exceed, as the upper end of its class; null without any. */
+/**
+ * The latency (ns) that so many per cent of the samples (to a tenth) do not exceed, as the upper end of its class; null
+ * without any.
+ */
 export function percentile({ count, classes }: Histogram, percent: number): Nanoseconds | null {
   // In tenths, so that 99.9 % of 1,000 are 999 and not, by rounding, 1,000.
   let left = Math.max(1, Math.ceil((count * Math.round(percent * 10)) / 1000));

@@ -1,6 +1,6 @@
 /**
- * What a cluster that elects a leader and keeps a log is judged by: how long it was without a leader, how fast it decides, and how long
- * an entry takes. For every protocol of the kind.
+ * What a cluster that elects a leader and keeps a log is judged by: how long it was without a leader, how fast it
+ * decides, and how long an entry takes. For every protocol of the kind.
  */
 import type { ChartFold, Lane, Track } from '../model/chart.ts';
 import type { NoteArgs, TapeEvent } from '../model/event.ts';
@@ -25,7 +25,12 @@ export type Election = {
   readonly tells: string;
 };
 
-type Leader = { readonly node: NodeId; readonly term: number; readonly from: Nanoseconds; readonly until: Nanoseconds | null };
+type Leader = {
+  readonly node: NodeId;
+  readonly term: number;
+  readonly from: Nanoseconds;
+  readonly until: Nanoseconds | null;
+};
 
 type Seen = {
   readonly leaders: Newest<Leader>;
@@ -42,7 +47,10 @@ type Seen = {
   /** The last place of the log that somebody applied, and how many entries that were. */
   readonly applied: number;
   readonly entries: number;
-  /** When the first and the last command were applied, and the longest pause between two. A new leader's no-op serves no client, and only some protocols write one. */
+  /**
+   * When the first and the last command were applied, and the longest pause between two. A new leader's no-op serves no
+   * client, and only some protocols write one.
+   */
   readonly commits: { readonly first: Nanoseconds; readonly last: Nanoseconds; readonly pause: Nanoseconds } | null;
   readonly latencies: Histogram;
   /** When each entry was first applied; and, two numbers an entry, the same with how long it took. */
@@ -51,8 +59,20 @@ type Seen = {
 };
 
 const nothing: Seen = {
-  leaders: none, leader: null, lostAt: 0, stoodAt: null, gap: null, elected: 0, without: 0,
-  waiting: [], applied: 0, entries: 0, commits: null, latencies: emptyHistogram, decisions: none, took: none,
+  leaders: none,
+  leader: null,
+  lostAt: 0,
+  stoodAt: null,
+  gap: null,
+  elected: 0,
+  without: 0,
+  waiting: [],
+  applied: 0,
+  entries: 0,
+  commits: null,
+  latencies: emptyHistogram,
+  decisions: none,
+  took: none,
 };
 
 /** Terms and marks that are drawn, and entries under way that are remembered. */
@@ -60,7 +80,15 @@ const [LEADERS, MARKS, WAITING] = [96, 768, 256];
 
 function leave(seen: Seen, time: Nanoseconds): Seen {
   const { leader } = seen;
-  return leader === null ? seen : { ...seen, leader: null, leaders: withNewest(seen.leaders, [{ ...leader, until: time }], LEADERS), lostAt: time, stoodAt: null };
+  return leader === null
+    ? seen
+    : {
+        ...seen,
+        leader: null,
+        leaders: withNewest(seen.leaders, [{ ...leader, until: time }], LEADERS),
+        lostAt: time,
+        stoodAt: null,
+      };
 }
 
 function lead(before: Seen, node: NodeId, term: number, time: Nanoseconds): Seen {
@@ -69,18 +97,37 @@ function lead(before: Seen, node: NodeId, term: number, time: Nanoseconds): Seen
   const lostAt = seen.lostAt ?? time;
   const stoodAt = Math.max(lostAt, seen.stoodAt ?? before.stoodAt ?? time);
   const gap = time === lostAt ? seen.gap : { silence: stoodAt - lostAt, election: time - stoodAt };
-  return { ...seen, leader: { node, term, from: time, until: null }, lostAt: null, stoodAt: null, gap, elected: seen.elected + 1, without: seen.without + time - lostAt };
+  return {
+    ...seen,
+    leader: { node, term, from: time, until: null },
+    lostAt: null,
+    stoodAt: null,
+    gap,
+    elected: seen.elected + 1,
+    without: seen.without + time - lostAt,
+  };
 }
 
 function apply(seen: Seen, index: number, entry: string, time: Nanoseconds): Seen {
   if (index <= seen.applied) return seen;
   const proposed = seen.waiting.find((each) => each.entry === entry);
-  const after = { ...seen, applied: index, entries: seen.entries + 1, decisions: withNewest(seen.decisions, [time], MARKS) };
+  const after = {
+    ...seen,
+    applied: index,
+    entries: seen.entries + 1,
+    decisions: withNewest(seen.decisions, [time], MARKS),
+  };
   if (!proposed) return after;
   const took = time - proposed.at;
   const { first = time, last = time, pause = 0 } = seen.commits ?? {};
   const commits = { first, last: time, pause: Math.max(pause, time - last) };
-  return { ...after, commits, waiting: seen.waiting.filter((each) => each !== proposed), latencies: withSample(seen.latencies, took), took: withNewest(seen.took, [time, took], 2 * MARKS) };
+  return {
+    ...after,
+    commits,
+    waiting: seen.waiting.filter((each) => each !== proposed),
+    latencies: withSample(seen.latencies, took),
+    took: withNewest(seen.took, [time, took], 2 * MARKS),
+  };
 }
 
 function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): Seen {
@@ -93,8 +140,9 @@ function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): 
     if (words.stands.includes(key)) seen = seen.stoodAt === null ? { ...seen, stoodAt: time } : seen;
     else if (key === words.leads) seen = lead(seen, node!, Number(args[words.term]), time);
     else if (words.leaves.includes(key) && node === seen.leader?.node) seen = leave(seen, time);
-    else if (key === words.proposes) seen = { ...seen, waiting: [...seen.waiting, { entry: entryOf(args), at: time }].slice(-WAITING) };
-    else if (key === words.applies) seen = apply(seen, Number(args[words.index]), entryOf(args), time);
+    else if (key === words.proposes) {
+      seen = { ...seen, waiting: [...seen.waiting, { entry: entryOf(args), at: time }].slice(-WAITING) };
+    } else if (key === words.applies) seen = apply(seen, Number(args[words.index]), entryOf(args), time);
   }
   return seen;
 }
@@ -102,24 +150,36 @@ function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): 
 function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
   const { leader, lostAt, gap, elected, without } = seen;
   const known = [...newest(seen.leaders), ...(leader ? [leader] : [])];
-  const spans = known.map((each) => ({ from: each.from, until: each.until, look: 'solid' as const, text: { key: `leadership.${term}`, args: { node: each.node, term: each.term } } }));
+  const spans = known.map((each) => ({
+    from: each.from,
+    until: each.until,
+    look: 'solid' as const,
+    text: { key: `leadership.${term}`, args: { node: each.node, term: each.term } },
+  }));
   const sofar = lostAt === null ? without : without + now - lostAt;
   const parts = gap && { silence: millisecondsOf(gap.silence), election: millisecondsOf(gap.election) };
   const whole = parts ? Math.round(10 * (parts.silence + parts.election)) / 10 : 0;
   return {
     id: 'leader',
-    finding: lostAt === null ? { key: 'leadership.found', args: { gap: whole } } : { key: 'leadership.none', args: { gap: millisecondsOf(now - lostAt) } },
+    finding:
+      lostAt === null
+        ? { key: 'leadership.found', args: { gap: whole } }
+        : { key: 'leadership.none', args: { gap: millisecondsOf(now - lostAt) } },
     sums: parts ? [{ key: 'leadership.gap', args: { ...parts, gap: whole } }] : [],
     lanes: [{ kind: 'spans', name: { key: 'leadership.lane.leader' }, spans }],
     figures: [
       { name: { key: 'leadership.elected' }, value: elected, unit: 'count' },
       { name: { key: 'leadership.without' }, value: sofar, unit: 'time' },
-      ...(gap ? [{ name: { key: 'leadership.last-gap' }, value: gap.silence + gap.election, unit: 'time' } as const] : []),
+      ...(gap
+        ? [{ name: { key: 'leadership.last-gap' }, value: gap.silence + gap.election, unit: 'time' } as const]
+        : []),
     ],
-    outages: known.flatMap(({ from }, at) => {
-      const lost = known[at - 1]?.until;
-      return lost !== undefined && lost !== null && lost < from ? [{ from: lost, until: from }] : [];
-    }).concat(lostAt !== null && known.length > 0 ? [{ from: lostAt, until: now }] : []),
+    outages: known
+      .flatMap(({ from }, at) => {
+        const lost = known[at - 1]?.until;
+        return lost !== undefined && lost !== null && lost < from ? [{ from: lost, until: from }] : [];
+      })
+      .concat(lostAt !== null && known.length > 0 ? [{ from: lostAt, until: now }] : []),
   };
 }
 
@@ -129,10 +189,28 @@ function commitTracks({ entries, commits, latencies, decisions, took }: Seen, no
   const speed: Track = {
     id: 'commits',
     finding: { key: 'leadership.rate', args: { rate: Math.round(100 * rate) / 100 } },
-    sums: [{ key: 'leadership.rate.sum', args: { entries, seconds: Math.round(now / MILLISECOND) / 1000, rate: Math.round(100 * rate) / 100 } }],
-    lanes: [{ kind: 'rate', name: { key: 'leadership.lane.commits' }, unit: 'rate', marks: newest(decisions).map((time) => [time, 1]) }],
+    sums: [
+      {
+        key: 'leadership.rate.sum',
+        args: { entries, seconds: Math.round(now / MILLISECOND) / 1000, rate: Math.round(100 * rate) / 100 },
+      },
+    ],
+    lanes: [
+      {
+        kind: 'rate',
+        name: { key: 'leadership.lane.commits' },
+        unit: 'rate',
+        marks: newest(decisions).map((time) => [time, 1]),
+      },
+    ],
     figures: [
-      ...(commits ? (['first', 'pause'] as const).map((name) => ({ name: { key: `leadership.${name}` }, value: commits[name], unit: 'time' as const })) : []),
+      ...(commits
+        ? (['first', 'pause'] as const).map((name) => ({
+            name: { key: `leadership.${name}` },
+            value: commits[name],
+            unit: 'time' as const,
+          }))
+        : []),
       { name: { key: 'leadership.entries' }, value: entries, unit: 'count' },
       { name: { key: 'leadership.rate.name' }, value: rate, unit: 'rate' },
     ],
@@ -144,15 +222,30 @@ function commitTracks({ entries, commits, latencies, decisions, took }: Seen, no
     name: { key: 'leadership.lane.latency' },
     unit: 'time',
     marks: pairs(took),
-    levels: [{ name: 'p50', value: median }, { name: 'p99', value: p99 }],
+    levels: [
+      { name: 'p50', value: median },
+      { name: 'p99', value: p99 },
+    ],
   };
-  return [speed, {
-    id: 'latency',
-    finding: { key: 'leadership.latency', args: { median: millisecondsOf(median) } },
-    sums: [{ key: 'leadership.latency.sum', args: { median: millisecondsOf(median), p99: millisecondsOf(p99), entries: latencies.count } }],
-    lanes: [lane],
-    figures: [50, 90, 99, 99.9].map((percent) => ({ name: { key: 'leadership.percentile', args: { percent } }, value: percentile(latencies, percent)!, unit: 'time' })),
-  }];
+  return [
+    speed,
+    {
+      id: 'latency',
+      finding: { key: 'leadership.latency', args: { median: millisecondsOf(median) } },
+      sums: [
+        {
+          key: 'leadership.latency.sum',
+          args: { median: millisecondsOf(median), p99: millisecondsOf(p99), entries: latencies.count },
+        },
+      ],
+      lanes: [lane],
+      figures: [50, 90, 99, 99.9].map((percent) => ({
+        name: { key: 'leadership.percentile', args: { percent } },
+        value: percentile(latencies, percent)!,
+        unit: 'time',
+      })),
+    },
+  ];
 }
 
 /** The charts of a protocol that tells its elections and its log by these notes. */
@@ -163,6 +256,10 @@ export function leadershipCharts(words: Election): ChartFold {
     on: ['intervention', ...words.stands, words.leads, ...words.leaves, words.proposes, words.applies],
     initial: nothing,
     step: (value, event) => see(value as Seen, event, words),
-    read: (value, time) => ({ charts: [], warnings: [], tracks: [leaderTrack(value as Seen, time, words), ...commitTracks(value as Seen, Math.max(1, time))] }),
+    read: (value, time) => ({
+      charts: [],
+      warnings: [],
+      tracks: [leaderTrack(value as Seen, time, words), ...commitTracks(value as Seen, Math.max(1, time))],
+    }),
   };
 }

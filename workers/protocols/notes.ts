@@ -16,5 +16,11 @@ export function notesOf({ effects }: TapeEvent, key: string): readonly NoteArgs[
 
 /** A metric that counts the notes with this key: all, or those for which `counts` holds. */
 export function counter(name: string, key: string, counts: (args: NoteArgs) => boolean = () => true): Metric {
-  return { name, on: [key], initial: 0, step: (value, event) => Number(value) + notesOf(event, key).filter(counts).length, read: Number };
+  return {
+    name,
+    on: [key],
+    initial: 0,
+    step: (value, event) => Number(value) + notesOf(event, key).filter(counts).length,
+    read: Number,
+  };
 }

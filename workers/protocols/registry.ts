@@ -4,7 +4,9 @@ import * as listed from './families.ts';
 import revisions from './revisions/current.json' with { type: 'json' };
 
 /** All families, in the order in which they are learnt. */
-export const families: readonly FamilyDefinition[] = Object.values<FamilyDefinition>(listed).toSorted((a, b) => a.order - b.order);
+export const families: readonly FamilyDefinition[] = Object.values<FamilyDefinition>(listed).toSorted(
+  (a, b) => a.order - b.order,
+);
 
 /** All protocols. */
 export const registry: Registry = families.flatMap(({ protocols }) => protocols);

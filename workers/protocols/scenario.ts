@@ -4,7 +4,14 @@ import { parametersOf, type ParameterDraft } from '../model/parameter.ts';
 import { SCENARIO_VERSION, type Scenario } from '../model/scenario.ts';
 import type { Settings } from '../model/setting.ts';
 import { SECOND, type Nanoseconds } from '../model/time.ts';
-import { DEFAULT_DETECTION, defaultDirection, type LinkDirection, type LinkSpec, type NodeId, type NodeSpec } from '../model/topology.ts';
+import {
+  DEFAULT_DETECTION,
+  defaultDirection,
+  type LinkDirection,
+  type LinkSpec,
+  type NodeId,
+  type NodeSpec,
+} from '../model/topology.ts';
 
 export type ScenarioDraft = Pick<Scenario, 'id' | 'family' | 'text' | 'topology' | 'processes'> & {
   readonly parameters?: readonly ParameterDraft[];
@@ -14,7 +21,10 @@ export type ScenarioDraft = Pick<Scenario, 'id' | 'family' | 'text' | 'topology'
  * A scenario with what most of them have.
  * @param settings of the protocols that its parameters set, by their names
  */
-export function scenarioOf({ parameters = [], ...draft }: ScenarioDraft, settings: ReadonlyMap<string, Settings>): Scenario {
+export function scenarioOf(
+  { parameters = [], ...draft }: ScenarioDraft,
+  settings: ReadonlyMap<string, Settings>,
+): Scenario {
   return {
     version: SCENARIO_VERSION,
     seed: 1,

@@ -9,7 +9,10 @@ import { builtinScenarios, families, registry } from './registry.ts';
 import { at, metric, run, violations } from './routing/testing/run.ts';
 
 const named = (id: string) => builtinScenarios.find((scenario) => scenario.id === id)!;
-const costs = (id: string): string[] => named(id).topology.links.map(({ ends, directions }) => `${[...ends].sort().join('–')} ${directions[0].cost}`).sort();
+const costs = (id: string): string[] =>
+  named(id)
+    .topology.links.map(({ ends, directions }) => `${[...ends].sort().join('–')} ${directions[0].cost}`)
+    .sort();
 
 describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_id, scenario) => {
   test('is a valid scenario file', () => {
@@ -35,7 +38,11 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
   test('its parameters set what the protocols know', () => {
     for (const parameter of scenario.parameters) {
       for (const { protocol, config } of parameter.sets) {
-        expect(Object.keys(protocol === LINKS ? linkSettings : registry.find((entry) => entry.protocol.name === protocol)!.settings)).toContain(config);
+        expect(
+          Object.keys(
+            protocol === LINKS ? linkSettings : registry.find((entry) => entry.protocol.name === protocol)!.settings,
+          ),
+        ).toContain(config);
       }
       expect(() => applySettings(scenario, { set: { [parameter.name]: parameter.default } }, registry)).not.toThrow();
     }
@@ -45,7 +52,11 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
 test('every family has a place and a name of its own, and the ids of its scenarios begin with its id', () => {
   const identities = families.flatMap(({ id, order, name }): (string | number)[] => [id, order, name.zh]);
   expect(new Set(identities).size).toBe(3 * families.length);
-  for (const { id, scenarios } of families) expect(scenarios.filter((scenario) => scenario.family !== id || !`${scenario.id}-`.startsWith(`${id}-`))).toEqual([]);
+  for (const { id, scenarios } of families) {
+    expect(scenarios.filter((scenario) => scenario.family !== id || !`${scenario.id}-`.startsWith(`${id}-`))).toEqual(
+      [],
+    );
+  }
 });
 
 test('the first is Abilene, and no id or title comes twice', () => {
@@ -65,7 +76,9 @@ test('Abilene 2004 has its 14 IGP metrics as commonly cited, and says so', () =>
 test('NSFNET has 14 nodes and 21 links, the ARPANET of 1969 four and four at 50 kb/s', () => {
   expect([named('routing-nsfnet').topology.nodes.length, costs('routing-nsfnet').length]).toEqual([14, 21]);
   expect([named('routing-arpanet-1969').topology.nodes.length, costs('routing-arpanet-1969').length]).toEqual([4, 4]);
-  expect(new Set(named('routing-arpanet-1969').topology.links.map((link) => link.directions[0].bandwidth))).toEqual(new Set([50_000]));
+  expect(new Set(named('routing-arpanet-1969').topology.links.map((link) => link.directions[0].bandwidth))).toEqual(
+    new Set([50_000]),
+  );
 });
 
 test('in Abilene, Denver–Kansas City is cut: Denver becomes the long way round for Indianapolis, and the probes come through again', () => {

@@ -16,7 +16,8 @@ import { builtinScenarios, registry } from './registry.ts';
 const EVENTS = 300;
 
 const nodesOf = ({ topology }: Scenario): readonly string[] => topology.nodes.map(({ id }) => id);
-const entriesOf = ({ processes }: Scenario): readonly ProtocolEntry[] => registry.filter(({ protocol }) => processes.some((spec) => spec.protocol === protocol.name));
+const entriesOf = ({ processes }: Scenario): readonly ProtocolEntry[] =>
+  registry.filter(({ protocol }) => processes.some((spec) => spec.protocol === protocol.name));
 
 function changeable(settings: Settings): Settings {
   return Object.fromEntries(Object.entries(settings).filter(([, { fixed }]) => !fixed));
@@ -26,17 +27,28 @@ function changeable(settings: Settings): Settings {
 function anyAction(scenario: Scenario): fc.Arbitrary<Intervention> {
   const nodes = nodesOf(scenario);
   return fc.oneof(
-    ...entriesOf(scenario).flatMap(({ protocol: { name: process }, settings, requests }): fc.Arbitrary<Intervention>[] => [
-      anyConfiguration(changeable(settings), nodes).map((set) => ({ kind: 'configure', process, set })),
-      ...(requests ? [fc.tuple(fc.constantFrom(...nodes), anyRequest(requests, nodes)).map(([node, request]): Intervention => ({ kind: 'request', node, process, request }))] : []),
-    ]),
+    ...entriesOf(scenario).flatMap(
+      ({ protocol: { name: process }, settings, requests }): fc.Arbitrary<Intervention>[] => [
+        anyConfiguration(changeable(settings), nodes).map((set) => ({ kind: 'configure', process, set })),
+        ...(requests
+          ? [
+              fc
+                .tuple(fc.constantFrom(...nodes), anyRequest(requests, nodes))
+                .map(([node, request]): Intervention => ({ kind: 'request', node, process, request })),
+            ]
+          : []),
+      ],
+    ),
   );
 }
 
 /** The scenario with other configurations, or null where these do not go together. */
 function configured(scenario: Scenario, configs: readonly JsonObject[]): Scenario | null {
   const names = entriesOf(scenario).map(({ protocol }) => protocol.name);
-  const processes = scenario.processes.map((spec) => ({ ...spec, config: { ...spec.config, ...configs[names.indexOf(spec.protocol)] } }));
+  const processes = scenario.processes.map((spec) => ({
+    ...spec,
+    config: { ...spec.config, ...configs[names.indexOf(spec.protocol)] },
+  }));
   try {
     return applySettings({ ...scenario, processes }, {}, registry);
   } catch (error) {
@@ -45,25 +57,39 @@ function configured(scenario: Scenario, configs: readonly JsonObject[]): Scenari
   }
 }
 
-test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))('%s runs with any values, whatever is set and asked while it does', (_id, scenario) => {
-  const configs = fc.tuple(...entriesOf(scenario).map(({ settings }) => anyConfiguration(settings, nodesOf(scenario))));
-  const actions = fc.array(fc.tuple(fc.integer({ min: 0, max: 1000 }), anyAction(scenario)), { maxLength: 4 });
-  fc.assert(
-    fc.property(configs, actions, (config, done) => {
-      const ready = configured(scenario, config);
-      if (!ready) return;
-      const interventions = done.map(([at, what], order): AddressedIntervention => ({ id: `action${order}`, at: { time: at * MILLISECOND, done: 0, order }, do: what }));
-      const kernel = new Kernel({ scenario: ready, seed: 1, registry, interventions: [...ready.interventions, ...interventions].sort((a, b) => a.at.time - b.at.time) });
-      for (let event = 0; event < EVENTS && kernel.step(ready.horizon); event++);
-      expect(kernel.halt).toBeNull();
-      // Whatever state that has led to can be shown.
-      for (const { protocol, view } of entriesOf(scenario)) {
-        for (const node of nodesOf(scenario)) {
-          const state = kernel.look.state(node, protocol.name);
-          if (state !== undefined) view.panels(state);
+test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))(
+  '%s runs with any values, whatever is set and asked while it does',
+  (_id, scenario) => {
+    const configs = fc.tuple(
+      ...entriesOf(scenario).map(({ settings }) => anyConfiguration(settings, nodesOf(scenario))),
+    );
+    const actions = fc.array(fc.tuple(fc.integer({ min: 0, max: 1000 }), anyAction(scenario)), { maxLength: 4 });
+    fc.assert(
+      fc.property(configs, actions, (config, done) => {
+        const ready = configured(scenario, config);
+        if (!ready) return;
+        const interventions = done.map(([at, what], order): AddressedIntervention => ({
+          id: `action${order}`,
+          at: { time: at * MILLISECOND, done: 0, order },
+          do: what,
+        }));
+        const kernel = new Kernel({
+          scenario: ready,
+          seed: 1,
+          registry,
+          interventions: [...ready.interventions, ...interventions].sort((a, b) => a.at.time - b.at.time),
+        });
+        for (let event = 0; event < EVENTS && kernel.step(ready.horizon); event++);
+        expect(kernel.halt).toBeNull();
+        // Whatever state that has led to can be shown.
+        for (const { protocol, view } of entriesOf(scenario)) {
+          for (const node of nodesOf(scenario)) {
+            const state = kernel.look.state(node, protocol.name);
+            if (state !== undefined) view.panels(state);
+          }
         }
-      }
-    }),
-    { numRuns: 2, seed: 1 },
-  );
-});
+      }),
+      { numRuns: 2, seed: 1 },
+    );
+  },
+);

@@ -5,7 +5,12 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { NodeId } from '../model/topology.ts';
 
 export type Span = ActivityRow['spans'][number];
-export type SpanRow = { readonly node: NodeId; readonly isDown: boolean; readonly spans: readonly Span[]; readonly marks: ActivityRow['marks'] };
+export type SpanRow = {
+  readonly node: NodeId;
+  readonly isDown: boolean;
+  readonly spans: readonly Span[];
+  readonly marks: ActivityRow['marks'];
+};
 export type SpanRows = readonly SpanRow[];
 
 /** So many spans and marks of a node are remembered. */
@@ -27,7 +32,13 @@ export function openSpan({ spans }: SpanRow): Span | undefined {
  * Ends what a node does, unless it is the same as what begins.
  * @param kind what begins now; null where nothing does
  */
-export function withSpan(rows: SpanRows, node: NodeId, time: Nanoseconds, kind: Span['kind'] | null, text = ''): SpanRows {
+export function withSpan(
+  rows: SpanRows,
+  node: NodeId,
+  time: Nanoseconds,
+  kind: Span['kind'] | null,
+  text = '',
+): SpanRows {
   return changed(rows, node, (row) => {
     const open = openSpan(row);
     if (open?.kind === kind && open.text === text) return {};
@@ -43,7 +54,9 @@ export function withMark(rows: SpanRows, node: NodeId, mark: SpanRow['marks'][nu
 /** Follows the crashes and restarts of the nodes that have a row; a crash is marked with a cross. */
 export function withCrashes(rows: SpanRows, { input, time }: TapeEvent): SpanRows {
   const action = input.kind === 'intervention' && input.applied ? input.intervention.do : null;
-  if ((action?.kind !== 'crash' && action?.kind !== 'restart') || !rows.some(({ node }) => node === action.node)) return rows;
+  if ((action?.kind !== 'crash' && action?.kind !== 'restart') || !rows.some(({ node }) => node === action.node)) {
+    return rows;
+  }
   const after = changed(rows, action.node, () => ({ isDown: action.kind === 'crash' }));
   return action.kind === 'crash' ? withMark(after, action.node, { kind: 'lost', at: time, text: '' }) : after;
 }

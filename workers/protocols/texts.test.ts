@@ -1,13 +1,21 @@
-// What protocols and the network say: found by the names of the files, so that a new family is checked from its first text on.
+// What protocols and the network say: found by the names of the files, so that a new family is checked from its first
+// text on.
 import { describe, expect, test } from 'vitest';
 import { filesUnder, isTest } from '../testing/sources.ts';
 import { builtinScenarios, registry } from './registry.ts';
 
 type Texts = { readonly [key: string]: string };
-const english: Texts = Object.assign({}, ...Object.values(import.meta.glob(['./**/text.en.ts', '../kernel/text.en.ts'], { eager: true, import: 'texts' })));
-const chinese: Texts = Object.assign({}, ...Object.values(import.meta.glob(['./**/text.zh.ts', '../kernel/text.zh.ts'], { eager: true, import: 'texts' })));
+const english: Texts = Object.assign(
+  {},
+  ...Object.values(import.meta.glob(['./**/text.en.ts', '../kernel/text.en.ts'], { eager: true, import: 'texts' })),
+);
+const chinese: Texts = Object.assign(
+  {},
+  ...Object.values(import.meta.glob(['./**/text.zh.ts', '../kernel/text.zh.ts'], { eager: true, import: 'texts' })),
+);
 
-const slotsOf = (template: string): string[] => [...new Set([...template.matchAll(/\{(\w+)\}/g)].map((match) => match[1]!))].sort();
+const slotsOf = (template: string): string[] =>
+  [...new Set([...template.matchAll(/\{(\w+)\}/g)].map((match) => match[1]!))].sort();
 const plain = (template: string): string => template.replace(/<\/?[nhvb]>/g, '');
 /** A plural's forms are one text: Chinese has one form only. */
 const oneText = (key: string): string => key.replace(/_(one|other)$/, '');
@@ -17,16 +25,25 @@ describe('the notes of all protocols', () => {
   const notes = registry.flatMap(({ view }) => Object.entries(view.notes));
 
   test('have a sentence in both languages, and the same lines in both', () => {
-    const wanting = notes.filter(([key]) => !(`${key}.sentence` in english && `${key}.sentence` in chinese) || `${key}.why` in english !== `${key}.why` in chinese);
+    const wanting = notes.filter(
+      ([key]) =>
+        !(`${key}.sentence` in english && `${key}.sentence` in chinese) ||
+        `${key}.why` in english !== `${key}.why` in chinese,
+    );
     expect(wanting.map(([key]) => key)).toEqual([]);
   });
 
   test('fill every slot of their texts', () => {
     const unfilled = notes.flatMap(([key, { slots, forms = {} }]) =>
-      [['', []] as const, ...Object.entries(forms).map(([form, more]) => [`_${form}`, more] as const)].flatMap(([form, more]) =>
-        ['sentence', 'why', 'soon'].flatMap((part) =>
-          [english, chinese].flatMap((texts) => slotsOf(texts[`${key}.${part}${form}`] ?? '').filter((slot) => ![...slots, ...more].includes(slot)).map((slot) => `${key}.${part}${form}: ${slot}`)),
-        ),
+      [['', []] as const, ...Object.entries(forms).map(([form, more]) => [`_${form}`, more] as const)].flatMap(
+        ([form, more]) =>
+          ['sentence', 'why', 'soon'].flatMap((part) =>
+            [english, chinese].flatMap((texts) =>
+              slotsOf(texts[`${key}.${part}${form}`] ?? '')
+                .filter((slot) => ![...slots, ...more].includes(slot))
+                .map((slot) => `${key}.${part}${form}: ${slot}`),
+            ),
+          ),
       ),
     );
     expect(unfilled).toEqual([]);
@@ -34,14 +51,20 @@ describe('the notes of all protocols', () => {
 
   test('have texts for each of their forms, and for no others', () => {
     const wrong = notes.filter(([key, { forms = {} }]) => {
-      const written = Object.keys(english).flatMap((name) => (name.startsWith(`${key}.sentence_`) || name.startsWith(`${key}.why_`) ? [name.slice(name.indexOf('_') + 1)] : []));
+      const written = Object.keys(english).flatMap((name) =>
+        name.startsWith(`${key}.sentence_`) || name.startsWith(`${key}.why_`)
+          ? [name.slice(name.indexOf('_') + 1)]
+          : [],
+      );
       return [...new Set(written)].sort().join() !== Object.keys(forms).sort().join();
     });
     expect(wrong.map(([key]) => key)).toEqual([]);
   });
 
   test('are at most 110 characters long, and not so short as to say nothing', () => {
-    const lengths = notes.map(([key]) => [key, plain(english[`${key}.sentence`] ?? '').replace(/\{\w+\}/g, '').length] as const);
+    const lengths = notes.map(
+      ([key]) => [key, plain(english[`${key}.sentence`] ?? '').replace(/\{\w+\}/g, '').length] as const,
+    );
     expect(lengths.filter(([, length]) => length > 110 || length <= 15)).toEqual([]);
   });
 
@@ -60,13 +83,21 @@ describe('all texts', () => {
     const wrong = Object.entries(english).filter(([key, text]) => {
       const other = chinese[key] ?? chinese[`${oneText(key)}_other`] ?? '';
       const worded = /[A-Za-z]{2}/.test(plain(text).replace(/\{\w+\}/g, ''));
-      return slotsOf(other).join() !== slotsOf(text).join() || /\p{Script=Han}/u.test(text) || (worded && !/\p{Script=Han}/u.test(other));
+      return (
+        slotsOf(other).join() !== slotsOf(text).join() ||
+        /\p{Script=Han}/u.test(text) ||
+        (worded && !/\p{Script=Han}/u.test(other))
+      );
     });
     expect(wrong.map(([key]) => key)).toEqual([]);
   });
 
   test('have full-width punctuation beside Chinese, and a space between Han and Latin', () => {
-    const wrong = Object.entries(chinese).filter(([, text]) => /\p{Script=Han}[,;:?!]|[,;?!]\p{Script=Han}|\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u.test(plain(text)));
+    const wrong = Object.entries(chinese).filter(([, text]) =>
+      /\p{Script=Han}[,;:?!]|[,;?!]\p{Script=Han}|\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u.test(
+        plain(text),
+      ),
+    );
     expect(wrong.map(([key]) => key)).toEqual([]);
   });
 });
@@ -74,10 +105,16 @@ describe('all texts', () => {
 describe('there are words for', () => {
   test('every key that a protocol names: titles and columns of panels and charts, fields, warnings', () => {
     const spaces = new Set(Object.keys(english).map((key) => key.split('.')[0]));
-    const code = filesUnder('workers/protocols', /\.ts$/).filter(({ path }) => !isTest(path) && !/text\.\w+\.ts$/.test(path));
-    const named = code.flatMap(({ path, text }) => [...text.matchAll(/'([a-z][\w-]*(?:\.[\w-]+)+)'/g)].map((match) => ({ path, key: match[1]! })));
+    const code = filesUnder('workers/protocols', /\.ts$/).filter(
+      ({ path }) => !isTest(path) && !/text\.\w+\.ts$/.test(path),
+    );
+    const named = code.flatMap(({ path, text }) =>
+      [...text.matchAll(/'([a-z][\w-]*(?:\.[\w-]+)+)'/g)].map((match) => ({ path, key: match[1]! })),
+    );
     expect(named.length).toBeGreaterThan(100);
-    const names = new Set(registry.flatMap(({ charts = [], settings }) => [...charts.map(({ name }) => name), ...Object.keys(settings)]));
+    const names = new Set(
+      registry.flatMap(({ charts = [], settings }) => [...charts.map(({ name }) => name), ...Object.keys(settings)]),
+    );
     // Notes and invariants have texts of which their keys are a part.
     const worded = (key: string): boolean => has(key) || has(`${key}.sentence`) || has(`invariant.${key}`);
     const wanting = named.filter(({ key }) => spaces.has(key.split('.')[0]) && !worded(key) && !names.has(key));
@@ -98,7 +135,15 @@ describe('there are words for', () => {
   test('every parameter of a scenario: a setting in a group is called by its name, any other also by its protocol', () => {
     const settingsOf = new Map(registry.map(({ protocol, settings }) => [protocol.name, settings]));
     const keys = builtinScenarios.flatMap(({ parameters }) =>
-      parameters.flatMap(({ sets: [goes] }) => (goes ? [settingsOf.get(goes.protocol)?.[goes.config]?.group === undefined ? `setting.${goes.protocol}.${goes.config}` : `setting.${goes.config}`] : [])),
+      parameters.flatMap(({ sets: [goes] }) =>
+        goes
+          ? [
+              settingsOf.get(goes.protocol)?.[goes.config]?.group === undefined
+                ? `setting.${goes.protocol}.${goes.config}`
+                : `setting.${goes.config}`,
+            ]
+          : [],
+      ),
     );
     expect([...new Set(keys)].filter((key) => !has(key))).toEqual([]);
   });
@@ -106,7 +151,12 @@ describe('there are words for', () => {
   test('every setting that can be changed while a run plays, its choices, and the groups in which settings stand', () => {
     const keys = registry.flatMap(({ settings }) =>
       Object.entries(settings).flatMap(([name, { live, group, ...shape }]) => [
-        ...(live ? [`setting.${name}`, ...('choices' in shape ? (shape.choices ?? []).map((choice) => `setting.${name}.${choice}`) : [])] : []),
+        ...(live
+          ? [
+              `setting.${name}`,
+              ...('choices' in shape ? (shape.choices ?? []).map((choice) => `setting.${name}.${choice}`) : []),
+            ]
+          : []),
         ...(live?.groups ?? []).map(({ id }) => `setting.${name}.group.${id}`),
         ...(group === undefined || group === 'first' ? [] : [`setting.group.${group}`]),
       ]),

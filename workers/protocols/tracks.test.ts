@@ -7,20 +7,37 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../model/time.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { builtinScenarios, registry } from './registry.ts';
 
-type Told = { readonly events: readonly TapeEvent[]; readonly track: (id: string) => Track; readonly figure: (id: string, name: string) => number | undefined };
+type Told = {
+  readonly events: readonly TapeEvent[];
+  readonly track: (id: string) => Track;
+  readonly figure: (id: string, name: string) => number | undefined;
+};
 
 function told(id: string, until: Nanoseconds, interventions?: readonly AddressedIntervention[]): Told {
   const scenario = builtinScenarios.find((each) => each.id === id)!;
-  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: interventions ?? scenario.interventions });
+  const kernel = new Kernel({
+    scenario,
+    seed: scenario.seed,
+    registry,
+    interventions: interventions ?? scenario.interventions,
+  });
   const events: TapeEvent[] = [];
   while (kernel.nextTime !== null && kernel.nextTime <= until) events.push(kernel.step()!);
   const { tracks = [] } = kernel.folds.chartReading(kernel.world, kernel.look);
   const track = (wanted: string): Track => tracks.find((each) => each.id === wanted)!;
-  return { events, track, figure: (wanted, name) => track(wanted).figures.find((each) => each.name.key === name)?.value };
+  return {
+    events,
+    track,
+    figure: (wanted, name) => track(wanted).figures.find((each) => each.name.key === name)?.value,
+  };
 }
 
 const noted = (events: readonly TapeEvent[], ...keys: readonly string[]) =>
-  events.flatMap(({ time, node, effects }) => effects.flatMap((effect) => (effect.kind === 'note' && keys.includes(effect.key) ? [{ time, node, args: effect.args }] : [])));
+  events.flatMap(({ time, node, effects }) =>
+    effects.flatMap((effect) =>
+      effect.kind === 'note' && keys.includes(effect.key) ? [{ time, node, args: effect.args }] : [],
+    ),
+  );
 
 describe.each([
   ['raft-leader-crash', 'raft', 'index', 'term', ['raft.pre-election', 'raft.election']],
@@ -32,10 +49,19 @@ describe.each([
   test('entries committed, and how long each took from its proposal to the first server that applied it', () => {
     const proposed = noted(events, `${protocol}.propose`);
     const first = new Map<number, { readonly time: number; readonly entry: string }>();
-    for (const { time, args } of noted(events, `${protocol}.apply`)) if (!first.has(Number(args[index]))) first.set(Number(args[index]), { time, entry: `${String(args[index])} ${String(args[tells])}` });
+    for (const { time, args } of noted(events, `${protocol}.apply`)) {
+      if (!first.has(Number(args[index]))) {
+        first.set(Number(args[index]), { time, entry: `${String(args[index])} ${String(args[tells])}` });
+      }
+    }
     expect(first.size).toBeGreaterThan(3);
     expect(figure('commits', 'leadership.entries')).toBe(first.size);
-    const took = [...first.values()].flatMap(({ time, entry }) => proposed.filter(({ args }) => `${String(args[index])} ${String(args[tells])}` === entry).slice(0, 1).map((proposal) => [time, time - proposal.time]));
+    const took = [...first.values()].flatMap(({ time, entry }) =>
+      proposed
+        .filter(({ args }) => `${String(args[index])} ${String(args[tells])}` === entry)
+        .slice(0, 1)
+        .map((proposal) => [time, time - proposal.time]),
+    );
     expect(track('latency').lanes.flatMap((lane) => (lane.kind === 'values' ? lane.marks : []))).toEqual(took);
   });
 
@@ -64,19 +90,29 @@ test('after a crash: silence until somebody stands, and the election, are the ti
 
 describe('a cut on the Abilene backbone', () => {
   const at = 10.4 * SECOND;
-  const cut: AddressedIntervention = { id: 'cut', at: { time: at, done: 0, order: 0 }, do: { kind: 'cut', link: 'DNVR-KSCY' } };
+  const cut: AddressedIntervention = {
+    id: 'cut',
+    at: { time: at, done: 0, order: 0 },
+    do: { kind: 'cut', link: 'DNVR-KSCY' },
+  };
   const { events, track, figure } = told('routing-abilene', 11 * SECOND, [cut]);
   const since = events.filter(({ time }) => time >= at);
 
   test('convergence ends with the last route that changed, and its parts add up', () => {
-    const changed = since.filter(({ effects }) => effects.some((effect) => effect.kind === 'routes' && effect.changed > 0));
+    const changed = since.filter(({ effects }) =>
+      effects.some((effect) => effect.kind === 'routes' && effect.changed > 0),
+    );
     const parts = ['notice', 'tell', 'wait'].map((part) => figure('convergence', `link-state.converged.${part}`)!);
     expect(parts.every((part) => part > 0)).toBe(true);
     expect(parts.reduce((sum, part) => sum + part, 0)).toBe(changed.at(-1)!.time - at);
   });
 
   test('messages and bytes are what the routers sent since, Hellos aside', () => {
-    const sent = since.flatMap(({ process, effects }) => (process === 'link-state' ? effects.flatMap((effect) => (effect.kind === 'send' ? [effect] : [])) : [])).filter(({ message }) => (message as { readonly kind: string }).kind !== 'Hello');
+    const sent = since
+      .flatMap(({ process, effects }) =>
+        process === 'link-state' ? effects.flatMap((effect) => (effect.kind === 'send' ? [effect] : [])) : [],
+      )
+      .filter(({ message }) => (message as { readonly kind: string }).kind !== 'Hello');
     expect(sent.length).toBeGreaterThan(10);
     expect(figure('convergence', 'routing.converged.messages')).toBe(sent.length);
     expect(figure('convergence', 'routing.converged.bytes')).toBe(sent.reduce((sum, { bytes }) => sum + bytes, 0));
@@ -84,20 +120,30 @@ describe('a cut on the Abilene backbone', () => {
 
   test('from the cut until a probe arrives that was sent after it, there was no way', () => {
     const sent = new Map(noted(events, 'probe.sent').map(({ time, args }) => [args['number'], time]));
-    const back = noted(since, 'probe.received', 'probe.gap', 'probe.late').find(({ args }) => sent.get(args['number'])! > at)!;
+    const back = noted(since, 'probe.received', 'probe.gap', 'probe.late').find(
+      ({ args }) => sent.get(args['number'])! > at,
+    )!;
     expect(track('probes').outages).toEqual([{ from: at, until: back.time }]);
   });
 });
 
-test.each([['routing-loop-of-three', 'distance-vector'], ['routing-policies-agree', 'path-vector']])('%s: converging ends with the last route that changes, and so do the messages that it costs', (id, protocol) => {
+test.each([
+  ['routing-loop-of-three', 'distance-vector'],
+  ['routing-policies-agree', 'path-vector'],
+])('%s: converging ends with the last route that changes, and so do the messages that it costs', (id, protocol) => {
   const { events, figure } = told(id, 400 * SECOND);
   const disturbed = events.findLast(({ input }) => input.kind === 'intervention');
   const since = events.filter(({ event, process }) => process === protocol && event > (disturbed?.event ?? -1));
-  const changes = since.filter(({ effects }) => effects.some((effect) => effect.kind === 'routes' && effect.changed > 0));
-  const sent = (list: readonly TapeEvent[]): number => list.flatMap(({ effects }) => effects.filter(({ kind }) => kind === 'send')).length;
+  const changes = since.filter(({ effects }) =>
+    effects.some((effect) => effect.kind === 'routes' && effect.changed > 0),
+  );
+  const sent = (list: readonly TapeEvent[]): number =>
+    list.flatMap(({ effects }) => effects.filter(({ kind }) => kind === 'send')).length;
   const last = changes.at(-1)!;
   expect(figure('convergence', 'routing.converged.first')).toBe(changes[0]!.time - (disturbed?.time ?? 0));
   expect(figure('convergence', 'routing.converged.rest')).toBe(last.time - changes[0]!.time);
-  expect(figure('convergence', 'routing.converged.messages')).toBe(sent(since.filter(({ event }) => event <= last.event)));
+  expect(figure('convergence', 'routing.converged.messages')).toBe(
+    sent(since.filter(({ event }) => event <= last.event)),
+  );
   expect(figure('convergence', 'routing.converged.messages')).toBeLessThan(sent(since));
 });

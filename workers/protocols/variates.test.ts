@@ -7,7 +7,9 @@ describe('plain arithmetic, against this engine’s own', () => {
   test('ln', () => {
     fc.assert(
       fc.property(fc.double({ min: 1e-15, max: 1e15, noNaN: true }), (number) => {
-        expect(Math.abs(ln(number) - Math.log(number))).toBeLessThanOrEqual(4e-15 * Math.max(1, Math.abs(Math.log(number))));
+        expect(Math.abs(ln(number) - Math.log(number))).toBeLessThanOrEqual(
+          4e-15 * Math.max(1, Math.abs(Math.log(number))),
+        );
       }),
     );
   });
@@ -23,8 +25,15 @@ describe('plain arithmetic, against this engine’s own', () => {
 describe('means and variances, over 20,000 draws of seeds 1 to 3', () => {
   const count = 20_000;
   const samples = (distribution: Distribution, shape: number, seed: number): number[] =>
-    Array.from({ length: count }, (_item, request) => variate(distribution, 1e9, shape, (n, below) => drawBelow(seedKey(seed), nameWords(`${request}`), n, 1, below)) / 1e9);
-  const mean = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
+    Array.from(
+      { length: count },
+      (_item, request) =>
+        variate(distribution, 1e9, shape, (n, below) =>
+          drawBelow(seedKey(seed), nameWords(`${request}`), n, 1, below),
+        ) / 1e9,
+    );
+  const mean = (numbers: readonly number[]): number =>
+    numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
 
   // The variance of a distribution of mean 1: exponential 1; log-normal e^(σ²) − 1; Pareto 1 / (α (α − 2)).
   test.each([
@@ -33,7 +42,11 @@ describe('means and variances, over 20,000 draws of seeds 1 to 3', () => {
     ['log-normal', 0.5, Math.exp(0.25) - 1],
     ['pareto', 4, 1 / 8],
   ] as const)('%s %d: the mean is 1 within 4 standard errors', (distribution, shape, variance) => {
-    for (const seed of [1, 2, 3]) expect(Math.abs(mean(samples(distribution, shape, seed)) - 1)).toBeLessThanOrEqual(4 * Math.sqrt(variance / count));
+    for (const seed of [1, 2, 3]) {
+      expect(Math.abs(mean(samples(distribution, shape, seed)) - 1)).toBeLessThanOrEqual(
+        4 * Math.sqrt(variance / count),
+      );
+    }
   });
 
   test('Pareto without a mean, α ≤ 1: as with α = 1.01, and nobody’s work is nothing', () => {

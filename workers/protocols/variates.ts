@@ -1,7 +1,9 @@
 /** Random quantities from even draws, by plain arithmetic: the same bits in every engine. */
 import type { Nanoseconds } from '../model/time.ts';
 
-/** How a random quantity is spread around its mean. Its shape: σ of a log-normal, α of a Pareto; the others have none. */
+/**
+ * How a random quantity is spread around its mean. Its shape: σ of a log-normal, α of a Pareto; the others have none.
+ */
 export const distributions = ['constant', 'exponential', 'log-normal', 'pareto'] as const;
 export type Distribution = (typeof distributions)[number];
 
@@ -45,7 +47,10 @@ function even(draws: Draws, n: number): number {
   return (draws(n, PARTS) + 1) / PARTS;
 }
 
-/** Standard normal, by the polar method (Marsaglia, Bray: "A Convenient Method for Generating Normal Variables", 1964), which needs no sine. */
+/**
+ * Standard normal, by the polar method (Marsaglia, Bray: "A Convenient Method for Generating Normal Variables", 1964),
+ * which needs no sine.
+ */
 function normal(draws: Draws): number {
   for (let n = 0; ; n += 2) {
     const x = 2 * even(draws, n) - 1;

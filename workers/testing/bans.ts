@@ -18,9 +18,7 @@ const bannedGlobals = new Map([
     (name) => [name, timer] as const,
   ),
   ...['Promise', 'Atomics', 'SharedArrayBuffer'].map((name) => [name, synchronous] as const),
-  ...['fetch', 'XMLHttpRequest', 'WebSocket', 'localStorage', 'console'].map(
-    (name) => [name, noInputOutput] as const,
-  ),
+  ...['fetch', 'XMLHttpRequest', 'WebSocket', 'localStorage', 'console'].map((name) => [name, noInputOutput] as const),
   ['crypto', 'a keyed draw: `self.random`'],
   ['Intl', codeUnits],
   ['WeakRef', 'a plain reference: collection of garbage differs between runs'],
@@ -42,9 +40,18 @@ const bannedMethods = new Map([
 ]);
 
 /** Ways to walk over an object's keys, whose order depends on what they look like. */
-const keyWalks = new Set(['Object.keys', 'Object.values', 'Object.entries', 'Object.getOwnPropertyNames', 'Reflect.ownKeys']);
+const keyWalks = new Set([
+  'Object.keys',
+  'Object.values',
+  'Object.entries',
+  'Object.getOwnPropertyNames',
+  'Reflect.ownKeys',
+]);
 
-/** Where declarations and fields of messages are walked over: their names are words, so their order is the one in which they were written. */
+/**
+ * Where declarations and fields of messages are walked over: their names are words, so their order is the one in which
+ * they were written.
+ */
 const declared = new Set(['workers/model/setting.ts', 'workers/wire/given.ts']);
 
 /** A walk over keys is fine when it is sorted at once, or only counted. */
@@ -89,7 +96,9 @@ export function bannedUses(file: SourceFile): string[] {
     TSMethodSignature: settleKey,
     Identifier: (node) => {
       if (settled.has(node.start)) return;
-      if (node.name === 'Math') ban(node.start, 'Math', 'integer operations, `Math.sqrt`, a table, or plain arithmetic; draws: `self.random`');
+      if (node.name === 'Math') {
+        ban(node.start, 'Math', 'integer operations, `Math.sqrt`, a table, or plain arithmetic; draws: `self.random`');
+      }
       const instead = bannedGlobals.get(node.name);
       if (instead !== undefined) ban(node.start, node.name, instead);
     },

@@ -1,6 +1,7 @@
 /**
- * A protocol that uses everything the kernel has: routes by breadth-first search over the map, random timers, questions to
- * random peers over several hops and their answers, background beats, a disk, and a second process above it on each node.
+ * A protocol that uses everything the kernel has: routes by breadth-first search over the map, random timers, questions
+ * to random peers over several hops and their answers, background beats, a disk, and a second process above it on each
+ * node.
  */
 import type { Json } from '../model/json.ts';
 import type { Protocol, ProtocolEntry, Registry, Route, Self } from '../model/protocol.ts';
@@ -17,7 +18,14 @@ type Message =
   | { readonly kind: 'Answer'; readonly number: number }
   | { readonly kind: 'Beat' };
 type Timer = 'talk' | 'beat' | 'patience';
-type State = { readonly rounds: number; readonly answered: Table<number>; readonly down: readonly string[]; readonly beats: number; readonly lives: number; readonly echo: number };
+type State = {
+  readonly rounds: number;
+  readonly answered: Table<number>;
+  readonly down: readonly string[];
+  readonly beats: number;
+  readonly lives: number;
+  readonly echo: number;
+};
 type Chatter = Self<Config, Message, Timer>;
 
 /** The shortest ways by hops, the first found of equal ones. */
@@ -28,7 +36,10 @@ function routesFrom(map: Topology, from: NodeId): Table<Route> {
     for (const link of map.links) {
       const next = otherEnd(link, node);
       if (!link.ends.includes(node) || next === from || found.some((other) => other.node === next)) continue;
-      found.push({ node: next, route: { cost: (route?.cost ?? 0) + 1, next: route?.next ?? [{ link: link.id, node: next }] } });
+      found.push({
+        node: next,
+        route: { cost: (route?.cost ?? 0) + 1, next: route?.next ?? [{ link: link.id, node: next }] },
+      });
     }
   };
   ways(from, null);
@@ -91,14 +102,27 @@ const protocol: Protocol<Config, State, Message, Timer, Json> = {
   told: (_self, state, layer) => (layer === 'echo' ? { ...state, echo: state.echo + 1 } : state),
   linkChanged(self, state, link, up) {
     if (!up) self.note('chatter.down', { link });
-    return { ...state, down: up ? state.down.filter((other) => other !== link) : [...state.down.filter((other) => other !== link), link] };
+    return {
+      ...state,
+      down: up ? state.down.filter((other) => other !== link) : [...state.down.filter((other) => other !== link), link],
+    };
   },
 };
 
 const view: ProtocolView<State, Message> = {
-  project: ({ rounds, answered, beats }) => ({ glyph: 'disc', badge: String(rounds), numbers: { answered: answered.size, beats } }),
-  panels: ({ rounds }) => [{ kind: 'fields', id: 'chatter', title: { key: 'chatter' }, fields: [{ name: 'rounds', value: String(rounds) }] }],
-  glyphs: { Question: { shape: 'square', hue: 'blue' }, Answer: { shape: 'square', hue: 'blue', hollow: true }, Beat: { shape: 'dot', hue: 'slate' } },
+  project: ({ rounds, answered, beats }) => ({
+    glyph: 'disc',
+    badge: String(rounds),
+    numbers: { answered: answered.size, beats },
+  }),
+  panels: ({ rounds }) => [
+    { kind: 'fields', id: 'chatter', title: { key: 'chatter' }, fields: [{ name: 'rounds', value: String(rounds) }] },
+  ],
+  glyphs: {
+    Question: { shape: 'square', hue: 'blue' },
+    Answer: { shape: 'square', hue: 'blue', hollow: true },
+    Beat: { shape: 'dot', hue: 'slate' },
+  },
   carries: () => [],
   notes: {},
 };
@@ -135,20 +159,36 @@ const chatterEntry: ProtocolEntry = {
       name: 'answers',
       on: ['receive'],
       initial: 0,
-      step: (value, { input }) => (value as number) + (input.kind === 'receive' && (input.message as Message).kind === 'Answer' ? 1 : 0),
+      step: (value, { input }) =>
+        (value as number) + (input.kind === 'receive' && (input.message as Message).kind === 'Answer' ? 1 : 0),
       read: (value) => value as number,
     },
   ],
   bugs: [],
-  settings: { rounds: { type: 'integer', default: 6 }, pause: { type: 'duration', default: 2 * MILLISECOND }, size: { type: 'integer', default: 400 } },
+  settings: {
+    rounds: { type: 'integer', default: 6 },
+    pause: { type: 'duration', default: 2 * MILLISECOND },
+    size: { type: 'integer', default: 400 },
+  },
 };
 
-const echoEntry: ProtocolEntry = { protocol: echo, view: echoView, invariants: [], metrics: [], bugs: [], settings: {} };
+const echoEntry: ProtocolEntry = {
+  protocol: echo,
+  view: echoView,
+  invariants: [],
+  metrics: [],
+  bugs: [],
+  settings: {},
+};
 
 export const chatterRegistry: Registry = [chatterEntry, echoEntry];
 
 /** Chatter with its echo on every node. */
-export function chatterScenario(topology: Topology, config: Partial<Config> = {}, rest: Partial<Scenario> = {}): Scenario {
+export function chatterScenario(
+  topology: Topology,
+  config: Partial<Config> = {},
+  rest: Partial<Scenario> = {},
+): Scenario {
   const processes = [
     { protocol: 'chatter', nodes: 'all', config },
     { protocol: 'echo', nodes: 'all', config: {} },

@@ -1,4 +1,7 @@
-/** A protocol that does nothing by itself: it carries out what clients ask for. For tests of the network and of the kernel. */
+/**
+ * A protocol that does nothing by itself: it carries out what clients ask for. For tests of the network and of the
+ * kernel.
+ */
 import type { TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { Json } from '../model/json.ts';
@@ -12,7 +15,15 @@ import { Kernel } from '../kernel/kernel.ts';
 import { ask, eventsOf, scenarioOf, setupOf } from './small.ts';
 
 export type Errand =
-  | { readonly do: 'send'; readonly to: string; readonly bytes: number; readonly times?: number; readonly link?: string; readonly background?: boolean; readonly connection?: number }
+  | {
+      readonly do: 'send';
+      readonly to: string;
+      readonly bytes: number;
+      readonly times?: number;
+      readonly link?: string;
+      readonly background?: boolean;
+      readonly connection?: number;
+    }
   /** Installs a forwarding table: destination, link, next node. */
   | { readonly do: 'routes'; readonly routes: readonly (readonly [to: string, link: string, node: string])[] }
   /** Adds a destination with several equal-cost ways to the table. */
@@ -26,7 +37,12 @@ export type Errand =
   | { readonly do: 'loop' }
   | { readonly do: 'fail' };
 
-type Message = { readonly kind: 'Parcel'; readonly number: number; readonly bytes: number; readonly connection?: number };
+type Message = {
+  readonly kind: 'Parcel';
+  readonly number: number;
+  readonly bytes: number;
+  readonly connection?: number;
+};
 
 export type CourierState = {
   readonly disk: Json;
@@ -52,8 +68,21 @@ const protocol: Protocol<Json, CourierState, Message, string, Errand> = {
   settling: (config) => (config as { readonly settling: Nanoseconds }).settling,
   size: (message) => message.bytes,
   connection: ({ connection = 0 }) => connection,
-  start: (self, _config, disk) => ({ disk: disk ?? null, routes: emptyTable(), started: self.now, sent: 0, received: [], links: [], expired: [], told: [], drawn: [] }),
-  receive: (self, state, from, { number }) => ({ ...state, received: [...state.received, { from, number, at: self.now }] }),
+  start: (self, _config, disk) => ({
+    disk: disk ?? null,
+    routes: emptyTable(),
+    started: self.now,
+    sent: 0,
+    received: [],
+    links: [],
+    expired: [],
+    told: [],
+    drawn: [],
+  }),
+  receive: (self, state, from, { number }) => ({
+    ...state,
+    received: [...state.received, { from, number, at: self.now }],
+  }),
   expire(self, state, timer) {
     if (timer === 'loop') self.setTimer('loop', 0);
     return { ...state, expired: [...state.expired.slice(-7), { timer, at: self.now }] };
@@ -65,14 +94,35 @@ const protocol: Protocol<Json, CourierState, Message, string, Errand> = {
       case 'send': {
         const { times = 1, connection } = asked;
         for (let at = 0; at < times; at++) {
-          self.send(asked.to, { kind: 'Parcel', number: state.sent + at, bytes: asked.bytes, ...(connection !== undefined && { connection }) }, asked.link, asked.background);
+          self.send(
+            asked.to,
+            {
+              kind: 'Parcel',
+              number: state.sent + at,
+              bytes: asked.bytes,
+              ...(connection !== undefined && { connection }),
+            },
+            asked.link,
+            asked.background,
+          );
         }
         return { ...state, sent: state.sent + times };
       }
       case 'routes':
-        return install(self, state, asked.routes.reduce((table, [to, link, node]) => tableSet(table, to, { cost: 1, next: [{ link, node }] }), emptyTable<Route>()));
+        return install(
+          self,
+          state,
+          asked.routes.reduce(
+            (table, [to, link, node]) => tableSet(table, to, { cost: 1, next: [{ link, node }] }),
+            emptyTable<Route>(),
+          ),
+        );
       case 'spread':
-        return install(self, state, tableSet(state.routes, asked.to, { cost: 1, next: asked.links.map((link) => ({ link, node: asked.node })) }));
+        return install(
+          self,
+          state,
+          tableSet(state.routes, asked.to, { cost: 1, next: asked.links.map((link) => ({ link, node: asked.node })) }),
+        );
       case 'timer':
         self.setTimer(asked.name, asked.delay, asked.background);
         return state;
@@ -89,7 +139,10 @@ const protocol: Protocol<Json, CourierState, Message, string, Errand> = {
         self.tell(asked.layer, asked.data);
         return state;
       case 'draw':
-        return { ...state, drawn: [...state.drawn, ...Array.from({ length: asked.times }, () => self.random(asked.below))] };
+        return {
+          ...state,
+          drawn: [...state.drawn, ...Array.from({ length: asked.times }, () => self.random(asked.below))],
+        };
       case 'loop':
         self.setTimer('loop', 0);
         return state;
@@ -101,13 +154,27 @@ const protocol: Protocol<Json, CourierState, Message, string, Errand> = {
 
 const view: ProtocolView<CourierState, Message> = {
   project: (state) => ({ glyph: 'plain', numbers: { received: state.received.length } }),
-  panels: (state) => [{ kind: 'fields', id: 'courier', title: { key: 'courier' }, fields: [{ name: 'received', value: String(state.received.length) }] }],
+  panels: (state) => [
+    {
+      kind: 'fields',
+      id: 'courier',
+      title: { key: 'courier' },
+      fields: [{ name: 'received', value: String(state.received.length) }],
+    },
+  ],
   glyphs: { Parcel: { shape: 'square', hue: 'slate' } },
   carries: () => [],
   notes: {},
 };
 
-export const courierEntry: ProtocolEntry = { protocol, view, invariants: [], metrics: [], bugs: [], settings: { settling: { type: 'duration', default: 0 } } };
+export const courierEntry: ProtocolEntry = {
+  protocol,
+  view,
+  invariants: [],
+  metrics: [],
+  bugs: [],
+  settings: { settling: { type: 'duration', default: 0 } },
+};
 
 /** The courier on every node. */
 export const couriers = { protocol: 'courier', nodes: 'all', config: {} } as const;
@@ -117,24 +184,56 @@ export function errand(time: Nanoseconds, node: string, request: Errand): Worklo
 }
 
 /** What became of each packet that arrived: who got it, when, and the parts of its delay. */
-export function arrivals(events: readonly TapeEvent[]): readonly { packet: string; at: string | null; time: Nanoseconds; link: string | null; parts: readonly [number, number, number] }[] {
+export function arrivals(events: readonly TapeEvent[]): readonly {
+  packet: string;
+  at: string | null;
+  time: Nanoseconds;
+  link: string | null;
+  parts: readonly [number, number, number];
+}[] {
   return events.flatMap(({ node, time, input }) =>
-    input.kind === 'receive' ? [{ packet: input.packet, at: node, time, link: input.link, parts: [input.queueing, input.transmission, input.propagation] as const }] : [],
+    input.kind === 'receive'
+      ? [
+          {
+            packet: input.packet,
+            at: node,
+            time,
+            link: input.link,
+            parts: [input.queueing, input.transmission, input.propagation] as const,
+          },
+        ]
+      : [],
   );
 }
 
 /** What became of each packet that did not arrive. */
-export function drops(events: readonly TapeEvent[]): readonly { packet: string; reason: string; time: Nanoseconds; node: string | null; link?: string; position?: number }[] {
+export function drops(events: readonly TapeEvent[]): readonly {
+  packet: string;
+  reason: string;
+  time: Nanoseconds;
+  node: string | null;
+  link?: string;
+  position?: number;
+}[] {
   return events.flatMap(({ node, time, input }) => {
     if (input.kind !== 'drop') return [];
     const { packet, reason, link, position } = input;
-    return [{ packet, reason, time, node, ...(link !== undefined && { link }), ...(position !== undefined && { position }) }];
+    return [
+      { packet, reason, time, node, ...(link !== undefined && { link }), ...(position !== undefined && { position }) },
+    ];
   });
 }
 
 /** Runs couriers on a network to the end. */
-export function runCouriers(topology: Topology, workload: readonly WorkloadRequest[], interventions: readonly AddressedIntervention[] = [], rest: Partial<Scenario> = {}): { kernel: Kernel; events: readonly TapeEvent[] } {
-  const kernel = new Kernel(setupOf(scenarioOf(topology, [couriers], { workload, ...rest }), [courierEntry], interventions));
+export function runCouriers(
+  topology: Topology,
+  workload: readonly WorkloadRequest[],
+  interventions: readonly AddressedIntervention[] = [],
+  rest: Partial<Scenario> = {},
+): { kernel: Kernel; events: readonly TapeEvent[] } {
+  const kernel = new Kernel(
+    setupOf(scenarioOf(topology, [couriers], { workload, ...rest }), [courierEntry], interventions),
+  );
   return { kernel, events: eventsOf(kernel) };
 }
 

@@ -74,11 +74,18 @@ const view: ProtocolView<State, Message> = {
   notes: {},
 };
 
-export const fragileRegistry: Registry = [{ protocol, view, invariants: [inOrder, neverTwoDown], metrics: [], bugs: [], settings: {} } satisfies ProtocolEntry];
+export const fragileRegistry: Registry = [
+  { protocol, view, invariants: [inOrder, neverTwoDown], metrics: [], bugs: [], settings: {} } satisfies ProtocolEntry,
+];
 
 /** Four nodes in a full mesh. */
 export function fragileScenario(rest: Partial<Scenario> = {}): Scenario {
   const names = ['a', 'b', 'c', 'd'];
-  const links = names.flatMap((from, at) => names.slice(at + 1).map((to) => linkOf(from, to, { latency: 5 * MILLISECOND }, null)));
-  return scenarioOf({ nodes: names.map(nodeOf), links }, [{ protocol: 'fragile', nodes: 'all', config: {} }], { horizon: 2 * SECOND, ...rest });
+  const links = names.flatMap((from, at) =>
+    names.slice(at + 1).map((to) => linkOf(from, to, { latency: 5 * MILLISECOND }, null)),
+  );
+  return scenarioOf({ nodes: names.map(nodeOf), links }, [{ protocol: 'fragile', nodes: 'all', config: {} }], {
+    horizon: 2 * SECOND,
+    ...rest,
+  });
 }

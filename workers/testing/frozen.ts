@@ -1,4 +1,7 @@
-/** Protocols whose states, messages and tables are frozen all the way down: a handler that changes what it was given throws. */
+/**
+ * Protocols whose states, messages and tables are frozen all the way down: a handler that changes what it was given
+ * throws.
+ */
 import type { ProtocolEntry, Registry, Self } from '../model/protocol.ts';
 
 function freeze<Value>(value: Value): Value {
@@ -25,7 +28,8 @@ function frozenEntry(entry: ProtocolEntry): ProtocolEntry {
   const wrapped = handlers.flatMap((name) => {
     const handler: unknown = protocol[name];
     if (typeof handler !== 'function') return [];
-    const call = (self: Self<never, never, string>, ...rest: readonly unknown[]): unknown => freeze(Reflect.apply(handler, protocol, [watched(self), ...rest.map(freeze)]));
+    const call = (self: Self<never, never, string>, ...rest: readonly unknown[]): unknown =>
+      freeze(Reflect.apply(handler, protocol, [watched(self), ...rest.map(freeze)]));
     return [[name, call] as const];
   });
   return { ...entry, protocol: { ...protocol, ...Object.fromEntries(wrapped) } };

@@ -40,7 +40,11 @@ const pureWith =
     kind === 'file' ? within(...folders)(target) : kind === 'package' && purePackages.test(target);
 
 const ofProtocolForPage = /^workers\/protocols\/.*\b(view|controls|scenarios|stories|text\.\w+)\.ts$/;
-const judgeOfHistories = ['workers/checks/history.ts', 'workers/checks/linearizability.ts', 'workers/checks/register-search.ts'];
+const judgeOfHistories = [
+  'workers/checks/history.ts',
+  'workers/checks/linearizability.ts',
+  'workers/checks/register-search.ts',
+];
 const forPage = within('workers/contract.ts', 'workers/model');
 
 export const rules: readonly Rule[] = [
@@ -67,7 +71,11 @@ export const rules: readonly Rule[] = [
   },
   {
     says: 'only tests, the command line and tools know Node',
-    applies: product((file) => within('src', 'workers')(file) && !within('workers/cli', 'workers/tools', 'workers/bench', 'workers/pins')(file)),
+    applies: product(
+      (file) =>
+        within('src', 'workers')(file) &&
+        !within('workers/cli', 'workers/tools', 'workers/bench', 'workers/pins')(file),
+    ),
     allows: ({ kind }) => kind !== 'builtin',
   },
   {
@@ -148,7 +156,9 @@ export function brokenLayers(files: readonly SourceFile[]): string[] {
     return importsOf(file).flatMap((imported) =>
       applying
         .filter((rule) => !rule.allows(imported))
-        .map((rule) => `${file.path}:${lineAt(file.text, imported.offset)} imports ${imported.specifier}: ${rule.says}`),
+        .map(
+          (rule) => `${file.path}:${lineAt(file.text, imported.offset)} imports ${imported.specifier}: ${rule.says}`,
+        ),
     );
   });
 }

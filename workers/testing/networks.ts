@@ -39,7 +39,11 @@ const clock = fc.record({ offset: fc.integer({ min: -20 * MILLISECOND, max: 20 *
 
 /** Most clocks are true. */
 function anyNode(id: string): fc.Arbitrary<NodeSpec> {
-  return fc.oneof(fc.constant(nodeOf(id)), fc.constant(nodeOf(id)), clock.map((error) => ({ ...nodeOf(id), clock: error })));
+  return fc.oneof(
+    fc.constant(nodeOf(id)),
+    fc.constant(nodeOf(id)),
+    clock.map((error) => ({ ...nodeOf(id), clock: error })),
+  );
 }
 
 /** Up to six nodes: with parallel links, links from a node to itself, and parts that do not hang together. */
@@ -52,16 +56,26 @@ const anyTopology: fc.Arbitrary<Topology> = fc.integer({ min: 1, max: NAMES.leng
 });
 
 export const anyScenario: fc.Arbitrary<Scenario> = fc
-  .record({ topology: anyTopology, seed: fc.nat(), rounds: fc.integer({ min: 1, max: 6 }), size: fc.constantFrom(1, 400, 3000), ttl: fc.integer({ min: 1, max: 6 }) })
+  .record({
+    topology: anyTopology,
+    seed: fc.nat(),
+    rounds: fc.integer({ min: 1, max: 6 }),
+    size: fc.constantFrom(1, 400, 3000),
+    ttl: fc.integer({ min: 1, max: 6 }),
+  })
   .map(({ topology, seed, rounds, size, ttl }) => chatterScenario(topology, { rounds, size }, { seed, ttl }));
 
 const node = fc.constantFrom(...NAMES, ...STRANGERS);
 const link = fc.nat(LINKS_MAX + 1).map((index) => `l${index}`);
-const packet = fc.tuple(fc.constantFrom(...NAMES), fc.integer({ min: 1, max: 25 }), fc.constantFrom('', '', '', '.1')).map(([name, count, copy]) => `${name}.${count}${copy}`);
+const packet = fc
+  .tuple(fc.constantFrom(...NAMES), fc.integer({ min: 1, max: 25 }), fc.constantFrom('', '', '', '.1'))
+  .map(([name, count, copy]) => `${name}.${count}${copy}`);
 const optional = <Value>(value: fc.Arbitrary<Value>) => fc.option(value, { nil: undefined });
 const without = <Shape extends object>(shape: Shape): Shape => JSON.parse(JSON.stringify(shape)) as Shape;
 
-const cut = fc.record({ link, position: optional(fc.constantFrom(0, 0.25, 0.5, 0.9, 1)), from: optional(node) }).map((entry) => without(entry) as Cut);
+const cut = fc
+  .record({ link, position: optional(fc.constantFrom(0, 0.25, 0.5, 0.9, 1)), from: optional(node) })
+  .map((entry) => without(entry) as Cut);
 
 /** Interventions of every kind; many have no effect. */
 const anyAction: fc.Arbitrary<Intervention> = fc.oneof(
@@ -70,23 +84,49 @@ const anyAction: fc.Arbitrary<Intervention> = fc.oneof(
   fc.array(cut, { maxLength: 3 }).map((cuts): Intervention => ({ kind: 'partition', cuts })),
   fc.array(link, { maxLength: 3 }).map((links): Intervention => ({ kind: 'heal', links })),
   fc.record({ link, set: direction }).map((entry): Intervention => ({ kind: 'set-link', ...entry })),
-  fc.record({ node, disk: fc.constantFrom('kept' as const, 'synced' as const, 'lost' as const) }).map((entry): Intervention => ({ kind: 'crash', ...entry })),
+  fc
+    .record({ node, disk: fc.constantFrom('kept' as const, 'synced' as const, 'lost' as const) })
+    .map((entry): Intervention => ({ kind: 'crash', ...entry })),
   node.map((id): Intervention => ({ kind: 'restart', node: id })),
-  fc.record({ node, offset: optional(fc.integer({ min: -20 * MILLISECOND, max: 20 * MILLISECOND })), drift: optional(drift) }).map((entry) => without({ kind: 'set-clock' as const, ...entry }) as Intervention),
+  fc
+    .record({
+      node,
+      offset: optional(fc.integer({ min: -20 * MILLISECOND, max: 20 * MILLISECOND })),
+      drift: optional(drift),
+    })
+    .map((entry) => without({ kind: 'set-clock' as const, ...entry }) as Intervention),
   packet.map((id): Intervention => ({ kind: 'drop', packet: id })),
-  fc.record({ packet, by: fc.integer({ min: 0, max: 20 * MILLISECOND }) }).map((entry): Intervention => ({ kind: 'delay', ...entry })),
+  fc
+    .record({ packet, by: fc.integer({ min: 0, max: 20 * MILLISECOND }) })
+    .map((entry): Intervention => ({ kind: 'delay', ...entry })),
   packet.map((id): Intervention => ({ kind: 'hold', packet: id })),
   packet.map((id): Intervention => ({ kind: 'release', packet: id })),
   packet.map((id): Intervention => ({ kind: 'duplicate', packet: id })),
-  fc.record({ node, clock: optional(clock) }).map(({ node: id, clock: error }): Intervention => ({ kind: 'add-node', node: without({ ...nodeOf(id), clock: error }) as NodeSpec })),
+  fc.record({ node, clock: optional(clock) }).map(({ node: id, clock: error }): Intervention => ({
+    kind: 'add-node',
+    node: without({ ...nodeOf(id), clock: error }) as NodeSpec,
+  })),
   node.map((id): Intervention => ({ kind: 'remove-node', node: id })),
-  link.chain((id) => linkBetween([...NAMES, ...STRANGERS], id)).map((spec): Intervention => ({ kind: 'add-link', link: spec })),
+  link
+    .chain((id) => linkBetween([...NAMES, ...STRANGERS], id))
+    .map((spec): Intervention => ({ kind: 'add-link', link: spec })),
   link.map((id): Intervention => ({ kind: 'remove-link', link: id })),
   node.map((id): Intervention => ({ kind: 'request', node: id, process: 'chatter', request: null })),
-  fc.record({ node, pause: fc.integer({ min: 1, max: 4 * MILLISECOND }) }).map(({ node: id, pause }): Intervention => ({ kind: 'configure', node: id, process: 'chatter', set: { pause } })),
+  fc
+    .record({ node, pause: fc.integer({ min: 1, max: 4 * MILLISECOND }) })
+    .map(({ node: id, pause }): Intervention => ({ kind: 'configure', node: id, process: 'chatter', set: { pause } })),
 );
 
 /** Interventions at any address, in the order of the list where two have the same. */
 export const anyInterventions: fc.Arbitrary<readonly AddressedIntervention[]> = fc
-  .array(fc.record({ time: fc.integer({ min: 0, max: 40 * MILLISECOND }), done: fc.constantFrom(0, 0, 1, 4), action: anyAction }), { maxLength: 6 })
-  .map((list) => list.map(({ time, done, action }, order) => ({ id: `i${order}`, at: { time, done, order }, do: action })));
+  .array(
+    fc.record({
+      time: fc.integer({ min: 0, max: 40 * MILLISECOND }),
+      done: fc.constantFrom(0, 0, 1, 4),
+      action: anyAction,
+    }),
+    { maxLength: 6 },
+  )
+  .map((list) =>
+    list.map(({ time, done, action }, order) => ({ id: `i${order}`, at: { time, done, order }, do: action })),
+  );

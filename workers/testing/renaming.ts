@@ -14,9 +14,30 @@ const fieldsOf: { readonly [Kind in Named]: readonly string[] } = {
   node: ['node', 'from', 'to', 'server', 'voters'],
   link: ['link', 'links'],
   word: [
-    'keys', 'key', 'value', 'expected', 'name', 'lock', 'path', 'topic', 'topics', 'filters', 'output', 'group.id',
-    'messageKeys', 'subscriptions', 'willTopic', 'SUBSCRIBE', 'exchange', 'consume', 'queue', 'source', 'destination',
-    'routing_key', 'x-dead-letter-exchange', 'x-dead-letter-routing-key',
+    'keys',
+    'key',
+    'value',
+    'expected',
+    'name',
+    'lock',
+    'path',
+    'topic',
+    'topics',
+    'filters',
+    'output',
+    'group.id',
+    'messageKeys',
+    'subscriptions',
+    'willTopic',
+    'SUBSCRIBE',
+    'exchange',
+    'consume',
+    'queue',
+    'source',
+    'destination',
+    'routing_key',
+    'x-dead-letter-exchange',
+    'x-dead-letter-routing-key',
   ],
 };
 
@@ -28,7 +49,10 @@ function renamedIn(value: Json, field: string, rename: Rename, setting?: Setting
   if (isObject(value)) return renamedFields(value, rename);
   if (typeof value !== 'string' || value === '') return value;
   if (setting?.type === 'text' && setting.between !== undefined) {
-    return joinNames(splitNames(value, setting.between).map((node) => rename(node, 'node')), setting.between);
+    return joinNames(
+      splitNames(value, setting.between).map((node) => rename(node, 'node')),
+      setting.between,
+    );
   }
   if (setting ? setting.type === 'node' : fieldsOf.node.includes(field)) return rename(value, 'node');
   if (fieldsOf.link.includes(field)) return rename(value, 'link');
@@ -45,11 +69,15 @@ export function renamed(scenario: Scenario, registry: Registry, rename: Rename):
   const settingsOf = (name: string) => registry.find(({ protocol }) => protocol.name === name)!.settings;
   const configOf = (protocol: string, config: JsonObject): JsonObject => {
     const settings = settingsOf(protocol);
-    return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, renamedIn(value, name, rename, settings[name])]));
+    return Object.fromEntries(
+      Object.entries(config).map(([name, value]) => [name, renamedIn(value, name, rename, settings[name])]),
+    );
   };
   /** Topics, queues and keys that a scenario leaves to the defaults get other names too. */
   const wordsByDefault = (protocol: string): JsonObject => {
-    const naming = Object.entries(settingsOf(protocol)).filter(([name]) => [...fieldsOf.word, 'definitions'].includes(name));
+    const naming = Object.entries(settingsOf(protocol)).filter(([name]) =>
+      [...fieldsOf.word, 'definitions'].includes(name),
+    );
     return Object.fromEntries(naming.map(([name, setting]) => [name, setting.default]));
   };
   const { topology, processes, workload, interventions, opening, runs: _runs, ...rest } = scenario;
@@ -57,7 +85,11 @@ export function renamed(scenario: Scenario, registry: Registry, rename: Rename):
     ...rest,
     topology: {
       nodes: topology.nodes.map(({ name: _name, ...spec }) => ({ ...spec, id: node(spec.id), label: node(spec.id) })),
-      links: topology.links.map((spec) => ({ ...spec, id: rename(spec.id, 'link'), ends: [node(spec.ends[0]), node(spec.ends[1])] })),
+      links: topology.links.map((spec) => ({
+        ...spec,
+        id: rename(spec.id, 'link'),
+        ends: [node(spec.ends[0]), node(spec.ends[1])],
+      })),
     },
     processes: processes.map(({ protocol, nodes, config }) => ({
       protocol,
@@ -70,6 +102,10 @@ export function renamed(scenario: Scenario, registry: Registry, rename: Rename):
       const set = one.do.kind === 'configure' && { set: configOf(one.do.process, one.do.set) };
       return { ...one, do: { ...(renamedFields(one.do, rename) as typeof one.do), ...set } };
     }),
-    opening: { time: opening.time, speed: opening.speed, ...(opening.select !== undefined && { select: node(opening.select) }) },
+    opening: {
+      time: opening.time,
+      speed: opening.speed,
+      ...(opening.select !== undefined && { select: node(opening.select) }),
+    },
   };
 }

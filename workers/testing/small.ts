@@ -5,7 +5,14 @@ import type { Json } from '../model/json.ts';
 import type { Registry } from '../model/protocol.ts';
 import { SCENARIO_VERSION, type ProcessSpec, type Scenario, type WorkloadRequest } from '../model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../model/time.ts';
-import { DEFAULT_DETECTION, defaultDirection, type LinkDirection, type LinkSpec, type NodeSpec, type Topology } from '../model/topology.ts';
+import {
+  DEFAULT_DETECTION,
+  defaultDirection,
+  type LinkDirection,
+  type LinkSpec,
+  type NodeSpec,
+  type Topology,
+} from '../model/topology.ts';
 import { Digest } from '../kernel/digest.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Setup } from '../kernel/world.ts';
@@ -15,7 +22,13 @@ export function nodeOf(id: string): NodeSpec {
 }
 
 /** The link `a-b`, the same both ways. */
-export function linkOf(a: string, b: string, set: Partial<LinkDirection> = {}, detection: Nanoseconds | null = DEFAULT_DETECTION, id = `${a}-${b}`): LinkSpec {
+export function linkOf(
+  a: string,
+  b: string,
+  set: Partial<LinkDirection> = {},
+  detection: Nanoseconds | null = DEFAULT_DETECTION,
+  id = `${a}-${b}`,
+): LinkSpec {
   const direction = { ...defaultDirection, ...set };
   return { id, ends: [a, b], directions: [direction, direction], detection };
 }
@@ -25,7 +38,11 @@ export function lineOf(ids: readonly string[], set: Partial<LinkDirection> = {})
   return { nodes: ids.map(nodeOf), links: ids.slice(1).map((id, index) => linkOf(ids[index]!, id, set)) };
 }
 
-export function scenarioOf(topology: Topology, processes: readonly ProcessSpec[], rest: Partial<Scenario> = {}): Scenario {
+export function scenarioOf(
+  topology: Topology,
+  processes: readonly ProcessSpec[],
+  rest: Partial<Scenario> = {},
+): Scenario {
   const text = { title: 'Small', watch: 'What happens.', try: 'Nothing.' };
   return {
     version: SCENARIO_VERSION,
@@ -46,12 +63,23 @@ export function scenarioOf(topology: Topology, processes: readonly ProcessSpec[]
   };
 }
 
-export function setupOf(scenario: Scenario, registry: Registry, interventions: readonly AddressedIntervention[] = scenario.interventions): Setup {
-  return { scenario, seed: scenario.seed, registry, interventions: interventions.toSorted((a, b) => compareAddresses(a.at, b.at)) };
+export function setupOf(
+  scenario: Scenario,
+  registry: Registry,
+  interventions: readonly AddressedIntervention[] = scenario.interventions,
+): Setup {
+  return {
+    scenario,
+    seed: scenario.seed,
+    registry,
+    interventions: interventions.toSorted((a, b) => compareAddresses(a.at, b.at)),
+  };
 }
 
 /** Interventions in the order in which they are written: [time, action] or [time, events done at that time, action]. */
-export type Action = readonly [time: Nanoseconds, action: Intervention] | readonly [time: Nanoseconds, done: number, action: Intervention];
+export type Action =
+  | readonly [time: Nanoseconds, action: Intervention]
+  | readonly [time: Nanoseconds, done: number, action: Intervention];
 
 export function actions(...list: readonly Action[]): AddressedIntervention[] {
   return list.map((entry, order) => {

@@ -21,7 +21,9 @@ export function filesUnder(folder: string, pattern: RegExp): SourceFile[] {
     .flatMap((entry) => {
       const file = path.posix.join(folder, entry.name);
       if (entry.isDirectory()) return filesUnder(file, pattern);
-      return entry.isFile() && pattern.test(file) ? [{ path: file, text: readFileSync(path.join(root, file), 'utf8') }] : [];
+      return entry.isFile() && pattern.test(file)
+        ? [{ path: file, text: readFileSync(path.join(root, file), 'utf8') }]
+        : [];
     })
     .sort((one, other) => (one.path < other.path ? -1 : 1));
 }

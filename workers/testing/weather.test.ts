@@ -1,4 +1,5 @@
-// ARCHITECTURE.md, "A new family": a folder and a line are all that a family takes. The line is added here, so that the product does not show it.
+// ARCHITECTURE.md, "A new family": a folder and a line are all that a family takes. The line is added here, so that the
+// product does not show it.
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test, vi } from 'vitest';
 import { readScenario } from '../formats/scenario.ts';
@@ -14,7 +15,10 @@ import { texts as chinese } from './weather/text.zh.ts';
 
 // Other tests of the same thread know the families as they are.
 vi.hoisted(() => void vi.resetModules());
-vi.mock('../protocols/families.ts', async (load) => ({ ...(await load<object>()), ...(await import('./weather/definition.ts')) }));
+vi.mock('../protocols/families.ts', async (load) => ({
+  ...(await load<object>()),
+  ...(await import('./weather/definition.ts')),
+}));
 afterAll(() => {
   vi.doUnmock('../protocols/families.ts');
   vi.resetModules();
@@ -30,11 +34,15 @@ test('its scenario is a built-in one, and a valid file', () => {
 
 test('it runs: the display shows what was measured, and the chart has a line a thermometer', () => {
   const kernel = new Kernel(setupOf(scenario, registry));
-  const notes = eventsOf(kernel, 2 * SECOND).flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'note' ? [effect] : [])));
+  const notes = eventsOf(kernel, 2 * SECOND).flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.kind === 'note' ? [effect] : [])),
+  );
   const measured = notes.filter(({ key }) => key === 'weather.measure');
   expect(measured).toHaveLength(15);
   expect(notes.find(({ key }) => key === 'weather.show')?.args['degrees']).toBe(measured[0]?.args['degrees']);
-  expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toMatchObject([{ id: 'degrees', lines: [{ name: 'T1' }, { name: 'T2' }, { name: 'T3' }] }]);
+  expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toMatchObject([
+    { id: 'degrees', lines: [{ name: 'T1' }, { name: 'T2' }, { name: 'T3' }] },
+  ]);
 });
 
 test('it says everything in both languages', () => {
@@ -43,5 +51,7 @@ test('it says everything in both languages', () => {
 
 test('ARCHITECTURE.md shows it as it is', () => {
   const page = readFileSync(`${root}/ARCHITECTURE.md`, 'utf8');
-  for (const file of ['protocol.ts', 'view.ts']) expect(page).toContain(readFileSync(`${import.meta.dirname}/weather/${file}`, 'utf8'));
+  for (const file of ['protocol.ts', 'view.ts']) {
+    expect(page).toContain(readFileSync(`${import.meta.dirname}/weather/${file}`, 'utf8'));
+  }
 });

@@ -29,7 +29,10 @@ async function benchPage(names) {
 
 const { bench, benchParts } = await import(await bundled('bench'));
 /** The parts that need the built page. */
-const pageParts = new Map([['page', ['page', 'large', 'spacetime']], ['monkey', ['monkey']]]);
+const pageParts = new Map([
+  ['page', ['page', 'large', 'spacetime']],
+  ['monkey', ['monkey']],
+]);
 const known = [...benchParts, ...pageParts.keys()];
 const chosen = process.argv.slice(2);
 const unknown = chosen.find((name) => !known.includes(name));

@@ -1,5 +1,6 @@
-#!/usr/bin/env node
-// In a checkout the command line and the page are built when their sources changed; an installed package brings both along.
+// /usr/bin/env node
+// In a checkout the command line and the page are built when their sources changed; an installed package brings both
+// along.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 

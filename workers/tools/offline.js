@@ -23,7 +23,10 @@ export function keptOffline() {
     writeBundle({ dir }) {
       if (dir === undefined) throw new Error('The page is built into a folder');
       const file = path.join(dir, worker);
-      writeFileSync(file, readFileSync(file, 'utf8').replace('NETSPLIT_BUILD', () => JSON.stringify(filesOf(dir))));
+      writeFileSync(
+        file,
+        readFileSync(file, 'utf8').replace('NETSPLIT_BUILD', () => JSON.stringify(filesOf(dir))),
+      );
     },
   };
 }

@@ -8,10 +8,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'netsplit-package-'));
 const program = path.join(folder, 'node_modules/netsplit/workers/tools/netsplit.js');
-const netsplit = (...args: string[]) => spawnSync(process.execPath, [program, ...args], { cwd: folder, encoding: 'utf8' });
+const netsplit = (...args: string[]) =>
+  spawnSync(process.execPath, [program, ...args], { cwd: folder, encoding: 'utf8' });
 
 function npm(cwd: string, ...args: string[]): string {
-  const { status, stdout, stderr } = spawnSync('npm', args, { cwd, encoding: 'utf8', shell: process.platform === 'win32' });
+  const { status, stdout, stderr } = spawnSync('npm', args, {
+    cwd,
+    encoding: 'utf8',
+    shell: process.platform === 'win32',
+  });
   if (status !== 0) throw new Error(`npm ${args.join(' ')}: ${stderr}`);
   return stdout;
 }
@@ -32,7 +37,10 @@ test('it brings no other package, but the licences of those that are bundled', (
 });
 
 test('it runs a scenario, and writes the tape where it was started', () => {
-  expect(netsplit('run', 'raft-chaos', '--events', '200', '--tape', 'tape.jsonl')).toMatchObject({ status: 0, stderr: '' });
+  expect(netsplit('run', 'raft-chaos', '--events', '200', '--tape', 'tape.jsonl')).toMatchObject({
+    status: 0,
+    stderr: '',
+  });
   expect(netsplit('check', 'tape.jsonl')).toMatchObject({ status: 0, stderr: '' });
 });
 
@@ -41,12 +49,19 @@ test('it hunts in threads', () => {
 });
 
 test('it serves the page until it is interrupted; a taken port is said in one line', async () => {
-  const server = spawn(process.execPath, [program, 'serve', '--no-open', '--port', '0'], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
+  const server = spawn(process.execPath, [program, 'serve', '--no-open', '--port', '0'], {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const [line] = await once(server.stdout, 'data');
   const port = /^Netsplit is at http:\/\/localhost:(\d+)\/ /.exec(String(line))?.[1] ?? '';
   const page = await fetch(`http://127.0.0.1:${port}/`);
   expect(await page.text()).toContain('<title>Netsplit</title>');
-  expect(netsplit('serve', '--no-open', '--port', port)).toMatchObject({ status: 2, stdout: '', stderr: `netsplit: port ${port} is in use; --port takes another one, or 0 for any that is free\n` });
+  expect(netsplit('serve', '--no-open', '--port', port)).toMatchObject({
+    status: 2,
+    stdout: '',
+    stderr: `netsplit: port ${port} is in use; --port takes another one, or 0 for any that is free\n`,
+  });
   server.kill('SIGINT');
   expect(await once(server, 'exit')).toEqual([0, null]);
 });

@@ -1,5 +1,6 @@
 // npm runs this after each installation in a checkout, where everything is built when it is first used, and when it has
-// fetched the repository to install it somewhere else: then what the package holds is built here, for npm packs it next.
+// fetched the repository to install it somewhere else: then what the package holds is built here, for npm packs it
+// next.
 import path from 'node:path';
 
 const root = path.join(import.meta.dirname, '../..');

@@ -9,7 +9,16 @@ export const output = path.join(root, 'build');
 /** What goes into files that Node runs, and into the page. */
 const sources = {
   node: ['workers', 'package.json', 'package-lock.json'],
-  page: ['workers', 'package.json', 'package-lock.json', 'src', 'public', 'index.html', 'tsconfig.base.json', 'vite.config.ts'],
+  page: [
+    'workers',
+    'package.json',
+    'package-lock.json',
+    'src',
+    'public',
+    'index.html',
+    'tsconfig.base.json',
+    'vite.config.ts',
+  ],
 };
 
 /**

@@ -1,4 +1,5 @@
-// `npm test`: everything that is checked, in one run, to the end even when a part fails. The last line counts the tests.
+// `npm test`: everything that is checked, in one run, to the end even when a part fails. The last line counts the
+// tests.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';

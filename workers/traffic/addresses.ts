@@ -35,5 +35,7 @@ export class Addresses {
 /** The Ethernet address of a group (RFC 1112, section 6.4). */
 export function groupMac(ip: string): string {
   const [, second = 0, third = 0, fourth = 0] = ip.split('.').map(Number);
-  return ['01', '00', '5e', ...[second & 0x7f, third, fourth].map((part) => part.toString(16).padStart(2, '0'))].join(':');
+  return ['01', '00', '5e', ...[second & 0x7f, third, fourth].map((part) => part.toString(16).padStart(2, '0'))].join(
+    ':',
+  );
 }

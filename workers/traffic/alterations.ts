@@ -8,7 +8,8 @@ import { bytesOfHex } from '../wire/kinds/hex.ts';
 export type Damage = Extract<Intervention, { readonly kind: 'damage' }>;
 export type Alteration = Damage | Extract<Intervention, { readonly kind: 'change' }>;
 
-const isAlteration = (action: Intervention): action is Alteration => action.kind === 'change' || action.kind === 'damage';
+const isAlteration = (action: Intervention): action is Alteration =>
+  action.kind === 'change' || action.kind === 'damage';
 
 export function alterationIn({ input }: TapeEvent): Alteration | null {
   return input.kind === 'intervention' && isAlteration(input.intervention.do) ? input.intervention.do : null;
@@ -17,7 +18,9 @@ export function alterationIn({ input }: TapeEvent): Alteration | null {
 /** When each packet is altered for the last time. */
 export function lastAlterations(interventions: readonly AddressedIntervention[]): ReadonlyMap<PacketId, Nanoseconds> {
   const last = new Map<PacketId, Nanoseconds>();
-  for (const { at, do: action } of interventions) if (isAlteration(action)) last.set(action.packet, Math.max(at.time, last.get(action.packet) ?? 0));
+  for (const { at, do: action } of interventions) {
+    if (isAlteration(action)) last.set(action.packet, Math.max(at.time, last.get(action.packet) ?? 0));
+  }
   return last;
 }
 

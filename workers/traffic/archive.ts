@@ -52,7 +52,11 @@ export class Archive implements FileWriter {
   }
 
   end(): Iterable<Uint8Array> {
-    const log = { version: '1.2', creator: { name: 'Netsplit', version: '1' }, entries: this.#exchanges.all.map((exchange) => entryOf(exchange, this.#labels)) };
+    const log = {
+      version: '1.2',
+      creator: { name: 'Netsplit', version: '1' },
+      entries: this.#exchanges.all.map((exchange) => entryOf(exchange, this.#labels)),
+    };
     return [bytesOf(`${JSON.stringify({ log }, null, 1)}\n`)];
   }
 
@@ -68,11 +72,17 @@ export class Archive implements FileWriter {
   }
 }
 
-/** A packet of a run without connections of its own, or of an archive, holds whole messages, and nothing is sent again. */
+/**
+ * A packet of a run without connections of its own, or of an archive, holds whole messages, and nothing is sent again.
+ */
 function wholeIn({ bytes, captured, payload }: Frame): Pick<Passing, 'format' | 'sender' | 'messages'> {
   const { start, end } = headerLayers(bytes, captured);
   const layers = isHttp(payload.format) ? payloadLayers(bytes, start, end, payload) : [];
-  return { format: payload.format, sender: payload.sender, messages: layers.map(({ fields, length }) => ({ fields: valuesOf(fields), length })) };
+  return {
+    format: payload.format,
+    sender: payload.sender,
+    messages: layers.map(({ fields, length }) => ({ fields: valuesOf(fields), length })),
+  };
 }
 
 const milliseconds = (time: Nanoseconds): number => time / MILLISECOND;
@@ -84,17 +94,40 @@ function requestOf(request: HttpMessage, server: string): JsonObject {
   const host = headerIn(headers, 'host') ?? headerIn(headers, ':authority') ?? server;
   const bodySize = bodySizeOf(request);
   const posted = bodySize > 0 && { postData: { mimeType: typeOf(request), text: body } };
-  return { method, url: `http://${host}${path}`, httpVersion: version, cookies: [], headers, queryString: [], ...posted, headersSize: bytes - bodySize, bodySize };
+  return {
+    method,
+    url: `http://${host}${path}`,
+    httpVersion: version,
+    cookies: [],
+    headers,
+    queryString: [],
+    ...posted,
+    headersSize: bytes - bodySize,
+    bodySize,
+  };
 }
 
 function responseOf(response: HttpMessage): JsonObject {
   const { status, phrase, version, headers, bytes } = response;
   const size = bodySizeOf(response);
-  return { status, statusText: phrase, httpVersion: version, cookies: [], headers, content: { size, mimeType: typeOf(response) }, redirectURL: '', headersSize: Math.max(0, bytes - size), bodySize: size };
+  return {
+    status,
+    statusText: phrase,
+    httpVersion: version,
+    cookies: [],
+    headers,
+    content: { size, mimeType: typeOf(response) },
+    redirectURL: '',
+    headersSize: Math.max(0, bytes - size),
+    bodySize: size,
+  };
 }
 
 /** The run begins with the year 1970. What is left of a millisecond counts as having been held up. */
-function entryOf({ client, server, request, response, sent, connect, first, last }: Exchange, labels: HostNames): JsonObject {
+function entryOf(
+  { client, server, request, response, sent, connect, first, last }: Exchange,
+  labels: HostNames,
+): JsonObject {
   const begun = milliseconds(sent - (connect ?? 0));
   const started = Math.floor(begun);
   const [blocked, connecting] = [begun - started, milliseconds(connect ?? 0)];

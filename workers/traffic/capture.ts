@@ -24,8 +24,8 @@ const PAUSE_EVENTS = 64;
 type Saved = Pick<Setup, 'scenario' | 'registry' | 'interventions'>;
 
 /**
- * Makes the blocks of a capture one by one, so that a run of any length needs little memory. A packet stands where it was sent, as a
- * person has left it: until it has been altered for the last time, it waits, and so do those behind it.
+ * Makes the blocks of a capture one by one, so that a run of any length needs little memory. A packet stands where it
+ * was sent, as a person has left it: until it has been altered for the last time, it waits, and so do those behind it.
  */
 export class Capture implements FileWriter {
   readonly #framer: Framer;
@@ -79,7 +79,14 @@ export class Capture implements FileWriter {
     for (const frame of frames) {
       const link = frame.captured ?? ETHERNET;
       yield* this.#interface(frame.link, link);
-      yield packetBlock(this.#interfaces.get(`${frame.link} ${link}`)!, frame.time, frame.bytes, frame.length, frame.isChecked, commentOf(frame));
+      yield packetBlock(
+        this.#interfaces.get(`${frame.link} ${link}`)!,
+        frame.time,
+        frame.bytes,
+        frame.length,
+        frame.isChecked,
+        commentOf(frame),
+      );
     }
   }
 }
@@ -97,7 +104,12 @@ export function fileWriter(form: CaptureForm, run: Saved): FileWriter {
 }
 
 /** The first so many events as one file. @param written is told how many events are in it so far */
-export function* captureOf(setup: Setup, events: number, form: CaptureForm, written?: (events: number) => void): Steps<Uint8Array> {
+export function* captureOf(
+  setup: Setup,
+  events: number,
+  form: CaptureForm,
+  written?: (events: number) => void,
+): Steps<Uint8Array> {
   // Nothing is judged on the way: the tape itself does that.
   const kernel = new Kernel({ ...setup, folds: 'none' });
   kernel.detail = { views: false, states: true };

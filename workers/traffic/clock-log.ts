@@ -1,4 +1,7 @@
-/** Who sent what to whom, with vector clocks, in the form that ShiViz reads (host, clock, and what happened in the next line). */
+/**
+ * Who sent what to whom, with vector clocks, in the form that ShiViz reads (host, clock, and what happened in the next
+ * line).
+ */
 import type { TapeEvent } from '../model/event.ts';
 import { isObject, type Json } from '../model/json.ts';
 import type { PacketId } from '../model/packet.ts';
@@ -11,7 +14,8 @@ import { HostNames } from './host-names.ts';
 type Clock = ReadonlyMap<string, number>;
 
 /** How a message is called: by its kind, or, where it is none of its own, by its protocol. */
-const nameOf = (message: Json, process: string | null): string => (isObject(message) && typeof message['kind'] === 'string' ? message['kind'] : (process ?? 'message'));
+const nameOf = (message: Json, process: string | null): string =>
+  isObject(message) && typeof message['kind'] === 'string' ? message['kind'] : (process ?? 'message');
 
 export class ClockLog implements FileWriter {
   readonly #clocks = new Map<NodeId, Clock>();
@@ -32,7 +36,10 @@ export class ClockLog implements FileWriter {
     const received = input.kind === 'receive' ? this.#sent.get(input.packet) : undefined;
     if (input.kind === 'receive' || input.kind === 'drop') this.#sent.delete(input.packet);
     // Whoever passes a packet on does not read it.
-    const sent = input.kind === 'hop' ? [] : effects.flatMap((effect) => (effect.kind === 'send' && effect.to !== node ? [effect] : []));
+    const sent =
+      input.kind === 'hop'
+        ? []
+        : effects.flatMap((effect) => (effect.kind === 'send' && effect.to !== node ? [effect] : []));
     if (node === null || (!received && sent.length === 0)) return [];
     const host = this.#names.of(node);
     const clock = new Map(this.#clocks.get(node));
@@ -40,7 +47,12 @@ export class ClockLog implements FileWriter {
     clock.set(host, (clock.get(host) ?? 0) + 1);
     this.#clocks.set(node, clock);
     for (const { packet } of sent) this.#sent.set(packet, clock);
-    const says = sent.length > 0 ? told(sent.map(({ message, to }) => [nameOf(message, process), this.#names.of(to)])) : input.kind === 'receive' ? `receives ${nameOf(input.message, process)} from ${this.#names.of(input.from)}` : '';
+    const says =
+      sent.length > 0
+        ? told(sent.map(({ message, to }) => [nameOf(message, process), this.#names.of(to)]))
+        : input.kind === 'receive'
+          ? `receives ${nameOf(input.message, process)} from ${this.#names.of(input.from)}`
+          : '';
     return [bytesOf(`${host} ${JSON.stringify(Object.fromEntries(clock))}\n${says}\n`)];
   }
 
@@ -52,5 +64,7 @@ export class ClockLog implements FileWriter {
 /** `AppendEntries to S2, S3`. */
 function told(sent: readonly (readonly [name: string, to: string])[]): string {
   const names = [...new Set(sent.map(([name]) => name))];
-  return names.map((name) => `${name} to ${sent.flatMap(([other, to]) => (other === name ? [to] : [])).join(', ')}`).join('; ');
+  return names
+    .map((name) => `${name} to ${sent.flatMap(([other, to]) => (other === name ? [to] : [])).join(', ')}`)
+    .join('; ');
 }

@@ -1,4 +1,6 @@
-/** TCP around messages that a run sends whole, without connections of its own: each pair of nodes has one that is open. */
+/**
+ * TCP around messages that a run sends whole, without connections of its own: each pair of nodes has one that is open.
+ */
 import type { Json, JsonObject } from '../model/json.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { MILLISECOND } from '../model/time.ts';
@@ -25,7 +27,10 @@ export class Connection {
   readonly clientPort: number;
   /** What earlier messages decide of later ones. */
   conversation: Json;
-  readonly #sides: { readonly [sender in Sender]: Side } = { client: { next: 1, expected: 1, echo: 0 }, server: { next: 1, expected: 1, echo: 0 } };
+  readonly #sides: { readonly [sender in Sender]: Side } = {
+    client: { next: 1, expected: 1, echo: 0 },
+    server: { next: 1, expected: 1, echo: 0 },
+  };
 
   /** Bytes before the data of a segment. */
   readonly headerLength: number;
@@ -39,13 +44,27 @@ export class Connection {
   }
 
   /** The header of the next segment, and where its last byte stands. */
-  send(sender: Sender, length: number, time: Nanoseconds): { readonly header: JsonObject; readonly end: number; readonly stamp: number } {
+  send(
+    sender: Sender,
+    length: number,
+    time: Nanoseconds,
+  ): { readonly header: JsonObject; readonly end: number; readonly stamp: number } {
     const side = this.#sides[sender];
     const seq = side.next;
     const stamp = stampOf(time);
     side.next = (seq + length) % SEQUENCES;
     const [srcport, dstport] = sender === 'client' ? [this.clientPort, this.port] : [this.port, this.clientPort];
-    const header = { srcport, dstport, seq, ack: side.expected, flags: { push: true, ack: true }, window_size_value: WINDOW, urgent_pointer: 0, option: this.headerLength === STAMPED ? [{ kind: 1 }, { kind: 1 }, { kind: 8, tsval: stamp, tsecr: side.echo }] : [] };
+    const header = {
+      srcport,
+      dstport,
+      seq,
+      ack: side.expected,
+      flags: { push: true, ack: true },
+      window_size_value: WINDOW,
+      urgent_pointer: 0,
+      option:
+        this.headerLength === STAMPED ? [{ kind: 1 }, { kind: 1 }, { kind: 8, tsval: stamp, tsecr: side.echo }] : [],
+    };
     return { header, end: side.next, stamp };
   }
 

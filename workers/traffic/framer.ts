@@ -24,7 +24,13 @@ import { Parcels } from './parcels.ts';
 import { filled, formatNameOf, formatOf, written, type Written } from './written.ts';
 
 /** What a payload says, and to whom: enough to read it again. */
-export type Payload = { readonly format: string | null; readonly sender: Sender; readonly conversation: Json; /** What earlier packets have of its first message. */ readonly begun?: Uint8Array };
+export type Payload = {
+  readonly format: string | null;
+  readonly sender: Sender;
+  readonly conversation: Json;
+  /** What earlier packets have of its first message. */
+  readonly begun?: Uint8Array;
+};
 
 /** A packet on a link. */
 export type Frame = {
@@ -58,7 +64,11 @@ export type Frame = {
 type Send = Extract<Effect, { readonly kind: 'send' }>;
 type Contents = { readonly envelope: Envelope; readonly content: Uint8Array };
 type Framed = Contents & { readonly process: string; readonly payload: Payload };
-type Sent = Framed & { readonly arrived: () => void; /** The same with another message in its place. */ readonly rewrite: (message: Json) => Contents };
+type Sent = Framed & {
+  readonly arrived: () => void;
+  /** The same with another message in its place. */
+  readonly rewrite: (message: Json) => Contents;
+};
 
 /** A packet on its way, and the last frame that was made of it, with what that was made of. */
 type Underway = { readonly sent: Sent; readonly send: Send; readonly ttl: number; readonly frame: Frame };
@@ -81,7 +91,10 @@ export class Framer {
   readonly #underway = new Map<PacketId, Underway>();
   /** The newest time stamp that a node has seen of another, in segments of the run's own connections. */
   readonly #echoes = new Map<string, number>();
-  /** A person has changed a message. From then on any message may hold a value that its format has no bytes for: it is written as zeros. */
+  /**
+   * A person has changed a message. From then on any message may hold a value that its format has no bytes for: it is
+   * written as zeros.
+   */
   #isTampered = false;
   readonly #streams = new Streams();
   readonly #parcels = new Parcels();
@@ -91,7 +104,12 @@ export class Framer {
     this.#reads = reads;
     this.addresses = new Addresses(topology.nodes.map(({ id }) => id));
     this.#entries = new Map(registry.map((entry) => [entry.protocol.name, entry]));
-    this.#configs = new Map(processes.map(({ protocol, config }) => [protocol, { ...defaultsOf(this.#entries.get(protocol)?.settings ?? {}), ...config }]));
+    this.#configs = new Map(
+      processes.map(({ protocol, config }) => [
+        protocol,
+        { ...defaultsOf(this.#entries.get(protocol)?.settings ?? {}), ...config },
+      ]),
+    );
     this.#ttl = ttl;
   }
 
@@ -103,7 +121,9 @@ export class Framer {
     if (input.kind === 'receive') this.#underway.get(input.packet)?.sent.arrived();
     for (const effect of event.effects) {
       if (effect.kind === 'added-node') this.addresses.add(effect.node.id);
-      if (effect.kind === 'configured') this.#configs.set(effect.process, { ...this.#configs.get(effect.process), ...effect.set });
+      if (effect.kind === 'configured') {
+        this.#configs.set(effect.process, { ...this.#configs.get(effect.process), ...effect.set });
+      }
       if (effect.kind === 'lost') this.#underway.delete(effect.packet);
       if (effect.kind === 'flight') yield* this.#copy(event, effect.packet);
       if (effect.kind !== 'send') continue;
@@ -126,14 +146,26 @@ export class Framer {
     if (!underway) return;
     const { ttl, frame } = underway;
     if (alteration.kind === 'damage') {
-      const damaged = { ...frame, bytes: damagedBytes(frame.bytes, [alteration]), damages: [...(frame.damages ?? []), alteration] };
+      const damaged = {
+        ...frame,
+        bytes: damagedBytes(frame.bytes, [alteration]),
+        damages: [...(frame.damages ?? []), alteration],
+      };
       this.#underway.set(frame.packet, { ...underway, frame: damaged });
     } else if (effect?.kind === 'flight') {
       const send = { ...underway.send, message: effect.message, bytes: effect.bytes };
       const sent = { ...underway.sent, ...underway.sent.rewrite(send.message) };
       const { message, bytes, length, isChecked } = this.#frame(frame, send, sent, ttl);
       const carried = frame.carried && { carried: this.#carriedIn(frame.process, message) };
-      const changed: Frame = { ...frame, ...carried, message, bytes: damagedBytes(bytes, frame.damages ?? []), length, isChecked, changed: true };
+      const changed: Frame = {
+        ...frame,
+        ...carried,
+        message,
+        bytes: damagedBytes(bytes, frame.damages ?? []),
+        length,
+        isChecked,
+        changed: true,
+      };
       this.#underway.set(frame.packet, { sent, send, ttl, frame: changed });
     }
   }
@@ -149,9 +181,15 @@ export class Framer {
       const before = side.connection.conversation;
       const { bytes: content, conversation } = this.#encoded(event, send, bytes, side.sender, before);
       side.connection.conversation = conversation;
-      this.#parcels.keep(send.packet, content, (message) => this.#encoded(event, { ...send, message }, bytes, side.sender, before).bytes);
+      this.#parcels.keep(
+        send.packet,
+        content,
+        (message) => this.#encoded(event, { ...send, message }, bytes, side.sender, before).bytes,
+      );
     }
-    return send.flight === null ? [] : [...side.openings, ...this.#show(event, send, this.#message(event, send, bytes, side), this.#ttl)];
+    return send.flight === null
+      ? []
+      : [...side.openings, ...this.#show(event, send, this.#message(event, send, bytes, side), this.#ttl)];
   }
 
   /** Which messages a segment has, as whoever captures it would find out. */
@@ -159,7 +197,11 @@ export class Framer {
     const header = headerOf(ETHERNET, frame.bytes);
     if (!header) return frame;
     const { format, sender, conversation, begun } = this.#streams.take(header, payloadOf(frame.bytes, header));
-    return { ...frame, payload: { format, sender, conversation, begun }, carried: this.#carriedIn(frame.process, frame.message) };
+    return {
+      ...frame,
+      payload: { format, sender, conversation, begun },
+      carried: this.#carriedIn(frame.process, frame.message),
+    };
   }
 
   #carriedIn(process: string, message: Json): readonly Parcel[] {
@@ -167,15 +209,39 @@ export class Framer {
   }
 
   /** A packet that comes with its bytes: its messages follow from those before it. */
-  #captured({ event, time, node, process }: TapeEvent, { packet, to, message, flight }: Send, kept: CapturedBytes<Json>): readonly Frame[] {
+  #captured(
+    { event, time, node, process }: TapeEvent,
+    { packet, to, message, flight }: Send,
+    kept: CapturedBytes<Json>,
+  ): readonly Frame[] {
     // What a log tells has no bytes to be saved, but it is listed.
-    const found = kept.packetOf(message, this.#configs.get(process!) ?? {}) ?? (this.#reads ? { link: MESSAGE_LINK, bytes: '', length: 0 } : null);
+    const found =
+      kept.packetOf(message, this.#configs.get(process!) ?? {}) ??
+      (this.#reads ? { link: MESSAGE_LINK, bytes: '', length: 0 } : null);
     const bytes = found && (bytesOfHex(found.bytes) ?? new Uint8Array());
     if (!found || !bytes || flight === null) return [];
     const { link: captured, length } = found;
     const header = headerOf(captured, bytes);
-    const { format, sender, conversation, begun } = header ? this.#streams.take(header, payloadOf(bytes, header)) : { format: null, sender: 'client' as const, conversation: null, begun: new Uint8Array() };
-    return [{ event, time, packet, process: process!, message, from: node!, to, link: flight.link, bytes, length, isChecked: false, payload: { format, sender, conversation, begun }, captured }];
+    const { format, sender, conversation, begun } = header
+      ? this.#streams.take(header, payloadOf(bytes, header))
+      : { format: null, sender: 'client' as const, conversation: null, begun: new Uint8Array() };
+    return [
+      {
+        event,
+        time,
+        packet,
+        process: process!,
+        message,
+        from: node!,
+        to,
+        link: flight.link,
+        bytes,
+        length,
+        isChecked: false,
+        payload: { format, sender, conversation, begun },
+        captured,
+      },
+    ];
   }
 
   /** Puts a packet on a link. @param reads whether it is a segment whose messages are to be found out */
@@ -203,13 +269,32 @@ export class Framer {
     return [frame];
   }
 
-  #frame({ event, time }: Pick<Frame, 'event' | 'time'>, { packet, to, message, bytes: whole, flight }: Send, { envelope, content, process, payload }: Framed, ttl: number): Frame {
+  #frame(
+    { event, time }: Pick<Frame, 'event' | 'time'>,
+    { packet, to, message, bytes: whole, flight }: Send,
+    { envelope, content, process, payload }: Framed,
+    ttl: number,
+  ): Frame {
     const { link, from, to: next } = flight!;
     const { ip, ethernet, isChecked } = envelope;
     const isGroup = ethernet.dst !== '';
     const here = { src: this.addresses.macOf(from), dst: isGroup ? ethernet.dst : this.addresses.macOf(next) };
     const bytes = frameOf({ ...envelope, ethernet: here, ip: { ...ip, ttl: isGroup ? 1 : ttl } }, content);
-    return { event, time, packet, process, message, from: this.#senderOf(packet), to, link, bytes, length: content.length < SNAP_LENGTH ? bytes.length : whole, isChecked: isChecked && content.length < SNAP_LENGTH, payload, captured: null };
+    return {
+      event,
+      time,
+      packet,
+      process,
+      message,
+      from: this.#senderOf(packet),
+      to,
+      link,
+      bytes,
+      length: content.length < SNAP_LENGTH ? bytes.length : whole,
+      isChecked: isChecked && content.length < SNAP_LENGTH,
+      payload,
+      captured: null,
+    };
   }
 
   #senderOf(packet: PacketId): NodeId {
@@ -227,33 +312,86 @@ export class Framer {
     // Several processes of a node may speak with the same server.
     const place = this.addresses.numberOf(server) + NODES_MAX * [...this.#configs.keys()].indexOf(process!);
     const isStamped = this.#entries.get(process!)!.protocol.header >= LOWER + STAMPED;
-    const connection = new Connection('tcp' in bytes.below ? bytes.below.tcp : 0, place, formatOf(bytes, send.message).begin, isStamped);
+    const connection = new Connection(
+      'tcp' in bytes.below ? bytes.below.tcp : 0,
+      place,
+      formatOf(bytes, send.message).begin,
+      isStamped,
+    );
     this.#connections.set(key, connection);
-    const openings = bytes.opening ? (['client', 'server'] as const).flatMap((one) => this.#opening(event, send, bytes, { connection, sender: one, openings: [] }, bytes.opening![one], one === sender)) : [];
+    const openings = bytes.opening
+      ? (['client', 'server'] as const).flatMap((one) =>
+          this.#opening(
+            event,
+            send,
+            bytes,
+            { connection, sender: one, openings: [] },
+            bytes.opening![one],
+            one === sender,
+          ),
+        )
+      : [];
     return { connection, sender, openings };
   }
 
-  /** What one end has said when the connection was opened, before the run began. @param isHere whether it is the one who sends now */
-  #opening(event: TapeEvent, send: Send, bytes: MessageBytes<Json>, side: Side, fields: readonly JsonObject[], isHere: boolean): readonly Frame[] {
+  /**
+   * What one end has said when the connection was opened, before the run began.
+   * @param isHere whether it is the one who sends now
+   */
+  #opening(
+    event: TapeEvent,
+    send: Send,
+    bytes: MessageBytes<Json>,
+    side: Side,
+    fields: readonly JsonObject[],
+    isHere: boolean,
+  ): readonly Frame[] {
     const { conversation } = side.connection;
-    const { bytes: content, conversation: after } = written(formatOf(bytes, send.message), fields, side.sender, conversation);
+    const { bytes: content, conversation: after } = written(
+      formatOf(bytes, send.message),
+      fields,
+      side.sender,
+      conversation,
+    );
     side.connection.conversation = after;
     if (send.flight === null) return [];
     const [from, to] = isHere ? [event.node!, send.to] : [send.to, event.node!];
     const { header, end, stamp } = side.connection.send(side.sender, content.length, event.time);
     side.connection.receive(side.sender, end, stamp);
     const flight = isHere ? send.flight : { ...send.flight, from: send.flight.to, to: send.flight.from };
-    const envelope = { ...this.#envelope(event, send.packet, to, TCP, header, LOWER + side.connection.headerLength), ip: { src: this.addresses.ipOf(from), dst: this.addresses.ipOf(to), id: 0, ttl: this.#ttl, protocol: TCP } };
-    const sent: Framed = { envelope, content, process: event.process!, payload: { format: formatNameOf(bytes, send.message), sender: side.sender, conversation } };
+    const envelope = {
+      ...this.#envelope(event, send.packet, to, TCP, header, LOWER + side.connection.headerLength),
+      ip: { src: this.addresses.ipOf(from), dst: this.addresses.ipOf(to), id: 0, ttl: this.#ttl, protocol: TCP },
+    };
+    const sent: Framed = {
+      envelope,
+      content,
+      process: event.process!,
+      payload: { format: formatNameOf(bytes, send.message), sender: side.sender, conversation },
+    };
     return [{ ...this.#frame(event, { ...send, to, flight }, sent, this.#ttl), from, message: null }];
   }
 
   /** The message as its protocol writes it. */
-  #encoded({ node, state = null, process }: TapeEvent, { packet, to, message }: Pick<Send, 'packet' | 'to' | 'message'>, bytes: MessageBytes<Json>, sender: Sender, conversation: Json): Written {
+  #encoded(
+    { node, state = null, process }: TapeEvent,
+    { packet, to, message }: Pick<Send, 'packet' | 'to' | 'message'>,
+    bytes: MessageBytes<Json>,
+    sender: Sender,
+    conversation: Json,
+  ): Written {
     let size = 0;
     try {
       size = this.#entries.get(process!)!.protocol.size(message);
-      const fields = bytes.fields(message, { packet, from: node!, to, bytes: size, state, config: this.#configs.get(process!) ?? {}, addressOf: (one) => this.addresses.ipOf(one) });
+      const fields = bytes.fields(message, {
+        packet,
+        from: node!,
+        to,
+        bytes: size,
+        state,
+        config: this.#configs.get(process!) ?? {},
+        addressOf: (one) => this.addresses.ipOf(one),
+      });
       const whole = written(formatOf(bytes, message), fields, sender, conversation);
       return bytes.filled ? { ...whole, bytes: filled(whole.bytes, Math.min(size, SNAP_LENGTH)) } : whole;
     } catch (error) {
@@ -262,11 +400,25 @@ export class Framer {
     }
   }
 
-  #envelope(event: TapeEvent, packet: PacketId, to: NodeId, protocol: number, transport: JsonObject | null, lower: number, group?: string): Envelope {
+  #envelope(
+    event: TapeEvent,
+    packet: PacketId,
+    to: NodeId,
+    protocol: number,
+    transport: JsonObject | null,
+    lower: number,
+    group?: string,
+  ): Envelope {
     const { header } = this.#entries.get(event.process!)!.protocol;
     return {
       ethernet: { src: '', dst: group === undefined ? '' : groupMac(group) },
-      ip: { src: this.addresses.ipOf(event.node!), dst: group ?? this.addresses.ipOf(to), id: numberOf(packet, this.#senderOf(packet)), ttl: this.#ttl, protocol },
+      ip: {
+        src: this.addresses.ipOf(event.node!),
+        dst: group ?? this.addresses.ipOf(to),
+        id: numberOf(packet, this.#senderOf(packet)),
+        ttl: this.#ttl,
+        protocol,
+      },
       transport,
       isChecked: header - lower === ETHERNET_CHECKSUM,
     };
@@ -278,18 +430,34 @@ export class Framer {
     const group = addressed ? (addressed.group ?? undefined) : bytes.group;
     const said = addressed?.from === undefined ? event : { ...event, node: addressed.from };
     const { connection, sender } = side;
-    const format = bytes.contentOf?.(send.message, this.#configs.get(event.process!) ?? {}) ?? formatNameOf(bytes, send.message);
+    const format =
+      bytes.contentOf?.(send.message, this.#configs.get(event.process!) ?? {}) ?? formatNameOf(bytes, send.message);
     const payload: Payload = { format, sender, conversation: connection.conversation };
     const { bytes: content, conversation } = this.#encoded(event, send, bytes, sender, connection.conversation);
     connection.conversation = conversation;
-    const rewriteIn = (envelope: Envelope): Sent['rewrite'] => (message) => ({ envelope, content: this.#encoded(event, { ...send, message }, bytes, sender, payload.conversation).bytes });
+    const rewriteIn =
+      (envelope: Envelope): Sent['rewrite'] =>
+      (message) => ({
+        envelope,
+        content: this.#encoded(event, { ...send, message }, bytes, sender, payload.conversation).bytes,
+      });
     const process = event.process!;
     if ('tcp' in below) {
       const { header, end, stamp } = connection.send(sender, content.length, event.time);
       const envelope = this.#envelope(event, send.packet, send.to, TCP, header, LOWER + connection.headerLength);
-      return { envelope, content, process, payload, arrived: () => connection.receive(sender, end, stamp), rewrite: rewriteIn(envelope) };
+      return {
+        envelope,
+        content,
+        process,
+        payload,
+        arrived: () => connection.receive(sender, end, stamp),
+        rewrite: rewriteIn(envelope),
+      };
     }
-    const envelope = 'udp' in below ? this.#envelope(said, send.packet, send.to, UDP, { srcport: below.udp, dstport: below.udp }, LOWER + 8, group) : this.#envelope(said, send.packet, send.to, below.ip, null, LOWER, group);
+    const envelope =
+      'udp' in below
+        ? this.#envelope(said, send.packet, send.to, UDP, { srcport: below.udp, dstport: below.udp }, LOWER + 8, group)
+        : this.#envelope(said, send.packet, send.to, below.ip, null, LOWER, group);
     return { envelope, content, process, payload, arrived: () => undefined, rewrite: rewriteIn(envelope) };
   }
 
@@ -309,14 +477,32 @@ export class Framer {
   #segment(event: TapeEvent, { packet, to, message }: Send, bytes: StreamBytes<Json>): Sent {
     const node = event.node!;
     const stamps = { tsval: stampOf(event.time), tsecr: this.#echoes.get(joinNames([node, to])) ?? 0 };
-    const envelopeOf = (said: Json): Envelope => this.#envelope(event, packet, to, TCP, this.#withPorts(bytes.header(said, stamps), event.process!, bytes.port), LOWER);
+    const envelopeOf = (said: Json): Envelope =>
+      this.#envelope(
+        event,
+        packet,
+        to,
+        TCP,
+        this.#withPorts(bytes.header(said, stamps), event.process!, bytes.port),
+        LOWER,
+      );
     const arrived = (): void => void this.#echoes.set(joinNames([to, node]), stamps.tsval);
     const rewrite = (said: Json): Contents => {
       // A header that has no room for what a person has put in stays as it was.
       const envelope = envelopeOf(said);
-      return { envelope: fits(envelope) ? envelope : envelopeOf(message), content: this.#parcels.data(said, bytes, true) };
+      return {
+        envelope: fits(envelope) ? envelope : envelopeOf(message),
+        content: this.#parcels.data(said, bytes, true),
+      };
     };
-    return { envelope: envelopeOf(message), content: this.#parcels.data(message, bytes, false), process: event.process!, payload: { format: null, sender: 'client', conversation: null }, arrived, rewrite };
+    return {
+      envelope: envelopeOf(message),
+      content: this.#parcels.data(message, bytes, false),
+      process: event.process!,
+      payload: { format: null, sender: 'client', conversation: null },
+      arrived,
+      rewrite,
+    };
   }
 }
 

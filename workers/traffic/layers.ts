@@ -28,7 +28,11 @@ const outers: { readonly [link: number]: { readonly name: string; readonly proto
 };
 
 function moved(fields: readonly Field[], by: number): readonly Field[] {
-  return fields.map((field) => ({ ...field, offset: field.offset + by, ...(field.fields && { fields: moved(field.fields, by) }) }));
+  return fields.map((field) => ({
+    ...field,
+    offset: field.offset + by,
+    ...(field.fields && { fields: moved(field.fields, by) }),
+  }));
 }
 
 function valueOf(fields: readonly Field[], name: string): Json | undefined {
@@ -36,7 +40,13 @@ function valueOf(fields: readonly Field[], name: string): Json | undefined {
 }
 
 /** A header, and where it ends; null where the bytes are none. */
-function header<Conversation>(name: string, protocol: Protocol<Conversation>, bytes: Uint8Array, offset: number, conversation: Conversation): Layer | null {
+function header<Conversation>(
+  name: string,
+  protocol: Protocol<Conversation>,
+  bytes: Uint8Array,
+  offset: number,
+  conversation: Conversation,
+): Layer | null {
   try {
     const found = decodeFirst(protocol, bytes.subarray(offset), 'client', conversation);
     return found && { name, offset, length: found.length, fields: moved(found.fields, offset) };
@@ -57,13 +67,25 @@ export function payloadLayers(bytes: Uint8Array, start: number, end: number, pay
 }
 
 /** Of what began in earlier packets, only the rest stands in this one. */
-function broughtTo<Place extends { readonly offset: number; readonly length: number; readonly fields?: readonly Field[] }>(start: number, place: Place, by: number): Place {
+function broughtTo<
+  Place extends { readonly offset: number; readonly length: number; readonly fields?: readonly Field[] },
+>(start: number, place: Place, by: number): Place {
   const offset = Math.max(start, place.offset + by);
   const length = Math.max(0, place.offset + by + place.length - offset);
-  return { ...place, offset, length, ...(place.fields && { fields: place.fields.map((field) => broughtTo(start, field, by)) }) };
+  return {
+    ...place,
+    offset,
+    length,
+    ...(place.fields && { fields: place.fields.map((field) => broughtTo(start, field, by)) }),
+  };
 }
 
-function layersBehind(bytes: Uint8Array, start: number, end: number, { format, sender, conversation: first }: Payload): readonly Layer[] {
+function layersBehind(
+  bytes: Uint8Array,
+  start: number,
+  end: number,
+  { format, sender, conversation: first }: Payload,
+): readonly Layer[] {
   const layers: Layer[] = [];
   const protocol = format === null ? undefined : protocols.get(format);
   let at = start;
@@ -82,7 +104,14 @@ function layersBehind(bytes: Uint8Array, start: number, end: number, { format, s
       throw error;
     }
   }
-  if (at < end) layers.push({ name: 'data', offset: at, length: end - at, fields: moved(decode(protocols.get('data')!, bytes.subarray(at, end), 'client').fields, at) });
+  if (at < end) {
+    layers.push({
+      name: 'data',
+      offset: at,
+      length: end - at,
+      fields: moved(decode(protocols.get('data')!, bytes.subarray(at, end), 'client').fields, at),
+    });
+  }
   return layers;
 }
 
@@ -92,7 +121,10 @@ function textOf({ fields }: Layer, name: string): string {
 }
 
 /** The headers below IP, one behind the other, and what follows them. */
-function lowerLayers(bytes: Uint8Array, link: number): { readonly layers: readonly Layer[]; readonly at: number; readonly type: string } {
+function lowerLayers(
+  bytes: Uint8Array,
+  link: number,
+): { readonly layers: readonly Layer[]; readonly at: number; readonly type: string } {
   const layers: Layer[] = [];
   const outer = outers[link];
   let next = outer ? header(outer.name, outer.protocol, bytes, 0, null) : null;
@@ -111,19 +143,30 @@ function lowerLayers(bytes: Uint8Array, link: number): { readonly layers: readon
 function transportLayer(bytes: Uint8Array, at: number, protocol: number, ip: Layer | null): Layer | null {
   const length = protocol === UDP ? 8 : 4 * ((bytes[at + 12] ?? 0x50) >> 4);
   const sum = ip ? sumBehind(textOf(ip, 'src'), textOf(ip, 'dst'), protocol, length, bytes.subarray(at + length)) : 0;
-  const found = header(protocol === UDP ? 'udp' : 'tcp', protocol === UDP ? udp : tcp, bytes, at, { sum, length: bytes.length - at - length });
+  const found = header(protocol === UDP ? 'udp' : 'tcp', protocol === UDP ? udp : tcp, bytes, at, {
+    sum,
+    length: bytes.length - at - length,
+  });
   return found && !ip ? { ...found, fields: found.fields.map(({ expected: _unknown, ...field }) => field) } : found;
 }
 
 /**
- * @param link the type of the link on which the packet was captured; null for one that was simulated, whose checksums can be judged:
- * of a real one, a network card may write them when the capture has been made
+ * @param link the type of the link on which the packet was captured; null for one that was simulated, whose checksums
+ *   can be judged: of a real one, a network card may write them when the capture has been made
  * @returns the headers up to the payload, and where that begins and ends
  */
-export function headerLayers(bytes: Uint8Array, link: number | null = null): { readonly layers: readonly Layer[]; readonly start: number; readonly end: number } {
+export function headerLayers(
+  bytes: Uint8Array,
+  link: number | null = null,
+): { readonly layers: readonly Layer[]; readonly start: number; readonly end: number } {
   if (link === MESSAGE_LINK) return { layers: [], start: headerOf(link, bytes)?.start ?? 0, end: bytes.length };
   const { layers: lower, at: inner, type } = lowerLayers(bytes, link ?? 1);
-  const ip = type === IPV4 ? header('ip', ipv4, bytes, inner, { length: 0 }) : type === IPV6 ? header('ipv6', ipv6, bytes, inner, null) : null;
+  const ip =
+    type === IPV4
+      ? header('ip', ipv4, bytes, inner, { length: 0 })
+      : type === IPV6
+        ? header('ipv6', ipv6, bytes, inner, null)
+        : null;
   if (!ip) return { layers: lower, start: inner, end: bytes.length };
   const at = ip.offset + ip.length;
   const said = type === IPV4 ? inner + Number(valueOf(ip.fields, 'len')) : at + Number(valueOf(ip.fields, 'plen'));
@@ -131,5 +174,7 @@ export function headerLayers(bytes: Uint8Array, link: number | null = null): { r
   const protocol = Number(valueOf(ip.fields, type === IPV4 ? 'proto' : 'nxt'));
   if (protocol !== TCP && protocol !== UDP) return { layers: [...lower, ip], start: at, end };
   const transport = transportLayer(bytes.subarray(0, end), at, protocol, link === null ? ip : null);
-  return transport ? { layers: [...lower, ip, transport], start: at + transport.length, end } : { layers: [...lower, ip], start: at, end };
+  return transport
+    ? { layers: [...lower, ip, transport], start: at + transport.length, end }
+    : { layers: [...lower, ip], start: at, end };
 }

@@ -37,14 +37,22 @@ export class Parcels {
     }
   }
 
-  /** The data of a segment. @param isChanged whether a person has changed it: what is longer or shorter than before moves what follows */
+  /**
+   * The data of a segment.
+   * @param isChanged whether a person has changed it: what is longer or shorter than before moves what follows
+   */
   data(message: Json, bytes: StreamBytes<Json>, isChanged: boolean): Uint8Array {
     const known = bytes.parts(message).flatMap((part) => {
       const content = this.#contentOf(part, isChanged);
       return content ? [{ at: part.at, content, grown: isChanged ? content.length - (part.to - part.from) : 0 }] : [];
     });
     // A person may have changed the places of the parts too.
-    const data = new Uint8Array(within(known.reduce((length, { grown }) => length + grown, bytes.length(message)), SNAP_LENGTH));
+    const data = new Uint8Array(
+      within(
+        known.reduce((length, { grown }) => length + grown, bytes.length(message)),
+        SNAP_LENGTH,
+      ),
+    );
     let moved = 0;
     for (const { at, content, grown } of known) {
       const start = within(at + moved, data.length);
@@ -62,6 +70,8 @@ export class Parcels {
     carried.start ??= from;
     const start = from - carried.start;
     // It ends in the segment that tells what it says.
-    return isChanged && parcel ? carried.rewrite(parcel.message).subarray(start) : carried.bytes.subarray(start, start + to - from);
+    return isChanged && parcel
+      ? carried.rewrite(parcel.message).subarray(start)
+      : carried.bytes.subarray(start, start + to - from);
   }
 }

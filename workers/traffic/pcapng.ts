@@ -20,7 +20,12 @@ function padded(length: number): number {
 }
 
 /** A block: its type, its length before and behind, and what is in it. Numbers have their lowest byte first. */
-function block(type: number, fixed: readonly number[], data: Uint8Array = new Uint8Array(), options: readonly Option[] = []): Uint8Array {
+function block(
+  type: number,
+  fixed: readonly number[],
+  data: Uint8Array = new Uint8Array(),
+  options: readonly Option[] = [],
+): Uint8Array {
   const optionBytes = options.reduce((sum, [, value]) => sum + 4 + padded(value.length), options.length > 0 ? 4 : 0);
   const length = 12 + 4 * fixed.length + padded(data.length) + optionBytes;
   const bytes = new Uint8Array(length);
@@ -42,7 +47,9 @@ function block(type: number, fixed: readonly number[], data: Uint8Array = new Ui
 
 /** The beginning of a file. The length of the section is not known yet, which −1 says. */
 export function sectionBlock(application: string): Uint8Array {
-  return block(SECTION, [0x1a2b3c4d, 1, 0xffff_ffff, 0xffff_ffff], undefined, [[USER_APPLICATION, bytesOf(application)]]);
+  return block(SECTION, [0x1a2b3c4d, 1, 0xffff_ffff, 0xffff_ffff], undefined, [
+    [USER_APPLICATION, bytesOf(application)],
+  ]);
 }
 
 /** A place where packets are seen; packets name it by its number in the file. */
@@ -65,10 +72,22 @@ export function namesBlock(names: readonly (readonly [ip: string, name: string])
   return block(NAMES, [], joined([...records, new Uint8Array(4)]));
 }
 
-/** Bits 5 to 8 of a packet's flags: how many bytes of it are a checksum of the link (4.3.1). Otherwise analysers guess. */
+/**
+ * Bits 5 to 8 of a packet's flags: how many bytes of it are a checksum of the link (4.3.1). Otherwise analysers guess.
+ */
 const CHECKED = Uint8Array.of(4 << 5, 0, 0, 0);
 
 /** @param length with what was not captured @param isChecked whether Ethernet's checksum is the end of it */
-export function packetBlock(where: number, time: Nanoseconds, bytes: Uint8Array, length: number, isChecked: boolean, comment: string): Uint8Array {
-  return block(PACKET, [where, Math.floor(time / 0x1_0000_0000), time % 0x1_0000_0000, bytes.length, length], bytes, [[COMMENT, bytesOf(comment)], ...(isChecked ? [[EPB_FLAGS, CHECKED] as const] : [])]);
+export function packetBlock(
+  where: number,
+  time: Nanoseconds,
+  bytes: Uint8Array,
+  length: number,
+  isChecked: boolean,
+  comment: string,
+): Uint8Array {
+  return block(PACKET, [where, Math.floor(time / 0x1_0000_0000), time % 0x1_0000_0000, bytes.length, length], bytes, [
+    [COMMENT, bytesOf(comment)],
+    ...(isChecked ? [[EPB_FLAGS, CHECKED] as const] : []),
+  ]);
 }

@@ -15,7 +15,17 @@ import type { NodeId, NodeSpec } from '../model/topology.ts';
 import type { PacketId } from '../model/packet.ts';
 import { spellingOf } from '../wire/spellings.ts';
 import { Framer, type Frame } from './framer.ts';
-import { layersIn, lookupOf, LOST, namesInBytes, namesInMessages, saidIn, usualNames, valuesUnder, type Seen } from './lookup.ts';
+import {
+  layersIn,
+  lookupOf,
+  LOST,
+  namesInBytes,
+  namesInMessages,
+  saidIn,
+  usualNames,
+  valuesUnder,
+  type Seen,
+} from './lookup.ts';
 import { ETHERNET } from './pcapng.ts';
 
 /** Packets that are kept, and events between two pauses. */
@@ -64,7 +74,9 @@ export class TrafficReader {
       const altered = this.#framer.alteredBy(event);
       if (altered) this.#revise(altered, event.event);
       if (event.input.kind === 'receive') this.#flying.delete(event.input.packet);
-      for (const part of [event.input, ...event.effects]) if (part.kind === 'drop' || part.kind === 'lost') this.#lose(part.packet);
+      for (const part of [event.input, ...event.effects]) {
+        if (part.kind === 'drop' || part.kind === 'lost') this.#lose(part.packet);
+      }
       if (event.event % PAUSE_EVENTS === 0) yield;
     }
   }
@@ -102,7 +114,9 @@ export class TrafficReader {
 
   /** What can be asked of a packet. The names in its bytes are the same for each kind of message. */
   #learn(frame: Frame): void {
-    const kinds = saidIn(frame).flatMap(({ process, message }) => (isObject(message) && typeof message['kind'] === 'string' ? [[`${process}.kind`, message['kind']] as const] : []));
+    const kinds = saidIn(frame).flatMap(({ process, message }) =>
+      isObject(message) && typeof message['kind'] === 'string' ? [[`${process}.kind`, message['kind']] as const] : [],
+    );
     for (const name of namesInMessages(frame)) this.#names.add(name);
     const key = kinds.join();
     if (this.#learnt.has(key)) return;
@@ -136,11 +150,18 @@ export class TrafficReader {
     if (problem) return { ok: false, problem };
     const value: PacketList = {
       first,
-      rows: found.slice(first, first + ROWS_MAX).map((at) => ({ ...rowOf(this.#frames[at]!, at + 1), ...(fields.length > 0 && { values: valuesUnder(fields, this.#frames[at]!, at + 1) }) })),
+      rows: found.slice(first, first + ROWS_MAX).map((at) => ({
+        ...rowOf(this.#frames[at]!, at + 1),
+        ...(fields.length > 0 && { values: valuesUnder(fields, this.#frames[at]!, at + 1) }),
+      })),
       events: Int32Array.from(found, (at) => this.#frames[at]!.event),
       all: this.#frames.length,
       packets: filter ? [...new Set(found.map((at) => this.#frames[at]!.packet))] : null,
-      forms: ['pcapng', ...(this.#frames.some(({ payload }) => isHttp(payload.format)) ? ['har' as const] : []), 'shiviz'],
+      forms: [
+        'pcapng',
+        ...(this.#frames.some(({ payload }) => isHttp(payload.format)) ? ['har' as const] : []),
+        'shiviz',
+      ],
       names: [...this.#names].toSorted(),
       values: [...this.#kinds].map(([name, kinds]) => ({ name, values: [...kinds].toSorted() })),
       addresses: this.#framer.addresses.all.map((node) => ({ node, ip: this.#ipOf(node) })),
@@ -156,10 +177,15 @@ export class TrafficReader {
 
   /** A name that no packet has is misspelled. */
   #misspelled(names: readonly string[]): Problem | null {
-    const unknown = names.find((name) => !this.#names.has(name) && !this.#frames.some((frame, at) => lookupOf(frame, at + 1)(name).length > 0));
+    const unknown = names.find(
+      (name) => !this.#names.has(name) && !this.#frames.some((frame, at) => lookupOf(frame, at + 1)(name).length > 0),
+    );
     if (unknown === undefined) return null;
     const meant = nearest(unknown, this.#names.values());
-    return new InputError(meant === null ? 'filter.unknown' : 'filter.unknown-nearest', { name: unknown, nearest: meant }).problem;
+    return new InputError(meant === null ? 'filter.unknown' : 'filter.unknown-nearest', {
+      name: unknown,
+      nearest: meant,
+    }).problem;
   }
 
   *detail(end: number, packet: PacketId, until: number): Steps<PacketDetail | null> {
@@ -167,18 +193,50 @@ export class TrafficReader {
     const at = this.#frames.findIndex((frame) => frame.packet === packet && frame.message !== null);
     const frame = this.#frames[at];
     if (!frame) return null;
-    const between = (one: Frame): boolean => (one.from === frame.from && one.to === frame.to) || (one.from === frame.to && one.to === frame.from);
-    const conversation = this.#frames.flatMap((one, index) => (one.process === frame.process && one.message !== null && between(one) ? [rowOf(one, index + 1)] : []));
+    const between = (one: Frame): boolean =>
+      (one.from === frame.from && one.to === frame.to) || (one.from === frame.to && one.to === frame.from);
+    const conversation = this.#frames.flatMap((one, index) =>
+      one.process === frame.process && one.message !== null && between(one) ? [rowOf(one, index + 1)] : [],
+    );
     const revisions = this.#revisions.filter(({ after }) => after.packet === packet);
     const done = revisions.findLast(({ event }) => event <= until);
     const shown = done?.after ?? revisions.find(({ place }) => place === at)?.before ?? frame;
-    return { number: (done?.place ?? at) + 1, bytes: shown.bytes, layers: layersIn(shown).map((layer) => ({ ...layer, spelling: spellingOf(layer.name) })), conversation };
+    return {
+      number: (done?.place ?? at) + 1,
+      bytes: shown.bytes,
+      layers: layersIn(shown).map((layer) => ({ ...layer, spelling: spellingOf(layer.name) })),
+      conversation,
+    };
   }
 }
 
-function rowOf({ event, time, packet, process, message, from, to, link, length, captured, lost, changed, damages, carried = [] }: Seen, number: number): PacketRow {
+function rowOf(
+  {
+    event,
+    time,
+    packet,
+    process,
+    message,
+    from,
+    to,
+    link,
+    length,
+    captured,
+    lost,
+    changed,
+    damages,
+    carried = [],
+  }: Seen,
+  number: number,
+): PacketRow {
   const said = captured !== null && isObject(message) ? message['protocol'] : undefined;
   const protocol = typeof said === 'string' ? said : (carried[0]?.process ?? process);
   const sent = { number, event, time, packet, process, protocol, message, from, to, link, length };
-  return { ...sent, ...(typeof said === 'string' && { spelling: spellingOf(said) }), ...(lost && { lost }), ...(changed && { changed }), ...(damages && { damaged: true }) };
+  return {
+    ...sent,
+    ...(typeof said === 'string' && { spelling: spellingOf(said) }),
+    ...(lost && { lost }),
+    ...(changed && { changed }),
+    ...(damages && { damaged: true }),
+  };
 }

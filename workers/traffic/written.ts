@@ -6,10 +6,19 @@ import { encode, type Protocol } from '../wire/protocol.ts';
 import { protocols } from '../wire/protocols.ts';
 import type { Sender } from '../wire/wire.ts';
 
-export type Written = { readonly bytes: Uint8Array; /** What the conversation has become by them. */ readonly conversation: Json };
+export type Written = {
+  readonly bytes: Uint8Array;
+  /** What the conversation has become by them. */
+  readonly conversation: Json;
+};
 
 /** The bytes of frames that follow each other. */
-export function written(format: Protocol, frames: JsonObject | readonly JsonObject[], sender: Sender, before: Json): Written {
+export function written(
+  format: Protocol,
+  frames: JsonObject | readonly JsonObject[],
+  sender: Sender,
+  before: Json,
+): Written {
   let conversation = before;
   const parts = (isList(frames) ? frames : [frames]).map((fields) => {
     const encoded = encode(format, fields, sender, conversation);
@@ -21,7 +30,8 @@ export function written(format: Protocol, frames: JsonObject | readonly JsonObje
 
 const isList = (fields: JsonObject | readonly JsonObject[]): fields is readonly JsonObject[] => Array.isArray(fields);
 
-export const formatNameOf = (bytes: MessageBytes<Json>, message: Json): string => bytes.formatOf?.(message) ?? bytes.format;
+export const formatNameOf = (bytes: MessageBytes<Json>, message: Json): string =>
+  bytes.formatOf?.(message) ?? bytes.format;
 
 export function formatOf(bytes: MessageBytes<Json>, message: Json): Protocol {
   const name = formatNameOf(bytes, message);

@@ -6,11 +6,20 @@ import type { Bits } from './wire.ts';
 export const hexText = (value: number, size: number): string => `0x${value.toString(16).padStart(2 * size, '0')}`;
 
 /** Takes the bytes apart that hold a value. Each part has their place, and its mask. */
-export function readBits<Result>(value: number, offset: number, length: number, body: (bits: Bits) => Result): { readonly result: Result; readonly parts: readonly Field[] } {
+export function readBits<Result>(
+  value: number,
+  offset: number,
+  length: number,
+  body: (bits: Bits) => Result,
+): { readonly result: Result; readonly parts: readonly Field[] } {
   const parts: Field[] = [];
   const partOf = (mask: number): number => Math.floor((value & mask) / (mask & -mask)) >>> 0;
   const add = (name: string, mask: number, found: Json, meaning?: string): void => {
-    parts.push(meaning === undefined ? { name, value: found, offset, length, mask } : { name, value: found, meaning, offset, length, mask });
+    parts.push(
+      meaning === undefined
+        ? { name, value: found, offset, length, mask }
+        : { name, value: found, meaning, offset, length, mask },
+    );
   };
   const result = body({
     number(name, mask, names) {

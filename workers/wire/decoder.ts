@@ -58,7 +58,13 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   }
 
   #need(count: number): void {
-    if (count > this.left) throw new WireError('wire.short', { offset: this.#place, field: this.#path.join('.'), missing: count - this.left });
+    if (count > this.left) {
+      throw new WireError('wire.short', {
+        offset: this.#place,
+        field: this.#path.join('.'),
+        missing: count - this.left,
+      });
+    }
   }
 
   unsigned(size: number): number {
@@ -86,12 +92,19 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   }
 
   refuse(found: Json, expected: string): never {
-    throw new WireError('wire.value', { offset: this.#place, field: this.#path.join('.'), value: shown(found), expected });
+    throw new WireError('wire.value', {
+      offset: this.#place,
+      field: this.#path.join('.'),
+      value: shown(found),
+      expected,
+    });
   }
 
   /** What is read from here on belongs to this name, until it is taken off the path. @returns where it begins */
   #enter(name: string): number {
-    if (this.#path.length >= DEPTH_MAX) throw new WireError('wire.deep', { offset: this.#place, field: this.#path[0] ?? name, maximum: DEPTH_MAX });
+    if (this.#path.length >= DEPTH_MAX) {
+      throw new WireError('wire.deep', { offset: this.#place, field: this.#path[0] ?? name, maximum: DEPTH_MAX });
+    }
     this.#path.push(name);
     return this.position;
   }
@@ -121,7 +134,9 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
 
   literal(...expected: readonly number[]): void {
     const found = this.take(expected.length);
-    if (found.some((byte, at) => byte !== expected[at])) this.refuse({ hex: hexOf(found) }, hexOf(Uint8Array.from(expected)));
+    if (found.some((byte, at) => byte !== expected[at])) {
+      this.refuse({ hex: hexOf(found) }, hexOf(Uint8Array.from(expected)));
+    }
   }
 
   silent<Value extends Json>(kind: Kind<Value>, _value: () => Value): Value {
@@ -194,7 +209,13 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     const size = (name === null ? kind.read(this) : this.field(name, kind)) - besides;
     if (size < 0) this.refuse(size + besides, `${besides} …`);
     const around = this.#end;
-    if (size > this.left) throw new WireError('wire.short', { offset: this.#place, field: [...this.#path, ...(name === null ? [] : [name])].join('.'), missing: size - this.left });
+    if (size > this.left) {
+      throw new WireError('wire.short', {
+        offset: this.#place,
+        field: [...this.#path, ...(name === null ? [] : [name])].join('.'),
+        missing: size - this.left,
+      });
+    }
     this.#end = this.position + size;
     const result = body();
     this.finish();
@@ -219,7 +240,13 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   counted(name: string | null, kind: Kind<number>, first: string, body: () => void): void {
     const count = name === null ? kind.read(this) : this.field(name, kind);
     // Everything that is counted has at least a byte, so a count from random bytes ends here.
-    if (count > this.left) throw new WireError('wire.short', { offset: this.#place, field: [...this.#path, first].join('.'), missing: count - this.left });
+    if (count > this.left) {
+      throw new WireError('wire.short', {
+        offset: this.#place,
+        field: [...this.#path, first].join('.'),
+        missing: count - this.left,
+      });
+    }
     for (let index = 0; index < count; index++) body();
   }
 
@@ -237,7 +264,13 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
 
   attempt(body: () => void): boolean {
     const { position, fields, conversation } = this;
-    const [bytes, end, packedAt, path, found] = [this.#bytes, this.#end, this.#packedAt, [...this.#path], fields.length];
+    const [bytes, end, packedAt, path, found] = [
+      this.#bytes,
+      this.#end,
+      this.#packedAt,
+      [...this.#path],
+      fields.length,
+    ];
     try {
       body();
       return true;
@@ -251,14 +284,25 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   }
 
   packed({ unpack, name }: Packing, body: () => void): void {
-    const [bytes, position, end, found, packedAt] = [this.#bytes, this.position, this.#end, this.fields.length, this.#packedAt];
+    const [bytes, position, end, found, packedAt] = [
+      this.#bytes,
+      this.position,
+      this.#end,
+      this.fields.length,
+      this.#packedAt,
+    ];
     const unpacked = unpack(this.ahead) ?? this.refuse(hexOf(this.ahead.subarray(0, 8)), name);
     [this.#bytes, this.position, this.#end, this.#packedAt] = [unpacked, 0, unpacked.length, this.#place];
     body();
     this.finish();
     [this.#bytes, this.position, this.#end, this.#packedAt] = [bytes, end, end, packedAt];
     // What was unpacked stands nowhere itself: its place is that of what it was packed in.
-    const placed = (field: Found): Found => ({ ...field, offset: position, length: end - position, ...(field.fields && { fields: field.fields.map(placed) }) });
+    const placed = (field: Found): Found => ({
+      ...field,
+      offset: position,
+      length: end - position,
+      ...(field.fields && { fields: field.fields.map(placed) }),
+    });
     this.fields.splice(found, this.fields.length, ...this.fields.slice(found).map(placed));
   }
 

@@ -10,9 +10,13 @@ const NOTHING = new Uint8Array();
 /** V8 keeps up to 64 bytes among its objects, and asks the operating system's allocator for more. */
 const FIRST_ROOM = 64;
 
-const partsOf = (given: Json | undefined): number => (typeof given === 'string' && /^0x[\da-f]{1,8}$/i.test(given) ? Number(given) : 0);
+const partsOf = (given: Json | undefined): number =>
+  typeof given === 'string' && /^0x[\da-f]{1,8}$/i.test(given) ? Number(given) : 0;
 
-/** A wire that writes: it makes bytes of the fields that are given. What follows from others, such as a length, need not be given. */
+/**
+ * A wire that writes: it makes bytes of the fields that are given. What follows from others, such as a length, need not
+ * be given.
+ */
 export class Encoder<Conversation> implements Wire<Conversation>, Output {
   readonly writing = true;
   readonly ahead = NOTHING;
@@ -54,7 +58,9 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
     const value = given === undefined ? undefined : kind.accept(given);
     if (value !== undefined) return value;
     const field = [...this.#path, name].join('.');
-    throw given === undefined ? new WireError('wire.absent', { field, expected: kind.expected }) : new WireError('wire.field', { field, value: shown(given), expected: kind.expected });
+    throw given === undefined
+      ? new WireError('wire.absent', { field, expected: kind.expected })
+      : new WireError('wire.field', { field, value: shown(given), expected: kind.expected });
   }
 
   field<Value extends Json>(name: string, kind: Kind<Value>, _names?: Names): Value {
@@ -124,7 +130,13 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
     this.#below(name, this.#given.list(name), body);
   }
 
-  #parts<Result>(name: string, size: number, whole: Json | undefined, given: Given, body: (bits: Bits) => Result): Result {
+  #parts<Result>(
+    name: string,
+    size: number,
+    whole: Json | undefined,
+    given: Given,
+    body: (bits: Bits) => Result,
+  ): Result {
     let value = partsOf(whole);
     const set = (part: string, mask: number, read: (found: Json) => number | undefined, expected: string): number => {
       const lowest = (mask & -mask) >>> 0;
@@ -132,13 +144,20 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
       if (found === undefined) return Math.floor(((value & mask) >>> 0) / lowest);
       const number = read(found);
       const most = Math.floor((mask >>> 0) / lowest);
-      if (number === undefined || !(number >= 0 && number <= most)) throw new WireError('wire.field', { field: [...this.#path, name, part].join('.'), value: shown(found), expected: expected || `0 … ${most}` });
+      if (number === undefined || !(number >= 0 && number <= most)) {
+        throw new WireError('wire.field', {
+          field: [...this.#path, name, part].join('.'),
+          value: shown(found),
+          expected: expected || `0 … ${most}`,
+        });
+      }
       value = ((value & ~mask) | (number * lowest)) >>> 0;
       return number;
     };
     const result = body({
       number: (part, mask) => set(part, mask, (found) => (Number.isInteger(found) ? Number(found) : undefined), ''),
-      flag: (part, mask) => set(part, mask, (found) => (typeof found === 'boolean' ? Number(found) : undefined), 'true, false') !== 0,
+      flag: (part, mask) =>
+        set(part, mask, (found) => (typeof found === 'boolean' ? Number(found) : undefined), 'true, false') !== 0,
       hex: (part, mask) => void set(part, mask, partsOf, '0x…'),
     });
     for (let at = size - 1; at >= 0; at--) this.put([(value >>> (8 * at)) & 0xff]);

@@ -11,14 +11,25 @@ import { protobufOf } from './protocols/protobuf.ts';
 import { methods } from './protocols/services.ts';
 
 const text = new TextEncoder();
-const judges: readonly (readonly [id: string, write: (value: unknown) => Uint8Array, read: (bytes: Uint8Array) => unknown])[] = [
+const judges: readonly (readonly [
+  id: string,
+  write: (value: unknown) => Uint8Array,
+  read: (bytes: Uint8Array) => unknown,
+])[] = [
   ['json', (value) => text.encode(JSON.stringify(value)), (bytes) => JSON.parse(new TextDecoder().decode(bytes))],
   ['cbor', (value) => writeCbor(value, { mapSorter: () => 0 }), (bytes) => readCbor(bytes)],
   ['msgpack', (value) => writeMessagePack(value), (bytes) => readMessagePack(bytes)],
 ];
 
 const name = fc.stringMatching(/^[a-z]{1,9}$/).filter((one) => one !== 'hex' && one !== 'value');
-const scalar = fc.oneof(fc.string({ unit: 'grapheme' }).filter((one) => !/[\p{Cc}]/u.test(one)), fc.integer(), fc.maxSafeInteger(), fc.boolean(), fc.constant(null), fc.double({ noNaN: true, noDefaultInfinity: true, noInteger: true }));
+const scalar = fc.oneof(
+  fc.string({ unit: 'grapheme' }).filter((one) => !/[\p{Cc}]/u.test(one)),
+  fc.integer(),
+  fc.maxSafeInteger(),
+  fc.boolean(),
+  fc.constant(null),
+  fc.double({ noNaN: true, noDefaultInfinity: true, noInteger: true }),
+);
 const { object } = fc.letrec<{ object: JsonObject; list: readonly unknown[]; value: unknown }>((tie) => ({
   object: fc.dictionary(name, tie('value'), { maxKeys: 20, noNullPrototype: true }) as fc.Arbitrary<JsonObject>,
   list: fc.array(tie('value'), { maxLength: 20 }),
@@ -37,7 +48,10 @@ test.each(judges)('%s: the library reads what we write, and we read what it writ
 
 test('an order in four encodings: how many bytes it takes, and where its quantity stands', () => {
   const order = { id: 7, sku: 'tea', qty: 300 };
-  const four: readonly (readonly [string, Protocol])[] = [...judges.map(([id]) => [id, protocols.get(id)!] as const), ['protobuf', protobufOf(methods['/shop.Orders/Get']!.server)]];
+  const four: readonly (readonly [string, Protocol])[] = [
+    ...judges.map(([id]) => [id, protocols.get(id)!] as const),
+    ['protobuf', protobufOf(methods['/shop.Orders/Get']!.server)],
+  ];
   const sizes = four.map(([id, protocol]) => {
     const { bytes } = encode(protocol, order, 'client');
     const place = placesOf(decode(protocol, bytes, 'client').fields).find(({ path }) => path[0] === 'qty');

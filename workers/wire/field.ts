@@ -35,8 +35,8 @@ function valueOf(field: Field): Json {
 }
 
 /**
- * The fields as JSON, in the form in which network analysers export them: groups are objects, and what occurs several times in a
- * group is an array. An encoder takes the same form.
+ * The fields as JSON, in the form in which network analysers export them: groups are objects, and what occurs several
+ * times in a group is an array. An encoder takes the same form.
  */
 export function valuesOf(fields: readonly Field[]): JsonObject {
   const found = new Map<string, Json[]>();

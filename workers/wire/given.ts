@@ -43,7 +43,8 @@ export class Given {
   names(): readonly string[] {
     const values = this.#values;
     if (!isObject(values)) return [];
-    const isSaidOfAnother = (name: string): boolean => name.endsWith(')') && Object.hasOwn(values, name.replace(/ \([^()]*\)$/, ''));
+    const isSaidOfAnother = (name: string): boolean =>
+      name.endsWith(')') && Object.hasOwn(values, name.replace(/ \([^()]*\)$/, ''));
     return Object.keys(values).filter((name) => !this.#taken.has(name) && !isSaidOfAnother(name));
   }
 

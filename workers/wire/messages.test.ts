@@ -19,24 +19,38 @@ describe.each(stated)('%s: %s', (id, _, message, fields) => {
   const values = (): JsonObject => valuesOf(decode(protocolOf(id), bytes, sender).fields);
 
   test('says what is known of it', () => expect(values()).toMatchObject(fields));
-  test('its fields make the same bytes', () => expect(hexOf(encode(protocolOf(id), values(), sender).bytes)).toBe(hexOf(bytes)));
+  test('its fields make the same bytes', () =>
+    expect(hexOf(encode(protocolOf(id), values(), sender).bytes)).toBe(hexOf(bytes)));
 
-  // No field holds zeros between others, the end of an AMQP frame, spaces and ends of lines, and what opens and closes an object that is the
-  // whole message.
+  // No field holds zeros between others, the end of an AMQP frame, spaces and ends of lines, and what opens and closes
+  // an object that is the whole message.
   test('every byte that says something belongs to a field, and every field lies within the message', () => {
     const places = placesOf(decode(protocolOf(id), bytes, sender).fields);
-    const covered = new Set(places.flatMap(({ offset, length }) => Array.from({ length }, (_nothing, index) => offset + index)));
+    const covered = new Set(
+      places.flatMap(({ offset, length }) => Array.from({ length }, (_nothing, index) => offset + index)),
+    );
     expect(Math.max(...covered)).toBeLessThan(bytes.length);
-    expect(Array.from(bytes).filter((byte, at) => !covered.has(at) && ![0, 0xce, 0x20, 0x0d, 0x0a].includes(byte) && !((at === 0 || at === bytes.length - 1) && /^(cbor|json|msgpack)$/.test(id)))).toEqual([]);
+    expect(
+      Array.from(bytes).filter(
+        (byte, at) =>
+          !covered.has(at) &&
+          ![0, 0xce, 0x20, 0x0d, 0x0a].includes(byte) &&
+          !((at === 0 || at === bytes.length - 1) && /^(cbor|json|msgpack)$/.test(id)),
+      ),
+    ).toEqual([]);
   });
 });
 
 /** Whether an answer of HTTP/1.1 has a body is known only to who knows the request. */
-const inStreams = stated.filter(([id, , message]) => /^(amqp|grpc|http|kafka|mqtt|tls|zmtp|zookeeper)/.test(id) && !(id === 'http-1.1' && message.startsWith('<')));
+const inStreams = stated.filter(
+  ([id, , message]) =>
+    /^(amqp|grpc|http|kafka|mqtt|tls|zmtp|zookeeper)/.test(id) && !(id === 'http-1.1' && message.startsWith('<')),
+);
 
 test.each(inStreams)('%s, %s: in a stream, it is read when it is whole, and what follows is left', (id, _, message) => {
   const bytes = bytesOf(message);
-  const read = (stream: Uint8Array): number | null => decodeFirst(protocolOf(id), stream, senderOf(message))?.length ?? null;
+  const read = (stream: Uint8Array): number | null =>
+    decodeFirst(protocolOf(id), stream, senderOf(message))?.length ?? null;
   expect(Array.from(bytes, (_byte, at) => read(bytes.subarray(0, at))).filter((length) => length !== null)).toEqual([]);
   expect(read(Uint8Array.from([...bytes, ...bytes]))).toBe(bytes.length);
 });
@@ -55,13 +69,19 @@ function fieldsOf(protocol: Protocol, bytes: Uint8Array, sender: Sender): readon
 const isWrong = ({ expected, fields = [] }: Field): boolean => expected !== undefined || fields.some(isWrong);
 
 /** What bytes say, and what the bytes say that are made of it. Where a checksum was wrong, those have the right one. */
-function twice(id: string, bytes: Uint8Array, sender: Sender): { readonly said: JsonObject | null; readonly again: JsonObject | null } {
+function twice(
+  id: string,
+  bytes: Uint8Array,
+  sender: Sender,
+): { readonly said: JsonObject | null; readonly again: JsonObject | null } {
   const protocol = protocolOf(id);
   const fields = fieldsOf(protocol, bytes, sender);
   if (fields === null) return { said: null, again: null };
   const said = valuesOf(fields);
   const again = fieldsOf(protocol, encode(protocol, said, sender).bytes, sender) ?? [];
-  return fields.some(isWrong) ? { said: null, again: again.some(isWrong) ? valuesOf(again) : null } : { said, again: valuesOf(again) };
+  return fields.some(isWrong)
+    ? { said: null, again: again.some(isWrong) ? valuesOf(again) : null }
+    : { said, again: valuesOf(again) };
 }
 
 describe.each(Array.from(protocols.keys()))('%s', (id) => {
@@ -87,7 +107,10 @@ describe.each(Array.from(protocols.keys()))('%s', (id) => {
   test('so are messages that were cut off or changed in one byte', () => {
     for (const message of known) {
       const bytes = bytesOf(message);
-      const changed = Array.from(bytes, (_, at) => [bytes.subarray(0, at), ...[0, 1, 0x7f, 0x80, 0xff].map((value) => bytes.with(at, value))]).flat();
+      const changed = Array.from(bytes, (_, at) => [
+        bytes.subarray(0, at),
+        ...[0, 1, 0x7f, 0x80, 0xff].map((value) => bytes.with(at, value)),
+      ]).flat();
       for (const other of changed) {
         const { said, again } = twice(id, other, senderOf(message));
         expect(again).toEqual(said);

@@ -1,13 +1,34 @@
 import { expect, test } from 'vitest';
 import { databaseService, fleetService } from './protocols/application-services.ts';
-import { commitService, consulService, multiPaxosService, paxosService, raftService, storeService, viewstampedService } from './protocols/consensus-services.ts';
+import {
+  commitService,
+  consulService,
+  multiPaxosService,
+  paxosService,
+  raftService,
+  storeService,
+  viewstampedService,
+} from './protocols/consensus-services.ts';
 import { methods } from './protocols/services.ts';
 import { protoText } from './testing/proto-text.ts';
 
-const services = [['Raft', raftService], ['Store', storeService], ['Paxos', paxosService], ['MultiPaxos', multiPaxosService], ['ViewstampedReplication', viewstampedService], ['Commit', commitService], ['Registry', consulService], ['Database', databaseService], ['Fleet', fleetService]] as const;
+const services = [
+  ['Raft', raftService],
+  ['Store', storeService],
+  ['Paxos', paxosService],
+  ['MultiPaxos', multiPaxosService],
+  ['ViewstampedReplication', viewstampedService],
+  ['Commit', commitService],
+  ['Registry', consulService],
+  ['Database', databaseService],
+  ['Fleet', fleetService],
+] as const;
 
-// The published types are those by which messages are written: after a change, `npx vitest run workers/wire/proto.test.ts -u`.
+// The published types are those by which messages are written: after a change,
+// `npx vitest run workers/wire/proto.test.ts -u`.
 test('docs/messages.proto has the messages of every service', async () => {
-  expect(services.map(([name]) => `/netsplit.${name}/Talk`)).toEqual(Object.keys(methods).filter((path) => path.startsWith('/netsplit.')));
+  expect(services.map(([name]) => `/netsplit.${name}/Talk`)).toEqual(
+    Object.keys(methods).filter((path) => path.startsWith('/netsplit.')),
+  );
   await expect(protoText(services)).toMatchFileSnapshot('../../docs/messages.proto');
 });

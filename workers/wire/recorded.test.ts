@@ -9,17 +9,29 @@ import { decode, encode } from './protocol.ts';
 import { protocols } from './protocols.ts';
 import type { Sender } from './wire.ts';
 
-type Recorded = { readonly protocol: string; readonly name: string; readonly direction: string; readonly hex: string; readonly fields: JsonObject; readonly conversation: string };
+type Recorded = {
+  readonly protocol: string;
+  readonly name: string;
+  readonly direction: string;
+  readonly hex: string;
+  readonly fields: JsonObject;
+  readonly conversation: string;
+};
 
 const file = path.join(import.meta.dirname, 'testing/recorded/messages.json');
 const recorded: readonly Recorded[] = JSON.parse(readFileSync(file, 'utf8'));
-const senderOf = ({ direction }: Recorded): Sender => (/^(client|router1|node1)→/.test(direction) ? 'client' : 'server');
+const senderOf = ({ direction }: Recorded): Sender =>
+  /^(client|router1|node1)→/.test(direction) ? 'client' : 'server';
 
 /** Recorded fields that no byte of the message holds: they come from the packet around it, or from the clock. */
 const elsewhere = new Set(['ip.dst', 'response_to', 'time']);
-const inBytes = (fields: JsonObject): JsonObject => Object.fromEntries(Object.entries(fields).filter(([name]) => !elsewhere.has(name)));
+const inBytes = (fields: JsonObject): JsonObject =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => !elsewhere.has(name)));
 
-/** Kafka's answers do not say what they answer. Where the request was left out of the recording, the recorded fields tell it. */
+/**
+ * Kafka's answers do not say what they answer. Where the request was left out of the recording, the recorded fields
+ * tell it.
+ */
 function heard(conversation: Json, { protocol, direction, fields }: Recorded): Json {
   if (protocol !== 'kafka' || direction !== 'server→client') return conversation;
   return { asked: [[fields['correlation_id'] ?? null, fields['api_key'] ?? null, fields['version'] ?? null]] };
@@ -31,11 +43,20 @@ const shortened: { readonly [name: string]: (value: { readonly hex: string }) =>
   certificate: ({ hex }) => `(${hex.length / 2} bytes)`,
   binders: () => '',
 };
-const asShown = (fields: JsonObject): JsonObject => JSON.parse(JSON.stringify(fields, (name, value: { readonly hex: string }) => (Object.hasOwn(shortened, name) ? shortened[name]!(value) : value)));
+const asShown = (fields: JsonObject): JsonObject =>
+  JSON.parse(
+    JSON.stringify(fields, (name, value: { readonly hex: string }) =>
+      Object.hasOwn(shortened, name) ? shortened[name]!(value) : value,
+    ),
+  );
 
-/** The recording was made with the session's keys. Without them, an encrypted record is its type, its version and its length. */
+/**
+ * The recording was made with the session's keys. Without them, an encrypted record is its type, its version and its
+ * length.
+ */
 const sealed = new Set(['app_data', 'handshake', 'alert_message']);
-const isSealed = ({ fields }: { readonly fields: readonly Field[] }): boolean => fields.some(({ name, value }) => sealed.has(name) && value !== undefined);
+const isSealed = ({ fields }: { readonly fields: readonly Field[] }): boolean =>
+  fields.some(({ name, value }) => sealed.has(name) && value !== undefined);
 /** What can be seen of a message, of what was recorded. */
 function comparable(said: JsonObject, recordedFields: JsonObject, isOpen: boolean): readonly [JsonObject, JsonObject] {
   if (isOpen) return [asShown(said), inBytes(recordedFields)];
@@ -43,26 +64,33 @@ function comparable(said: JsonObject, recordedFields: JsonObject, isOpen: boolea
   return [Object.fromEntries(seen), Object.fromEntries(seen.map(([name]) => [name, recordedFields[name] ?? null]))];
 }
 
-const conversationsOf = (id: string): string[] => [...new Set(recorded.filter(({ protocol }) => protocol === id).map(({ conversation }) => conversation))];
-const conversations = Array.from(protocols).flatMap(([id, protocol]) => conversationsOf(id).map((conversation) => ({ id, protocol, conversation })));
+const conversationsOf = (id: string): string[] => [
+  ...new Set(recorded.filter(({ protocol }) => protocol === id).map(({ conversation }) => conversation)),
+];
+const conversations = Array.from(protocols).flatMap(([id, protocol]) =>
+  conversationsOf(id).map((conversation) => ({ id, protocol, conversation })),
+);
 
 describe('recorded messages', () => {
-  test.each(conversations)('$id, $conversation: the recorded fields from the bytes, and the bytes from the fields', ({ id, protocol, conversation }) => {
-    let read: Json = protocol.begin;
-    let written: Json = protocol.begin;
-    for (const message of recorded.filter((one) => one.protocol === id && one.conversation === conversation)) {
-      const { name, fields, hex } = message;
-      const sender = senderOf(message);
-      const decoded = decode(protocol, bytesOfHex(hex) ?? new Uint8Array(), sender, heard(read, message));
-      read = decoded.conversation;
-      const said = valuesOf(decoded.fields);
-      const isOpen = !isSealed(decoded);
-      const [found, expected] = comparable(said, fields, isOpen);
-      expect({ name, ...found }).toEqual({ name, ...expected });
-      const isWhole = isOpen && JSON.stringify(asShown(said)) === JSON.stringify(said);
-      const encoded = encode(protocol, isWhole ? fields : said, sender, written);
-      written = encoded.conversation;
-      expect([name, hexOf(encoded.bytes)]).toEqual([name, hex]);
-    }
-  });
+  test.each(conversations)(
+    '$id, $conversation: the recorded fields from the bytes, and the bytes from the fields',
+    ({ id, protocol, conversation }) => {
+      let read: Json = protocol.begin;
+      let written: Json = protocol.begin;
+      for (const message of recorded.filter((one) => one.protocol === id && one.conversation === conversation)) {
+        const { name, fields, hex } = message;
+        const sender = senderOf(message);
+        const decoded = decode(protocol, bytesOfHex(hex) ?? new Uint8Array(), sender, heard(read, message));
+        read = decoded.conversation;
+        const said = valuesOf(decoded.fields);
+        const isOpen = !isSealed(decoded);
+        const [found, expected] = comparable(said, fields, isOpen);
+        expect({ name, ...found }).toEqual({ name, ...expected });
+        const isWhole = isOpen && JSON.stringify(asShown(said)) === JSON.stringify(said);
+        const encoded = encode(protocol, isWhole ? fields : said, sender, written);
+        written = encoded.conversation;
+        expect([name, hexOf(encoded.bytes)]).toEqual([name, hex]);
+      }
+    },
+  );
 });

@@ -1,4 +1,7 @@
-/** What is wrong with the bytes or the fields of a message. `{name}` is a slot; the Chinese sentences are in `text.zh.ts`. */
+/**
+ * What is wrong with the bytes or the fields of a message. `{name}` is a slot; the Chinese sentences are in
+ * `text.zh.ts`.
+ */
 export const english = {
   'wire.short': 'byte {offset}, {field}: the message ends here; bytes missing: {missing}',
   'wire.left': 'byte {offset}: the message should end here; bytes left over: {left}',

@@ -2,8 +2,12 @@ import { expect, test } from 'vitest';
 import { english } from './text.en.ts';
 import { chinese } from './text.zh.ts';
 
-const slots = (sentence: string): string[] => [...sentence.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();
+const slots = (sentence: string): string[] =>
+  [...sentence.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();
 
-test.each(Object.keys(english) as (keyof typeof english)[])('%s is written in both languages, with the same slots', (key) => {
-  expect(slots(chinese[key])).toEqual(slots(english[key]));
-});
+test.each(Object.keys(english) as (keyof typeof english)[])(
+  '%s is written in both languages, with the same slots',
+  (key) => {
+    expect(slots(chinese[key])).toEqual(slots(english[key]));
+  },
+);

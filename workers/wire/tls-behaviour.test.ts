@@ -1,4 +1,5 @@
-// What anybody on the way sees of TLS: the records of recorded connections (testing/recorded/), as they are read without keys.
+// What anybody on the way sees of TLS: the records of recorded connections (testing/recorded/), as they are read
+// without keys.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -8,7 +9,13 @@ import { bytesOfHex } from './kinds/hex.ts';
 import { decode } from './protocol.ts';
 import { protocols } from './protocols.ts';
 
-type Recorded = { readonly protocol: string; readonly name: string; readonly direction: string; readonly hex: string; readonly conversation: string };
+type Recorded = {
+  readonly protocol: string;
+  readonly name: string;
+  readonly direction: string;
+  readonly hex: string;
+  readonly conversation: string;
+};
 type Observed = { readonly system: string; readonly observed: { readonly [version: string]: readonly string[] } };
 
 const folder = path.join(import.meta.dirname, 'testing/recorded');
@@ -18,21 +25,35 @@ const behaviours: readonly Observed[] = JSON.parse(textOf('behaviour.json'));
 const sizes = behaviours.find(({ system, observed }) => system === 'TLS' && 'TLS 1.2' in observed)?.observed ?? {};
 
 /** The records of a connection: who sends them, their types, and their lengths with the head of 5 bytes. */
-function recordsOf(conversation: string): readonly { readonly from: string; readonly type: Json; readonly bytes: number }[] {
+function recordsOf(
+  conversation: string,
+): readonly { readonly from: string; readonly type: Json; readonly bytes: number }[] {
   let state: Json | undefined;
-  return recorded.filter((message) => message.conversation === conversation).map(({ protocol, direction, hex }) => {
-    const from = direction.startsWith('client') ? 'client' : 'server';
-    const description = protocols.get(protocol)!;
-    const decoded = decode(description, bytesOfHex(hex)!, from, state ?? description.begin);
-    state = decoded.conversation;
-    const record = JSON.stringify(valuesOf(decoded.fields));
-    return { from, type: Number(/"(?:opaque_type|content_type)":(\d+)/.exec(record)?.[1]), bytes: Number(/"length":(\d+)/.exec(record)?.[1]) + 5 };
-  });
+  return recorded
+    .filter((message) => message.conversation === conversation)
+    .map(({ protocol, direction, hex }) => {
+      const from = direction.startsWith('client') ? 'client' : 'server';
+      const description = protocols.get(protocol)!;
+      const decoded = decode(description, bytesOfHex(hex)!, from, state ?? description.begin);
+      state = decoded.conversation;
+      const record = JSON.stringify(valuesOf(decoded.fields));
+      return {
+        from,
+        type: Number(/"(?:opaque_type|content_type)":(\d+)/.exec(record)?.[1]),
+        bytes: Number(/"length":(\d+)/.exec(record)?.[1]) + 5,
+      };
+    });
 }
 
 describe('records', () => {
-  test.each([['tls13', 'TLS 1.3'], ['tls13 resumed', 'TLS 1.3 resumed'], ['tls12', 'TLS 1.2']])('%s: whoever sends them, and as long as was observed', (conversation, version) => {
-    expect(recordsOf(conversation).map(({ from, bytes }) => `${from} ${bytes}`)).toEqual(sizes[version]!.map((line) => line.replace(/:.* /, ' ')));
+  test.each([
+    ['tls13', 'TLS 1.3'],
+    ['tls13 resumed', 'TLS 1.3 resumed'],
+    ['tls12', 'TLS 1.2'],
+  ])('%s: whoever sends them, and as long as was observed', (conversation, version) => {
+    expect(recordsOf(conversation).map(({ from, bytes }) => `${from} ${bytes}`)).toEqual(
+      sizes[version]!.map((line) => line.replace(/:.* /, ' ')),
+    );
   });
 
   test('in TLS 1.3 all after Server Hello, but for Change Cipher Spec (20), looks like application data (23)', () => {

@@ -2,13 +2,17 @@ import type { Json } from '../model/json.ts';
 import { hexOf } from './kinds/hex.ts';
 
 /**
- * How a value was written, where others would write it in another way: then its fields must say so, or other bytes would come out.
- * Of a list it is a list, because there is no room beside its elements.
+ * How a value was written, where others would write it in another way: then its fields must say so, or other bytes
+ * would come out. Of a list it is a list, because there is no room beside its elements.
  */
 export type Unusual = null | string | readonly Unusual[];
 
 /** Goes through the elements of a list, with what was said of each. @returns null where all are written as usual */
-export function unusualOf(said: Json | undefined, element: (said: Json | undefined) => Unusual, each: (body: () => void) => void): Unusual {
+export function unusualOf(
+  said: Json | undefined,
+  element: (said: Json | undefined) => Unusual,
+  each: (body: () => void) => void,
+): Unusual {
   const found: Unusual[] = [];
   each(() => void found.push(element(Array.isArray(said) ? (said as readonly Json[])[found.length] : undefined)));
   return found.every((one) => one === null) ? null : found;

@@ -23,9 +23,10 @@ export interface Bits {
 }
 
 /**
- * The vocabulary in which messages are described. A description is a function that names the fields in their order. On a wire that
- * reads, each word takes a field from the bytes; on one that writes, from the fields that were given. Either way it returns what the
- * field holds, so that what comes next can depend on it. So one description is encoder and decoder, and tells size and places.
+ * The vocabulary in which messages are described. A description is a function that names the fields in their order. On
+ * a wire that reads, each word takes a field from the bytes; on one that writes, from the fields that were given.
+ * Either way it returns what the field holds, so that what comes next can depend on it. So one description is encoder
+ * and decoder, and tells size and places.
  *
  * `Conversation` is what earlier messages left behind. It is JSON, and replaced, never changed.
  */
@@ -65,8 +66,8 @@ export interface Wire<Conversation = unknown> {
   derived(name: string, value: () => Json | undefined, start?: number, names?: Names): void;
 
   /**
-   * How many bytes the body takes, and then the body, which ends there. `besides` is what the number counts besides the body.
-   * Without a name, the number is not shown.
+   * How many bytes the body takes, and then the body, which ends there. `besides` is what the number counts besides the
+   * body. Without a name, the number is not shown.
    */
   sized<Result>(name: string | null, kind: Kind<number>, body: () => Result, besides?: number): Result;
   /** The body, which ends so many bytes before the end of what is around it. */
@@ -77,21 +78,33 @@ export interface Wire<Conversation = unknown> {
   readonly ahead: Uint8Array;
   /** One of those bytes, counted from 0: much cheaper than all of them. */
   peek(at?: number): number | undefined;
-  /** Fields that stand in the bytes since a position a second time, such as what is inside of data. Nothing on a wire that writes. */
+  /**
+   * Fields that stand in the bytes since a position a second time, such as what is inside of data. Nothing on a wire
+   * that writes.
+   */
   again(start: number, body: () => void): void;
   /** Reads the body where the bytes can be read so. @returns whether they could; when writing, always */
   attempt(body: () => void): boolean;
   /** Everything up to the end in another form, such as compressed: the body finds its fields in what is unpacked. */
   packed(packing: Packing, body: () => void): void;
-  /** How many there are, and then each. `first` is a field or group that each has. Without a name, the number is not shown. */
+  /**
+   * How many there are, and then each. `first` is a field or group that each has. Without a name, the number is not
+   * shown.
+   */
   counted(name: string | null, kind: Kind<number>, first: string, body: () => void): void;
   /** Whether anything follows: `first` is the field or group that would come next. */
   more(first: string): boolean;
   /** As many as there are, up to the end. */
   repeat(first: string, body: () => void): void;
-  /** Fields whose names stand before them in the message, up to the end or as many as `count` says. The body is for the one of a name. */
+  /**
+   * Fields whose names stand before them in the message, up to the end or as many as `count` says. The body is for the
+   * one of a name.
+   */
   entries(key: Kind<Octets>, body: (name: string) => void, count?: Kind<number>): void;
-  /** A value that follows from bytes around it: `blank` until the function that is returned settles it, when they all stand. */
+  /**
+   * A value that follows from bytes around it: `blank` until the function that is returned settles it, when they all
+   * stand.
+   */
   computed<Value extends Json>(name: string, kind: Kind<Value>, blank: Value): (value: () => Value) => void;
 
   /** Where the next byte stands. */

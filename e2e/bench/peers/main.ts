@@ -11,7 +11,9 @@ const root = document.querySelector<HTMLElement>('#stage')!;
 const asked = new URLSearchParams(location.search);
 const scene = sceneOf(Number(asked.get('nodes')));
 const spacing = Math.min((root.clientWidth - 80) / scene.columns, 90);
-const placed = new Map(scene.nodes.map(({ id, column, row }) => [id, { x: 60 + column * spacing, y: 60 + row * spacing }]));
+const placed = new Map(
+  scene.nodes.map(({ id, column, row }) => [id, { x: 60 + column * spacing, y: 60 + row * spacing }]),
+);
 
 /** Their own particles on links: what they have for this. */
 function drawWithForceGraph({ nodes, links }: Scene): void {
@@ -37,14 +39,25 @@ function drawWithForceGraph({ nodes, links }: Scene): void {
 /** Nodes that are moved in every frame, all at once: it has nothing else that moves. */
 function drawWithCytoscape({ nodes, links }: Scene): void {
   const packets = links.flatMap(({ source, target, packets: count }) =>
-    Array.from({ length: count }, (_, index) => ({ id: `${source}-${target}-${index}`, from: placed.get(source)!, to: placed.get(target)!, phase: index / count })),
+    Array.from({ length: count }, (_, index) => ({
+      id: `${source}-${target}-${index}`,
+      from: placed.get(source)!,
+      to: placed.get(target)!,
+      phase: index / count,
+    })),
   );
   const graph = cytoscape({
     container: root,
     elements: [
       ...nodes.map(({ id }) => ({ data: { id }, position: { ...placed.get(id)! } })),
       ...links.map(({ source, target }) => ({ data: { source, target } })),
-      ...packets.map(({ id, from }) => ({ data: { id }, position: { ...from }, classes: 'packet', grabbable: false, selectable: false })),
+      ...packets.map(({ id, from }) => ({
+        data: { id },
+        position: { ...from },
+        classes: 'packet',
+        grabbable: false,
+        selectable: false,
+      })),
     ],
     layout: { name: 'preset', fit: false },
     zoom: 1,

@@ -38,5 +38,9 @@ export class FakeClock implements AnimationClock {
 export function runningClock(): AnimationClock {
   let time = 0;
   const timers: ReturnType<typeof setTimeout>[] = [];
-  return { now: () => time, request: (tick) => timers.push(setTimeout(() => tick((time += 16)))), cancel: (handle) => clearTimeout(timers[handle - 1]) };
+  return {
+    now: () => time,
+    request: (tick) => timers.push(setTimeout(() => tick((time += 16)))),
+    cancel: (handle) => clearTimeout(timers[handle - 1]),
+  };
 }

@@ -2,7 +2,11 @@
 import type { BranchId, Reel, ReelRequest } from '../../../workers/contract.ts';
 import { reelOf, type Tape } from './tapes.ts';
 
-type Waiting = { readonly request: ReelRequest; readonly slot: 'current' | 'ahead'; readonly answer: (reel: Reel | null) => void };
+type Waiting = {
+  readonly request: ReelRequest;
+  readonly slot: 'current' | 'ahead';
+  readonly answer: (reel: Reel | null) => void;
+};
 
 export class FakeReels {
   readonly requests: { readonly first: number; readonly slot: 'current' | 'ahead' }[] = [];

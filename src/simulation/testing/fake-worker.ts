@@ -13,12 +13,15 @@ export class FakeWorker extends EventTarget implements Worker {
     super();
     const { port1, port2 } = new MessageChannel();
     this.port = port1;
-    port1.onmessage = (message: MessageEvent) => this.dispatchEvent(new MessageEvent('message', { data: message.data }));
+    port1.onmessage = (message: MessageEvent) =>
+      this.dispatchEvent(new MessageEvent('message', { data: message.data }));
     expose(service, port2);
   }
 
   postMessage(message: unknown, transfer: Transferable[] | StructuredSerializeOptions = []): void {
-    if (!this.terminated) this.port.postMessage(message, Array.isArray(transfer) ? transfer : (transfer.transfer ?? []));
+    if (!this.terminated) {
+      this.port.postMessage(message, Array.isArray(transfer) ? transfer : (transfer.transfer ?? []));
+    }
   }
 
   terminate(): void {

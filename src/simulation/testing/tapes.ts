@@ -28,7 +28,11 @@ function startingPicture(nodes: number): Opening {
   return {
     event: -1,
     time: 0,
-    nodes: specs.map((spec) => ({ spec, up: true, processes: [{ process: PROCESS, view: { glyph: 'disc', numbers: { count: 0 } } }] })),
+    nodes: specs.map((spec) => ({
+      spec,
+      up: true,
+      processes: [{ process: PROCESS, view: { glyph: 'disc', numbers: { count: 0 } } }],
+    })),
     links: links.map((spec) => ({ spec, state: { cut: [null, null], directions: spec.directions } })),
     flights: [],
     panels: [],
@@ -50,7 +54,10 @@ function applyEffect(picture: Opening, event: TapeEvent, effect: Effect): Openin
     case 'lost':
       return { ...picture, flights: picture.flights.filter((other) => other.packet !== effect.packet) };
     case 'link':
-      return { ...picture, links: picture.links.map((link) => (link.spec.id === effect.link ? { ...link, state: effect.state } : link)) };
+      return {
+        ...picture,
+        links: picture.links.map((link) => (link.spec.id === effect.link ? { ...link, state: effect.state } : link)),
+      };
     case 'node':
       return {
         ...picture,
@@ -64,7 +71,13 @@ function applyEffect(picture: Opening, event: TapeEvent, effect: Effect): Openin
     case 'removed-node':
       return { ...picture, nodes: picture.nodes.filter((node) => node.spec.id !== effect.node) };
     case 'added-link':
-      return { ...picture, links: [...picture.links, { spec: effect.link, state: { cut: [null, null], directions: effect.link.directions } }] };
+      return {
+        ...picture,
+        links: [
+          ...picture.links,
+          { spec: effect.link, state: { cut: [null, null], directions: effect.link.directions } },
+        ],
+      };
     case 'removed-link':
       return { ...picture, links: picture.links.filter((link) => link.spec.id !== effect.link) };
     default:
@@ -82,7 +95,9 @@ function applyEvent(before: Opening, event: TapeEvent): Opening {
   if (!view || event.node === null) return picture;
   return {
     ...picture,
-    nodes: picture.nodes.map((node) => (node.spec.id === event.node ? { ...node, processes: [{ process: PROCESS, view }] } : node)),
+    nodes: picture.nodes.map((node) =>
+      node.spec.id === event.node ? { ...node, processes: [{ process: PROCESS, view }] } : node,
+    ),
   };
 }
 
@@ -138,7 +153,12 @@ class TapeMaker {
 
   private intervene(time: number, intervention: Intervention, effects: readonly Effect[]): void {
     const id = `i${this.events.length}`;
-    this.push(time, null, { kind: 'intervention', intervention: { id, at: { time, done: 0, order: 0 }, do: intervention }, applied: true }, effects);
+    this.push(
+      time,
+      null,
+      { kind: 'intervention', intervention: { id, at: { time, done: 0, order: 0 }, do: intervention }, applied: true },
+      effects,
+    );
   }
 
   private departure(from: string, time: number, packet: string): Effect | null {
@@ -146,13 +166,23 @@ class TapeMaker {
     if (!link) return null;
     const to = link.spec.ends[0] === from ? link.spec.ends[1] : link.spec.ends[0];
     const start = time + this.draw(3) * 500_000;
-    const flight = { link: link.spec.id, from, to, queuedAt: time, transmitStart: start, transmitEnd: start + this.draw(2) * 100_000, arrive: start + 1_000_000 };
+    const flight = {
+      link: link.spec.id,
+      from,
+      to,
+      queuedAt: time,
+      transmitStart: start,
+      transmitEnd: start + this.draw(2) * 100_000,
+      arrive: start + 1_000_000,
+    };
     return { kind: 'send', packet, to, link: link.spec.id, bytes: 100, message: { kind: 'Ping' }, flight };
   }
 
   /** The packet that arrives next, if it does so by `time`. */
   private arrivalBy(time: number): PacketInFlight | undefined {
-    return this.picture.flights.filter((flight) => flight.flight.arrive <= time).sort((a, b) => a.flight.arrive - b.flight.arrive)[0];
+    return this.picture.flights
+      .filter((flight) => flight.flight.arrive <= time)
+      .sort((a, b) => a.flight.arrive - b.flight.arrive)[0];
   }
 
   /** What is due before `time` happens first: it is received, forwarded, or dropped on its way. */
@@ -163,9 +193,18 @@ class TapeMaker {
       return this.push(flight.arrive, null, input, []);
     }
     const forwarded = how === 1 ? this.departure(flight.to, flight.arrive, packet) : null;
-    if (forwarded) return this.push(flight.arrive, flight.to, { kind: 'hop', packet, from: flight.from, to: flight.to, ttl: 9 }, [forwarded]);
+    if (forwarded) {
+      return this.push(flight.arrive, flight.to, { kind: 'hop', packet, from: flight.from, to: flight.to, ttl: 9 }, [
+        forwarded,
+      ]);
+    }
     const delays = { queueing: 0, transmission: 0, propagation: 0 };
-    this.push(flight.arrive, flight.to, { kind: 'receive', packet, from: flight.from, link: flight.link, message, bytes: 100, ...delays }, []);
+    this.push(
+      flight.arrive,
+      flight.to,
+      { kind: 'receive', packet, from: flight.from, link: flight.link, message, bytes: 100, ...delays },
+      [],
+    );
   }
 
   next(): void {
@@ -199,10 +238,16 @@ class TapeMaker {
     const flying = this.pick(this.picture.flights);
     if (!flying) return this.send(time);
     const { packet, process, to, bytes, message, flight } = flying;
-    if (this.draw(2) === 0) return this.intervene(time, { kind: 'drop', packet }, [{ kind: 'lost', packet, link: flight.link, position: 0.25 }]);
+    if (this.draw(2) === 0) {
+      return this.intervene(time, { kind: 'drop', packet }, [
+        { kind: 'lost', packet, link: flight.link, position: 0.25 },
+      ]);
+    }
     const wait = 2_000_000;
     const later = { ...flight, arrive: flight.arrive + wait, held: { at: time, for: wait } };
-    this.intervene(time, { kind: 'delay', packet, by: wait }, [{ kind: 'flight', packet, process, to, bytes, message, flight: later }]);
+    this.intervene(time, { kind: 'delay', packet, by: wait }, [
+      { kind: 'flight', packet, process, to, bytes, message, flight: later },
+    ]);
   }
 
   private changeNode(time: number): void {

@@ -8,14 +8,26 @@ import { RingKey } from '../RingKey.tsx';
 import { SHADES } from './slots.ts';
 
 /** A kind of message that has been met. */
-export type KeyLine = { readonly process: string; readonly kind: string; readonly glyph: MessageGlyph; readonly marks: MessageMarks };
+export type KeyLine = {
+  readonly process: string;
+  readonly kind: string;
+  readonly glyph: MessageGlyph;
+  readonly marks: MessageMarks;
+};
 
 /** One slot for each shade, and how far apart (px). */
 const shades = [2, 3, 4, 5, 6];
 const PITCH = 9;
 
 /** What the marks on lanes mean, in a row or two at the foot of the stage. */
-export function LaneKey({ lines, waits, chooses, looksAround, watches, ref }: LanesDescription & { readonly lines: readonly KeyLine[]; readonly ref: Ref<HTMLDivElement> }): ReactNode {
+export function LaneKey({
+  lines,
+  waits,
+  chooses,
+  looksAround,
+  watches,
+  ref,
+}: LanesDescription & { readonly lines: readonly KeyLine[]; readonly ref: Ref<HTMLDivElement> }): ReactNode {
   const text = useText();
   const longest = (SHADES.at(-1) ?? 0) / 1e9;
   return (
@@ -42,7 +54,9 @@ export function LaneKey({ lines, waits, chooses, looksAround, watches, ref }: La
         <>
           <span>
             <svg className="ig" width={shades.length * PITCH} height="14" aria-hidden="true">
-              {shades.map((shade, at) => <rect key={shade} className={`pill o${shade}`} x={at * PITCH} y="0" width="6.6" height="13" rx="2.4" />)}
+              {shades.map((shade, at) => (
+                <rect key={shade} className={`pill o${shade}`} x={at * PITCH} y="0" width="6.6" height="13" rx="2.4" />
+              ))}
             </svg>
             {text('stage.key.waiting', { seconds: longest })}
           </span>
@@ -59,7 +73,9 @@ export function LaneKey({ lines, waits, chooses, looksAround, watches, ref }: La
       {chooses ? (
         <span>
           <svg className="ig" width="22" height="10" aria-hidden="true">
-            <g className="ln pick"><path className="net" d="M0 5H22" /></g>
+            <g className="ln pick">
+              <path className="net" d="M0 5H22" />
+            </g>
           </svg>
           {text('stage.key.pick')}
         </span>
@@ -67,7 +83,9 @@ export function LaneKey({ lines, waits, chooses, looksAround, watches, ref }: La
       {looksAround ? (
         <span>
           <svg className="ig" width="24" height="10" aria-hidden="true">
-            <g className="ln cand"><path className="net" d="M0 5H24" /></g>
+            <g className="ln cand">
+              <path className="net" d="M0 5H24" />
+            </g>
           </svg>
           {text('stage.key.cand')}
         </span>

@@ -24,7 +24,12 @@ function frameOf({ lanes, nodes, camera }: Scene): Box | null {
   if (!lanes?.band || heights.length === 0) return null;
   const { above, height } = lanes.band;
   const [left, right] = [camera.applyX(lanes.band.left), camera.applyX(lanes.band.right)];
-  return { x: (left + right) / 2, y: Math.min(...heights) - above - height / 2, halfWidth: (right - left) / 2, halfHeight: height / 2 };
+  return {
+    x: (left + right) / 2,
+    y: Math.min(...heights) - above - height / 2,
+    halfWidth: (right - left) / 2,
+    halfHeight: height / 2,
+  };
 }
 
 /** What words keep clear of: the frame with its title. */
@@ -55,12 +60,21 @@ export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame) => b
 }
 
 function drawLine(layer: Group, { title, cards, watches }: TicketLine, frame: Box, scene: Scene): void {
-  layer.append('text').attr('class', 'title').attr('x', frame.x - frame.halfWidth + 2).attr('y', frame.y - frame.halfHeight - 7).text(translate(title.key, title.args));
+  layer
+    .append('text')
+    .attr('class', 'title')
+    .attr('x', frame.x - frame.halfWidth + 2)
+    .attr('y', frame.y - frame.halfHeight - 7)
+    .text(translate(title.key, title.args));
   const pitch = (2 * frame.halfWidth) / scene.nodes.filter(({ kind }) => kind.end).length;
-  const boxes = new Map(cards.flatMap((card) => {
-    const owner = scene.node(card.owner)?.box;
-    return owner ? [[card, { owner, box: boxOf(card, cards, { ...frame, x: owner.x, halfWidth: pitch / 2 }) }] as const] : [];
-  }));
+  const boxes = new Map(
+    cards.flatMap((card) => {
+      const owner = scene.node(card.owner)?.box;
+      return owner
+        ? [[card, { owner, box: boxOf(card, cards, { ...frame, x: owner.x, halfWidth: pitch / 2 }) }] as const]
+        : [];
+    }),
+  );
   for (const [card, { box, owner }] of boxes) {
     const group = layer.append('g').attr('class', `card ${card.state}`);
     const from = { x: box.x, y: box.y + box.halfHeight };
@@ -73,19 +87,35 @@ function drawLine(layer: Group, { title, cards, watches }: TicketLine, frame: Bo
   }
 }
 
-/** Cards stay above their owners, so that nothing moves when the line does. Several of one owner share its place, the lowest at the right. */
+/**
+ * Cards stay above their owners, so that nothing moves when the line does. Several of one owner share its place, the
+ * lowest at the right.
+ */
 function boxOf(card: Card, cards: readonly Card[], place: Box): Box {
   const own = cards.filter(({ owner }) => owner === card.owner);
   const half = place.halfWidth / own.length;
-  return { x: place.x + place.halfWidth - (2 * own.indexOf(card) + 1) * half, y: place.y, halfWidth: Math.max(1, Math.min(CARD_MAX / 2, half - PAD)), halfHeight: place.halfHeight - PAD };
+  return {
+    x: place.x + place.halfWidth - (2 * own.indexOf(card) + 1) * half,
+    y: place.y,
+    halfWidth: Math.max(1, Math.min(CARD_MAX / 2, half - PAD)),
+    halfHeight: place.halfHeight - PAD,
+  };
 }
 
 /** @param card null where the whole line is watched */
 function drawWatch(layer: Group, watcher: Box, card: Box | null, frame: Box, pitch: number): void {
-  const eye = card ? { x: card.x + 0.7 * card.halfWidth * Math.sign(watcher.x - card.x), y: card.y + card.halfHeight + EYE } : { x: watcher.x + pitch / 4, y: frame.y + frame.halfHeight + EYE };
+  const eye = card
+    ? { x: card.x + 0.7 * card.halfWidth * Math.sign(watcher.x - card.x), y: card.y + card.halfHeight + EYE }
+    : { x: watcher.x + pitch / 4, y: frame.y + frame.halfHeight + EYE };
   // A long one passes above those who stand between.
   const isLong = Math.abs(eye.x - watcher.x) > pitch;
-  drawWay(layer, 'watch', eye, isLong ? { x: watcher.x + (Math.sign(eye.x - watcher.x) * pitch) / 4, y: eye.y + 2 * PAD } : eye, watcher);
+  drawWay(
+    layer,
+    'watch',
+    eye,
+    isLong ? { x: watcher.x + (Math.sign(eye.x - watcher.x) * pitch) / 4, y: eye.y + 2 * PAD } : eye,
+    watcher,
+  );
   layer.append('circle').attr('class', 'eye').attr('cx', eye.x).attr('cy', eye.y).attr('r', EYE);
 }
 
@@ -95,14 +125,29 @@ function drawCard(group: Group, { name, owner, number }: Card, box: Box): void {
   const digits = String(number);
   const room = 2 * (box.halfWidth - PAD) - textWidth(digits, NUMBER, true);
   const before = [name.slice(0, -digits.length), `${owner} `].find((text) => text.length * LETTER <= room) ?? '';
-  group.append('text').attr('x', box.x).attr('y', box.y + 5).text(before).append('tspan').text(digits);
+  group
+    .append('text')
+    .attr('x', box.x)
+    .attr('y', box.y + 5)
+    .text(before)
+    .append('tspan')
+    .text(digits);
 }
 
 function drawBox(group: Group, className: string, { x, y, halfWidth, halfHeight }: Box, radius: number): void {
-  group.append('rect').attr('class', className).attr('x', x - halfWidth).attr('y', y - halfHeight).attr('width', 2 * halfWidth).attr('height', 2 * halfHeight).attr('rx', radius);
+  group
+    .append('rect')
+    .attr('class', className)
+    .attr('x', x - halfWidth)
+    .attr('y', y - halfHeight)
+    .attr('width', 2 * halfWidth)
+    .attr('height', 2 * halfHeight)
+    .attr('rx', radius);
 }
 
 function drawWay(group: Group, className: string, from: Point, over: Point, node: Box): void {
-  const [first, middle, last] = [from, over, rimPoint(node, over, true)].map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`);
+  const [first, middle, last] = [from, over, rimPoint(node, over, true)].map(
+    ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`,
+  );
   group.append('path').attr('class', className).attr('d', `M${first}Q${middle} ${last}`);
 }

@@ -53,5 +53,7 @@ export function outText({ out, balancers }: Choices, server: NodeId): string {
   const found = out.get(server);
   if (!found) return '';
   const why = translate(`stage.out.${found.why}`);
-  return found.balancers === balancers ? why : translate('stage.out.some', { why, count: found.balancers, of: balancers });
+  return found.balancers === balancers
+    ? why
+    : translate('stage.out.some', { why, count: found.balancers, of: balancers });
 }

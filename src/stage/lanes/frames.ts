@@ -10,7 +10,10 @@ export type FrameSize = { readonly halfWidth: number; readonly halfHeight: numbe
 /** Columns with frames among them, from left to right: what stands there, and how many. */
 type Column = { readonly shape: string; readonly abreast: boolean; readonly nodes: readonly NodeId[] };
 
-/** Beside the stage's edges, between columns, between frames side by side, and right of the last column, where workers have their places (px). */
+/**
+ * Beside the stage's edges, between columns, between frames side by side, and right of the last column, where workers
+ * have their places (px).
+ */
 const wide = { edge: 26, gap: 104, between: 44, right: 186, column: 76, most: 720 };
 const narrow = { edge: 8, gap: 22, between: 12, right: 52, column: 40, most: 240 };
 
@@ -26,15 +29,29 @@ const BETWEEN = 16;
 const APART = 0.18;
 
 /** Where the columns stand, and how large their frames are; frames share what the other columns leave. */
-export function placeFrames(columns: readonly Column[], { width }: Size, isNarrow: boolean, room: number, rows: ReadonlyMap<NodeId, number>): { readonly xs: readonly number[]; readonly sizes: ReadonlyMap<NodeId, FrameSize> } {
+export function placeFrames(
+  columns: readonly Column[],
+  { width }: Size,
+  isNarrow: boolean,
+  room: number,
+  rows: ReadonlyMap<NodeId, number>,
+): { readonly xs: readonly number[]; readonly sizes: ReadonlyMap<NodeId, FrameSize> } {
   const ground = isNarrow ? narrow : wide;
   const isFrame = ({ shape }: Column): boolean => shape === 'frame';
   const frames = columns.filter(isFrame).length;
   // On a small stage the gaps give way before the frames do.
-  const [between, gap] = [ground.between, ground.gap].map((most) => (isNarrow || width >= CRAMPED + frames * WORDED ? most : most / 2));
-  const gapAfter = (place: number): number => (place === columns.length - 1 ? 0 : isFrame(columns[place]!) && isFrame(columns[place + 1]!) ? between! : gap!);
+  const [between, gap] = [ground.between, ground.gap].map((most) =>
+    isNarrow || width >= CRAMPED + frames * WORDED ? most : most / 2,
+  );
+  const gapAfter = (place: number): number =>
+    place === columns.length - 1 ? 0 : isFrame(columns[place]!) && isFrame(columns[place + 1]!) ? between! : gap!;
   const gaps = columns.reduce((sum, _column, place) => sum + gapAfter(place), 0);
-  const left = width - ground.edge - (isFrame(columns.at(-1)!) ? ground.edge : ground.right) - gaps - (columns.length - frames) * ground.column;
+  const left =
+    width -
+    ground.edge -
+    (isFrame(columns.at(-1)!) ? ground.edge : ground.right) -
+    gaps -
+    (columns.length - frames) * ground.column;
   const share = Math.min(ground.most, left / frames);
   // On a phone words stand above the discs, and need whatever room is left.
   const spare = left - share * frames;
@@ -47,19 +64,34 @@ export function placeFrames(columns: readonly Column[], { width }: Size, isNarro
     return middle;
   });
   // Side by side all are as high as the highest: one that is down keeps its place among them.
-  const highest = Math.max(1, ...columns.flatMap(({ abreast, nodes }) => (abreast ? nodes.map((id) => rows.get(id) ?? 1) : [])));
+  const highest = Math.max(
+    1,
+    ...columns.flatMap(({ abreast, nodes }) => (abreast ? nodes.map((id) => rows.get(id) ?? 1) : [])),
+  );
   const sizeOf = (id: NodeId, { abreast, nodes }: Column): FrameSize => {
     const pitch = room / nodes.length;
-    const height = Math.min(pitch - Math.min(BETWEEN, pitch * APART), HEAD + FOOT + (abreast ? highest : (rows.get(id) ?? 1)) * ROW_MAX);
+    const height = Math.min(
+      pitch - Math.min(BETWEEN, pitch * APART),
+      HEAD + FOOT + (abreast ? highest : (rows.get(id) ?? 1)) * ROW_MAX,
+    );
     return { halfWidth: share / 2, halfHeight: height / 2 };
   };
-  return { xs, sizes: new Map(columns.filter(isFrame).flatMap((column) => column.nodes.map((id) => [id, sizeOf(id, column)] as const))) };
+  return {
+    xs,
+    sizes: new Map(
+      columns.filter(isFrame).flatMap((column) => column.nodes.map((id) => [id, sizeOf(id, column)] as const)),
+    ),
+  };
 }
 
 /** How many queues each node has, or will have when it has started. */
 export function rowsIn(frame: Frame | null, reel: Reel | null): ReadonlyMap<NodeId, number> {
   const rows = new Map<NodeId, number>();
-  for (const { node, view } of reel?.events ?? []) if (node !== null && view?.queues && !rows.has(node)) rows.set(node, view.queues.length);
-  for (const { spec, processes } of frame?.nodes ?? []) for (const { view } of processes) if (view.queues) rows.set(spec.id, view.queues.length);
+  for (const { node, view } of reel?.events ?? []) {
+    if (node !== null && view?.queues && !rows.has(node)) rows.set(node, view.queues.length);
+  }
+  for (const { spec, processes } of frame?.nodes ?? []) {
+    for (const { view } of processes) if (view.queues) rows.set(spec.id, view.queues.length);
+  }
   return rows;
 }

@@ -29,8 +29,16 @@ export type Laid = Pick<LanePlan, 'positions' | 'words'> & { readonly lanes: Lan
  * @param queues how many each node has
  * @returns null where nodes have no places of their own
  */
-export function lay({ processes }: Scenario, kinds: Kinds, links: readonly LinkSpec[], size: Size, queues: ReadonlyMap<NodeId, number>): Laid | null {
-  const rows = processes.some(({ protocol, config }) => viewOf(protocol)?.drawsTickets?.(config)) ? planRows(kinds, size) : null;
+export function lay(
+  { processes }: Scenario,
+  kinds: Kinds,
+  links: readonly LinkSpec[],
+  size: Size,
+  queues: ReadonlyMap<NodeId, number>,
+): Laid | null {
+  const rows = processes.some(({ protocol, config }) => viewOf(protocol)?.drawsTickets?.(config))
+    ? planRows(kinds, size)
+    : null;
   if (rows) return { ...rows, lanes: rowsOf(rows) };
   const columns = planLanes(kinds, links, size, null, queues);
   return columns && { ...columns, lanes: lanesOf(columns) };
@@ -109,34 +117,60 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
  * @param before where they waited in the last picture: what has not changed is the same object
  * @returns where they wait
  */
-export function putLines(scene: Scene, { nodes, links }: Pick<Frame, 'nodes' | 'links'>, said: (server: NodeAt) => string, before: Lines = new Map()): Lines {
-  const lines = new Map(nodes.flatMap((at): [NodeId, Waiting][] => {
-    const mark = scene.node(at.spec.id);
-    return mark?.outline === 'box' ? [[at.spec.id, waitingAt(mark, at, said(at), before.get(at.spec.id))]] : [];
-  }));
+export function putLines(
+  scene: Scene,
+  { nodes, links }: Pick<Frame, 'nodes' | 'links'>,
+  said: (server: NodeAt) => string,
+  before: Lines = new Map(),
+): Lines {
+  const lines = new Map(
+    nodes.flatMap((at): [NodeId, Waiting][] => {
+      const mark = scene.node(at.spec.id);
+      return mark?.outline === 'box' ? [[at.spec.id, waitingAt(mark, at, said(at), before.get(at.spec.id))]] : [];
+    }),
+  );
   const states = new Map(links.map((link) => [link.spec.id, link]));
-  for (const link of scene.links) link.line = lineOn(link, lines.get(link.ends[1].spec.id)?.slots, states.get(link.spec.id), scene.glyphRadius);
+  for (const link of scene.links) {
+    link.line = lineOn(link, lines.get(link.ends[1].spec.id)?.slots, states.get(link.spec.id), scene.glyphRadius);
+  }
   return lines;
 }
 
 /** Those who wait at a server, and what their place depends on. */
-type Waiting = { readonly line: Line | null; readonly said: string; readonly box: Box; readonly lane: Curve | undefined; readonly slots: Slots };
+type Waiting = {
+  readonly line: Line | null;
+  readonly said: string;
+  readonly box: Box;
+  readonly lane: Curve | undefined;
+  readonly slots: Slots;
+};
 export type Lines = ReadonlyMap<NodeId, Waiting>;
 
 function waitingAt(mark: NodeMark, at: NodeAt, said: string, before: Waiting | undefined): Waiting {
   const line = at.up ? lineOf(at) : null;
   const { box } = mark;
   const lane = mark.links[0]?.curve;
-  if (before && before.line === line && before.said === said && before.box === box && before.lane === lane) return before;
+  if (before && before.line === line && before.said === said && before.box === box && before.lane === lane) {
+    return before;
+  }
   return { line, said, box, lane, slots: slotsOf(mark, line?.waiting.length ?? 0, line?.length ?? 0, said) };
 }
 
 /** Where a lane ends before those who wait; one that is cut is seen as a whole. */
-function lineOn({ curve, ends: [, server] }: LinkMark, own: Slots | undefined, at: LinkAt | undefined, radius: number): LinkMark['line'] {
+function lineOn(
+  { curve, ends: [, server] }: LinkMark,
+  own: Slots | undefined,
+  at: LinkAt | undefined,
+  radius: number,
+): LinkMark['line'] {
   const { bend, to } = curve;
   if (!own || !bend) return null;
   const run = to.x - bend.at.x;
   const left = Math.min(1, Math.max(0, (own.tail - bend.at.x) / (run || 1)));
   const cut = at && cutOf(at.state) !== null;
-  return { at: server.spec.id, until: cut ? 1 : bend.share + (1 - bend.share) * left, above: Math.min(own.height / 2 + radius + ABOVE, server.box.halfHeight + ABOVE) };
+  return {
+    at: server.spec.id,
+    until: cut ? 1 : bend.share + (1 - bend.share) * left,
+    above: Math.min(own.height / 2 + radius + ABOVE, server.box.halfHeight + ABOVE),
+  };
 }

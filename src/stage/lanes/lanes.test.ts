@@ -23,18 +23,30 @@ const balancerKind = balanceLooks.nodes!['balancer']!;
 const serverKind = balanceLooks.nodes!['server']!;
 
 function kinds(clients: number, balancers: number, servers: number): Map<string, NodeKind> {
-  const some = (letter: string, count: number, kind: NodeKind): [string, NodeKind][] => Array.from({ length: count }, (_, at) => [`${letter}${at + 1}`, kind]);
-  return new Map([...some('C', clients, clientKind), ...some('LB', balancers, balancerKind), ...some('S', servers, serverKind)]);
+  const some = (letter: string, count: number, kind: NodeKind): [string, NodeKind][] =>
+    Array.from({ length: count }, (_, at) => [`${letter}${at + 1}`, kind]);
+  return new Map([
+    ...some('C', clients, clientKind),
+    ...some('LB', balancers, balancerKind),
+    ...some('S', servers, serverKind),
+  ]);
 }
 
 /** A scene of clients, balancers and servers in lanes, each balancer linked to all. */
 function sceneOf(clients: number, balancers: number, servers: number, size = wide): Scene {
   const each = kinds(clients, balancers, servers);
   const of = (kind: NodeKind): string[] => [...each].flatMap(([id, own]) => (own === kind ? [id] : []));
-  const links = of(balancerKind).flatMap((balancer) => [...of(clientKind).map((client) => link(client, balancer)), ...of(serverKind).map((server) => link(balancer, server))]);
+  const links = of(balancerKind).flatMap((balancer) => [
+    ...of(clientKind).map((client) => link(client, balancer)),
+    ...of(serverKind).map((server) => link(balancer, server)),
+  ]);
   const plan = planLanes(each, links, size);
   if (!plan) throw new RangeError('no lanes');
-  const scene = new Scene([...each.keys()].map((id) => node(id)), links, plan.positions);
+  const scene = new Scene(
+    [...each.keys()].map((id) => node(id)),
+    links,
+    plan.positions,
+  );
   scene.lanes = lanesOf(plan);
   for (const mark of scene.nodes) mark.kind = each.get(mark.spec.id)!;
   scene.detail = scene.lanes.scaled(1);
@@ -43,22 +55,38 @@ function sceneOf(clients: number, balancers: number, servers: number, size = wid
 }
 
 describe('where clients, balancers and servers stand', () => {
-  test.each([[3, 1, 4, wide], [4, 4, 4, wide], [4, 1, 14, { width: 1000, height: 220 }], [3, 1, 4, phone], [4, 4, 4, phone]] as const)('%i clients, %i balancers, %i servers: in columns, on the stage, none on another', (clients, balancers, servers, size) => {
-    const scene = sceneOf(clients, balancers, servers, size);
-    for (const { box } of scene.nodes) {
-      expect(box.x - box.halfWidth).toBeGreaterThanOrEqual(0);
-      expect(box.x + box.halfWidth).toBeLessThanOrEqual(size.width);
-      expect(box.y - box.halfHeight).toBeGreaterThanOrEqual(0);
-      expect(box.y + box.halfHeight).toBeLessThanOrEqual(size.height);
-    }
-    for (const [at, { box: a }] of scene.nodes.entries()) {
-      for (const { box: b } of scene.nodes.slice(at + 1)) {
-        expect(Math.abs(a.x - b.x) >= a.halfWidth + b.halfWidth || Math.abs(a.y - b.y) >= a.halfHeight + b.halfHeight).toBe(true);
+  test.each([
+    [3, 1, 4, wide],
+    [4, 4, 4, wide],
+    [4, 1, 14, { width: 1000, height: 220 }],
+    [3, 1, 4, phone],
+    [4, 4, 4, phone],
+  ] as const)(
+    '%i clients, %i balancers, %i servers: in columns, on the stage, none on another',
+    (clients, balancers, servers, size) => {
+      const scene = sceneOf(clients, balancers, servers, size);
+      for (const { box } of scene.nodes) {
+        expect(box.x - box.halfWidth).toBeGreaterThanOrEqual(0);
+        expect(box.x + box.halfWidth).toBeLessThanOrEqual(size.width);
+        expect(box.y - box.halfHeight).toBeGreaterThanOrEqual(0);
+        expect(box.y + box.halfHeight).toBeLessThanOrEqual(size.height);
       }
-    }
-  });
+      for (const [at, { box: a }] of scene.nodes.entries()) {
+        for (const { box: b } of scene.nodes.slice(at + 1)) {
+          expect(
+            Math.abs(a.x - b.x) >= a.halfWidth + b.halfWidth || Math.abs(a.y - b.y) >= a.halfHeight + b.halfHeight,
+          ).toBe(true);
+        }
+      }
+    },
+  );
 
-  test.each([[4, 456, 'full'], [14, 600, 'full'], [10, 178, 'compact'], [60, 700, 'small']] as const)('%i servers on %i px are drawn %s', (servers, height, detail) => {
+  test.each([
+    [4, 456, 'full'],
+    [14, 600, 'full'],
+    [10, 178, 'compact'],
+    [60, 700, 'small'],
+  ] as const)('%i servers on %i px are drawn %s', (servers, height, detail) => {
     const plan = planLanes(kinds(2, 1, servers), [], { width: 1400, height });
     expect(plan && laneSizes(plan, 1).detail).toBe(detail);
   });
@@ -71,7 +99,11 @@ describe('where clients, balancers and servers stand', () => {
 
   test('columns that nobody stands in leave no gap, and more than three share the stage', () => {
     const xs = (columns: readonly number[]): readonly number[] => {
-      const plan = planLanes(new Map(columns.map((column) => [`n${column}`, { name: '', outline: 'circle', column }])), [], wide);
+      const plan = planLanes(
+        new Map(columns.map((column) => [`n${column}`, { name: '', outline: 'circle', column }])),
+        [],
+        wide,
+      );
       return columns.map((column) => plan?.positions.get(`n${column}`)?.x ?? NaN);
     };
     expect(xs([0, 2])).toEqual(xs([0, 1]));
@@ -83,15 +115,35 @@ describe('where clients, balancers and servers stand', () => {
 describe('frames', () => {
   const broker: NodeKind = { name: '', outline: 'frame', column: 1 };
   const framed = (frames: number, size: typeof wide | typeof phone) =>
-    planLanes(new Map<string, NodeKind>([['p', { ...serverKind, column: 0 }], ...Array.from({ length: frames }, (_, at): [string, NodeKind] => [`b${at}`, broker]), ['c', { ...clientKind, column: 2 }]]), [], size, null, new Map([['b0', 3]]));
+    planLanes(
+      new Map<string, NodeKind>([
+        ['p', { ...serverKind, column: 0 }],
+        ...Array.from({ length: frames }, (_, at): [string, NodeKind] => [`b${at}`, broker]),
+        ['c', { ...clientKind, column: 2 }],
+      ]),
+      [],
+      size,
+      null,
+      new Map([['b0', 3]]),
+    );
 
-  test.each([[1, wide], [3, wide], [1, phone]] as const)('%i stand between the columns beside them, none on another', (count, size) => {
+  test.each([
+    [1, wide],
+    [3, wide],
+    [1, phone],
+  ] as const)('%i stand between the columns beside them, none on another', (count, size) => {
     const plan = framed(count, size);
     const [left, right] = ['p', 'c'].map((id) => plan?.positions.get(id)?.x ?? NaN);
-    const boxes = [...(plan?.frames ?? [])].map(([id, { halfWidth, halfHeight }]) => ({ ...plan!.positions.get(id)!, halfWidth, halfHeight }));
+    const boxes = [...(plan?.frames ?? [])].map(([id, { halfWidth, halfHeight }]) => ({
+      ...plan!.positions.get(id)!,
+      halfWidth,
+      halfHeight,
+    }));
     expect(boxes).toHaveLength(count);
     for (const { x, halfWidth } of boxes) expect([x - halfWidth > left!, x + halfWidth < right!]).toEqual([true, true]);
-    for (const [at, { y, halfHeight }] of boxes.slice(1).entries()) expect(y - halfHeight).toBeGreaterThan(boxes[at]!.y + boxes[at]!.halfHeight);
+    for (const [at, { y, halfHeight }] of boxes.slice(1).entries()) {
+      expect(y - halfHeight).toBeGreaterThan(boxes[at]!.y + boxes[at]!.halfHeight);
+    }
   });
 
   test('are as high as their queues need, where there is room', () => {
@@ -99,15 +151,33 @@ describe('frames', () => {
     expect(frames.get('b0')!.halfHeight).toBeGreaterThan(frames.get('b1')!.halfHeight);
   });
 
-  test.each([['wide', wide], ['phone', phone]] as const)('abreast have a column each, all as high as the highest, between those beside them (%s)', (_name, size) => {
-    const ids = ['b0', 'b1', 'b2'];
-    const plan = planLanes(new Map<string, NodeKind>([['p', { ...serverKind, column: 0 }], ...ids.map((id): [string, NodeKind] => [id, { ...broker, abreast: true }]), ['c', { ...clientKind, column: 2 }]]), [], size, null, new Map([['b1', 2]]))!;
-    const edges = ids.flatMap((id) => [-1, 1].map((side) => plan.positions.get(id)!.x + side * plan.frames.get(id)!.halfWidth));
-    const all = [plan.positions.get('p')!.x, ...edges, plan.positions.get('c')!.x];
-    expect(all).toEqual(all.toSorted((a, b) => a - b));
-    expect(new Set(ids.map((id) => `${plan.positions.get(id)!.y} ${plan.frames.get(id)!.halfHeight}`)).size).toBe(1);
-    expect(['p', ...ids, 'c'].map((id) => plan.places.get(id))).toEqual([0, 1, 2, 3, 4]);
-  });
+  test.each([
+    ['wide', wide],
+    ['phone', phone],
+  ] as const)(
+    'abreast have a column each, all as high as the highest, between those beside them (%s)',
+    (_name, size) => {
+      const ids = ['b0', 'b1', 'b2'];
+      const plan = planLanes(
+        new Map<string, NodeKind>([
+          ['p', { ...serverKind, column: 0 }],
+          ...ids.map((id): [string, NodeKind] => [id, { ...broker, abreast: true }]),
+          ['c', { ...clientKind, column: 2 }],
+        ]),
+        [],
+        size,
+        null,
+        new Map([['b1', 2]]),
+      )!;
+      const edges = ids.flatMap((id) =>
+        [-1, 1].map((side) => plan.positions.get(id)!.x + side * plan.frames.get(id)!.halfWidth),
+      );
+      const all = [plan.positions.get('p')!.x, ...edges, plan.positions.get('c')!.x];
+      expect(all).toEqual(all.toSorted((a, b) => a - b));
+      expect(new Set(ids.map((id) => `${plan.positions.get(id)!.y} ${plan.frames.get(id)!.halfHeight}`)).size).toBe(1);
+      expect(['p', ...ids, 'c'].map((id) => plan.places.get(id))).toEqual([0, 1, 2, 3, 4]);
+    },
+  );
 });
 
 describe('lanes', () => {
@@ -175,12 +245,18 @@ describe('slots', () => {
   });
 
   test('are the darker, the longer one has waited', () => {
-    expect([0, 29, 30, 100, 300, 999, 1000, 60_000].map((waited) => shadeOf(waited * MILLISECOND))).toEqual([2, 2, 3, 4, 5, 5, 6, 6]);
+    expect([0, 29, 30, 100, 300, 999, 1000, 60_000].map((waited) => shadeOf(waited * MILLISECOND))).toEqual([
+      2, 2, 3, 4, 5, 5, 6, 6,
+    ]);
   });
 
   test('a line is long when whoever came last waits a second on average', () => {
     const line = { waiting: [], serving: [], workers: 1 };
-    expect([isLong({ ...line, length: 23, rate: 24 }), isLong({ ...line, length: 24, rate: 24 }), isLong({ ...line, length: 99, rate: null })]).toEqual([false, true, false]);
+    expect([
+      isLong({ ...line, length: 23, rate: 24 }),
+      isLong({ ...line, length: 24, rate: 24 }),
+      isLong({ ...line, length: 99, rate: null }),
+    ]).toEqual([false, true, false]);
   });
 });
 
@@ -196,7 +272,12 @@ describe('the last choice', () => {
   ]);
 
   test('tells of each lane what it was in it; a balancer that is down chooses nobody', () => {
-    expect(['S1', 'S2', 'S3', 'S4'].map((server) => laneRole(choices, ['LB1', server]))).toEqual(['pick', 'out', null, 'cand']);
+    expect(['S1', 'S2', 'S3', 'S4'].map((server) => laneRole(choices, ['LB1', server]))).toEqual([
+      'pick',
+      'out',
+      null,
+      'cand',
+    ]);
     expect(laneRole(choices, ['S1', 'LB1'])).toBe('pick');
     expect(laneRole(choices, ['LB3', 'S3'])).toBeNull();
   });
@@ -204,7 +285,9 @@ describe('the last choice', () => {
   test('says for how many balancers a server gets nothing, where not for all', () => {
     expect(outText(choices, 'S1')).toBe('');
     expect(outText(choices, 'S2')).toBe('ejected for 1 of 2');
-    expect(outText(choicesOf([balancer('LB1', { to: null, among: [], out: [{ node: 'S2', why: 'down' }] })]), 'S2')).toBe('down');
+    expect(
+      outText(choicesOf([balancer('LB1', { to: null, among: [], out: [{ node: 'S2', why: 'down' }] })]), 'S2'),
+    ).toBe('down');
   });
 });
 
@@ -217,7 +300,8 @@ test('of a name that has no room as a whole, its end is written', () => {
 test('where messages stand in places beside the last column, it leaves them room', () => {
   const each = kinds(1, 0, 2);
   const links = ['S1', 'S2'].map((server) => link('C1', server));
-  const right = (rows: ReadonlyMap<string, number>): number => planLanes(each, links, wide, null, rows)!.positions.get('S1')!.x;
+  const right = (rows: ReadonlyMap<string, number>): number =>
+    planLanes(each, links, wide, null, rows)!.positions.get('S1')!.x;
   expect(wide.width - right(new Map([['S1', 1]]))).toBeGreaterThan(wide.width - right(new Map()));
 });
 

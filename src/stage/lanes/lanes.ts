@@ -33,7 +33,13 @@ function frameOf({ spec }: NodeMark, { frames }: LanePlan): MarkSize | null {
 
 function sizeOf({ kind, spec }: NodeMark, sizes: LaneSizes): MarkSize | null {
   if (kind.column === undefined) return null;
-  const round = (radius: number, room: number): MarkSize => ({ halfWidth: radius, halfHeight: radius, round: true, disc: radius, inside: textWidth(spec.label, LABEL, true) <= room });
+  const round = (radius: number, room: number): MarkSize => ({
+    halfWidth: radius,
+    halfHeight: radius,
+    round: true,
+    disc: radius,
+    inside: textWidth(spec.label, LABEL, true) <= room,
+  });
   switch (kind.outline) {
     case 'circle':
       return round(sizes.circleRadius, 2 * sizes.circleRadius - 2);
@@ -44,11 +50,20 @@ function sizeOf({ kind, spec }: NodeMark, sizes: LaneSizes): MarkSize | null {
     case 'tag':
     case 'box':
     case 'frame':
-      return { halfWidth: sizes.boxHalfWidth, halfHeight: sizes.boxHalfHeight, round: false, disc: 0, inside: sizes.detail !== 'small' };
+      return {
+        halfWidth: sizes.boxHalfWidth,
+        halfHeight: sizes.boxHalfHeight,
+        round: false,
+        disc: 0,
+        inside: sizes.detail !== 'small',
+      };
   }
 }
 
-/** The lane of a link, from left to right; null where it leads neither from one column to the next nor around frames, or there is no room for an S. */
+/**
+ * The lane of a link, from left to right; null where it leads neither from one column to the next nor around frames, or
+ * there is no room for an S.
+ */
 function wayOf(link: LinkMark, { places, reach }: LanePlan): Curve | null {
   const rank = ({ spec }: NodeMark): number => places.get(spec.id) ?? -1;
   const [a, b] = link.ends;
@@ -69,7 +84,10 @@ function wayOf(link: LinkMark, { places, reach }: LanePlan): Curve | null {
 /** A way around frames keeps clear of them (px). */
 const CLEAR = 28;
 
-/** Around frames that stand between: it ends at the upper or lower edge of a frame, whichever is nearer to the other end. */
+/**
+ * Around frames that stand between: it ends at the upper or lower edge of a frame, whichever is nearer to the other
+ * end.
+ */
 function wayAround(a: NodeMark, b: NodeMark): Curve | null {
   const frame = b.outline === 'frame' ? b : a;
   if (frame.outline !== 'frame') return null;

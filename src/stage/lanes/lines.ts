@@ -57,7 +57,12 @@ export function mountLines(svg: SVGSVGElement): LineLayer {
       layer
         .selectAll<SVGGElement, NodeMark>('g.line')
         .data(servers, ({ spec }) => spec.id)
-        .join((enter) => enter.append('g').attr('class', 'line').attr('data-node', ({ spec }) => spec.id))
+        .join((enter) =>
+          enter
+            .append('g')
+            .attr('class', 'line')
+            .attr('data-node', ({ spec }) => spec.id),
+        )
         .each(function drawLine(server) {
           let own = parts.get(this);
           if (!own) {
@@ -88,7 +93,20 @@ function partsIn(element: SVGGElement): Parts {
   clipPath.append(clip);
   const strips = make('g', 'strips');
   strips.setAttribute('clip-path', `url(#${id})`);
-  return { box, clip, strips, hit: make('rect', 'linehit'), slots: make('g', 'slots'), more: make('path', 'more'), rate: make('text', 'rate'), count: make('text', 'qn'), out: make('text', 'out halo'), still: null, widths: [], shades: [] };
+  return {
+    box,
+    clip,
+    strips,
+    hit: make('rect', 'linehit'),
+    slots: make('g', 'slots'),
+    more: make('path', 'more'),
+    rate: make('text', 'rate'),
+    count: make('text', 'qn'),
+    out: make('text', 'out halo'),
+    still: null,
+    widths: [],
+    shades: [],
+  };
 }
 
 /** What stands above the numbers at the right. */
@@ -96,10 +114,23 @@ function drawHead(head: SVGTextElement | null, servers: readonly NodeMark[]): vo
   const first = servers.toSorted((a, b) => a.box.y - b.box.y)[0];
   const seen = first !== undefined && 2 * first.box.halfWidth >= WIDE && 2 * first.box.halfHeight >= HIGH;
   if (!head) return;
-  write(head, seen ? translate('stage.lane.waiting') : '', first ? first.box.x + first.box.halfWidth + COUNT_GAP : 0, first ? first.box.y - first.box.halfHeight - HEAD_GAP : 0, 'start');
+  write(
+    head,
+    seen ? translate('stage.lane.waiting') : '',
+    first ? first.box.x + first.box.halfWidth + COUNT_GAP : 0,
+    first ? first.box.y - first.box.halfHeight - HEAD_GAP : 0,
+    'start',
+  );
 }
 
-function drawServer(element: SVGGElement, parts: Parts, server: NodeMark, slots: Slots, at: NodeAt | undefined, frame: Frame): void {
+function drawServer(
+  element: SVGGElement,
+  parts: Parts,
+  server: NodeMark,
+  slots: Slots,
+  at: NodeAt | undefined,
+  frame: Frame,
+): void {
   const line = at?.up ? lineOf(at) : null;
   const language = currentLanguage();
   const { still } = parts;
@@ -122,8 +153,20 @@ function drawStill(element: SVGGElement, parts: Parts, { box }: NodeMark, slots:
     place(rect, -box.halfWidth, -box.halfHeight, 2 * box.halfWidth, 2 * box.halfHeight);
     put(rect, 'rx', String(Math.min(7, box.halfHeight * 0.5)));
   }
-  write(parts.rate, line && line.rate !== null && high ? rateText(line.rate, wide) : '', box.halfWidth - (wide ? 10 : 6), 4, 'end');
-  write(parts.count, line && high ? String(line.length) : '', box.halfWidth + (wide ? COUNT_GAP : COUNT_GAP_NARROW), 4.5, 'start');
+  write(
+    parts.rate,
+    line && line.rate !== null && high ? rateText(line.rate, wide) : '',
+    box.halfWidth - (wide ? 10 : 6),
+    4,
+    'end',
+  );
+  write(
+    parts.count,
+    line && high ? String(line.length) : '',
+    box.halfWidth + (wide ? COUNT_GAP : COUNT_GAP_NARROW),
+    4.5,
+    'start',
+  );
   parts.count.classList.toggle('bad', line !== null && isLong(line));
   write(parts.out, slots.words, slots.wordsEnd, 4, 'end');
   drawSlots(parts, slots, line?.length ?? 0);
@@ -144,7 +187,14 @@ export function isLong({ length, rate }: Line): boolean {
 
 /** How far each worker has come with what it is at; many workers are one strip, as broad as they are busy. */
 function drawStrips({ strips: group, widths }: Parts, line: Line | null, { box }: NodeMark, now: Nanoseconds): void {
-  const shares = line === null ? [] : line.workers > STRIPS_MAX ? [Math.min(1, line.serving.length / line.workers)] : line.serving.map(({ from, until }) => (until <= from ? 1 : Math.min(1, Math.max(0, (now - from) / (until - from)))));
+  const shares =
+    line === null
+      ? []
+      : line.workers > STRIPS_MAX
+        ? [Math.min(1, line.serving.length / line.workers)]
+        : line.serving.map(({ from, until }) =>
+            until <= from ? 1 : Math.min(1, Math.max(0, (now - from) / (until - from))),
+          );
   const rows = line === null || line.workers > STRIPS_MAX ? 1 : line.workers;
   const height = (2 * box.halfHeight) / rows;
   if (resize(group, shares.length, 'work')) widths.length = 0;
@@ -158,7 +208,11 @@ function drawStrips({ strips: group, widths }: Parts, line: Line | null, { box }
   });
 }
 
-function drawSlots({ slots: group, shades, hit, more }: Parts, { shown, width, height, pitch, first }: Slots, length: number): void {
+function drawSlots(
+  { slots: group, shades, hit, more }: Parts,
+  { shown, width, height, pitch, first }: Slots,
+  length: number,
+): void {
   if (resize(group, shown, '')) shades.length = 0;
   for (let at = 0; at < shown; at += 1) {
     const slot = group.children[at];
@@ -172,7 +226,12 @@ function drawSlots({ slots: group, shades, hit, more }: Parts, { shown, width, h
 }
 
 /** A slot is the darker the longer it has waited; one that comes in with this very event has an outline. */
-function drawShades({ slots: { children }, shades }: Parts, line: Line | null, now: Nanoseconds, current: boolean): void {
+function drawShades(
+  { slots: { children }, shades }: Parts,
+  line: Line | null,
+  now: Nanoseconds,
+  current: boolean,
+): void {
   for (let at = 0; at < children.length; at += 1) {
     const since = line?.waiting[at];
     if (since === undefined) continue;

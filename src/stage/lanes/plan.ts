@@ -11,7 +11,10 @@ export type LanePlan = {
   readonly positions: ReadonlyMap<NodeId, Point>;
   /** In which column each node stands, counted from the left. */
   readonly places: ReadonlyMap<NodeId, number>;
-  /** Distances from one mark to the next where they stand closest (px), by what stands there; Infinity where nothing does. */
+  /**
+   * Distances from one mark to the next where they stand closest (px), by what stands there; Infinity where nothing
+   * does.
+   */
   readonly pitch: { readonly [shape in Shape]: number };
   readonly narrow: boolean;
   /** Half the width of a box (px). */
@@ -26,7 +29,14 @@ export type LanePlan = {
 
 /** What a column is made of: marks of other outlines take as much room as one of these. */
 type Shape = 'circle' | 'diamond' | 'box' | 'frame';
-const shapes: { readonly [outline in NodeKind['outline']]: Shape } = { circle: 'circle', disc: 'diamond', diamond: 'diamond', tag: 'box', box: 'box', frame: 'frame' };
+const shapes: { readonly [outline in NodeKind['outline']]: Shape } = {
+  circle: 'circle',
+  disc: 'diamond',
+  diamond: 'diamond',
+  tag: 'box',
+  box: 'box',
+  frame: 'frame',
+};
 
 /** More than these in one column cannot be told apart. */
 const MOST = { circle: 60, diamond: 12, box: 60, frame: 8 } satisfies { readonly [shape in Shape]: number };
@@ -54,7 +64,19 @@ const LOW = 300;
 const CROWD = 6;
 
 function groundOf({ width, height }: Size, boxes: number): Ground {
-  if (width < NARROW) return { narrow: true, first: 20, firstBow: 0, second: 76, right: 44, boxWidth: 52, reach: 34, top: height < 200 ? 50 : 64, bottom: height < 200 && boxes > CROWD ? 16 : 28 };
+  if (width < NARROW) {
+    return {
+      narrow: true,
+      first: 20,
+      firstBow: 0,
+      second: 76,
+      right: 44,
+      boxWidth: 52,
+      reach: 34,
+      top: height < 200 ? 50 : 64,
+      bottom: height < 200 && boxes > CROWD ? 16 : 28,
+    };
+  }
   return {
     narrow: false,
     first: 84,
@@ -68,12 +90,21 @@ function groundOf({ width, height }: Size, boxes: number): Ground {
   };
 }
 
-/** A column of discs (px): how far apart and how large they are drawn at most, and how far they keep from the edges of the stage. */
+/**
+ * A column of discs (px): how far apart and how large they are drawn at most, and how far they keep from the edges of
+ * the stage.
+ */
 type Discs = { readonly pitch: number; readonly radius: number; readonly top: number; readonly bottom: number };
 
 /** Chips stand above the first column, and the key below it. */
-const wideDiscs = { circle: { pitch: 100, radius: 17, top: 44, bottom: 38 }, diamond: { pitch: 130, radius: 24, top: 38, bottom: 36 } } satisfies { readonly [column: string]: Discs };
-const narrowDiscs = { circle: { pitch: 80, radius: 11, top: 47, bottom: 8 }, diamond: { pitch: 90, radius: 15, top: 40, bottom: 8 } } satisfies { readonly [column: string]: Discs };
+const wideDiscs = {
+  circle: { pitch: 100, radius: 17, top: 44, bottom: 38 },
+  diamond: { pitch: 130, radius: 24, top: 38, bottom: 36 },
+} satisfies { readonly [column: string]: Discs };
+const narrowDiscs = {
+  circle: { pitch: 80, radius: 11, top: 47, bottom: 8 },
+  diamond: { pitch: 90, radius: 15, top: 40, bottom: 8 },
+} satisfies { readonly [column: string]: Discs };
 /** Boxes are not drawn farther apart than this (px). */
 const BOX_PITCH = 110;
 /** From the middle of the last column to the edge of the stage, where messages stand in places beside it (px). */
@@ -86,10 +117,18 @@ const FILLED = 0.42;
 /** More frames side by side have no room for words. */
 const ABREAST_MAX = 6;
 
-type Column = { readonly number: number; readonly shape: Shape; readonly abreast: boolean; readonly nodes: readonly NodeId[] };
+type Column = {
+  readonly number: number;
+  readonly shape: Shape;
+  readonly abreast: boolean;
+  readonly nodes: readonly NodeId[];
+};
 
 function columnsOf(kinds: ReadonlyMap<NodeId, NodeKind>): readonly Column[] {
-  const columns = new Map<string, { readonly number: number; readonly shape: Shape; readonly abreast: boolean; readonly nodes: NodeId[] }>();
+  const columns = new Map<
+    string,
+    { readonly number: number; readonly shape: Shape; readonly abreast: boolean; readonly nodes: NodeId[] }
+  >();
   for (const [id, { column: number, outline, abreast = false }] of kinds) {
     if (number === undefined) continue;
     const key = abreast ? `${number} ${id}` : String(number);
@@ -111,10 +150,24 @@ function leadAcross(links: readonly LinkSpec[], kinds: ReadonlyMap<NodeId, NodeK
  * @param rows how many queues each node has
  * @returns null where there are no two columns, or there are too many nodes in one.
  */
-export function planLanes(kinds: ReadonlyMap<NodeId, NodeKind>, links: readonly LinkSpec[], size: Size, given: Ground | null = null, rows: ReadonlyMap<NodeId, number> = new Map()): LanePlan | null {
+export function planLanes(
+  kinds: ReadonlyMap<NodeId, NodeKind>,
+  links: readonly LinkSpec[],
+  size: Size,
+  given: Ground | null = null,
+  rows: ReadonlyMap<NodeId, number> = new Map(),
+): LanePlan | null {
   const columns = columnsOf(kinds);
   const last = columns.at(-1);
-  if (!last || columns.length < 2 || columns.some(({ shape, nodes }) => nodes.length > MOST[shape]) || columns.filter(({ shape }) => shape === 'frame').length > ABREAST_MAX || !leadAcross(links, kinds)) return null;
+  if (
+    !last ||
+    columns.length < 2 ||
+    columns.some(({ shape, nodes }) => nodes.length > MOST[shape]) ||
+    columns.filter(({ shape }) => shape === 'frame').length > ABREAST_MAX ||
+    !leadAcross(links, kinds)
+  ) {
+    return null;
+  }
   const ground = given ?? groundOf(size, last.nodes.length);
   const room = Math.max(40, size.height - ground.top - ground.bottom);
   const middle = ground.top + room / 2;
@@ -126,18 +179,24 @@ export function planLanes(kinds: ReadonlyMap<NodeId, NodeKind>, links: readonly 
     if (shape !== 'box') return pitchOfDiscs(length, roomFor(discs[shape]), discs[shape]);
     return length < 2 ? room : Math.min(BOX_PITCH, room / (length - 1));
   };
-  const closest = (shape: Shape): number => Math.min(...columns.filter((column) => column.shape === shape).map(pitchOf));
+  const closest = (shape: Shape): number =>
+    Math.min(...columns.filter((column) => column.shape === shape).map(pitchOf));
   const boxHalfWidth = ground.boxWidth / 2;
   const hasPlaces = !given && last.nodes.some((id) => rows.has(id));
   const right = size.width - (hasPlaces ? placesRoom[ground.narrow ? 'narrow' : 'wide'] : ground.right + boxHalfWidth);
   /** Columns between the first and the last share the way from the second place to where the last lanes begin. */
   const between = (right - boxHalfWidth - ground.reach - ground.second) / Math.max(1, columns.length - 2);
-  const framed = columns.some(({ shape }) => shape === 'frame') ? placeFrames(columns, size, ground.narrow, room, rows) : null;
+  const framed = columns.some(({ shape }) => shape === 'frame')
+    ? placeFrames(columns, size, ground.narrow, room, rows)
+    : null;
   const xOf = (column: Column, place: number, aside: number): number => {
     if (framed) return framed.xs[place]!;
     if (column === last) return right;
     if (place > 0) return ground.second + (place - 1) * between;
-    return Math.max(ground.first - ground.firstBow * (1 - aside * aside), column.shape === 'box' ? boxHalfWidth + EDGE : 0);
+    return Math.max(
+      ground.first - ground.firstBow * (1 - aside * aside),
+      column.shape === 'box' ? boxHalfWidth + EDGE : 0,
+    );
   };
   return {
     positions: new Map(
@@ -184,7 +243,10 @@ const SMALL_LETTERS = 9;
 
 export function laneSizes({ pitch, narrow, boxHalfWidth }: LanePlan, scale: number): LaneSizes {
   const discs = narrow ? narrowDiscs : wideDiscs;
-  const height = Math.max(3, Math.min(narrow ? 22 : 30, pitch.box * scale - Math.min(4, Math.max(1.5, pitch.box * scale * 0.13))));
+  const height = Math.max(
+    3,
+    Math.min(narrow ? 22 : 30, pitch.box * scale - Math.min(4, Math.max(1.5, pitch.box * scale * 0.13))),
+  );
   const detail = height >= LETTERS && !narrow ? 'full' : height >= SMALL_LETTERS ? 'compact' : 'small';
   return {
     detail,

@@ -1,4 +1,7 @@
-/** Rows instead of columns, for nodes that draw tickets: their line at the top, they themselves below it, and all others at the foot. */
+/**
+ * Rows instead of columns, for nodes that draw tickets: their line at the top, they themselves below it, and all others
+ * at the foot.
+ */
 import type { NodeKind } from '../../../workers/model/looks.ts';
 import type { NodeId } from '../../../workers/model/topology.ts';
 import type { Curve, Point } from '../geometry.ts';
@@ -7,7 +10,10 @@ import type { Lanes, LinkMark, MarkSize, NodeMark } from '../scene.ts';
 import type { FrameSize } from './frames.ts';
 import { NARROW, type LanePlan } from './plan.ts';
 
-/** The frame of the line (px): its edges, its height, and how far its lower edge is above the middle of those who stand in it. */
+/**
+ * The frame of the line (px): its edges, its height, and how far its lower edge is above the middle of those who stand
+ * in it.
+ */
 export type Band = { readonly left: number; readonly right: number; readonly height: number; readonly above: number };
 
 export type RowPlan = Pick<LanePlan, 'positions' | 'narrow' | 'frames' | 'words'> & { readonly band: Band };
@@ -28,8 +34,14 @@ const PITCH_MIN = 56;
 export function planRows(kinds: ReadonlyMap<NodeId, NodeKind>, { width, height }: Size): RowPlan | null {
   const ground = width < NARROW ? narrow : wide;
   // The head of a line is at the right: there stands who is named first.
-  const standing = [...kinds].filter(([, { end }]) => end).map(([id]) => id).toReversed();
-  const foot = [...kinds].filter(([, { end }]) => !end).toSorted(([, a], [, b]) => (b.column ?? 0) - (a.column ?? 0)).map(([id]) => id);
+  const standing = [...kinds]
+    .filter(([, { end }]) => end)
+    .map(([id]) => id)
+    .toReversed();
+  const foot = [...kinds]
+    .filter(([, { end }]) => !end)
+    .toSorted(([, a], [, b]) => (b.column ?? 0) - (a.column ?? 0))
+    .map(([id]) => id);
   const most = Math.max(standing.length, foot.length);
   const broad = Math.min(width - 2 * ground.edge, most * PITCH_MAX);
   const room = height - ground.top - ground.bottom;
@@ -37,14 +49,20 @@ export function planRows(kinds: ReadonlyMap<NodeId, NodeKind>, { width, height }
   if (standing.length === 0 || high < HEIGHT_MIN || broad / most < PITCH_MIN) return null;
   const [left, top] = [(width - broad) / 2, ground.top + (room - high) / 2];
   const share = (broad + ground.between) / foot.length;
-  const frame: FrameSize = { halfWidth: Math.min(FRAME_MAX, share - ground.between) / 2, halfHeight: Math.max(29, high * 0.1) };
+  const frame: FrameSize = {
+    halfWidth: Math.min(FRAME_MAX, share - ground.between) / 2,
+    halfHeight: Math.max(29, high * 0.1),
+  };
   const bandHeight = Math.max(38, high * 0.15);
   const above = 0.46 * (high - bandHeight - 2 * frame.halfHeight);
   const middle = top + bandHeight + above;
   return {
     positions: new Map<NodeId, Point>([
       ...standing.map((id, at) => [id, { x: left + ((at + 0.5) * broad) / standing.length, y: middle }] as const),
-      ...foot.map((id, at) => [id, { x: left - ground.between / 2 + (at + 0.5) * share, y: top + high - frame.halfHeight }] as const),
+      ...foot.map(
+        (id, at) =>
+          [id, { x: left - ground.between / 2 + (at + 0.5) * share, y: top + high - frame.halfHeight }] as const,
+      ),
     ]),
     narrow: ground === narrow,
     frames: new Map(foot.map((id) => [id, frame])),

@@ -2,7 +2,10 @@ import { MILLISECOND, type Nanoseconds } from '../../../workers/model/time.ts';
 import { textWidth } from '../geometry.ts';
 import type { NodeMark } from '../scene.ts';
 
-/** The slots of a line before its server, from right to left. Places are counted from the server's middle, `tail` is one of the stage (px). */
+/**
+ * The slots of a line before its server, from right to left. Places are counted from the server's middle, `tail` is one
+ * of the stage (px).
+ */
 export type Slots = {
   readonly shown: number;
   /** Left edge of the first slot. */
@@ -19,7 +22,10 @@ export type Slots = {
 
 /** Between the box and its line, and between the line and what comes to it (px). */
 const GAP = 10;
-/** A slot and the gap beside it: as broad as there is room for so many, within these bounds (px). They are alike in all lines, which can be compared so. */
+/**
+ * A slot and the gap beside it: as broad as there is room for so many, within these bounds (px). They are alike in all
+ * lines, which can be compared so.
+ */
 const ROOM_FOR = 36;
 const PITCH_MAX = 13;
 const PITCH_MIN = 5.2;
@@ -52,7 +58,10 @@ export function slotsOf(server: NodeMark, listed: number, length: number, words:
   const said = 2 * box.halfHeight >= LINE_HEIGHT ? words : '';
   const wordsEnd = end - (shown === 0 ? 0 : GAP);
   return {
-    shown, first, pitch, width,
+    shown,
+    first,
+    pitch,
+    width,
     height: Math.min(16, Math.max(box.halfHeight * 1.06, Math.min(10, box.halfHeight * 1.6))),
     words: said,
     wordsEnd,

@@ -4,7 +4,10 @@ import type { Ticket, Tickets, View } from '../../../workers/model/view.ts';
 import type { Frame } from '../../simulation/types.ts';
 
 export type Card = Ticket & {
-  /** The first one has what all wait for. One that is `gone` is no longer in the line, and its owner does not know it yet. */
+  /**
+   * The first one has what all wait for. One that is `gone` is no longer in the line, and its owner does not know it
+   * yet.
+   */
   readonly state: 'first' | 'waits' | 'gone';
   /** Its owner is down, or has forgotten it. */
   readonly isOrphan: boolean;
@@ -14,18 +17,33 @@ export type Card = Ticket & {
 export type Watch = { readonly node: NodeId; readonly card: Card | null };
 
 /** Cards by their numbers, the lowest first. */
-export type TicketLine = { readonly title: Tickets['title']; readonly cards: readonly Card[]; readonly watches: readonly Watch[] };
+export type TicketLine = {
+  readonly title: Tickets['title'];
+  readonly cards: readonly Card[];
+  readonly watches: readonly Watch[];
+};
 
 /** The line as its newest copy has it; null where no node that is up has one. */
 export function ticketLineIn(nodes: Frame['nodes']): TicketLine | null {
-  const views = nodes.flatMap(({ spec, up, processes }) => (up ? processes.map(({ view }): [NodeId, View] => [spec.id, view]) : []));
+  const views = nodes.flatMap(({ spec, up, processes }) =>
+    up ? processes.map(({ view }): [NodeId, View] => [spec.id, view]) : [],
+  );
   const [newest] = views.flatMap(([, { tickets }]) => tickets ?? []).toSorted((a, b) => b.version - a.version);
   if (!newest) return null;
   const held = views.flatMap(([, { ticket }]) => ticket ?? []);
-  const listed = newest.list.map((ticket, at): Card => ({ ...ticket, state: at === 0 ? 'first' : 'waits', isOrphan: !held.some(({ name }) => name === ticket.name) }));
+  const listed = newest.list.map((ticket, at): Card => ({
+    ...ticket,
+    state: at === 0 ? 'first' : 'waits',
+    isOrphan: !held.some(({ name }) => name === ticket.name),
+  }));
   // A copy that is older than what an owner has seen says nothing of its ticket.
-  const gone = held.filter(({ name, version }) => version <= newest.version && !listed.some((card) => card.name === name));
-  const cards = [...listed, ...gone.map(({ owner, name, number }): Card => ({ owner, name, number, state: 'gone', isOrphan: false }))].toSorted((a, b) => a.number - b.number);
+  const gone = held.filter(
+    ({ name, version }) => version <= newest.version && !listed.some((card) => card.name === name),
+  );
+  const cards = [
+    ...listed,
+    ...gone.map(({ owner, name, number }): Card => ({ owner, name, number, state: 'gone', isOrphan: false })),
+  ].toSorted((a, b) => a.number - b.number);
   const watches = views.flatMap(([node, { ticket, watches: owner }]): readonly Watch[] => {
     if (!ticket) return [];
     const card = listed.findLast((each) => each.owner === owner && each.number < ticket.number);

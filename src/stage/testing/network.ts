@@ -1,6 +1,12 @@
 /** Small networks and frames made by hand, for tests of the stage. */
 import type { Frame, LinkAt, NodeAt } from '../../simulation/types.ts';
-import { DEFAULT_DETECTION, defaultDirection, type GeographicPosition, type LinkSpec, type NodeSpec } from '../../../workers/model/topology.ts';
+import {
+  DEFAULT_DETECTION,
+  defaultDirection,
+  type GeographicPosition,
+  type LinkSpec,
+  type NodeSpec,
+} from '../../../workers/model/topology.ts';
 import type { Version, View } from '../../../workers/model/view.ts';
 
 export function node(id: string, position?: GeographicPosition): NodeSpec {
@@ -25,7 +31,10 @@ export function frameOf(nodes: readonly NodeAt[], links: readonly LinkAt[], time
 }
 
 /** A grid of so many columns and rows. */
-export function grid(columns: number, rows: number): { readonly nodes: readonly NodeSpec[]; readonly links: readonly LinkSpec[] } {
+export function grid(
+  columns: number,
+  rows: number,
+): { readonly nodes: readonly NodeSpec[]; readonly links: readonly LinkSpec[] } {
   const name = (x: number, y: number): string => `${x},${y}`;
   const nodes: NodeSpec[] = [];
   const links: LinkSpec[] = [];
@@ -41,7 +50,13 @@ export function grid(columns: number, rows: number): { readonly nodes: readonly 
 
 /** A server of a cluster, as its consensus protocol shows it. */
 export function server(id: string, voters: readonly string[], view: Partial<View> = {}, up = true): NodeAt {
-  return { spec: node(id), up, processes: [{ process: 'raft', view: { glyph: 'disc', role: 'follower', numbers: { currentTerm: 4 }, voters, ...view } }] };
+  return {
+    spec: node(id),
+    up,
+    processes: [
+      { process: 'raft', view: { glyph: 'disc', role: 'follower', numbers: { currentTerm: 4 }, voters, ...view } },
+    ],
+  };
 }
 
 /** A client of a cluster. */

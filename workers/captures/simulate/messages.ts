@@ -9,11 +9,22 @@ import type { Sender } from '../../wire/wire.ts';
 import { headerOf } from '../headers.ts';
 import { payloadOf, Streams } from '../streams.ts';
 
-export type Message = { readonly time: Nanoseconds; readonly from: NodeId; readonly to: NodeId; readonly sender: Sender; readonly name: string; readonly fields: JsonObject; /** Of the packet in which it ends. */ readonly length: number };
+export type Message = {
+  readonly time: Nanoseconds;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly sender: Sender;
+  readonly name: string;
+  readonly fields: JsonObject;
+  /** Of the packet in which it ends. */
+  readonly length: number;
+};
 
 export function sightingsIn({ processes }: Scenario): readonly Sighting[] {
   // Judged when the scenario was read.
-  return processes.flatMap(({ protocol, config }) => (protocol === 'capture' ? ((config['packets'] ?? []) as readonly Sighting[]) : []));
+  return processes.flatMap(({ protocol, config }) =>
+    protocol === 'capture' ? ((config['packets'] ?? []) as readonly Sighting[]) : [],
+  );
 }
 
 export function messagesIn(packets: readonly Sighting[]): readonly Message[] {
@@ -39,10 +50,19 @@ export function rateOf(times: readonly Nanoseconds[]): number {
 }
 
 /** What a protocol calls a delivery and its acknowledgement, and by what the two belong together. */
-export type Receipts = { readonly delivery: string; readonly acknowledgements: readonly string[]; readonly tagOf: (message: Message) => Json };
+export type Receipts = {
+  readonly delivery: string;
+  readonly acknowledgements: readonly string[];
+  readonly tagOf: (message: Message) => Json;
+};
 
 /** How long a consumer needs for a message: since it came, or since it was done with the one before. */
-export function handlingOf(messages: readonly Message[], consumer: NodeId, latency: Nanoseconds, { delivery, acknowledgements, tagOf }: Receipts): Nanoseconds {
+export function handlingOf(
+  messages: readonly Message[],
+  consumer: NodeId,
+  latency: Nanoseconds,
+  { delivery, acknowledgements, tagOf }: Receipts,
+): Nanoseconds {
   const delivered = new Map<Json, Nanoseconds>();
   const times: Nanoseconds[] = [];
   let before = 0;
@@ -62,5 +82,9 @@ export const distinct = <Value>(values: readonly Value[]): readonly Value[] => [
 /** Every value of a field, however deep it stands. */
 export function every(within: Json, name: string): readonly Json[] {
   if (Array.isArray(within)) return within.flatMap((one: Json) => every(one, name));
-  return isObject(within) ? Object.entries(within).flatMap(([key, value]) => (key !== name ? every(value, name) : Array.isArray(value) ? value : [value])) : [];
+  return isObject(within)
+    ? Object.entries(within).flatMap(([key, value]) =>
+        key !== name ? every(value, name) : Array.isArray(value) ? value : [value],
+      )
+    : [];
 }

@@ -15,15 +15,26 @@ function field({ fields }: Message, ...path: readonly string[]): Json {
   }, fields);
 }
 
-const receipts: Receipts = { delivery: 'Publish Message', acknowledgements: ['Publish Ack', 'Publish Complete'], tagOf: (message) => field(message, 'msgid') };
+const receipts: Receipts = {
+  delivery: 'Publish Message',
+  acknowledgements: ['Publish Ack', 'Publish Complete'],
+  tagOf: (message) => field(message, 'msgid'),
+};
 
 /** What is left of a PUBLISH without topic, packet identifier and properties (MQTT 5.0, 3.3.3). */
 function payloadBytes(message: Message): number {
   const properties = field(message, 'properties', 'property_len');
-  return Number(field(message, 'len')) - 2 - Number(field(message, 'topic_len')) - (field(message, 'msgid') === null ? 0 : 2) - (properties === null ? 0 : 1 + Number(properties));
+  return (
+    Number(field(message, 'len')) -
+    2 -
+    Number(field(message, 'topic_len')) -
+    (field(message, 'msgid') === null ? 0 : 2) -
+    (properties === null ? 0 : 1 + Number(properties))
+  );
 }
 
-const topicsOf = (messages: readonly Message[]): readonly string[] => distinct(messages.flatMap(({ fields }) => every(fields, 'topic')).filter((topic) => typeof topic === 'string'));
+const topicsOf = (messages: readonly Message[]): readonly string[] =>
+  distinct(messages.flatMap(({ fields }) => every(fields, 'topic')).filter((topic) => typeof topic === 'string'));
 
 /** A simulated client has one filter: of those that it sent, the one that matches most topics. */
 function widestFilter(subscriptions: readonly Message[], topics: readonly string[]): string {
@@ -33,17 +44,25 @@ function widestFilter(subscriptions: readonly Message[], topics: readonly string
 
 /** What a client has asked for when it connected. */
 function sessionOf(connect: Message): JsonObject {
-  const expiry = every(connect.fields, 'property').filter(isObject).find((property) => property['ID'] === 'Session Expiry Interval');
+  const expiry = every(connect.fields, 'property')
+    .filter(isObject)
+    .find((property) => property['ID'] === 'Session Expiry Interval');
   return {
     protocolVersion: field(connect, 'ver') === 5 ? '5' : '3.1.1',
     clean: field(connect, 'conflags', 'cleansess'),
     keepalive: Number(field(connect, 'kalive')) * SECOND,
-    sessionExpiryInterval: Math.min(mqttSettings.sessionExpiryInterval.maximum, Number(expiry?.['value'] ?? 0) * SECOND),
+    sessionExpiryInterval: Math.min(
+      mqttSettings.sessionExpiryInterval.maximum,
+      Number(expiry?.['value'] ?? 0) * SECOND,
+    ),
   };
 }
 
 /** @returns null where nobody publishes anything, or nobody else subscribes */
-export function mqttSetting(messages: readonly Message[], latencyOf: (a: NodeId, b: NodeId) => Nanoseconds): Simulated | null {
+export function mqttSetting(
+  messages: readonly Message[],
+  latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,
+): Simulated | null {
   const first = messages.find(({ name, sender }) => name === receipts.delivery && sender === 'client');
   if (!first) return null;
   const broker = first.to;
@@ -65,10 +84,16 @@ export function mqttSetting(messages: readonly Message[], latencyOf: (a: NodeId,
       producers,
       consumers,
       messageKeys: topics,
-      subscriptions: consumers.map((consumer) => widestFilter(subscribed.filter(({ from }) => from === consumer), topics)),
+      subscriptions: consumers.map((consumer) =>
+        widestFilter(
+          subscribed.filter(({ from }) => from === consumer),
+          topics,
+        ),
+      ),
       qos: field(first, 'hdrflags', 'qos'),
       retain: field(first, 'hdrflags', 'retain'),
-      subscriptionQos: field(subscription, 'qos') ?? field(subscription, 'subscription_options', 'subscription_options_qos'),
+      subscriptionQos:
+        field(subscription, 'qos') ?? field(subscription, 'subscription_options', 'subscription_options_qos'),
       messages: own.length,
       publishRate: rateOf(own.map(({ time }) => time)),
       publishFrom: first.time,

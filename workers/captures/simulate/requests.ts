@@ -9,10 +9,18 @@ import type { Simulated } from './setting.ts';
 const isData = ({ name, repeats }: Sighting): boolean => repeats === undefined && !/^(SYN|FIN|RST|ACK)/.test(name);
 
 /** How long whoever is asked needs for its answer. */
-function handlingOf(packets: readonly Sighting[], server: NodeId, latencyOf: (a: NodeId, b: NodeId) => Nanoseconds): Nanoseconds {
+function handlingOf(
+  packets: readonly Sighting[],
+  server: NodeId,
+  latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,
+): Nanoseconds {
   const asked = new Map<NodeId, Nanoseconds>();
   const times: Nanoseconds[] = [];
-  for (const { from, to: [to = ''], time } of packets) {
+  for (const {
+    from,
+    to: [to = ''],
+    time,
+  } of packets) {
     if (to === server && !asked.has(from)) asked.set(from, time + latencyOf(from, to));
     const since = from === server ? asked.get(to) : undefined;
     if (since === undefined) continue;
@@ -26,17 +34,27 @@ const LEAST_BYTES = 64;
 const TIMEOUT_MAX = 3600 * SECOND;
 
 /** @returns null where nothing was sent */
-export function requestsSetting(all: readonly Sighting[], latencyOf: (a: NodeId, b: NodeId) => Nanoseconds): Simulated | null {
+export function requestsSetting(
+  all: readonly Sighting[],
+  latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,
+): Simulated | null {
   const packets = all.filter(isData);
   const asked = new Map<NodeId, NodeId>();
   // Who speaks first is the one who asks.
-  for (const { from, to: [to] } of packets) if (to !== undefined && !asked.has(from) && asked.get(to) !== from) asked.set(from, to);
+  for (const {
+    from,
+    to: [to],
+  } of packets) {
+    if (to !== undefined && !asked.has(from) && asked.get(to) !== from) asked.set(from, to);
+  }
   const senders = [...asked.keys()].filter((node) => ![...asked.values()].includes(node));
   const [first] = senders;
   if (first === undefined) return null;
   const own = packets.filter(({ from }) => from === first);
   const receivers = senders.map((sender) => asked.get(sender)!);
-  const handling = [...new Set(receivers)].map((receiver) => Math.max(MICROSECOND, handlingOf(packets, receiver, latencyOf)));
+  const handling = [...new Set(receivers)].map((receiver) =>
+    Math.max(MICROSECOND, handlingOf(packets, receiver, latencyOf)),
+  );
   return {
     protocol: 'patterns',
     nodes: [...new Set([...senders, ...receivers])],

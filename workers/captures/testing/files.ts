@@ -10,12 +10,16 @@ import { readPcapng } from '../pcapng.ts';
 
 /** What the product itself writes of the first so many events of a run. */
 export function captured(scenario: Scenario, events: number, form: CaptureForm = 'pcapng'): Uint8Array {
-  return finish(captureOf({ scenario, seed: scenario.seed, registry, interventions: scenario.interventions }, events, form));
+  return finish(
+    captureOf({ scenario, seed: scenario.seed, registry, interventions: scenario.interventions }, events, form),
+  );
 }
 
 export const packetsIn = (file: Uint8Array): readonly CapturedPacket[] => readPcapng(file).packets;
 
-/** The classic format: numbers with their lowest byte first or last, and fractions of a second of so many nanoseconds. */
+/**
+ * The classic format: numbers with their lowest byte first or last, and fractions of a second of so many nanoseconds.
+ */
 export function asPcap(packets: readonly CapturedPacket[], little: boolean, unit: 1 | 1000, link = 1): Uint8Array {
   const parts = packets.map(({ at, bytes, length }) => {
     const part = new Uint8Array(16 + bytes.length);

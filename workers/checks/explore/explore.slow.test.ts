@@ -7,13 +7,24 @@ import { registry } from '../../protocols/registry.ts';
 import { Explorer } from './explore.ts';
 
 test('three servers and three clients reach 1,194,428 states, and nobody disagrees', () => {
-  const explorer = new Explorer(applySettings(count, { set: { clients: 3 } }, registry), registry, { losses: 0, duplicates: 0, crashes: 0 });
-  expect(explorer.explore({ states: 2_000_000, depth: Infinity })).toMatchObject({ states: 1_194_428, complete: true, violations: [] });
+  const explorer = new Explorer(applySettings(count, { set: { clients: 3 } }, registry), registry, {
+    losses: 0,
+    duplicates: 0,
+    crashes: 0,
+  });
+  expect(explorer.explore({ states: 2_000_000, depth: Infinity })).toMatchObject({
+    states: 1_194_428,
+    complete: true,
+    violations: [],
+  });
 });
 
 test('a message may be lost or come twice, a server may crash and come back: nobody disagrees', () => {
   const one = applySettings(count, { set: { clients: 1 } }, registry);
-  const found = new Explorer(one, registry, { losses: 1, duplicates: 1, crashes: 1 }).explore({ states: 1_000_000, depth: Infinity });
+  const found = new Explorer(one, registry, { losses: 1, duplicates: 1, crashes: 1 }).explore({
+    states: 1_000_000,
+    depth: Infinity,
+  });
   expect(found).toMatchObject({ complete: true, violations: [] });
   expect(found.first['paxos.recover']).toBeGreaterThan(0);
 });

@@ -22,12 +22,16 @@ test('three servers and two clients reach 16,668 states, and a client first gets
   expect(first['paxos.read']).toBe(8);
 });
 
-test('with one client there are 265', () => expect(explored(applySettings(count, { set: { clients: 1 } }, registry)).states).toBe(265));
+test('with one client there are 265', () =>
+  expect(explored(applySettings(count, { set: { clients: 1 } }, registry)).states).toBe(265));
 
 test('a limit of states or of steps ends it early, and it can go on from there', () => {
   const explorer = new Explorer(count, registry, whole);
   expect(explorer.explore({ states: 1000, depth: Infinity })).toMatchObject({ complete: false });
-  expect(new Explorer(count, registry, whole).explore({ states: 1_000_000, depth: 5 })).toMatchObject({ complete: false, depth: 5 });
+  expect(new Explorer(count, registry, whole).explore({ states: 1_000_000, depth: 5 })).toMatchObject({
+    complete: false,
+    depth: 5,
+  });
   expect(explorer.explore(everything)).toMatchObject({ complete: true, states: 16_668 });
 });
 
@@ -46,6 +50,8 @@ describe.each(paxosBugs.map(({ name }) => name))('without the rule “%s”', (b
     while (kernel.step());
     expect(kernel.world.violations.map(({ invariant }) => invariant)).toContain('paxos.agreement');
     // Other checks fail before it on some of these ways.
-    expect(recordWay(scenario, registry, broken!)?.time).toBe(kernel.world.violations.find(({ invariant }) => invariant === 'paxos.agreement')?.time);
+    expect(recordWay(scenario, registry, broken!)?.time).toBe(
+      kernel.world.violations.find(({ invariant }) => invariant === 'paxos.agreement')?.time,
+    );
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Visits every state that a small system can reach, whatever order its messages, timeouts and faults come in, breadth first: the
- * first state that breaks a rule is the nearest one.
+ * Visits every state that a small system can reach, whatever order its messages, timeouts and faults come in, breadth
+ * first: the first state that breaks a rule is the nearest one.
  */
 import type { Look } from '../../model/invariant.ts';
 import type { Json } from '../../model/json.ts';
@@ -14,12 +14,23 @@ import { System, type Outcome } from './system.ts';
 
 /** One thing that happens, in words that stand by themselves. */
 export type Step =
-  | { readonly kind: 'receive' | 'lose' | 'duplicate'; readonly process: string; readonly from: NodeId; readonly to: NodeId; readonly message: Json }
+  | {
+      readonly kind: 'receive' | 'lose' | 'duplicate';
+      readonly process: string;
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly message: Json;
+    }
   | { readonly kind: 'request'; readonly process: string; readonly node: NodeId; readonly request: Json }
   | { readonly kind: 'elapse'; readonly process: string; readonly node: NodeId; readonly timer: string }
   | { readonly kind: 'crash' | 'recover'; readonly node: NodeId };
 
-export type Broken = { readonly invariant: string; readonly depth: number; readonly args: NoteArgs; readonly steps: readonly Step[] };
+export type Broken = {
+  readonly invariant: string;
+  readonly depth: number;
+  readonly args: NoteArgs;
+  readonly steps: readonly Step[];
+};
 
 export type Exploration = {
   /** Different states that were reached. */
@@ -33,7 +44,10 @@ export type Exploration = {
   readonly violations: readonly Broken[];
   /** How many statements each state is judged by. */
   readonly checks: number;
-  /** The invariants that are judged in every state, and those judged where nothing can happen any more. Those that need a run's past are in neither. */
+  /**
+   * The invariants that are judged in every state, and those judged where nothing can happen any more. Those that need
+   * a run's past are in neither.
+   */
   readonly always: readonly string[];
   readonly eventually: readonly string[];
   /** States in which nothing can happen any more. */
@@ -42,7 +56,10 @@ export type Exploration = {
   readonly first: { readonly [note: string]: number };
 };
 
-/** Where a state's numbers begin: first the faults so far, then the figure of each process, then what is under way, ascending. */
+/**
+ * Where a state's numbers begin: first the faults so far, then the figure of each process, then what is under way,
+ * ascending.
+ */
 const FAULTS = 3;
 const faultKinds = ['losses', 'duplicates', 'crashes'] as const;
 
@@ -71,8 +88,12 @@ export class Explorer {
     this.#system = new System(scenario, registry);
     this.#allowance = allowance;
     const invariants = protocolsOf(scenario, registry).flatMap((entry) => entry.invariants);
-    this.#always = invariants.flatMap((each) => (each.wrong ? [{ name: each.name, wrong: (look) => each.wrong!(look) }] : []));
-    this.#atRest = invariants.flatMap((each) => (each.settled ? [{ name: each.name, wrong: (look) => each.settled!(look, undefined) }] : []));
+    this.#always = invariants.flatMap((each) =>
+      each.wrong ? [{ name: each.name, wrong: (look) => each.wrong!(look) }] : [],
+    );
+    this.#atRest = invariants.flatMap((each) =>
+      each.settled ? [{ name: each.name, wrong: (look) => each.settled!(look, undefined) }] : [],
+    );
     this.#reach(this.#beginning(scenario), -1);
   }
 
@@ -83,12 +104,36 @@ export class Explorer {
       const receiver = system.processOf(node, process);
       return receiver < 0 ? [] : [system.pending.numberOf({ kind: 'request', process: receiver, request })];
     });
-    return [0, 0, 0, ...started.map(({ figure }) => figure), ...[...requests, ...started.flatMap(({ sent }) => sent)].sort((a, b) => a - b)];
+    return [
+      0,
+      0,
+      0,
+      ...started.map(({ figure }) => figure),
+      ...[...requests, ...started.flatMap(({ sent }) => sent)].sort((a, b) => a - b),
+    ];
   }
 
-  /** Goes on until so many states are known, or all that are at most so many steps away, or so many statements are broken. */
-  explore({ states, depth, violations = Infinity }: { readonly states: number; readonly depth: number; readonly violations?: number }): Exploration {
-    while (this.#next < this.#states.size && this.#states.size < states && this.#depths[this.#next]! < depth && this.#broken.size < violations) this.#leave(this.#next++);
+  /**
+   * Goes on until so many states are known, or all that are at most so many steps away, or so many statements are
+   * broken.
+   */
+  explore({
+    states,
+    depth,
+    violations = Infinity,
+  }: {
+    readonly states: number;
+    readonly depth: number;
+    readonly violations?: number;
+  }): Exploration {
+    while (
+      this.#next < this.#states.size &&
+      this.#states.size < states &&
+      this.#depths[this.#next]! < depth &&
+      this.#broken.size < violations
+    ) {
+      this.#leave(this.#next++);
+    }
     return {
       states: this.#states.size,
       transitions: this.#transitions,
@@ -131,7 +176,9 @@ export class Explorer {
     const look = this.#system.look(numbers.slice(FAULTS));
     for (const { name, wrong } of statements) {
       const args = this.#broken.has(name) ? null : wrong(look);
-      if (args) this.#broken.set(name, { invariant: name, depth: this.#depths[state]!, args, steps: this.#wayTo(state) });
+      if (args) {
+        this.#broken.set(name, { invariant: name, depth: this.#depths[state]!, args, steps: this.#wayTo(state) });
+      }
     }
   }
 
@@ -181,7 +228,13 @@ export class Explorer {
     const { node, name } = this.#system.members[process]!;
     for (const timer of this.#system.figures.at(figure).timers) {
       const outcome = this.#system.elapse(process, figure, timer);
-      if (outcome) visit(() => ({ kind: 'elapse', process: name, node, timer }), this.#after(numbers, process, outcome), outcome.notes);
+      if (outcome) {
+        visit(
+          () => ({ kind: 'elapse', process: name, node, timer }),
+          this.#after(numbers, process, outcome),
+          outcome.notes,
+        );
+      }
     }
   }
 
@@ -195,7 +248,13 @@ export class Explorer {
         continue;
       }
       const down = this.#withFault(numbers, 2);
-      if (down) visit(() => ({ kind: 'crash', node }), down.with(FAULTS + process, this.#system.figures.numberOf({ process, state: null, disk, timers: [] })), []);
+      if (down) {
+        visit(
+          () => ({ kind: 'crash', node }),
+          down.with(FAULTS + process, this.#system.figures.numberOf({ process, state: null, disk, timers: [] })),
+          [],
+        );
+      }
     }
   }
 

@@ -1,12 +1,18 @@
 /**
- * Everything that occurs while exploring, each once, with a number: what a process can be, and what can be under way. A state of
- * the whole system is then a short row of numbers, and a handler is called once for each pair of a process and an input.
+ * Everything that occurs while exploring, each once, with a number: what a process can be, and what can be under way. A
+ * state of the whole system is then a short row of numbers, and a handler is called once for each pair of a process and
+ * an input.
  */
 import type { Json } from '../../model/json.ts';
 import type { NodeId } from '../../model/topology.ts';
 
 /** All that one process is: `state` is null while its node is down. */
-export type Figure = { readonly process: number; readonly state: Json; readonly disk: Json | undefined; readonly timers: readonly string[] };
+export type Figure = {
+  readonly process: number;
+  readonly state: Json;
+  readonly disk: Json | undefined;
+  readonly timers: readonly string[];
+};
 
 /** Something that is still to come to a process: a message, or a request of the scenario. */
 export type Pending =

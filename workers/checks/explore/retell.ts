@@ -1,6 +1,7 @@
 /**
- * Makes a run of a way that exploring has found: the ordinary simulator, in which every message is held as soon as it is sent
- * and let go when its turn has come. So the shortest way to break a rule can be watched, stepped through and changed.
+ * Makes a run of a way that exploring has found: the ordinary simulator, in which every message is held as soon as it
+ * is sent and let go when its turn has come. So the shortest way to break a rule can be watched, stepped through and
+ * changed.
  */
 import { Kernel } from '../../kernel/kernel.ts';
 import { DRIFT_MIN } from '../../model/clock.ts';
@@ -13,8 +14,15 @@ import { MILLISECOND, type Nanoseconds } from '../../model/time.ts';
 import type { NodeId } from '../../model/topology.ts';
 import type { Step } from './explore.ts';
 
-/** What belongs to a run that tells such a way: requests come in their turn, so the scenario asks for none by itself. */
-export type Retold = { readonly scenario: Scenario; readonly interventions: readonly AddressedIntervention[]; /** Events up to the end of the way. */ readonly events: number };
+/**
+ * What belongs to a run that tells such a way: requests come in their turn, so the scenario asks for none by itself.
+ */
+export type Retold = {
+  readonly scenario: Scenario;
+  readonly interventions: readonly AddressedIntervention[];
+  /** Events up to the end of the way. */
+  readonly events: number;
+};
 
 class Retelling {
   readonly interventions: AddressedIntervention[] = [];
@@ -26,7 +34,9 @@ class Retelling {
 
   constructor(scenario: Scenario, registry: Registry) {
     this.#kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: this.interventions });
-    const latencies = scenario.topology.links.flatMap(({ directions }) => directions.map(({ latency, jitter }) => latency + jitter));
+    const latencies = scenario.topology.links.flatMap(({ directions }) =>
+      directions.map(({ latency, jitter }) => latency + jitter),
+    );
     this.#pause = 2 * Math.max(MILLISECOND, ...latencies);
   }
 
@@ -48,17 +58,33 @@ class Retelling {
       case 'duplicate': {
         const packet = this.#held.get(nameOf(step))?.[0];
         if (packet === undefined) return false;
-        if (step.kind === 'duplicate') return this.#until(time, { kind: 'duplicate', packet }, ({ input }) => input.kind === 'intervention');
+        if (step.kind === 'duplicate') {
+          return this.#until(time, { kind: 'duplicate', packet }, ({ input }) => input.kind === 'intervention');
+        }
         this.#held.get(nameOf(step))!.shift();
-        if (step.kind === 'lose') return this.#until(time, { kind: 'drop', packet }, ({ input }) => input.kind === 'intervention');
-        return this.#until(time, { kind: 'release', packet }, ({ input }) => input.kind === 'receive' && input.packet === packet);
+        if (step.kind === 'lose') {
+          return this.#until(time, { kind: 'drop', packet }, ({ input }) => input.kind === 'intervention');
+        }
+        return this.#until(
+          time,
+          { kind: 'release', packet },
+          ({ input }) => input.kind === 'receive' && input.packet === packet,
+        );
       }
       case 'request':
-        return this.#until(time, { kind: 'request', node: step.node, process: step.process, request: step.request }, ({ input }) => input.kind === 'request');
+        return this.#until(
+          time,
+          { kind: 'request', node: step.node, process: step.process, request: step.request },
+          ({ input }) => input.kind === 'request',
+        );
       case 'elapse':
         // The clocks of all others stand, so that no other timeout comes before this one.
         this.#standing.delete(step.node);
-        return this.#until(time, { kind: 'set-clock', node: step.node, drift: 0 }, ({ input }) => input.kind === 'timer' && input.timer === step.timer);
+        return this.#until(
+          time,
+          { kind: 'set-clock', node: step.node, drift: 0 },
+          ({ input }) => input.kind === 'timer' && input.timer === step.timer,
+        );
       case 'crash':
         return this.#until(time, { kind: 'crash', node: step.node }, ({ input }) => input.kind === 'intervention');
       case 'recover':
@@ -89,9 +115,11 @@ class Retelling {
   #see({ effects, input, node, process }: TapeEvent): void {
     const copied = input.kind === 'intervention' && input.intervention.do.kind === 'duplicate';
     for (const effect of effects) {
-      if (effect.kind === 'send' && effect.flight && node !== null) this.#hold(effect.packet, JSON.stringify([process, node, effect.to, effect.message]));
-      else if (effect.kind === 'flight' && copied) this.#hold(effect.packet, JSON.stringify([effect.process, effect.flight.from, effect.to, effect.message]));
-      else if (effect.kind === 'timer' && node !== null && !this.#standing.has(node)) {
+      if (effect.kind === 'send' && effect.flight && node !== null) {
+        this.#hold(effect.packet, JSON.stringify([process, node, effect.to, effect.message]));
+      } else if (effect.kind === 'flight' && copied) {
+        this.#hold(effect.packet, JSON.stringify([effect.process, effect.flight.from, effect.to, effect.message]));
+      } else if (effect.kind === 'timer' && node !== null && !this.#standing.has(node)) {
         this.#standing.add(node);
         this.#now({ kind: 'set-clock', node, drift: DRIFT_MIN });
       }
@@ -113,5 +141,7 @@ export function retell(scenario: Scenario, registry: Registry, steps: readonly S
   const quiet: Scenario = { ...scenario, workload: [] };
   const retelling = new Retelling(quiet, registry);
   retelling.begin();
-  return steps.every((step) => retelling.take(step)) ? { scenario: quiet, interventions: retelling.interventions, events: retelling.events } : null;
+  return steps.every((step) => retelling.take(step))
+    ? { scenario: quiet, interventions: retelling.interventions, events: retelling.events }
+    : null;
 }

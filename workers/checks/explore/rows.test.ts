@@ -3,7 +3,10 @@ import { expect, test } from 'vitest';
 import { Rows } from './rows.ts';
 
 test('rows are told apart and kept in order, as a set of their texts does it, however often the arrays grow', () => {
-  const given = fc.sample(fc.array(fc.oneof(fc.nat(3), fc.nat(0x7fffffff)), { maxLength: 6 }), { seed: 1, numRuns: 20_000 });
+  const given = fc.sample(fc.array(fc.oneof(fc.nat(3), fc.nat(0x7fffffff)), { maxLength: 6 }), {
+    seed: 1,
+    numRuns: 20_000,
+  });
   const rows = new Rows();
   const texts = new Set<string>();
   for (const row of given) {

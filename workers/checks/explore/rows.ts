@@ -1,4 +1,7 @@
-/** A set of rows of whole numbers, counted in the order in which they were added. Millions of them lie side by side in typed arrays, which the garbage collector need not walk. */
+/**
+ * A set of rows of whole numbers, counted in the order in which they were added. Millions of them lie side by side in
+ * typed arrays, which the garbage collector need not walk.
+ */
 export class Rows {
   size = 0;
   #numbers: Int32Array = new Int32Array(1024);
@@ -26,7 +29,9 @@ export class Rows {
     const hash = hashOf(row);
     const slots = this.#slots;
     let slot = slotOf(slots, 2 * hash);
-    for (; slots[slot + 1] !== 0; slot = slotOf(slots, slot + 2)) if (slots[slot] === hash && this.is(slots[slot + 1]! - 1, row)) return false;
+    for (; slots[slot + 1] !== 0; slot = slotOf(slots, slot + 2)) {
+      if (slots[slot] === hash && this.is(slots[slot + 1]! - 1, row)) return false;
+    }
     const start = this.#starts[this.size++]!;
     slots[slot] = hash;
     slots[slot + 1] = this.size;

@@ -1,4 +1,7 @@
-/** What a process may use and do while every order of events is tried: no time passes, and its effects are only collected. */
+/**
+ * What a process may use and do while every order of events is tried: no time passes, and its effects are only
+ * collected.
+ */
 import type { Json } from '../../model/json.ts';
 import type { DrawKey, Interface, Self } from '../../model/protocol.ts';
 import type { LinkId, NodeId, Topology } from '../../model/topology.ts';
@@ -30,7 +33,9 @@ export class ExploringSelf implements Self<Json, Json, string> {
     this.#bugs = bugs;
     this.links = topology.links.flatMap(({ id: link, ends, directions }) => {
       const side = ends.indexOf(id);
-      return side < 0 ? [] : [{ link, neighbour: ends[1 - side]!, cost: directions[side === 0 ? 0 : 1].cost, up: true }];
+      return side < 0
+        ? []
+        : [{ link, neighbour: ends[1 - side]!, cost: directions[side === 0 ? 0 : 1].cost, up: true }];
     });
   }
 
@@ -51,7 +56,8 @@ export class ExploringSelf implements Self<Json, Json, string> {
   bug(name: string): boolean {
     return this.#bugs.has(name);
   }
-  // How long something waits changes nothing here; a draw that decides anything else is explored for its lowest outcome only.
+  // How long something waits changes nothing here; a draw that decides anything else is explored for its lowest outcome
+  // only.
   random(): number {
     return 0;
   }

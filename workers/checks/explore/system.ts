@@ -14,7 +14,13 @@ import { ExploringSelf } from './self.ts';
 /** What a process becomes and what it sends, as numbers of the catalogues, and the keys of its notes. */
 export type Outcome = { readonly figure: number; readonly sent: readonly number[]; readonly notes: readonly string[] };
 
-export type Member = { readonly node: NodeId; readonly name: string; readonly protocol: AnyProtocol; readonly config: Json; readonly self: ExploringSelf };
+export type Member = {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly protocol: AnyProtocol;
+  readonly config: Json;
+  readonly self: ExploringSelf;
+};
 
 type Handler = (member: Member, state: Json) => Json | undefined;
 
@@ -33,12 +39,20 @@ export class System {
     this.nodes = nodes;
     this.links = scenario.topology.links;
     const entries = new Map(protocolsOf(scenario, registry).map((entry) => [entry.protocol.name, entry]));
-    const runs = scenario.processes.flatMap((spec) => nodes.filter((node) => spec.nodes === 'all' || spec.nodes.includes(node)).map((node) => ({ spec, node })));
+    const runs = scenario.processes.flatMap((spec) =>
+      nodes.filter((node) => spec.nodes === 'all' || spec.nodes.includes(node)).map((node) => ({ spec, node })),
+    );
     this.members = runs.map(({ spec, node }) => {
       const { protocol, settings } = entries.get(spec.protocol)!;
       const config: Json = { ...defaultsOf(settings), ...spec.config };
       const peers = runs.filter((other) => other.spec.protocol === spec.protocol).map((other) => other.node);
-      return { node, name: spec.protocol, protocol, config, self: new ExploringSelf(node, config, peers, scenario.topology, bugs) };
+      return {
+        node,
+        name: spec.protocol,
+        protocol,
+        config,
+        self: new ExploringSelf(node, config, peers, scenario.topology, bugs),
+      };
     });
   }
 
@@ -58,7 +72,9 @@ export class System {
   happen(process: number, figure: number, pending: number): Outcome | null {
     return this.#outcomeOf(process, figure, pending, ({ protocol, self }, state) => {
       const input = this.pending.at(pending);
-      return input.kind === 'request' ? protocol.request?.(self, state, input.request) : protocol.receive(self, state, input.from, input.message, null);
+      return input.kind === 'request'
+        ? protocol.request?.(self, state, input.request)
+        : protocol.receive(self, state, input.from, input.message, null);
     });
   }
 
@@ -93,7 +109,9 @@ export class System {
     const figure = this.figures.numberOf({ process, state, disk: self.disk, timers: [...self.timers].sort() });
     const sent = self.sent.flatMap(({ to, message }) => {
       const receiver = this.processOf(to, name);
-      return receiver < 0 ? [] : [this.pending.numberOf({ kind: 'receive', process: receiver, from: self.id, message })];
+      return receiver < 0
+        ? []
+        : [this.pending.numberOf({ kind: 'receive', process: receiver, from: self.id, message })];
     });
     return { figure, sent, notes: self.notes };
   }
@@ -110,7 +128,8 @@ export class System {
   look(figures: readonly number[]): Look {
     const { members } = this;
     const processOf = (node: NodeId, name: string): number => this.processOf(node, name);
-    const stateOf = (process: number): Json | undefined => (process < 0 ? undefined : (this.figures.at(figures[process]!).state ?? undefined));
+    const stateOf = (process: number): Json | undefined =>
+      process < 0 ? undefined : (this.figures.at(figures[process]!).state ?? undefined);
     return {
       time: 0,
       nodes: this.nodes,

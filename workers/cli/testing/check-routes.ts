@@ -46,7 +46,9 @@ function oracleFor(name: string, graphml: string, cut?: readonly [string, string
   return oracle;
 }
 
-/** Runs `netsplit routes` on a network and judges every line by an oracle, and that, without cuts, by the golden table. */
+/**
+ * Runs `netsplit routes` on a network and judges every line by an oracle, and that, without cuts, by the golden table.
+ */
 export async function judgedRoutes(name: string, protocol: string, cut?: readonly [string, string]): Promise<Verdict> {
   const graphml = weightedGraphml(name);
   const file = temporaryFile(`${name}.graphml`, graphml);
@@ -54,10 +56,22 @@ export async function judgedRoutes(name: string, protocol: string, cut?: readonl
   const summary = summaryOf(oracle);
   const judge = new Judge(oracle);
   const { status, error } = await say(
-    ['routes', file, '--protocol', protocol, '--cost', 'oracle', '--json', ...settingsFor(protocol), ...(cut ? ['--cut', cut.join()] : [])],
+    [
+      'routes',
+      file,
+      '--protocol',
+      protocol,
+      '--cost',
+      'oracle',
+      '--json',
+      ...settingsFor(protocol),
+      ...(cut ? ['--cut', cut.join()] : []),
+    ],
     judge.see,
   );
-  const golden = cut ? summary : { lines: goldenOf(name).reachable_pairs, sum: goldenOf(name).sum_w, sha256: goldenOf(name).sha256 };
+  const golden = cut
+    ? summary
+    : { lines: goldenOf(name).reachable_pairs, sum: goldenOf(name).sum_w, sha256: goldenOf(name).sha256 };
   return {
     found: { ...summary, lines: judge.lines, wrong: judge.wrong, status, error },
     expected: { ...golden, wrong: [], status: 0, error: '' },

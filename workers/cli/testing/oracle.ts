@@ -16,7 +16,10 @@ export type Oracle = {
 /** Floyd 1962, Warshall 1962: of parallel edges the cheapest, self-loops not. */
 export function oracleOf(ids: readonly string[], edges: readonly Edge[]): Oracle {
   const costs = ids.map(() => ids.map(() => Infinity));
-  for (const { ends: [a, b], cost } of edges) {
+  for (const {
+    ends: [a, b],
+    cost,
+  } of edges) {
     if (a !== b) costs[a]![b] = costs[b]![a] = Math.min(cost, costs[a]![b]!);
   }
   const neighbours = costs.map((row) => row.flatMap((cost, index) => (cost < Infinity ? [index] : [])));
@@ -31,24 +34,43 @@ export function oracleOf(ids: readonly string[], edges: readonly Edge[]): Oracle
   }
   const through = (from: number, hop: number, to: number): number => costs[from]![hop]! + distances[hop]![to]!;
   const isFirst = (from: number, hop: number, to: number): boolean => through(from, hop, to) === distances[from]![to];
-  const first = distances.map((row, from) => row.map((_distance, to) => neighbours[from]!.find((hop) => isFirst(from, hop, to)) ?? to));
+  const first = distances.map((row, from) =>
+    row.map((_distance, to) => neighbours[from]!.find((hop) => isFirst(from, hop, to)) ?? to),
+  );
   return { ids, distances, first, next: (from, to) => neighbours[from]!.filter((hop) => isFirst(from, hop, to)) };
 }
 
 /** A line of `netsplit routes --json`. */
-export type Line = { readonly from: string; readonly to: string; readonly cost: number; readonly next: readonly string[]; readonly path: readonly string[] };
+export type Line = {
+  readonly from: string;
+  readonly to: string;
+  readonly cost: number;
+  readonly next: readonly string[];
+  readonly path: readonly string[];
+};
 
-/** The line that belongs between two nodes. Going by the lowest of the equal next hops each time is the first way by node order. */
+/**
+ * The line that belongs between two nodes. Going by the lowest of the equal next hops each time is the first way by
+ * node order.
+ */
 function expectedLine({ ids, distances, first, next }: Oracle, from: number, to: number): Line {
   const path = [from];
   for (let at = from; at !== to && path.length <= ids.length; path.push(at)) at = first[at]![to]!;
   const named = (indices: readonly number[]): string[] => indices.map((index) => ids[index] ?? '');
-  return { from: ids[from] ?? '', to: ids[to] ?? '', cost: distances[from]?.[to] ?? Infinity, next: named(next(from, to)), path: named(path) };
+  return {
+    from: ids[from] ?? '',
+    to: ids[to] ?? '',
+    cost: distances[from]?.[to] ?? Infinity,
+    next: named(next(from, to)),
+    path: named(path),
+  };
 }
 
 /** Every line, in node order, one at a time: a large network has half a million. */
 export function* expectedLines(oracle: Oracle): Generator<Line> {
   for (const [from, row] of oracle.distances.entries()) {
-    for (const [to, distance] of row.entries()) if (from !== to && distance < Infinity) yield expectedLine(oracle, from, to);
+    for (const [to, distance] of row.entries()) {
+      if (from !== to && distance < Infinity) yield expectedLine(oracle, from, to);
+    }
   }
 }

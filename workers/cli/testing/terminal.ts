@@ -6,7 +6,10 @@ import { netsplit } from '../command.ts';
 
 export type Said = { readonly status: number; readonly out: string; readonly error: string };
 
-/** Runs a command in this process and keeps what it writes. `eachLine` sees standard output instead of `out`, line by line. */
+/**
+ * Runs a command in this process and keeps what it writes. `eachLine` sees standard output instead of `out`, line by
+ * line.
+ */
 export async function say(args: readonly string[], eachLine?: (line: string) => void): Promise<Said> {
   let out = '';
   let error = '';

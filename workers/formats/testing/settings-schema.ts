@@ -23,9 +23,19 @@ function schemaOfOne({ type, minimum, maximum, choices }: Range): JsonObject {
 }
 
 function schemaOfFields(fields: Fields, others: JsonObject = {}): JsonObject {
-  const properties = Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.orNull ? { anyOf: [schemaOf(field), { type: 'null' }] } : schemaOf(field)]));
+  const properties = Object.fromEntries(
+    Object.entries(fields).map(([name, field]) => [
+      name,
+      field.orNull ? { anyOf: [schemaOf(field), { type: 'null' }] } : schemaOf(field),
+    ]),
+  );
   const required = Object.keys(fields).filter((name) => !fields[name]!.optional);
-  return { type: 'object', properties: { ...others, ...properties }, required: [...Object.keys(others), ...required], additionalProperties: false };
+  return {
+    type: 'object',
+    properties: { ...others, ...properties },
+    required: [...Object.keys(others), ...required],
+    additionalProperties: false,
+  };
 }
 
 function schemaOf(shape: Shape): JsonObject {
@@ -35,27 +45,50 @@ function schemaOf(shape: Shape): JsonObject {
     case 'object':
       return shape.list ? { type: 'array', items: schemaOfFields(shape.fields) } : schemaOfFields(shape.fields);
     case 'variant':
-      return { anyOf: Object.entries(shape.of).map(([name, fields]) => schemaOfFields(fields, { [shape.by]: { const: name } })) };
+      return {
+        anyOf: Object.entries(shape.of).map(([name, fields]) =>
+          schemaOfFields(fields, { [shape.by]: { const: name } }),
+        ),
+      };
     default:
-      return shape.list ? { type: 'array', items: schemaOfOne(shape), ...(shape.filled && { minItems: 1 }) } : schemaOfOne(shape);
+      return shape.list
+        ? { type: 'array', items: schemaOfOne(shape), ...(shape.filled && { minItems: 1 }) }
+        : schemaOfOne(shape);
   }
 }
 
 /** One of the protocols is named under `key`, and `what` has the schema that belongs to it. */
-function byProtocol(registry: Registry, key: string, what: string, schema: (entry: Registry[number]) => JsonObject): JsonObject {
-  return { anyOf: registry.map((entry) => ({ properties: { [key]: { const: entry.protocol.name }, [what]: schema(entry) } })) };
+function byProtocol(
+  registry: Registry,
+  key: string,
+  what: string,
+  schema: (entry: Registry[number]) => JsonObject,
+): JsonObject {
+  return {
+    anyOf: registry.map((entry) => ({ properties: { [key]: { const: entry.protocol.name }, [what]: schema(entry) } })),
+  };
 }
 
 /** Laid over the schema of a process. */
 export function configurations(registry: Registry): JsonObject {
   return byProtocol(registry, 'protocol', 'config', ({ settings }) => ({
     type: 'object',
-    properties: Object.fromEntries(Object.entries(settings).map(([name, setting]) => [name, { ...(setting.default === null ? { anyOf: [schemaOf(setting), { type: 'null' }] } : schemaOf(setting)), default: setting.default }])),
+    properties: Object.fromEntries(
+      Object.entries(settings).map(([name, setting]) => [
+        name,
+        {
+          ...(setting.default === null ? { anyOf: [schemaOf(setting), { type: 'null' }] } : schemaOf(setting)),
+          default: setting.default,
+        },
+      ]),
+    ),
     additionalProperties: false,
   }));
 }
 
 /** Laid over the schema of a request at a time known beforehand. */
 export function requests(registry: Registry): JsonObject {
-  return byProtocol(registry, 'process', 'request', (entry) => schemaOf({ type: 'variant', by: 'kind', of: entry.requests ?? {} }));
+  return byProtocol(registry, 'process', 'request', (entry) =>
+    schemaOf({ type: 'variant', by: 'kind', of: entry.requests ?? {} }),
+  );
 }

@@ -5,4 +5,7 @@ import { multiPrimaryDefinition } from './multi-primary/definition.ts';
 import { replicationDefinition } from './replication/definition.ts';
 import { family } from './scenarios.ts';
 
-export const applications: FamilyDefinition = { ...family, protocols: [replicationDefinition, multiPrimaryDefinition, bittorrentDefinition, fleetDefinition] };
+export const applications: FamilyDefinition = {
+  ...family,
+  protocols: [replicationDefinition, multiPrimaryDefinition, bittorrentDefinition, fleetDefinition],
+};

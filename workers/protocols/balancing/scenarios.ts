@@ -15,6 +15,27 @@ import { twoChoices } from './scenarios/two-choices.ts';
 import { unequal } from './scenarios/unequal.ts';
 import { weighted } from './scenarios/weighted.ts';
 
-export const balancingScenarios: readonly Scenario[] = [turns, balance, roundRobin, weighted, unequal, twoChoices, closedLoop, herd, blackHole, retryStorm, losingAServer, slowStart, healthFlapping, autoscaling];
+export const balancingScenarios: readonly Scenario[] = [
+  turns,
+  balance,
+  roundRobin,
+  weighted,
+  unequal,
+  twoChoices,
+  closedLoop,
+  herd,
+  blackHole,
+  retryStorm,
+  losingAServer,
+  slowStart,
+  healthFlapping,
+  autoscaling,
+];
 
-export const family: Family = { id: 'balance', order: 2, name: { en: 'Load balancing', zh: '负载均衡' }, question: { en: 'Who gets the next request?', zh: '下一个请求给谁？' }, scenarios: balancingScenarios };
+export const family: Family = {
+  id: 'balance',
+  order: 2,
+  name: { en: 'Load balancing', zh: '负载均衡' },
+  question: { en: 'Who gets the next request?', zh: '下一个请求给谁？' },
+  scenarios: balancingScenarios,
+};

@@ -1,6 +1,5 @@
 /** What can be set while a run plays, as it stands inside a sentence: "the policy". */
 export const texts = {
-
   'setting.policy': 'policy',
   'setting.policy.group.turn': 'In turn',
   'setting.policy.group.chance': 'By chance',
@@ -25,7 +24,8 @@ export const texts = {
   'setting.policy.least-connections': 'Least connections',
   'setting.policy.least-connections.how': 'the fewest requests under way for its weight',
   'setting.policy.weighted-least-connections': 'Weighted least connections',
-  'setting.policy.weighted-least-connections.how': 'IPVS: the fewest connections for its weight; closed ones count a little',
+  'setting.policy.weighted-least-connections.how':
+    'IPVS: the fewest connections for its weight; closed ones count a little',
   'setting.policy.peak-ewma': 'Least response time (peak EWMA)',
   'setting.policy.peak-ewma.how': 'of two drawn at random, the one that should answer first',
   'setting.policy.shortest-queue': 'Shortest queue',
@@ -124,14 +124,15 @@ export const texts = {
   'setting.group.keys': 'Keys and sessions',
   'setting.group.scaling': 'Scaling',
 
-
   'action.failing.on': 'Let {node} fail',
   'action.failing.off': 'Let {node} serve again',
   'action.draining.on': 'Drain {node}',
   'action.draining.off': 'Stop draining {node}',
-  'caption.did.draining.on': '<h>{who}</h> drained <n>{node}</n>: it gets no new requests. Later steps are recalculated.',
+  'caption.did.draining.on':
+    '<h>{who}</h> drained <n>{node}</n>: it gets no new requests. Later steps are recalculated.',
   'caption.did.draining.off': '<h>{who}</h> let <n>{node}</n> take new requests again. Later steps are recalculated.',
-  'caption.did.failing.on': '<h>{who}</h> made <n>{node}</n> answer every request with an error. Later steps are recalculated.',
+  'caption.did.failing.on':
+    '<h>{who}</h> made <n>{node}</n> answer every request with an error. Later steps are recalculated.',
   'caption.did.failing.off': '<h>{who}</h> let <n>{node}</n> serve requests again. Later steps are recalculated.',
 
   'balance.panel.ring': 'Hash ring',

@@ -1,6 +1,5 @@
 /** 运行中可以更改的设置，写成放在句子里的样子。 */
 export const texts = {
-
   'setting.policy': '策略',
   'setting.policy.group.turn': '轮流',
   'setting.policy.group.chance': '随机',
@@ -123,7 +122,6 @@ export const texts = {
   'setting.group.limits': '上限',
   'setting.group.keys': '键与会话',
   'setting.group.scaling': '扩缩',
-
 
   'action.failing.on': '让 {node} 出错',
   'action.failing.off': '让 {node} 恢复服务',

@@ -2,14 +2,19 @@
 export const texts = {
   'broker.publish.sentence': '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n>.',
   'broker.publish.why': '<v>body</v>= <b>{bytes}</b> bytes',
-  'broker.publish.sentence_subscribers': '<n>{node}</n> publishes message <b>{number}</b> to its subscribers, if it has any.',
-  'broker.publish.sentence_keyed': '<n>{node}</n> sends message <b>{number}</b> with the key <b>{key}</b> to <n>{to}</n>.',
-  'broker.send.sentence': '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n>, and will not learn whether it arrives.',
-  'broker.repeat.sentence': '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n> again: it has received no confirmation.',
+  'broker.publish.sentence_subscribers':
+    '<n>{node}</n> publishes message <b>{number}</b> to its subscribers, if it has any.',
+  'broker.publish.sentence_keyed':
+    '<n>{node}</n> sends message <b>{number}</b> with the key <b>{key}</b> to <n>{to}</n>.',
+  'broker.send.sentence':
+    '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n>, and will not learn whether it arrives.',
+  'broker.repeat.sentence':
+    '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n> again: it has received no confirmation.',
   'broker.repeat.why': 'if the broker has the message already, it now has it twice',
   'broker.confirm.sentence': '<n>{node}</n> receives the broker’s confirmation of message <b>{number}</b>.',
   'broker.confirm.why': '<v>confirmed after</v> <b>{took}</b> ms',
-  'broker.store.sentence': '<n>{node}</n> puts message <b>{number}</b> from <n>{origin}</n> into the queue for <b>{group}</b>.',
+  'broker.store.sentence':
+    '<n>{node}</n> puts message <b>{number}</b> from <n>{origin}</n> into the queue for <b>{group}</b>.',
   'broker.store.why': '<v>waiting there</v>= <b>{waiting}</b>',
   'broker.store.sentence_log': '<n>{node}</n> appends message <b>{number}</b> from <n>{origin}</n> to its log.',
   'broker.store.why_log': '<v>offset</v>= <b>{offset}</b>',
@@ -21,33 +26,51 @@ export const texts = {
   'broker.work.why_log': '<v>takes</v> <b>{takes}</b> ms',
   'broker.handle.sentence': '<n>{node}</n> has finished handling message <b>{number}</b> from <n>{origin}</n>.',
   'broker.handle.why': '<v>delivery</v>= <b>{attempt}</b>; still waiting at <n>{node}</n>: <b>{waiting}</b>',
-  'broker.handle.why_log': '<v>done and not committed</v>= <b>{uncommitted}</b>: if <n>{node}</n> dies now, these are handled again',
-  'broker.reject.sentence': '<n>{node}</n> cannot handle message <b>{number}</b> from <n>{origin}</n>, and rejects it without requeueing.',
-  'broker.reject.sentence_requeue': '<n>{node}</n> cannot handle message <b>{number}</b> from <n>{origin}</n>, and asks the broker to requeue it.',
+  'broker.handle.why_log':
+    '<v>done and not committed</v>= <b>{uncommitted}</b>: if <n>{node}</n> dies now, these are handled again',
+  'broker.reject.sentence':
+    '<n>{node}</n> cannot handle message <b>{number}</b> from <n>{origin}</n>, and rejects it without requeueing.',
+  'broker.reject.sentence_requeue':
+    '<n>{node}</n> cannot handle message <b>{number}</b> from <n>{origin}</n>, and asks the broker to requeue it.',
   'broker.reject.why': '<v>delivery</v>= <b>{attempt}</b>',
-  'broker.forget.sentence': '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>, which it has not begun to handle: the connection is gone.',
+  'broker.forget.sentence':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>, which it has not begun to handle: the connection is gone.',
   'broker.forget.why': 'it can be acknowledged only over that connection; the broker delivers it again',
-  'broker.settle.sentence': '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
+  'broker.settle.sentence':
+    '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
   'broker.settle.why': '<v>waiting there</v>= <b>{waiting}</b>',
-  'broker.settle.sentence_log': '<b>{group}</b> has committed its offset past message <b>{number}</b> from <n>{origin}</n>.',
+  'broker.settle.sentence_log':
+    '<b>{group}</b> has committed its offset past message <b>{number}</b> from <n>{origin}</n>.',
   'broker.settle.why_log': '<v>offset</v>= <b>{offset}</b>; the broker keeps the message all the same',
-  'broker.return.sentence': 'Message <b>{number}</b> from <n>{origin}</n> is back in the queue for <b>{group}</b>: <n>{from}</n> has not acknowledged it.',
+  'broker.return.sentence':
+    'Message <b>{number}</b> from <n>{origin}</n> is back in the queue for <b>{group}</b>: <n>{from}</n> has not acknowledged it.',
   'broker.return.why': '<v>deliveries so far</v>= <b>{attempt}</b>',
-  'broker.skip.sentence': '<n>{node}</n> skips messages of <b>{partition}</b>: retention deleted the next one before <b>{group}</b> read it.',
+  'broker.skip.sentence':
+    '<n>{node}</n> skips messages of <b>{partition}</b>: retention deleted the next one before <b>{group}</b> read it.',
   'broker.skip.why': '<v>skipped</v>= <b>{messages}</b>; auto.offset.reset moves it to offset <b>{offset}</b>',
   'broker.lose.sentence': 'Message <b>{number}</b> from <n>{origin}</n> is lost at <n>{node}</n>.',
   'broker.lose.sentence_crash': 'Message <b>{number}</b> from <n>{origin}</n> was lost when <n>{node}</n> crashed.',
-  'broker.lose.sentence_truncated': '<n>{node}</n> truncates its log and loses message <b>{number}</b> from <n>{origin}</n>: the new leader does not have it.',
+  'broker.lose.sentence_truncated':
+    '<n>{node}</n> truncates its log and loses message <b>{number}</b> from <n>{origin}</n>: the new leader does not have it.',
   'broker.lose.sentence_abandoned': '<n>{node}</n> gives up on message <b>{number}</b>: no broker has confirmed it.',
-  'broker.lose.sentence_misdirected': '<n>{node}</n> is not the leader of that partition, so it drops message <b>{number}</b> from <n>{origin}</n>.',
-  'broker.lose.sentence_full': '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: the queue for <b>{group}</b> is full.',
-  'broker.lose.sentence_refused': '<n>{node}</n> refuses message <b>{number}</b> from <n>{origin}</n>: the queue <b>{group}</b> is full.',
-  'broker.lose.sentence_expired': '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it has expired in <b>{group}</b>.',
-  'broker.lose.sentence_unroutable': '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: no binding or subscription matches it.',
-  'broker.lose.sentence_rejected': '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it was rejected, and no dead-letter queue takes it.',
-  'broker.lose.sentence_unacknowledged': 'Message <b>{number}</b> from <n>{origin}</n> is lost at <n>{node}</n>: without acknowledgements it is not sent again.',
-  'broker.lose.sentence_away': '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: <b>{group}</b> is offline, and the message is not queued for it.',
-  'broker.lose.sentence_unconnected': '<n>{node}</n> is not connected, so it drops its message <b>{number}</b>: with QoS 0 it queues nothing.',
+  'broker.lose.sentence_misdirected':
+    '<n>{node}</n> is not the leader of that partition, so it drops message <b>{number}</b> from <n>{origin}</n>.',
+  'broker.lose.sentence_full':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: the queue for <b>{group}</b> is full.',
+  'broker.lose.sentence_refused':
+    '<n>{node}</n> refuses message <b>{number}</b> from <n>{origin}</n>: the queue <b>{group}</b> is full.',
+  'broker.lose.sentence_expired':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it has expired in <b>{group}</b>.',
+  'broker.lose.sentence_unroutable':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: no binding or subscription matches it.',
+  'broker.lose.sentence_rejected':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it was rejected, and no dead-letter queue takes it.',
+  'broker.lose.sentence_unacknowledged':
+    'Message <b>{number}</b> from <n>{origin}</n> is lost at <n>{node}</n>: without acknowledgements it is not sent again.',
+  'broker.lose.sentence_away':
+    '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: <b>{group}</b> is offline, and the message is not queued for it.',
+  'broker.lose.sentence_unconnected':
+    '<n>{node}</n> is not connected, so it drops its message <b>{number}</b>: with QoS 0 it queues nothing.',
   'broker.delivery.handled': 'handled by {node}',
   'broker.delivery.again': 'handled {times} times: {nodes}',
   'broker.delivery.lost': 'lost at {node}',
@@ -73,9 +96,11 @@ export const texts = {
   'broker.node.consumer': 'consumer',
   'broker.node.program': 'program',
   'invariant.broker.once': 'No message is handled twice where the broker rules that out',
-  'invariant.broker.once.broken': '<n>{node}</n> has handled message {number} from <n>{origin}</n>, which {group} had handled before.',
+  'invariant.broker.once.broken':
+    '<n>{node}</n> has handled message {number} from <n>{origin}</n>, which {group} had handled before.',
   'invariant.broker.kept': 'A message that was confirmed is not lost where the broker promises to keep it',
-  'invariant.broker.kept.broken': 'Message {number} from <n>{origin}</n> for {group} was confirmed, but <n>{node}</n> has lost it.',
+  'invariant.broker.kept.broken':
+    'Message {number} from <n>{origin}</n> for {group} was confirmed, but <n>{node}</n> has lost it.',
   'metric.messagesPublished': 'Messages published',
   'metric.messagesConfirmed': 'Messages confirmed',
   'metric.messagesHandled': 'Messages handled',

@@ -23,7 +23,8 @@ export const texts = {
   'broker.handle.why': '<v>投递次数</v>= <b>{attempt}</b>；<n>{node}</n> 处还有 <b>{waiting}</b> 条在等',
   'broker.handle.why_log': '<v>处理过未提交</v>= <b>{uncommitted}</b> 条：<n>{node}</n> 若此时崩溃，这些消息会重复处理',
   'broker.reject.sentence': '<n>{node}</n> 处理不了 <n>{origin}</n> 的消息 <b>{number}</b>，拒绝它且不重新入队。',
-  'broker.reject.sentence_requeue': '<n>{node}</n> 处理不了 <n>{origin}</n> 的消息 <b>{number}</b>，请求 broker 将它重新入队。',
+  'broker.reject.sentence_requeue':
+    '<n>{node}</n> 处理不了 <n>{origin}</n> 的消息 <b>{number}</b>，请求 broker 将它重新入队。',
   'broker.reject.why': '<v>投递次数</v>= <b>{attempt}</b>',
   'broker.forget.sentence': '连接断开，<n>{node}</n> 丢弃来自 <n>{origin}</n>、尚未处理的消息 <b>{number}</b>。',
   'broker.forget.why': '只有经由原来的连接才能确认它；broker 会重新投递',
@@ -31,22 +32,32 @@ export const texts = {
   'broker.settle.why': '<v>那里等待的消息</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log': '<b>{group}</b> 提交的偏移量已越过 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.settle.why_log': '<v>偏移量</v>= <b>{offset}</b>；broker 照样保留这条消息',
-  'broker.return.sentence': '<n>{from}</n> 没有确认 <n>{origin}</n> 的消息 <b>{number}</b>，消息回到 <b>{group}</b> 的队列。',
+  'broker.return.sentence':
+    '<n>{from}</n> 没有确认 <n>{origin}</n> 的消息 <b>{number}</b>，消息回到 <b>{group}</b> 的队列。',
   'broker.return.why': '<v>已投递次数</v>= <b>{attempt}</b>',
-  'broker.skip.sentence': '<n>{node}</n> 跳过 <b>{partition}</b> 的一段消息：<b>{group}</b> 要读的下一条已被保留策略删除。',
+  'broker.skip.sentence':
+    '<n>{node}</n> 跳过 <b>{partition}</b> 的一段消息：<b>{group}</b> 要读的下一条已被保留策略删除。',
   'broker.skip.why': '<v>跳过</v>= <b>{messages}</b> 条；按 auto.offset.reset 改从偏移量 <b>{offset}</b> 读起',
   'broker.lose.sentence': '<n>{origin}</n> 的消息 <b>{number}</b> 在 <n>{node}</n> 处丢失。',
   'broker.lose.sentence_crash': '<n>{node}</n> 崩溃时丢失了 <n>{origin}</n> 的消息 <b>{number}</b>。',
-  'broker.lose.sentence_truncated': '<n>{node}</n> 截断日志，<n>{origin}</n> 的消息 <b>{number}</b> 随之丢失：新领导者没有这条消息。',
+  'broker.lose.sentence_truncated':
+    '<n>{node}</n> 截断日志，<n>{origin}</n> 的消息 <b>{number}</b> 随之丢失：新领导者没有这条消息。',
   'broker.lose.sentence_abandoned': '<n>{node}</n> 一直没有收到确认，放弃发送消息 <b>{number}</b>。',
-  'broker.lose.sentence_misdirected': '<n>{node}</n> 不是该分区的领导者，因此丢弃 <n>{origin}</n> 的消息 <b>{number}</b>。',
+  'broker.lose.sentence_misdirected':
+    '<n>{node}</n> 不是该分区的领导者，因此丢弃 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.lose.sentence_full': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：<b>{group}</b> 的队列已满。',
-  'broker.lose.sentence_refused': '<n>{node}</n> 拒收 <n>{origin}</n> 的消息 <b>{number}</b>：队列 <b>{group}</b> 已满。',
-  'broker.lose.sentence_expired': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它在 <b>{group}</b> 中已过期。',
-  'broker.lose.sentence_unroutable': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：没有绑定或订阅与它匹配。',
-  'broker.lose.sentence_rejected': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它被拒绝，又没有死信队列接收。',
-  'broker.lose.sentence_unacknowledged': '<n>{origin}</n> 的消息 <b>{number}</b> 在 <n>{node}</n> 处丢失：没有确认机制，不会重发。',
-  'broker.lose.sentence_away': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：<b>{group}</b> 不在线，且这条消息不做离线保存。',
+  'broker.lose.sentence_refused':
+    '<n>{node}</n> 拒收 <n>{origin}</n> 的消息 <b>{number}</b>：队列 <b>{group}</b> 已满。',
+  'broker.lose.sentence_expired':
+    '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它在 <b>{group}</b> 中已过期。',
+  'broker.lose.sentence_unroutable':
+    '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：没有绑定或订阅与它匹配。',
+  'broker.lose.sentence_rejected':
+    '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它被拒绝，又没有死信队列接收。',
+  'broker.lose.sentence_unacknowledged':
+    '<n>{origin}</n> 的消息 <b>{number}</b> 在 <n>{node}</n> 处丢失：没有确认机制，不会重发。',
+  'broker.lose.sentence_away':
+    '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：<b>{group}</b> 不在线，且这条消息不做离线保存。',
   'broker.lose.sentence_unconnected': '<n>{node}</n> 尚未连接，丢弃自己的消息 <b>{number}</b>：QoS 0 的消息不排队。',
   'broker.delivery.handled': '{node} 已处理',
   'broker.delivery.again': '处理了 {times} 次：{nodes}',

@@ -1,11 +1,14 @@
 /**
- * Settings that the real systems have and the simulation leaves out: whoever sets one is told so, and not that nobody knows it.
- * A name that ends in `*` stands for all that begin so.
+ * Settings that the real systems have and the simulation leaves out: whoever sets one is told so, and not that nobody
+ * knows it. A name that ends in `*` stands for all that begin so.
  */
 
 const names = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** Kafka 4.0, kafka.apache.org/40/configuration: brokers, topics, producers and consumers; and what 3.9 had and 4.0 has no more. A topic's `retention.ms` is simulated as the broker's `log.retention.ms`, and so on. */
+/**
+ * Kafka 4.0, kafka.apache.org/40/configuration: brokers, topics, producers and consumers; and what 3.9 had and 4.0 has
+ * no more. A topic's `retention.ms` is simulated as the broker's `log.retention.ms`, and so on.
+ */
 export const kafkaUnsimulated = names(`
   add.partitions.to.txn.* advertised.listeners allow.auto.create.topics allow.everyone.if.no.acl.found alter.config.policy.class.name alter.log.dirs.*
   authorizer.* auto.create.topics.enable auto.include.jmx.reporter auto.leader.rebalance.enable background.threads bootstrap.servers broker.id*
@@ -27,7 +30,10 @@ export const kafkaUnsimulated = names(`
   transaction.partition.verification.enable transaction.remove.* transaction.state.log.* transactional.id.expiration* unstable.* value.* zookeeper.*
 `);
 
-/** `rabbit.schema` of RabbitMQ 3.10 and the names of its plugins (rabbitmq.conf), "Policies" in rabbitmq.com/docs, and options of the Java client. */
+/**
+ * `rabbit.schema` of RabbitMQ 3.10 and the names of its plugins (rabbitmq.conf), "Policies" in rabbitmq.com/docs, and
+ * options of the Java client.
+ */
 export const rabbitmqUnsimulated = names(`
   alternate-exchange auth_backends* auth_mechanisms* automaticRecoveryEnabled background_gc_* channel_max channelRpcTimeout
   classic_queue.default_version cluster_formation.* cluster_keepalive_interval cluster_name cluster_partition_handling* collect_statistics*

@@ -9,21 +9,38 @@ const HOUR = 3600 * SECOND;
 
 const workload = { group: 'workload' } as const;
 
-/** Settings of every broker's protocol: `{ ...workloadSettings, … }`. Their names on the page stand in this family's texts. */
+/**
+ * Settings of every broker's protocol: `{ ...workloadSettings, … }`. Their names on the page stand in this family's
+ * texts.
+ */
 export const workloadSettings = {
   producers: { type: 'node', list: true, default: [], fixed: true },
   consumers: { type: 'node', list: true, default: [], fixed: true },
   /** Messages of each producer; 0: no end. */
   messages: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, ...workload },
   /** Messages a second of each producer. */
-  publishRate: { type: 'number', default: 10, minimum: 0.001, maximum: 1_000_000, ...workload, live: { at: 'producers', step: 'tenth' } },
+  publishRate: {
+    type: 'number',
+    default: 10,
+    minimum: 0.001,
+    maximum: 1_000_000,
+    ...workload,
+    live: { at: 'producers', step: 'tenth' },
+  },
   spacing: { type: 'text', choices: ['even', 'poisson'], default: 'even', ...workload },
   /** Bytes of what a message says, without any header. */
   messageBytes: { type: 'integer', default: 200, minimum: 0, maximum: 100_000_000, ...workload },
   /** The key of each message, in turn: a routing key, a key that chooses the partition, a topic. */
   messageKeys: { type: 'text', list: true, default: [], ...workload },
   /** How long each consumer needs for a message, in their order; the last value also holds for all after it. */
-  handling: { type: 'duration', list: true, default: [100 * MILLISECOND], maximum: HOUR, ...workload, live: { at: 'consumers', each: 'consumers', repeats: true, step: 'double' } },
+  handling: {
+    type: 'duration',
+    list: true,
+    default: [100 * MILLISECOND],
+    maximum: HOUR,
+    ...workload,
+    live: { at: 'consumers', each: 'consumers', repeats: true, step: 'double' },
+  },
   handlingSpread: { type: 'text', choices: ['constant', 'exponential'], default: 'constant', ...workload },
   /** When the first message is sent. */
   publishFrom: { type: 'duration', default: 0, maximum: DAY, ...workload },
@@ -35,7 +52,8 @@ export type Workload = ConfigOf<typeof workloadSettings>;
 type Worker = { readonly id: NodeId; readonly config: Workload; draw(of: DrawKey, below: number): number };
 
 /**
- * How long a producer waits before its next message; null: it has sent its last one. It depends on nothing but the seed, so all brokers are given the same work.
+ * How long a producer waits before its next message; null: it has sent its last one. It depends on nothing but the
+ * seed, so all brokers are given the same work.
  * @param sent how many it has sent
  */
 export function gapAfter(self: Worker, sent: number): Nanoseconds | null {
@@ -43,11 +61,16 @@ export function gapAfter(self: Worker, sent: number): Nanoseconds | null {
   if (messages > 0 && sent >= messages) return null;
   if (sent === 0) return publishFrom;
   const mean = Math.round(SECOND / publishRate);
-  return spacing === 'poisson' ? variate('exponential', mean, 0, (n, below) => self.draw(['arrival', sent, n], below)) : mean;
+  return spacing === 'poisson'
+    ? variate('exponential', mean, 0, (n, below) => self.draw(['arrival', sent, n], below))
+    : mean;
 }
 
 /** Sets the timer for a producer's next message, if it has one. */
-export function planPublish(self: Worker & { setTimer(timer: 'publish', after: Nanoseconds): void }, sent: number): void {
+export function planPublish(
+  self: Worker & { setTimer(timer: 'publish', after: Nanoseconds): void },
+  sent: number,
+): void {
   const gap = gapAfter(self, sent);
   if (gap !== null) self.setTimer('publish', gap);
 }

@@ -21,7 +21,8 @@ test('a leader on the wrong side: S1 leads from the first term on and commits wh
   expect(metric(done, 'entriesCommitted')).toBe(57);
 });
 
-test('a split vote: the first term has no leader', () => expect(leaders(toEnd(scenario('raft-split-vote')))[0]![1]).toBeGreaterThan(1));
+test('a split vote: the first term has no leader', () =>
+  expect(leaders(toEnd(scenario('raft-split-vote')))[0]![1]).toBeGreaterThan(1));
 
 test('the leader crashes: another is elected within 0.5 s, and S1 is a follower in the end', () => {
   const done = toEnd(scenario('raft-leader-crash'));
@@ -40,11 +41,17 @@ describe('Figure 8', () => {
     expect(['S2', 'S3', 'S4', 'S5'].map((server) => termsOf(done, server))).toEqual(['135', '135', '135', '135']);
     expect(violations(done)).toEqual([]);
   });
-  test('with commit-old-terms off a committed entry is lost', () => expect(violations(toEnd(scenario('raft-figure-8', { bugs: ['commit-old-terms'] }))).join()).toContain('raft.leader-completeness'));
+  test('with commit-old-terms off a committed entry is lost', () =>
+    expect(violations(toEnd(scenario('raft-figure-8', { bugs: ['commit-old-terms'] }))).join()).toContain(
+      'raft.leader-completeness',
+    ));
 });
 
 describe('a disruptive server', () => {
-  test('deposes S1 when it comes back', () => expect(notes(toEnd(scenario('raft-disruptive')), 'raft.step-down').filter(({ node }) => node === 'S1')).not.toEqual([]));
+  test('deposes S1 when it comes back', () =>
+    expect(notes(toEnd(scenario('raft-disruptive')), 'raft.step-down').filter(({ node }) => node === 'S1')).not.toEqual(
+      [],
+    ));
   test('with PreVote its term stays, and S1 goes on leading', () => {
     const done = toEnd(scenario('raft-prevote'));
     expect(leaders(done)).toEqual([['S1', 1]]);
@@ -61,7 +68,9 @@ describe('members', () => {
   test('are replaced through a joint configuration', () => {
     const done = toEnd(scenario('raft-joint'));
     expect(notes(done, 'raft.joint').length).toBe(1);
-    for (const server of ['S3', 'S4', 'S5']) expect(stateOf(done, server).configuration).toMatchObject({ voters: ['S3', 'S4', 'S5'], votersOld: [] });
+    for (const server of ['S3', 'S4', 'S5']) {
+      expect(stateOf(done, server).configuration).toMatchObject({ voters: ['S3', 'S4', 'S5'], votersOld: [] });
+    }
   });
   test('hand over: S3 leads within 100 ms of being asked', () => {
     const [, second] = notes(toEnd(scenario('raft-transfer')), 'raft.leader');
@@ -71,7 +80,9 @@ describe('members', () => {
   test('the bug of 2015: S2 refuses; with the rule off a committed entry is lost', () => {
     const done = toEnd(scenario('raft-bug-2015'));
     expect(notes(done, 'raft.change-refused-term').map(({ node }) => node)).toEqual(['S2']);
-    expect(violations(toEnd(scenario('raft-bug-2015', { bugs: ['change-before-own-commit'] }))).join()).toContain('raft.leader-completeness');
+    expect(violations(toEnd(scenario('raft-bug-2015', { bugs: ['change-before-own-commit'] }))).join()).toContain(
+      'raft.leader-completeness',
+    );
   });
 });
 
@@ -83,7 +94,10 @@ test('too far behind: S3 is sent a snapshot in several pieces, and ends with the
 
 describe('a lease by a slow clock', () => {
   test('holds where it allows for the drift', () => expect(violations(toEnd(scenario('raft-lease')))).toEqual([]));
-  test('gives a stale answer where it does not', () => expect(violations(toEnd(scenario('raft-lease', { bugs: ['lease-ignores-drift'] }))).join()).toContain('linearizability'));
+  test('gives a stale answer where it does not', () =>
+    expect(violations(toEnd(scenario('raft-lease', { bugs: ['lease-ignores-drift'] }))).join()).toContain(
+      'linearizability',
+    ));
 });
 
 test('over a backbone: the fibre breaks under Raft, packets are lost, and the same leader goes on', () => {
@@ -94,8 +108,11 @@ test('over a backbone: the fibre breaks under Raft, packets are lost, and the sa
 
 test('over a backbone whose routers take 2 s to compute: servers behind the break miss their leader, and ask for a new one', () => {
   const base = scenario('raft-backbone');
-  const slow = base.processes.map((spec) => (spec.protocol === 'link-state' ? { ...spec, config: { ...spec.config, spfInitial: 2000 * MILLISECOND } } : spec));
-  const asked = (which: Scenario): number => notes(toEnd(which), 'raft.pre-election').filter(({ time }) => time > 14_000 * MILLISECOND).length;
+  const slow = base.processes.map((spec) =>
+    spec.protocol === 'link-state' ? { ...spec, config: { ...spec.config, spfInitial: 2000 * MILLISECOND } } : spec,
+  );
+  const asked = (which: Scenario): number =>
+    notes(toEnd(which), 'raft.pre-election').filter(({ time }) => time > 14_000 * MILLISECOND).length;
   expect(asked(base)).toBe(0);
   expect(asked({ ...base, processes: slow })).toBeGreaterThan(0);
 });

@@ -38,4 +38,10 @@ export const consensusScenarios: readonly Scenario[] = [
   small,
 ];
 
-export const family: Family = { id: 'raft', order: 3, name: { en: 'Raft', zh: 'Raft 共识' }, question: { en: 'Who is the leader, and which entries are committed?', zh: '谁是领导者，哪些日志已提交？' }, scenarios: consensusScenarios };
+export const family: Family = {
+  id: 'raft',
+  order: 3,
+  name: { en: 'Raft', zh: 'Raft 共识' },
+  question: { en: 'Who is the leader, and which entries are committed?', zh: '谁是领导者，哪些日志已提交？' },
+  scenarios: consensusScenarios,
+};

@@ -13,5 +13,14 @@ export const family: Family = {
   order: 8,
   name: { en: 'Coordination', zh: '协调' },
   question: { en: 'Who is alive, and who holds the lock?', zh: '谁还活着，锁在谁手里？' },
-  scenarios: [...zookeeperScenarios, rumours, falseSuspicion, leaveOrDie, gossipChaos, serviceGone, splitRegistry, lockDelay],
+  scenarios: [
+    ...zookeeperScenarios,
+    rumours,
+    falseSuspicion,
+    leaveOrDie,
+    gossipChaos,
+    serviceGone,
+    splitRegistry,
+    lockDelay,
+  ],
 };

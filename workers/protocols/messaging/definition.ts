@@ -11,4 +11,18 @@ import { tcpDefinition } from './tcp/definition.ts';
 import { tlsDefinition } from './tls/definition.ts';
 import { udpDefinition } from './udp/definition.ts';
 
-export const messaging: FamilyDefinition = { ...family, protocols: [patternsDefinition, tcpDefinition, tlsDefinition, udpDefinition, httpDefinition, callsDefinition, grpcDefinition, quicDefinition, captureDefinition, dnsDefinition] };
+export const messaging: FamilyDefinition = {
+  ...family,
+  protocols: [
+    patternsDefinition,
+    tcpDefinition,
+    tlsDefinition,
+    udpDefinition,
+    httpDefinition,
+    callsDefinition,
+    grpcDefinition,
+    quicDefinition,
+    captureDefinition,
+    dnsDefinition,
+  ],
+};

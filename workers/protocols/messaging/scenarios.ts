@@ -18,4 +18,30 @@ import { socket } from './scenarios/socket.ts';
 import { stream } from './scenarios/stream.ts';
 import { fittingWindow } from './scenarios/window.ts';
 
-export const family: Family = { id: 'message', order: 5, name: { en: 'Messaging', zh: '消息' }, question: { en: 'Did it arrive? Only once?', zh: '消息到了吗？只到了一次吗？' }, scenarios: [...patternsScenarios, hello, slowStart, socket, fittingWindow, post, phases, pageLoad, overUdp, pipelining, chunks, flowControl, goAway, deadline, cancellation, stream, raftOverTcp, refused, eavesdropper] };
+export const family: Family = {
+  id: 'message',
+  order: 5,
+  name: { en: 'Messaging', zh: '消息' },
+  question: { en: 'Did it arrive? Only once?', zh: '消息到了吗？只到了一次吗？' },
+  scenarios: [
+    ...patternsScenarios,
+    hello,
+    slowStart,
+    socket,
+    fittingWindow,
+    post,
+    phases,
+    pageLoad,
+    overUdp,
+    pipelining,
+    chunks,
+    flowControl,
+    goAway,
+    deadline,
+    cancellation,
+    stream,
+    raftOverTcp,
+    refused,
+    eavesdropper,
+  ],
+};

@@ -1,4 +1,7 @@
-/** What must hold of a log that several servers keep alike, and what is measured of it, for each protocol that keeps one. */
+/**
+ * What must hold of a log that several servers keep alike, and what is measured of it, for each protocol that keeps
+ * one.
+ */
 import type { NoteArgs } from '../../model/event.ts';
 import type { Invariant, Look, Metric } from '../../model/invariant.ts';
 import type { Json } from '../../model/json.ts';
@@ -9,7 +12,13 @@ import { isSame, nothing, valueAt, withValue, type ByIndex } from '../consensus/
 import { placeAt } from './log.ts';
 
 /** The notes by which a protocol tells of its log, and the slot in which the place stands. */
-export type LogWords = { readonly process: string; readonly leads: string; readonly commits: string; readonly applies: string; readonly index: string };
+export type LogWords = {
+  readonly process: string;
+  readonly leads: string;
+  readonly commits: string;
+  readonly applies: string;
+  readonly index: string;
+};
 
 type Applied = { readonly node: NodeId; readonly command: Json };
 
@@ -63,10 +72,22 @@ export function sameApplied(words: LogWords, said: Pick<Invariant, 'name' | 'sou
 }
 
 /** `silence`: the longest time without a new decision, from the first leader on. */
-export type LogCounts = { readonly messages: number; readonly bytes: number; readonly leaders: number; readonly chosen: number; readonly lastAt: Nanoseconds | null; readonly silence: Nanoseconds };
+export type LogCounts = {
+  readonly messages: number;
+  readonly bytes: number;
+  readonly leaders: number;
+  readonly chosen: number;
+  readonly lastAt: Nanoseconds | null;
+  readonly silence: Nanoseconds;
+};
 
 /** Makes metrics of what is counted once for all of them. */
-export function logMetric({ process, leads, commits, index }: LogWords): (name: string, read: (counts: LogCounts) => number | null) => Metric {
+export function logMetric({
+  process,
+  leads,
+  commits,
+  index,
+}: LogWords): (name: string, read: (counts: LogCounts) => number | null) => Metric {
   const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
     on: ['start', 'receive', 'timer', 'request', 'told'],
     initial: { messages: 0, bytes: 0, leaders: 0, chosen: 0, lastAt: null, silence: 0 },

@@ -4,4 +4,7 @@ import { family } from './scenarios.ts';
 import { paxosDefinition } from './paxos/definition.ts';
 import { viewstampedDefinition } from './viewstamped/definition.ts';
 
-export const paxos: FamilyDefinition = { ...family, protocols: [paxosDefinition, multiPaxosDefinition, viewstampedDefinition] };
+export const paxos: FamilyDefinition = {
+  ...family,
+  protocols: [paxosDefinition, multiPaxosDefinition, viewstampedDefinition],
+};

@@ -47,7 +47,12 @@ export type ShownLog<Value> = {
 };
 
 /** The newest places by their leaders; 0 for a gap. */
-export function stripOf<Value extends Json>({ log, last, committed, termOf }: Omit<ShownLog<Value>, 'commandOf'>): Strip {
+export function stripOf<Value extends Json>({
+  log,
+  last,
+  committed,
+  termOf,
+}: Omit<ShownLog<Value>, 'commandOf'>): Strip {
   const from = Math.max(1, last - STRIP + 1);
   const terms = Array.from({ length: last - from + 1 }, (_item, at) => {
     const entry = placeAt(log, from + at);
@@ -57,11 +62,24 @@ export function stripOf<Value extends Json>({ log, last, committed, termOf }: Om
 }
 
 /** @param sign what stands before the number of a leader */
-export function logPanel<Value extends Json>({ log, last, committed, termOf, commandOf }: ShownLog<Value>, title: string, sign: string): Panel {
+export function logPanel<Value extends Json>(
+  { log, last, committed, termOf, commandOf }: ShownLog<Value>,
+  title: string,
+  sign: string,
+): Panel {
   const entries = [];
   for (let index = last; index > Math.max(0, last - SHOWN); index--) {
     const entry = placeAt(log, index);
     if (entry !== undefined) entries.push({ index, term: termOf(entry), command: commandOf(entry) });
   }
-  return { kind: 'log', id: 'log', title: { key: title }, entries, sign, commitIndex: committed, lastApplied: committed, snapshotIndex: 0 };
+  return {
+    kind: 'log',
+    id: 'log',
+    title: { key: title },
+    entries,
+    sign,
+    commitIndex: committed,
+    lastApplied: committed,
+    snapshotIndex: 0,
+  };
 }

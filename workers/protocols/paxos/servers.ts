@@ -9,12 +9,18 @@ export function majorityOf(self: Pick<Self<never, never, never>, 'peers' | 'bug'
   return (self.peers.length >> 1) + (self.bug('majority-floor-half') ? 0 : 1);
 }
 
-export function sendToOthers<Message>(self: Pick<Self<never, Message, never>, 'id' | 'peers' | 'send'>, message: Message, background = false): void {
+export function sendToOthers<Message>(
+  self: Pick<Self<never, Message, never>, 'id' | 'peers' | 'send'>,
+  message: Message,
+  background = false,
+): void {
   for (const peer of self.peers) if (peer !== self.id) self.send(peer, message, undefined, background);
 }
 
 /** Waits for a leader, for a time drawn anew. */
-export function waitForLeader(self: Pick<Self<Timing, never, 'election'>, 'config' | 'random' | 'setTimer'>): Nanoseconds {
+export function waitForLeader(
+  self: Pick<Self<Timing, never, 'election'>, 'config' | 'random' | 'setTimer'>,
+): Nanoseconds {
   const { electionTimeoutMin: min, electionTimeoutMax: max } = self.config;
   const timeout = min + self.random(Math.max(0, max - min) + 1);
   self.setTimer('election', timeout, true);
@@ -22,6 +28,10 @@ export function waitForLeader(self: Pick<Self<Timing, never, 'election'>, 'confi
 }
 
 /** Nodes in the order of the servers, with one more. */
-export function withNode({ peers }: Pick<Self<never, never, never>, 'peers'>, nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
+export function withNode(
+  { peers }: Pick<Self<never, never, never>, 'peers'>,
+  nodes: readonly NodeId[],
+  node: NodeId,
+): readonly NodeId[] {
   return nodes.includes(node) ? nodes : peers.filter((peer) => peer === node || nodes.includes(peer));
 }

@@ -1,25 +1,40 @@
-/** What a change of the network costs until all routers have their new routes: time by its parts, messages and bytes. */
+/**
+ * What a change of the network costs until all routers have their new routes: time by its parts, messages and bytes.
+ */
 import type { ChartFold, Track } from '../../model/chart.ts';
 import type { TapeEvent } from '../../model/event.ts';
 import { newest, none, withNewest, type Newest } from '../../model/newest.ts';
 import type { Nanoseconds } from '../../model/time.ts';
 
 /** What was sent since the network changed, and when messages left and routes changed lately. */
-export type Spent = { readonly messages: number; readonly bytes: number; readonly sent: Newest<Nanoseconds>; readonly changes: Newest<Nanoseconds> };
+export type Spent = {
+  readonly messages: number;
+  readonly bytes: number;
+  readonly sent: Newest<Nanoseconds>;
+  readonly changes: Newest<Nanoseconds>;
+};
 
 export const nothingSpent: Spent = { messages: 0, bytes: 0, sent: none, changes: none };
 
 const MARKS = 768;
 
 export function withMessage<Seen extends Spent>(seen: Seen, bytes: number, time: Nanoseconds): Seen {
-  return { ...seen, messages: seen.messages + 1, bytes: seen.bytes + bytes, sent: withNewest(seen.sent, [time], MARKS) };
+  return {
+    ...seen,
+    messages: seen.messages + 1,
+    bytes: seen.bytes + bytes,
+    sent: withNewest(seen.sent, [time], MARKS),
+  };
 }
 
 export function withChange<Seen extends Spent>(seen: Seen, time: Nanoseconds): Seen {
   return { ...seen, changes: withNewest(seen.changes, [time], MARKS) };
 }
 
-/** The parts of the time to converge, by name. Their texts are `TEXTS.converged.sum`, with a slot for each, and `TEXTS.converged.NAME`. */
+/**
+ * The parts of the time to converge, by name. Their texts are `TEXTS.converged.sum`, with a slot for each, and
+ * `TEXTS.converged.NAME`.
+ */
 type Parts = readonly (readonly [name: string, time: Nanoseconds])[];
 
 /** @param parts none where no route has changed */
@@ -27,7 +42,10 @@ export function convergenceTrack(texts: string, parts: Parts, { messages, bytes,
   // Tenths of a millisecond, so that the parts of a sum add up to it.
   const tenths = parts.map(([name, time]) => [name, Math.round(time / 100_000)] as const);
   const time = tenths.reduce((sum, [, part]) => sum + part, 0) / 10;
-  const sum = { key: `${texts}.converged.sum`, args: { ...Object.fromEntries(tenths.map(([name, part]) => [name, part / 10])), time } };
+  const sum = {
+    key: `${texts}.converged.sum`,
+    args: { ...Object.fromEntries(tenths.map(([name, part]) => [name, part / 10])), time },
+  };
   return {
     id: 'convergence',
     finding: parts.length > 0 ? { key: 'routing.converged', args: { time } } : { key: 'routing.unchanged' },
@@ -37,7 +55,15 @@ export function convergenceTrack(texts: string, parts: Parts, { messages, bytes,
       { kind: 'marks', name: { key: 'routing.lane.routes' }, look: 'done', marks: newest(changes) },
     ],
     figures: [
-      ...(parts.length > 0 ? [{ name: { key: 'routing.converged.time' }, value: parts.reduce((whole, [, part]) => whole + part, 0), unit: 'time' as const }] : []),
+      ...(parts.length > 0
+        ? [
+            {
+              name: { key: 'routing.converged.time' },
+              value: parts.reduce((whole, [, part]) => whole + part, 0),
+              unit: 'time' as const,
+            },
+          ]
+        : []),
       ...parts.map(([name, value]) => ({ name: { key: `${texts}.converged.${name}` }, value, unit: 'time' as const })),
       { name: { key: 'routing.converged.messages' }, value: messages, unit: 'count' },
       { name: { key: 'routing.converged.bytes' }, value: bytes, unit: 'bytes' },
@@ -49,15 +75,28 @@ type Exchanged = Spent & {
   /** When the network last changed, or 0. */
   readonly since: Nanoseconds;
   /** When the first and the last route changed since, and what had been sent until then. */
-  readonly changed: { readonly first: Nanoseconds; readonly last: Nanoseconds; readonly messages: number; readonly bytes: number } | null;
+  readonly changed: {
+    readonly first: Nanoseconds;
+    readonly last: Nanoseconds;
+    readonly messages: number;
+    readonly bytes: number;
+  } | null;
 };
 
 function see(protocol: string, value: Exchanged, { input, process, time, effects }: TapeEvent): Exchanged {
-  if (input.kind === 'intervention') return input.applied ? { ...value, since: time, changed: null, messages: 0, bytes: 0 } : value;
+  if (input.kind === 'intervention') {
+    return input.applied ? { ...value, since: time, changed: null, messages: 0, bytes: 0 } : value;
+  }
   if (process !== protocol) return value;
-  const seen = effects.reduce((sum, effect) => (effect.kind === 'send' ? withMessage(sum, effect.bytes, time) : sum), value);
+  const seen = effects.reduce(
+    (sum, effect) => (effect.kind === 'send' ? withMessage(sum, effect.bytes, time) : sum),
+    value,
+  );
   if (!effects.some((effect) => effect.kind === 'routes' && effect.changed > 0)) return seen;
-  return { ...withChange(seen, time), changed: { first: seen.changed?.first ?? time, last: time, messages: seen.messages, bytes: seen.bytes } };
+  return {
+    ...withChange(seen, time),
+    changed: { first: seen.changed?.first ?? time, last: time, messages: seen.messages, bytes: seen.bytes },
+  };
 }
 
 /** For routers that pass on routes, and never stop sending: what follows the last change of a route is not counted. */
@@ -71,7 +110,12 @@ export function exchangeConvergence(protocol: string): ChartFold {
     read(value) {
       const seen = value as Exchanged;
       const { since, changed } = seen;
-      const parts: Parts = changed ? [['first', changed.first - since], ['rest', changed.last - changed.first]] : [];
+      const parts: Parts = changed
+        ? [
+            ['first', changed.first - since],
+            ['rest', changed.last - changed.first],
+          ]
+        : [];
       return { charts: [], warnings: [], tracks: [convergenceTrack('routing', parts, { ...seen, ...changed })] };
     },
   };

@@ -14,7 +14,9 @@ export function convergenceTime(protocol: string, inputs: readonly string[]): Me
     on: ['intervention', ...inputs],
     initial: undisturbed,
     step(value, event) {
-      if (event.input.kind === 'intervention') return event.input.applied ? { disturbed: event.time, changed: null } : value;
+      if (event.input.kind === 'intervention') {
+        return event.input.applied ? { disturbed: event.time, changed: null } : value;
+      }
       if (event.process !== protocol) return value;
       const changed = event.effects.some((effect) => effect.kind === 'routes' && effect.changed > 0);
       return changed ? { ...(value as Convergence), changed: event.time } : value;

@@ -6,4 +6,7 @@ import { pathVectorDefinition } from './path-vector/definition.ts';
 import { probeDefinition } from './probe/definition.ts';
 import { family } from './scenarios.ts';
 
-export const routing: FamilyDefinition = { ...family, protocols: [linkStateDefinition, dijkstraDefinition, distanceVectorDefinition, pathVectorDefinition, probeDefinition] };
+export const routing: FamilyDefinition = {
+  ...family,
+  protocols: [linkStateDefinition, dijkstraDefinition, distanceVectorDefinition, pathVectorDefinition, probeDefinition],
+};

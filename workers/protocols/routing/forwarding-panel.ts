@@ -14,12 +14,28 @@ export function forwardingPanel(routes: Routes, previous: Routes): Panel {
     // The first table replaces nothing.
     const differs = previous.size > 0 && before !== route;
     if (differs) changed++;
-    rows.push({ highlight: differs, cells: [{ value: to, node: to }, hopsCell(route), wasCell(before, route), { value: route.cost, style: differs ? 'strong' : 'muted' }] });
+    rows.push({
+      highlight: differs,
+      cells: [
+        { value: to, node: to },
+        hopsCell(route),
+        wasCell(before, route),
+        { value: route.cost, style: differs ? 'strong' : 'muted' },
+      ],
+    });
   });
   tableForEach(previous, (before, to) => {
     if (tableGet(routes, to)) return;
     changed++;
-    lost.push({ highlight: true, cells: [{ value: to, node: to }, { value: null }, { value: before.cost, style: 'was' }, { value: '∞', style: 'strong' }] });
+    lost.push({
+      highlight: true,
+      cells: [
+        { value: to, node: to },
+        { value: null },
+        { value: before.cost, style: 'was' },
+        { value: '∞', style: 'strong' },
+      ],
+    });
   });
   return {
     kind: 'table',

@@ -5,10 +5,15 @@ import type { NodeId } from '../../model/topology.ts';
 import type { RouteOracle } from './route-oracle.ts';
 
 /**
- * The first thing that is wrong with the forwarding tables of these nodes, which the oracle knows by their places in the list.
+ * The first thing that is wrong with the forwarding tables of these nodes, which the oracle knows by their places in
+ * the list.
  * @param routesOf null for a node whose table is not judged
  */
-export function firstWrongRoute(oracle: RouteOracle, nodes: readonly NodeId[], routesOf: (node: NodeId) => Routes | null): NoteArgs | null {
+export function firstWrongRoute(
+  oracle: RouteOracle,
+  nodes: readonly NodeId[],
+  routesOf: (node: NodeId) => Routes | null,
+): NoteArgs | null {
   for (const [from, node] of nodes.entries()) {
     const routes = routesOf(node);
     const fault = routes && oracle.judge(from, routes.size, (to) => tableGet(routes, nodes[to]!));

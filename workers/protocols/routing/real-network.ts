@@ -2,7 +2,10 @@ import type { Look } from '../../model/invariant.ts';
 import type { NodeId } from '../../model/topology.ts';
 import type { Edge } from './route-oracle.ts';
 
-/** The routers that run, and the links between them: what a protocol should have found. A link serves only if it carries both ways. */
+/**
+ * The routers that run, and the links between them: what a protocol should have found. A link serves only if it carries
+ * both ways.
+ */
 export type RealNetwork = { readonly routers: readonly NodeId[]; readonly edges: readonly Edge[] };
 
 export function realNetwork(look: Look, protocol: string): RealNetwork {
@@ -10,7 +13,9 @@ export function realNetwork(look: Look, protocol: string): RealNetwork {
   const indexOf = new Map(routers.map((node, index) => [node, index]));
   const edges = look.links.flatMap(({ id, ends, directions }): Edge[] => {
     const [a, b] = [indexOf.get(ends[0]), indexOf.get(ends[1])];
-    if (a === undefined || b === undefined || a === b || !look.carries(id, ends[0]) || !look.carries(id, ends[1])) return [];
+    if (a === undefined || b === undefined || a === b || !look.carries(id, ends[0]) || !look.carries(id, ends[1])) {
+      return [];
+    }
     return [
       { link: id, from: a, to: b, cost: directions[0].cost },
       { link: id, from: b, to: a, cost: directions[1].cost },

@@ -4,10 +4,20 @@ export type Edge = { readonly link: string; readonly from: number; readonly to: 
 /** A forwarding table's entry, as far as it is judged. */
 export type JudgedRoute = { readonly cost: number; readonly next: readonly { readonly link: string }[] };
 
-/** What is wrong with a table: to which node, what was expected, what was found. `to` is null where there are routes that lead nowhere. */
-export type Fault = { readonly to: number | null; readonly expected: string | number; readonly found: string | number | null };
+/**
+ * What is wrong with a table: to which node, what was expected, what was found. `to` is null where there are routes
+ * that lead nowhere.
+ */
+export type Fault = {
+  readonly to: number | null;
+  readonly expected: string | number;
+  readonly found: string | number | null;
+};
 
-/** Distances from one node, by Bellman's and Ford's relaxation with a queue (Moore 1957): Infinity where there is no way. */
+/**
+ * Distances from one node, by Bellman's and Ford's relaxation with a queue (Moore 1957): Infinity where there is no
+ * way.
+ */
 function distancesFrom(size: number, leaving: readonly (readonly Edge[])[], source: number): number[] {
   const distances: number[] = Array.from({ length: size }, () => Infinity);
   const waiting: boolean[] = Array.from({ length: size }, () => false);
@@ -32,13 +42,17 @@ export class RouteOracle {
   readonly #scale: number;
   readonly #leaving: readonly (readonly Edge[])[];
   readonly #distances = new Map<number, readonly number[]>();
-  /** Between nodes that are joined at no cost a next hop may be the way back, so there not all of them need to be in a table. */
+  /**
+   * Between nodes that are joined at no cost a next hop may be the way back, so there not all of them need to be in a
+   * table.
+   */
   readonly #exact: boolean;
   readonly #infinity: number;
 
   /**
    * @param edges their costs in units, of which `scale` make a cost of 1
-   * @param protocol what the protocol makes of a network: which distance (in units) counts as none, and whether it keeps all equally long ways
+   * @param protocol what the protocol makes of a network: which distance (in units) counts as none, and whether it
+   *   keeps all equally long ways
    */
   constructor(size: number, edges: readonly Edge[], scale = 1, { infinity = Infinity, equalPaths = true } = {}) {
     const leaving: Edge[][] = Array.from({ length: size }, () => []);
@@ -58,17 +72,26 @@ export class RouteOracle {
     return distances;
   }
 
-  /** @returns the first thing that is wrong with a node's table of `routes` entries, of which `routeTo` tells each; null: it is optimal */
+  /**
+   * @returns the first thing that is wrong with a node's table of `routes` entries, of which `routeTo` tells each;
+   *   null: it is optimal
+   */
   judge(source: number, routes: number, routeTo: (node: number) => JudgedRoute | undefined): Fault | null {
     let reached = 0;
     for (const [to, distance] of this.#from(source).entries()) {
       if (to === source || distance >= this.#infinity) continue;
       reached++;
       const route = routeTo(to);
-      if (!route || Math.round(route.cost * this.#scale) !== distance) return { to, expected: distance / this.#scale, found: route?.cost ?? null };
+      if (!route || Math.round(route.cost * this.#scale) !== distance) {
+        return { to, expected: distance / this.#scale, found: route?.cost ?? null };
+      }
       if (this.#fits(source, to, route)) continue;
       const best = this.#leaving[source]!.filter((edge) => this.#isFirst(edge, source, to));
-      return { to, expected: best.map((edge) => edge.link).join(' '), found: route.next.map((hop) => hop.link).join(' ') };
+      return {
+        to,
+        expected: best.map((edge) => edge.link).join(' '),
+        found: route.next.map((hop) => hop.link).join(' '),
+      };
     }
     return routes === reached ? null : { to: null, expected: reached, found: routes };
   }
@@ -78,7 +101,10 @@ export class RouteOracle {
     return this.#from(source)[to] === edge.cost + this.#from(edge.to)[to]!;
   }
 
-  /** Whether the next hops are those of shortest paths, and all of them. Runs for every pair of nodes, so it makes no lists. */
+  /**
+   * Whether the next hops are those of shortest paths, and all of them. Runs for every pair of nodes, so it makes no
+   * lists.
+   */
   #fits(source: number, to: number, { next }: JudgedRoute): boolean {
     let best = 0;
     let listed = 0;

@@ -7,12 +7,18 @@ import type { Graph } from './shortest-path/graph.ts';
 import type { ShortestPaths } from './shortest-path/shortest-paths.ts';
 
 /**
- * The forwarding table that follows from a run. It shares every route, list of next hops and chunk with `previous` that did
- * not change, so that a router's tables over time take the room of their differences.
+ * The forwarding table that follows from a run. It shares every route, list of next hops and chunk with `previous` that
+ * did not change, so that a router's tables over time take the room of their differences.
  * @param ids the nodes' ids, ascending; where several routers give one list, their tables share the keys
  * @param hopOf what a row of the graph stands for, seen from the source
  */
-export function routesFrom(graph: Graph, paths: ShortestPaths, ids: readonly NodeId[], hopOf: (edge: number) => NextHop, previous: Routes): Routes {
+export function routesFrom(
+  graph: Graph,
+  paths: ShortestPaths,
+  ids: readonly NodeId[],
+  hopOf: (edge: number) => NextHop,
+  previous: Routes,
+): Routes {
   const routeTo = routeFinder(graph, paths, hopOf);
   const before = cursor(previous);
   const chunks: Chunk<Route>[] = [];
@@ -38,14 +44,22 @@ export function routesFrom(graph: Graph, paths: ShortestPaths, ids: readonly Nod
   return size === 0 ? emptyTable() : { size, chunks };
 }
 
-/** Tells the route to a node: the old one where it is the same. Destinations that are as far in the same direction share one. */
-function routeFinder(graph: Graph, paths: ShortestPaths, hopOf: (edge: number) => NextHop): (node: number, old: Route | undefined) => Route | null {
+/**
+ * Tells the route to a node: the old one where it is the same. Destinations that are as far in the same direction share
+ * one.
+ */
+function routeFinder(
+  graph: Graph,
+  paths: ShortestPaths,
+  hopOf: (edge: number) => NextHop,
+): (node: number, old: Route | undefined) => Route | null {
   const hops = firstHops(graph, paths);
   const lists = new Map<string | number, { readonly next: readonly NextHop[]; readonly byCost: Map<number, Route> }>();
   return (node, old) => {
     if (node === paths.source || paths.distances[node] === Infinity) return null;
     const cost = costOfUnits(paths.distances[node]!, graph.scale);
-    const set = hops.words === 1 ? hops.bits[node]! : hops.bits.slice(node * hops.words, (node + 1) * hops.words).join();
+    const set =
+      hops.words === 1 ? hops.bits[node]! : hops.bits.slice(node * hops.words, (node + 1) * hops.words).join();
     let list = lists.get(set);
     if (!list) {
       list = { next: firstHopEdges(graph, paths, hops, node).map(hopOf), byCost: new Map() };
@@ -64,7 +78,9 @@ const blocks = new WeakMap<readonly NodeId[], readonly (readonly NodeId[])[]>();
 function blocksOf(ids: readonly NodeId[]): readonly (readonly NodeId[])[] {
   const known = blocks.get(ids);
   if (known) return known;
-  const made = Array.from({ length: Math.ceil(ids.length / CHUNK_MAX) }, (_item, index) => ids.slice(index * CHUNK_MAX, (index + 1) * CHUNK_MAX));
+  const made = Array.from({ length: Math.ceil(ids.length / CHUNK_MAX) }, (_item, index) =>
+    ids.slice(index * CHUNK_MAX, (index + 1) * CHUNK_MAX),
+  );
   blocks.set(ids, made);
   return made;
 }
@@ -88,5 +104,8 @@ function cursor(table: Routes): (key: string) => Route | undefined {
 }
 
 function sameHops(a: readonly NextHop[], b: readonly NextHop[]): boolean {
-  return a === b || (a.length === b.length && a.every((hop, index) => hop.link === b[index]!.link && hop.node === b[index]!.node));
+  return (
+    a === b ||
+    (a.length === b.length && a.every((hop, index) => hop.link === b[index]!.link && hop.node === b[index]!.node))
+  );
 }

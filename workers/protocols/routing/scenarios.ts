@@ -23,6 +23,37 @@ import { twoAreas } from './scenarios/two-areas.ts';
 import { twoCuts } from './scenarios/two-cuts.ts';
 import { twoWays } from './scenarios/two-ways.ts';
 
-export const routingScenarios: readonly Scenario[] = [abilene, twoWays, textbook, ring, grid, nsfnet, arpanet, europe, equalPaths, fatTree, twoCuts, flapping, lostHello, maintenance, designatedRouter, twoAreas, besideRip, countToInfinity, loopOfThree, badNews, goodGadget, undecidedGadget, badGadget, routeLeak];
+export const routingScenarios: readonly Scenario[] = [
+  abilene,
+  twoWays,
+  textbook,
+  ring,
+  grid,
+  nsfnet,
+  arpanet,
+  europe,
+  equalPaths,
+  fatTree,
+  twoCuts,
+  flapping,
+  lostHello,
+  maintenance,
+  designatedRouter,
+  twoAreas,
+  besideRip,
+  countToInfinity,
+  loopOfThree,
+  badNews,
+  goodGadget,
+  undecidedGadget,
+  badGadget,
+  routeLeak,
+];
 
-export const family: Family = { id: 'routing', order: 1, name: { en: 'Routing', zh: '路由' }, question: { en: 'Which path do packets take when a link fails?', zh: '一条链路断了，该走哪条路？' }, scenarios: routingScenarios };
+export const family: Family = {
+  id: 'routing',
+  order: 1,
+  name: { en: 'Routing', zh: '路由' },
+  question: { en: 'Which path do packets take when a link fails?', zh: '一条链路断了，该走哪条路？' },
+  scenarios: routingScenarios,
+};

@@ -13,15 +13,27 @@ import { texts as probeTexts } from './probe/text.en.ts';
 import { texts as routingTexts } from './text.en.ts';
 import { at, network, received, run, stateOf, type Run } from './testing/run.ts';
 
-const texts: { readonly [key: string]: string } = { ...dijkstraTexts, ...linkStateTexts, ...probeTexts, ...routingTexts };
+const texts: { readonly [key: string]: string } = {
+  ...dijkstraTexts,
+  ...linkStateTexts,
+  ...probeTexts,
+  ...routingTexts,
+};
 
-function panel<Kind extends Panel['kind']>(panels: readonly Panel[], kind: Kind, id: string): Extract<Panel, { kind: Kind }> {
-  const found = panels.find((candidate): candidate is Extract<Panel, { kind: Kind }> => candidate.kind === kind && candidate.id === id);
+function panel<Kind extends Panel['kind']>(
+  panels: readonly Panel[],
+  kind: Kind,
+  id: string,
+): Extract<Panel, { kind: Kind }> {
+  const found = panels.find(
+    (candidate): candidate is Extract<Panel, { kind: Kind }> => candidate.kind === kind && candidate.id === id,
+  );
   if (!found) throw new Error(`No panel ${id}`);
   return found;
 }
 
-const values = (table: Extract<Panel, { kind: 'table' }>): (string | number | null)[][] => table.rows.map(({ cells }) => cells.map((cell) => cell.value));
+const values = (table: Extract<Panel, { kind: 'table' }>): (string | number | null)[][] =>
+  table.rows.map(({ cells }) => cells.map((cell) => cell.value));
 
 describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
   const done = run(abilene, 14 * SECOND, [at(11 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' })]);
@@ -36,16 +48,38 @@ describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
       ['STTL', 'KSCY', 3282, 4570],
     ]);
     expect(rows).toHaveLength(10);
-    expect(panel(panels, 'table', 'forwarding').aside).toEqual({ key: 'routing.panel.forwarding.changed', args: { changed: 4 } });
+    expect(panel(panels, 'table', 'forwarding').aside).toEqual({
+      key: 'routing.panel.forwarding.changed',
+      args: { changed: 4 },
+    });
   });
 
   test('the tree has every router in the order of settling, and the ten links that lead there', () => {
     const tree = panel(panels, 'tree', 'tree');
     expect(tree.settled.map(({ node, distance }) => `${node} ${distance}`)).toEqual([
-      'IPLS 0', 'CHIN 260', 'KSCY 548', 'ATLA 587', 'NYCM 960', 'WASH 1193', 'HSTN 1450', 'LOSA 3343', 'SNVA 3709', 'STTL 4570', 'DNVR 5004',
+      'IPLS 0',
+      'CHIN 260',
+      'KSCY 548',
+      'ATLA 587',
+      'NYCM 960',
+      'WASH 1193',
+      'HSTN 1450',
+      'LOSA 3343',
+      'SNVA 3709',
+      'STTL 4570',
+      'DNVR 5004',
     ]);
     expect([...tree.links].sort((a, b) => (a < b ? -1 : 1))).toEqual([
-      'ATLA-IPLS', 'CHIN-IPLS', 'CHIN-NYCM', 'DNVR-SNVA', 'HSTN-KSCY', 'HSTN-LOSA', 'IPLS-KSCY', 'LOSA-SNVA', 'NYCM-WASH', 'SNVA-STTL',
+      'ATLA-IPLS',
+      'CHIN-IPLS',
+      'CHIN-NYCM',
+      'DNVR-SNVA',
+      'HSTN-KSCY',
+      'HSTN-LOSA',
+      'IPLS-KSCY',
+      'LOSA-SNVA',
+      'NYCM-WASH',
+      'SNVA-STTL',
     ]);
   });
 
@@ -60,20 +94,31 @@ describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
   test('the database has a row a router, the neighbours one an interface', () => {
     const row = panel(panels, 'table', 'database').rows.find(({ cells }) => cells[0]?.value === 'KSCY');
     expect(row?.cells[1]?.value).toBe('0x80000002');
-    expect(row?.cells[2]?.nodes).toEqual([{ node: 'HSTN', value: 902 }, { node: 'IPLS', value: 548 }]);
-    expect(values(panel(panels, 'table', 'neighbours'))).toEqual([['ATLA', 'Full', 587, 0], ['CHIN', 'Full', 260, 0], ['KSCY', 'Full', 548, 0]]);
+    expect(row?.cells[2]?.nodes).toEqual([
+      { node: 'HSTN', value: 902 },
+      { node: 'IPLS', value: 548 },
+    ]);
+    expect(values(panel(panels, 'table', 'neighbours'))).toEqual([
+      ['ATLA', 'Full', 587, 0],
+      ['CHIN', 'Full', 260, 0],
+      ['KSCY', 'Full', 548, 0],
+    ]);
   });
 
   test('the tree stays that of the last run while newer LSAs come in', () => {
     const before = run(abilene, 11.03 * SECOND, [at(11 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' })]);
     const state = stateOf(before, 'IPLS');
     expect(state.spf.lsas).not.toEqual(state.database.chunks.flatMap(({ copies }) => copies).map(({ lsa }) => lsa));
-    expect(panel(linkStateView.panels(state), 'tree', 'tree').settled.find(({ node }) => node === 'DNVR')?.distance).toBe(1187);
+    expect(
+      panel(linkStateView.panels(state), 'tree', 'tree').settled.find(({ node }) => node === 'DNVR')?.distance,
+    ).toBe(1187);
   });
 
   test('the same state gives the same panels, so that only changes have to travel', () => {
     const again = linkStateView.panels(stateOf(done, 'IPLS'));
-    for (const id of ['forwarding', 'tree', 'last', 'neighbours']) expect(again.find((item) => item.id === id)).toBe(panels.find((item) => item.id === id));
+    for (const id of ['forwarding', 'tree', 'last', 'neighbours']) {
+      expect(again.find((item) => item.id === id)).toBe(panels.find((item) => item.id === id));
+    }
   });
 
   test('what a router knows is what updates carry: an update is news until the receiver knows its versions', () => {
@@ -94,7 +139,14 @@ describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
 });
 
 test('a destination that is lost stands in the table with what it cost', () => {
-  const done = run(network([['a', 'b'], ['b', 'c']]), 20 * SECOND, [at(12 * SECOND, { kind: 'cut', link: 'b-c' })]);
+  const done = run(
+    network([
+      ['a', 'b'],
+      ['b', 'c'],
+    ]),
+    20 * SECOND,
+    [at(12 * SECOND, { kind: 'cut', link: 'b-c' })],
+  );
   expect(values(panel(linkStateView.panels(stateOf(done, 'a')), 'table', 'forwarding'))).toEqual([
     ['c', null, 2, '∞'],
     ['b', 'b', null, 1],
@@ -110,7 +162,11 @@ describe('Dijkstra on the textbook graph', () => {
   test('after u is settled and v, w, x are found: queue and distances', () => {
     // Start, settle u, three links.
     const panels = dijkstraView.panels(stateAfter(5));
-    expect(values(panel(panels, 'table', 'queue'))).toEqual([['x', 1], ['v', 2], ['w', 5]]);
+    expect(values(panel(panels, 'table', 'queue'))).toEqual([
+      ['x', 1],
+      ['v', 2],
+      ['w', 5],
+    ]);
     expect(values(panel(panels, 'table', 'distances'))).toEqual([
       ['u', 0, null, 1],
       ['v', 2, 'u', null],
@@ -126,9 +182,24 @@ describe('Dijkstra on the textbook graph', () => {
     // As above; then settle x, and three of its links.
     const { search } = dijkstraView.project(stateAfter(9));
     expect(search?.nodes.map(({ node, distance, standing }) => `${node} ${distance ?? '∞'} ${standing}`)).toEqual([
-      'u 0 settled', 'x 1 settled', 'v 2 queued', 'w 4 queued', 'y ∞ unfound', 'z ∞ unfound',
+      'u 0 settled',
+      'x 1 settled',
+      'v 2 queued',
+      'w 4 queued',
+      'y ∞ unfound',
+      'z ∞ unfound',
     ]);
-    expect(search?.tried).toEqual({ link: 'w-x', from: 'x', to: 'w', distance: 1, cost: 3, sum: 4, known: 5, outcome: 'taken', replaced: ['u-w'] });
+    expect(search?.tried).toEqual({
+      link: 'w-x',
+      from: 'x',
+      to: 'w',
+      distance: 1,
+      cost: 3,
+      sum: 4,
+      known: 5,
+      outcome: 'taken',
+      replaced: ['u-w'],
+    });
     expect(search?.ways).toContainEqual({ link: 'w-x', to: 'w' });
     expect(search?.ways.map(({ link }) => link)).not.toContain('u-w');
   });
@@ -144,8 +215,18 @@ describe('Dijkstra on a large map', () => {
   /** A hub with so many spokes, the last the cheapest, and a ring of links around it, after so many events. */
   const wheel = (spokes: number, events: number): DijkstraState => {
     const ids = Array.from({ length: spokes }, (_item, index) => `n${String(index).padStart(4, '0')}`);
-    const edges = ids.flatMap((id, index) => [['hub', id, { cost: spokes - index }], [id, ids[(index + 1) % spokes]!, { cost: 1 }]] as const);
-    const scenario = network(edges, {}, { processes: [{ protocol: 'dijkstra', nodes: ['hub'], config: { stepped: true } }] });
+    const edges = ids.flatMap(
+      (id, index) =>
+        [
+          ['hub', id, { cost: spokes - index }],
+          [id, ids[(index + 1) % spokes]!, { cost: 1 }],
+        ] as const,
+    );
+    const scenario = network(
+      edges,
+      {},
+      { processes: [{ protocol: 'dijkstra', nodes: ['hub'], config: { stepped: true } }] },
+    );
     return run(scenario, SECOND, [], events).kernel.look.state('hub', 'dijkstra') as DijkstraState;
   };
 
@@ -154,8 +235,16 @@ describe('Dijkstra on a large map', () => {
     const panels = dijkstraView.panels(wheel(150, 154));
     const queue = panel(panels, 'table', 'queue');
     expect(queue.aside?.args).toEqual({ shown: 100, size: 149 });
-    expect(values(queue).slice(0, 2)).toEqual([['n0148', 2], ['n0147', 3]]);
-    expect(values(panel(panels, 'table', 'distances')).map(([node]) => node)).toEqual(['n0149', 'n0148', 'hub', 'n0000']);
+    expect(values(queue).slice(0, 2)).toEqual([
+      ['n0148', 2],
+      ['n0147', 3],
+    ]);
+    expect(values(panel(panels, 'table', 'distances')).map(([node]) => node)).toEqual([
+      'n0149',
+      'n0148',
+      'hub',
+      'n0000',
+    ]);
   });
 
   test('the link being tried is among the hundred of a hub', () => {
@@ -172,8 +261,19 @@ describe('Dijkstra on a large map', () => {
   });
 
   test('the tree is made once for each node that is settled, and anew where a link of cost 0 adds a way', () => {
-    const edges = [['s', 'a', { cost: 1 }], ['s', 'b', { cost: 1 }], ['a', 'b', { cost: 0 }], ['b', 'c', { cost: 1 }], ['b', 'd', { cost: 2 }]] as const;
-    const { kernel } = run(network(edges, {}, { processes: [{ protocol: 'dijkstra', nodes: ['s'], config: { stepped: true } }] }), SECOND, [], 1);
+    const edges = [
+      ['s', 'a', { cost: 1 }],
+      ['s', 'b', { cost: 1 }],
+      ['a', 'b', { cost: 0 }],
+      ['b', 'c', { cost: 1 }],
+      ['b', 'd', { cost: 2 }],
+    ] as const;
+    const { kernel } = run(
+      network(edges, {}, { processes: [{ protocol: 'dijkstra', nodes: ['s'], config: { stepped: true } }] }),
+      SECOND,
+      [],
+      1,
+    );
     const trees = new Set<Panel>();
     let steps = 0;
     do {
@@ -194,8 +294,14 @@ test('every title and column of every panel is a text', () => {
     const { view } = registry.find((entry) => entry.protocol.name === protocol)!;
     return abilene.topology.nodes.flatMap(({ id }) => view.panels(done.kernel.look.state(id, protocol)!));
   });
-  const steps = [1, 5, 100].flatMap((events) => dijkstraView.panels(run(textbook, SECOND, [], events).kernel.look.state('u', 'dijkstra') as DijkstraState));
-  const keys = [...shown, ...steps].flatMap((item) => [item.title.key, ...(item.aside ? [item.aside.key] : []), ...(item.kind === 'table' ? item.columns.map(({ title }) => title) : [])]);
+  const steps = [1, 5, 100].flatMap((events) =>
+    dijkstraView.panels(run(textbook, SECOND, [], events).kernel.look.state('u', 'dijkstra') as DijkstraState),
+  );
+  const keys = [...shown, ...steps].flatMap((item) => [
+    item.title.key,
+    ...(item.aside ? [item.aside.key] : []),
+    ...(item.kind === 'table' ? item.columns.map(({ title }) => title) : []),
+  ]);
   expect(keys.length).toBeGreaterThan(50);
   expect(Object.keys(texts)).toEqual(expect.arrayContaining([...new Set(keys)]));
 });

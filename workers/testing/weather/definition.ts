@@ -7,7 +7,11 @@ import { weatherLooks } from './view.ts';
 
 const view: ProtocolView<State, Reading> = {
   ...weatherLooks,
-  project: ({ measures, degrees }) => ({ glyph: measures ? 'thermometer' : 'display', badge: `${degrees} °C`, numbers: { degrees } }),
+  project: ({ measures, degrees }) => ({
+    glyph: measures ? 'thermometer' : 'display',
+    badge: `${degrees} °C`,
+    numbers: { degrees },
+  }),
   panels: () => [],
 };
 
@@ -23,8 +27,24 @@ const definition: ProtocolEntry = {
       name: 'weather.degrees',
       on: ['weather.measure'],
       initial: [],
-      step: (value, { time, node, effects }) => effects.reduce((curves, effect) => (effect.kind === 'note' ? withPoint(curves, node ?? '', [time, Number(effect.args['degrees'])]) : curves), value as readonly Curve[]),
-      read: (value) => ({ charts: [{ kind: 'lines', id: 'degrees', title: { key: 'weather.chart.degrees' }, unit: 'count', lines: value as readonly Curve[] }], warnings: [] }),
+      step: (value, { time, node, effects }) =>
+        effects.reduce(
+          (curves, effect) =>
+            effect.kind === 'note' ? withPoint(curves, node ?? '', [time, Number(effect.args['degrees'])]) : curves,
+          value as readonly Curve[],
+        ),
+      read: (value) => ({
+        charts: [
+          {
+            kind: 'lines',
+            id: 'degrees',
+            title: { key: 'weather.chart.degrees' },
+            unit: 'count',
+            lines: value as readonly Curve[],
+          },
+        ],
+        warnings: [],
+      }),
     },
   ],
 };

@@ -1,11 +1,25 @@
 /** What we use of Wiregasm, as its `types.d.ts` has it; the part that Node can load comes without types. */
 declare module '@goodtools/wiregasm/dist/wiregasm.js' {
   type Vector<Item> = { size(): number; get(index: number): Item };
-  /** A line of what Wireshark says of a packet: `filter` begins with the name of a field, which stands in the data source with this number. */
-  export type Line = { readonly label: string; readonly filter: string; readonly start: number; readonly length: number; readonly data_source_idx: number; readonly tree: Vector<Line> };
+  /**
+   * A line of what Wireshark says of a packet: `filter` begins with the name of a field, which stands in the data
+   * source with this number.
+   */
+  export type Line = {
+    readonly label: string;
+    readonly filter: string;
+    readonly start: number;
+    readonly length: number;
+    readonly data_source_idx: number;
+    readonly tree: Vector<Line>;
+  };
   type Session = {
     load(): { readonly code: number };
-    getFrames(filter: string, skip: number, limit: number): { readonly matched: number; readonly frames: Vector<{ readonly number: number }> };
+    getFrames(
+      filter: string,
+      skip: number,
+      limit: number,
+    ): { readonly matched: number; readonly frames: Vector<{ readonly number: number }> };
     getFrame(number: number): { readonly tree: Vector<Line> };
     delete(): void;
   };
@@ -15,5 +29,9 @@ declare module '@goodtools/wiregasm/dist/wiregasm.js' {
     init(): boolean;
     setPref(module: string, key: string, value: string): void;
   };
-  export default function load(options: { readonly locateFile: (name: string) => string; readonly print: (line: string) => void; readonly printErr: (line: string) => void }): Promise<Wiregasm>;
+  export default function load(options: {
+    readonly locateFile: (name: string) => string;
+    readonly print: (line: string) => void;
+    readonly printErr: (line: string) => void;
+  }): Promise<Wiregasm>;
 }

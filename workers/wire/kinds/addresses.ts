@@ -6,7 +6,12 @@ import type { Kind } from './kind.ts';
 export const ipv4: Kind<string> = {
   expected: '0.0.0.0 … 255.255.255.255',
   read: (input) => input.take(4).join('.'),
-  accept: (given) => (typeof given === 'string' && /^(\d{1,3}\.){3}\d{1,3}$/.test(given) && given.split('.').every((part) => Number(part) < 256) ? given : undefined),
+  accept: (given) =>
+    typeof given === 'string' &&
+    /^(\d{1,3}\.){3}\d{1,3}$/.test(given) &&
+    given.split('.').every((part) => Number(part) < 256)
+      ? given
+      : undefined,
   write: (output, value) => output.put(value.split('.').map(Number)),
 };
 
@@ -23,7 +28,10 @@ function ipv6Bytes(text: string): Uint8Array | undefined {
   const [before = '', after] = text.split('::');
   const groupsOf = (part: string): string[] => (part === '' ? [] : part.split(':'));
   const missing = 8 - groupsOf(before).length - groupsOf(after ?? '').length;
-  const groups = after === undefined ? groupsOf(before) : [...groupsOf(before), ...Array.from({ length: Math.max(0, missing) }, () => '0'), ...groupsOf(after)];
+  const groups =
+    after === undefined
+      ? groupsOf(before)
+      : [...groupsOf(before), ...Array.from({ length: Math.max(0, missing) }, () => '0'), ...groupsOf(after)];
   if (groups.length !== 8 || !groups.every((group) => /^[\da-f]{1,4}$/i.test(group))) return undefined;
   return bytesOfHex(groups.map((group) => group.padStart(4, '0')).join('')) ?? undefined;
 }

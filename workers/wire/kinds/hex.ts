@@ -2,7 +2,9 @@ const [ZERO, LETTERS] = [0x30, 0x57];
 /** The codes of the digits, from `0` to `f`. */
 const codes = Uint8Array.from({ length: 16 }, (_, value) => value + (value < 10 ? ZERO : LETTERS));
 /** What each character stands for, by its code; 16 and more for one that is no digit. */
-const values = Uint8Array.from({ length: 128 }, (_, code) => (code <= 0x39 ? code - ZERO : code <= 0x40 || code === 0x60 ? 16 : (code | 0x20) - LETTERS));
+const values = Uint8Array.from({ length: 128 }, (_, code) =>
+  code <= 0x39 ? code - ZERO : code <= 0x40 || code === 0x60 ? 16 : (code | 0x20) - LETTERS,
+);
 
 /** As many characters as a function takes at once everywhere. */
 const AT_ONCE = 8192;
@@ -20,7 +22,9 @@ export function hexOf(bytes: Uint8Array): string {
     digits[2 * at + 1] = codes[bytes[at]! & 0x0f]!;
   }
   let text = '';
-  for (let at = 0; at < digits.length; at += AT_ONCE) text += Reflect.apply(String.fromCharCode, null, digits.subarray(at, at + AT_ONCE));
+  for (let at = 0; at < digits.length; at += AT_ONCE) {
+    text += Reflect.apply(String.fromCharCode, null, digits.subarray(at, at + AT_ONCE));
+  }
   return text;
 }
 

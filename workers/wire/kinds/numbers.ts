@@ -16,10 +16,13 @@ function integer(size: number, signed: boolean): Kind<number> {
       const value = input.unsigned(size);
       return value > most ? value - whole : value;
     },
-    accept: (given) => (Number.isInteger(given) && Number(given) >= least && Number(given) <= most ? Number(given) : undefined),
+    accept: (given) =>
+      Number.isInteger(given) && Number(given) >= least && Number(given) <= most ? Number(given) : undefined,
     write(output, value) {
       const bytes = new Uint8Array(size);
-      for (let at = size - 1, rest = value < 0 ? value + whole : value; at >= 0; at--, rest = Math.floor(rest / 256)) bytes[at] = rest % 256;
+      for (let at = size - 1, rest = value < 0 ? value + whole : value; at >= 0; at--, rest = Math.floor(rest / 256)) {
+        bytes[at] = rest % 256;
+      }
       output.put(bytes);
     },
   };
@@ -37,7 +40,10 @@ export const i32 = integer(4, true);
 export type Long = number | string;
 
 /** A smaller number where a long one is expected. */
-export const asLong = (kind: Kind<number>): Kind<Long> => ({ ...kind, write: (output, value) => kind.write(output, Number(value)) });
+export const asLong = (kind: Kind<number>): Kind<Long> => ({
+  ...kind,
+  write: (output, value) => kind.write(output, Number(value)),
+});
 
 /** The shortest exact form of a whole number in JSON. */
 export function longOf(value: bigint): Long {
@@ -76,8 +82,8 @@ export const u64 = long(false);
 export const i64 = long(true);
 
 /**
- * A whole number in groups of 7 bits, lowest first, each but the last with its top bit set: MQTT's variable byte integers and
- * protobuf's varints.
+ * A whole number in groups of 7 bits, lowest first, each but the last with its top bit set: MQTT's variable byte
+ * integers and protobuf's varints.
  */
 export function varint(bytesMax: number): Kind<number> {
   const most = Math.min(Number.MAX_SAFE_INTEGER, Number(1n << BigInt(7 * bytesMax)) - 1);
@@ -92,7 +98,8 @@ export function varint(bytesMax: number): Kind<number> {
       }
       return input.refuse(value, this.expected);
     },
-    accept: (given) => (Number.isInteger(given) && Number(given) >= 0 && Number(given) <= most ? Number(given) : undefined),
+    accept: (given) =>
+      Number.isInteger(given) && Number(given) >= 0 && Number(given) <= most ? Number(given) : undefined,
     write(output, value) {
       const bytes: number[] = [];
       let rest = value;
@@ -103,7 +110,10 @@ export function varint(bytesMax: number): Kind<number> {
   };
 }
 
-/** A number of up to 64 bits in groups of 7. Negative ones are written as their two's complement, or folded to the positive ones. */
+/**
+ * A number of up to 64 bits in groups of 7. Negative ones are written as their two's complement, or folded to the
+ * positive ones.
+ */
 export function varlong(least: bigint, most: bigint, folded = false): Kind<Long> {
   const signed = least < 0n;
   return {
@@ -113,7 +123,11 @@ export function varlong(least: bigint, most: bigint, folded = false): Kind<Long>
       for (let shift = 0n; shift < 70n; shift += 7n) {
         const byte = input.unsigned(1);
         bits |= BigInt(byte % 128) << shift;
-        if (byte < 128) return longOf(folded ? (bits >> 1n) ^ -(bits & 1n) : signed ? BigInt.asIntN(64, bits) : BigInt.asUintN(64, bits));
+        if (byte < 128) {
+          return longOf(
+            folded ? (bits >> 1n) ^ -(bits & 1n) : signed ? BigInt.asIntN(64, bits) : BigInt.asUintN(64, bits),
+          );
+        }
       }
       return input.refuse('…', this.expected);
     },
@@ -138,7 +152,8 @@ function real(size: 4 | 8): Kind<Long> {
       const value = size === 4 ? view.getFloat32(0) : view.getFloat64(0);
       return Number.isFinite(value) ? value : String(value);
     },
-    accept: (given) => (typeof given === 'number' || given === 'NaN' || given === 'Infinity' || given === '-Infinity' ? given : undefined),
+    accept: (given) =>
+      typeof given === 'number' || given === 'NaN' || given === 'Infinity' || given === '-Infinity' ? given : undefined,
     write(output, value) {
       const bytes = new Uint8Array(size);
       const view = new DataView(bytes.buffer);
@@ -175,7 +190,11 @@ export const boolean: Kind<boolean> = {
 
 /** A number that is told by its name alone. One without a name stays as it is. */
 export function named(kind: Kind<number>, names: Names): Kind<string | number> {
-  const numbers = new Map(Object.keys(names).sort().map((number) => [names[number], Number(number)]));
+  const numbers = new Map(
+    Object.keys(names)
+      .sort()
+      .map((number) => [names[number], Number(number)]),
+  );
   return {
     expected: [...numbers.keys()].join(', '),
     read(input) {

@@ -11,7 +11,10 @@ export type Octets = string | { readonly hex: string };
 const control = /[^\P{Cc}\t\n\r]/u;
 
 /** The form in which JSON holds bytes. */
-export function octetsOf(bytes: Uint8Array, readable: (text: string) => boolean = (text) => !control.test(text)): Octets {
+export function octetsOf(
+  bytes: Uint8Array,
+  readable: (text: string) => boolean = (text) => !control.test(text),
+): Octets {
   const text = textOf(bytes);
   return text !== null && readable(text) ? text : { hex: hexOf(bytes) };
 }
@@ -30,11 +33,15 @@ export function bytesOfOctets(given: Json | undefined): Uint8Array | undefined {
 }
 
 /** Whether a value is a table of others, and no bytes. */
-export const isTable = (value: Json | undefined): value is JsonObject => isObject(value) && asOctets(value) === undefined;
+export const isTable = (value: Json | undefined): value is JsonObject =>
+  isObject(value) && asOctets(value) === undefined;
 
 function octetsKind(size: number | null, readable?: (text: string) => boolean): Kind<Octets> {
   return {
-    expected: size === null ? '"…", {"hex": "…"}' : `{"hex": "${'00'.repeat(Math.min(size, 4))}${size > 4 ? '…' : ''}"} (${size} bytes)`,
+    expected:
+      size === null
+        ? '"…", {"hex": "…"}'
+        : `{"hex": "${'00'.repeat(Math.min(size, 4))}${size > 4 ? '…' : ''}"} (${size} bytes)`,
     read: (input) => octetsOf(input.take(size ?? input.ahead.length), readable),
     accept: (given) => (size === null || bytesOfOctets(given)?.length === size ? asOctets(given) : undefined),
     write: (output, value) => output.put(bytesOfOctets(value) ?? []),
@@ -64,7 +71,8 @@ export function prefixed(length: Kind<number>, content: Kind<Octets> = text, apa
       if (apart) input.begin();
       return octetsOf(input.take(size), content === text ? () => true : undefined);
     },
-    accept: (given) => (length.accept(bytesOfOctets(given)?.length ?? null) === undefined ? undefined : content.accept(given)),
+    accept: (given) =>
+      length.accept(bytesOfOctets(given)?.length ?? null) === undefined ? undefined : content.accept(given),
     write(output, value) {
       const bytes = bytesOfOctets(value) ?? new Uint8Array();
       length.write(output, bytes.length);
@@ -89,7 +97,9 @@ export function upTo(mark: string): Kind<Octets> {
     },
     accept(given) {
       const bytes = bytesOfOctets(given);
-      return bytes === undefined || bytes.some((byte, at) => byte === end[0] && starts(bytes, at)) ? undefined : asOctets(given);
+      return bytes === undefined || bytes.some((byte, at) => byte === end[0] && starts(bytes, at))
+        ? undefined
+        : asOctets(given);
     },
     write(output, value) {
       output.put(bytesOfOctets(value) ?? []);
@@ -103,7 +113,10 @@ export function hex(size: number): Kind<string> {
   return {
     expected: `0x${'00'.repeat(size)} … 0x${'ff'.repeat(size)}`,
     read: (input) => `0x${hexOf(input.take(size))}`,
-    accept: (given) => (typeof given === 'string' && given.length === 2 + 2 * size && given.startsWith('0x') && bytesOfHex(given.slice(2)) ? given : undefined),
+    accept: (given) =>
+      typeof given === 'string' && given.length === 2 + 2 * size && given.startsWith('0x') && bytesOfHex(given.slice(2))
+        ? given
+        : undefined,
     write: (output, value) => output.put(bytesOfHex(value.slice(2)) ?? []),
   };
 }

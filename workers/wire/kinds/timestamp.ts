@@ -1,4 +1,6 @@
-/** Instants as network analysers write them: `Nov 14, 2023 22:13:20.000000000 UTC`. The core has no clock and no `Date`. */
+/**
+ * Instants as network analysers write them: `Nov 14, 2023 22:13:20.000000000 UTC`. The core has no clock and no `Date`.
+ */
 import type { Kind } from './kind.ts';
 import { longOf, type Long } from './numbers.ts';
 

@@ -1,4 +1,6 @@
-/** The methods of AMQP 0-9-1 with the extensions of RabbitMQ, by their numbers: arguments with their types, in order. */
+/**
+ * The methods of AMQP 0-9-1 with the extensions of RabbitMQ, by their numbers: arguments with their types, in order.
+ */
 import type { Names } from '../kinds/kind.ts';
 
 type Method = { readonly name: string; readonly arguments: readonly (readonly [name: string, type: string])[] };
@@ -86,7 +88,15 @@ function classOf(section: string): readonly [number, Class] {
   const [head = '', ...lines] = section.split('\n');
   const [number, name = ''] = head.split(' ');
   const methods = lines.map(methodOf);
-  return [Number(number), { name, methods: new Map(methods), names: Object.fromEntries(methods.map(([key, one]) => [key, one.name])) }];
+  return [
+    Number(number),
+    { name, methods: new Map(methods), names: Object.fromEntries(methods.map(([key, one]) => [key, one.name])) },
+  ];
 }
 
-export const classes: ReadonlyMap<number, Class> = new Map(text.trim().split(/\n(?=\d)/).map(classOf));
+export const classes: ReadonlyMap<number, Class> = new Map(
+  text
+    .trim()
+    .split(/\n(?=\d)/)
+    .map(classOf),
+);

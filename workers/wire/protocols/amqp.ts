@@ -15,7 +15,10 @@ const isBytes = (value: Json): boolean => typeof value === 'string' || bytesOfOc
 
 const DIGITS_MAX = 0xffff_ffff;
 
-/** The number of decimal places, then the digits (section 4.2.5.5). It is told as a text, which keeps the places: `3.10`. */
+/**
+ * The number of decimal places, then the digits (section 4.2.5.5). It is told as a text, which keeps the places:
+ * `3.10`.
+ */
 const decimal: Kind<string> = {
   expected: '"3.14"',
   read(input) {
@@ -23,7 +26,10 @@ const decimal: Kind<string> = {
     const digits = String(u32.read(input)).padStart(places + 1, '0');
     return places === 0 ? digits : `${digits.slice(0, -places)}.${digits.slice(-places)}`;
   },
-  accept: (given) => (typeof given === 'string' && /^\d+(\.\d{1,255})?$/.test(given) && Number(given.replace('.', '')) <= DIGITS_MAX ? given : undefined),
+  accept: (given) =>
+    typeof given === 'string' && /^\d+(\.\d{1,255})?$/.test(given) && Number(given.replace('.', '')) <= DIGITS_MAX
+      ? given
+      : undefined,
   write(output, value) {
     u8.write(output, value.split('.')[1]?.length ?? 0);
     u32.write(output, Number(value.replace('.', '')));
@@ -47,7 +53,12 @@ const valueKinds: { readonly [letter: string]: Kind<Json> } = {
   S: long,
   x: long,
   T: instant(u64),
-  V: { expected: 'null', read: () => null, accept: (given) => (given === null ? null : undefined), write: () => undefined },
+  V: {
+    expected: 'null',
+    read: () => null,
+    accept: (given) => (given === null ? null : undefined),
+    write: () => undefined,
+  },
 };
 
 /** The letter that amqplib writes for a value. */
@@ -65,7 +76,9 @@ const letterKind: Kind<string> = {
   expected: [...Object.keys(valueKinds).sort(), 'A', 'F'].join(', '),
   read(input) {
     const letter = String.fromCharCode(input.unsigned(1));
-    return letter === 'A' || letter === 'F' || Object.hasOwn(valueKinds, letter) ? letter : input.refuse(letter, this.expected);
+    return letter === 'A' || letter === 'F' || Object.hasOwn(valueKinds, letter)
+      ? letter
+      : input.refuse(letter, this.expected);
   },
   accept: (given) => (typeof given === 'string' && given.length === 1 ? given : undefined),
   write: (output, value) => output.put([value.charCodeAt(0)]),
@@ -76,7 +89,11 @@ function typedValue(wire: Wire, name: string, said: Json | undefined): Unusual {
   const given = wire.given(name) ?? null;
   const letter = wire.silent(letterKind, () => letterKind.accept(said ?? null) ?? usualLetter(given));
   if (letter === 'A') {
-    return unusualOf(said, (one) => typedValue(wire, 'item', one), (each) => wire.list(name, () => wire.sized(null, u32, () => wire.repeat('item', each))));
+    return unusualOf(
+      said,
+      (one) => typedValue(wire, 'item', one),
+      (each) => wire.list(name, () => wire.sized(null, u32, () => wire.repeat('item', each))),
+    );
   }
   if (letter === 'F') {
     table(wire, name);
@@ -97,15 +114,28 @@ function table(wire: Wire, name: string): void {
 }
 
 /** Analysers show some tables as the empty text where nothing is in them. */
-const nothing: Kind<string> = { expected: '""', read: (input) => (u32.read(input) === 0 ? '' : input.refuse('…', '""')), accept: (given) => (given === '' ? '' : undefined), write: (output) => u32.write(output, 0) };
+const nothing: Kind<string> = {
+  expected: '""',
+  read: (input) => (u32.read(input) === 0 ? '' : input.refuse('…', '""')),
+  accept: (given) => (given === '' ? '' : undefined),
+  write: (output) => u32.write(output, 0),
+};
 
 function tableOrNothing(wire: Wire, name: string): void {
   const given = wire.given(name);
-  if (given === '' || (!wire.writing && [0, 0, 0, 0].every((byte, at) => wire.peek(at) === byte))) wire.field(name, nothing);
-  else table(wire, name);
+  if (given === '' || (!wire.writing && [0, 0, 0, 0].every((byte, at) => wire.peek(at) === byte))) {
+    wire.field(name, nothing);
+  } else table(wire, name);
 }
 
-const argumentKinds: { readonly [type: string]: Kind<Json> } = { octet: u8, short: u16, long: u32, 'long-long': u64, text: short, 'long-text': long };
+const argumentKinds: { readonly [type: string]: Kind<Json> } = {
+  octet: u8,
+  short: u16,
+  long: u32,
+  'long-long': u64,
+  text: short,
+  'long-text': long,
+};
 
 /** Arguments in their order. Flags that follow each other share a byte, the first in its lowest bit. */
 function argumentsOf(wire: Wire, list: readonly (readonly [name: string, type: string])[]): void {
@@ -165,7 +195,9 @@ function contentHeader(wire: Wire): void {
   wire.field('weight', u16);
   wire.field('body-size', u64);
   const given = wire.given('properties');
-  const present = properties.filter(([name]) => isObject(given) && name in given).reduce((flags, [, bit]) => flags | (1 << bit), 0);
+  const present = properties
+    .filter(([name]) => isObject(given) && name in given)
+    .reduce((flags, [, bit]) => flags | (1 << bit), 0);
   const flags = Number(wire.follows('property-flags', hex(2), () => `0x${present.toString(16).padStart(4, '0')}`));
   wire.group('properties', () => {
     for (const [name, bit, kind] of properties) {
@@ -177,7 +209,11 @@ function contentHeader(wire: Wire): void {
 }
 
 /** What a frame carries, by its type. A heartbeat carries nothing. */
-const frames: { readonly [type: number]: (wire: Wire) => void } = { 1: method, 2: contentHeader, 3: (wire) => void wire.field('payload', octets) };
+const frames: { readonly [type: number]: (wire: Wire) => void } = {
+  1: method,
+  2: contentHeader,
+  3: (wire) => void wire.field('payload', octets),
+};
 
 function protocolHeader(wire: Wire): void {
   wire.field('protocol', octetsOfSize(4));

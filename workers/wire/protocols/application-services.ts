@@ -14,12 +14,50 @@ const version: Shape = [
 
 export const databaseService: Shape = [
   [1, 'get', [[1, 'number', 'uint32']]],
-  [2, 'found', [[1, 'number', 'uint32'], [2, 'clock', dot, 'repeated'], [3, 'versions', version, 'repeated']]],
-  [3, 'put', [[1, 'number', 'uint32'], [2, 'context', dot, 'repeated'], [3, 'items', 'string', 'repeated']]],
-  [4, 'add', [[1, 'number', 'uint32'], [2, 'item', 'string']]],
-  [5, 'remove', [[1, 'number', 'uint32'], [2, 'context', dot, 'repeated'], [3, 'item', 'string']]],
+  [
+    2,
+    'found',
+    [
+      [1, 'number', 'uint32'],
+      [2, 'clock', dot, 'repeated'],
+      [3, 'versions', version, 'repeated'],
+    ],
+  ],
+  [
+    3,
+    'put',
+    [
+      [1, 'number', 'uint32'],
+      [2, 'context', dot, 'repeated'],
+      [3, 'items', 'string', 'repeated'],
+    ],
+  ],
+  [
+    4,
+    'add',
+    [
+      [1, 'number', 'uint32'],
+      [2, 'item', 'string'],
+    ],
+  ],
+  [
+    5,
+    'remove',
+    [
+      [1, 'number', 'uint32'],
+      [2, 'context', dot, 'repeated'],
+      [3, 'item', 'string'],
+    ],
+  ],
   [6, 'saved', [[1, 'number', 'uint32']]],
-  [7, 'replicate', [[1, 'clock', dot, 'repeated'], [2, 'versions', version, 'repeated']]],
+  [
+    7,
+    'replicate',
+    [
+      [1, 'clock', dot, 'repeated'],
+      [2, 'versions', version, 'repeated'],
+    ],
+  ],
   [8, 'compare', [[1, 'clock', dot, 'repeated']]],
 ];
 
@@ -29,6 +67,16 @@ const alarm: Shape = [
 ];
 
 export const fleetService: Shape = [
-  [1, 'batch', [[1, 'number', 'uint32'], [2, 'readings', 'uint32'], [3, 'alarms', alarm, 'repeated'], [4, 'urgent', 'bool'], [5, 'data', 'zeros']]],
+  [
+    1,
+    'batch',
+    [
+      [1, 'number', 'uint32'],
+      [2, 'readings', 'uint32'],
+      [3, 'alarms', alarm, 'repeated'],
+      [4, 'urgent', 'bool'],
+      [5, 'data', 'zeros'],
+    ],
+  ],
   [2, 'stored', [[1, 'number', 'uint32']]],
 ];

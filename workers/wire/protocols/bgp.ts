@@ -6,8 +6,24 @@ import { hex, raw } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
 import type { Wire } from '../wire.ts';
 
-const messageTypes: Names = { 1: 'OPEN Message', 2: 'UPDATE Message', 3: 'NOTIFICATION Message', 4: 'KEEPALIVE Message', 5: 'ROUTE-REFRESH Message' };
-const attributeTypes: Names = { 1: 'ORIGIN', 2: 'AS_PATH', 3: 'NEXT_HOP', 4: 'MULTI_EXIT_DISC', 5: 'LOCAL_PREF', 6: 'ATOMIC_AGGREGATE', 7: 'AGGREGATOR', 8: 'COMMUNITIES', 26: 'AIGP' };
+const messageTypes: Names = {
+  1: 'OPEN Message',
+  2: 'UPDATE Message',
+  3: 'NOTIFICATION Message',
+  4: 'KEEPALIVE Message',
+  5: 'ROUTE-REFRESH Message',
+};
+const attributeTypes: Names = {
+  1: 'ORIGIN',
+  2: 'AS_PATH',
+  3: 'NEXT_HOP',
+  4: 'MULTI_EXIT_DISC',
+  5: 'LOCAL_PREF',
+  6: 'ATOMIC_AGGREGATE',
+  7: 'AGGREGATOR',
+  8: 'COMMUNITIES',
+  26: 'AIGP',
+};
 /** The marker and the length, which the length counts as well. */
 const BEFORE_TYPE = 18;
 
@@ -22,11 +38,19 @@ const prefix: Kind<string> = {
   },
   accept(given) {
     const [address = '', bits = ''] = typeof given === 'string' ? given.split('/') : [];
-    return ipv4.accept(address) !== undefined && /^\d{1,2}$/.test(bits) && Number(bits) <= 32 ? `${address}/${bits}` : undefined;
+    return ipv4.accept(address) !== undefined && /^\d{1,2}$/.test(bits) && Number(bits) <= 32
+      ? `${address}/${bits}`
+      : undefined;
   },
   write(output, value) {
     const [address = '', bits] = value.split('/');
-    output.put([Number(bits), ...address.split('.').map(Number).slice(0, Math.ceil(Number(bits) / 8))]);
+    output.put([
+      Number(bits),
+      ...address
+        .split('.')
+        .map(Number)
+        .slice(0, Math.ceil(Number(bits) / 8)),
+    ]);
   },
 };
 
@@ -77,8 +101,12 @@ function attribute(wire: Wire): void {
 }
 
 function update(wire: Wire): void {
-  wire.sized('withdrawn_routes_length', u16, () => wire.repeat('withdrawn_prefix', () => wire.field('withdrawn_prefix', prefix)));
-  wire.sized('path_attributes_length', u16, () => wire.repeat('path_attribute', () => wire.group('path_attribute', () => attribute(wire))));
+  wire.sized('withdrawn_routes_length', u16, () =>
+    wire.repeat('withdrawn_prefix', () => wire.field('withdrawn_prefix', prefix)),
+  );
+  wire.sized('path_attributes_length', u16, () =>
+    wire.repeat('path_attribute', () => wire.group('path_attribute', () => attribute(wire))),
+  );
   wire.repeat('nlri_prefix', () => wire.field('nlri_prefix', prefix));
 }
 

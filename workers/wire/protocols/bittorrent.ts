@@ -5,7 +5,17 @@ import { digits, octetsOfSize, raw, text } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
 import { sizedText, type Wire } from '../wire.ts';
 
-const types: Names = { 0: 'Choke', 1: 'Unchoke', 2: 'Interested', 3: 'Not Interested', 4: 'Have', 5: 'Bitfield', 6: 'Request', 7: 'Piece', 8: 'Cancel' };
+const types: Names = {
+  0: 'Choke',
+  1: 'Unchoke',
+  2: 'Interested',
+  3: 'Not Interested',
+  4: 'Have',
+  5: 'Bitfield',
+  6: 'Request',
+  7: 'Piece',
+  8: 'Cancel',
+};
 const [HAVE, BITFIELD, REQUEST, PIECE, CANCEL] = [4, 5, 6, 7, 8];
 /** A connection begins with the length of the protocol's name; no message is that long. */
 const NAME_LENGTH = 19;
@@ -33,5 +43,6 @@ function message(wire: Wire): void {
 
 export const bittorrentPeer: Protocol = {
   begin: null,
-  message: (wire) => (wire.peek() === NAME_LENGTH || wire.given('protocol_name') !== undefined ? handshake(wire) : message(wire)),
+  message: (wire) =>
+    wire.peek() === NAME_LENGTH || wire.given('protocol_name') !== undefined ? handshake(wire) : message(wire),
 };

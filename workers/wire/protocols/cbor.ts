@@ -29,7 +29,14 @@ function headBytes(major: number, number: bigint): readonly number[] {
 /** Fractions of 16 bits: a sign, 5 bits of exponent, 10 of the fraction. */
 function halfOf(bits: number): number {
   const [exponent, fraction] = [(bits >> 10) & 31, bits & 1023];
-  const size = exponent === 31 ? (fraction === 0 ? Infinity : Number.NaN) : exponent === 0 ? fraction / 0x100_0000 : ((1024 + fraction) * (1 << exponent)) / 0x200_0000;
+  const size =
+    exponent === 31
+      ? fraction === 0
+        ? Infinity
+        : Number.NaN
+      : exponent === 0
+        ? fraction / 0x100_0000
+        : ((1024 + fraction) * (1 << exponent)) / 0x200_0000;
   return bits >= 0x8000 ? -size : size;
 }
 
@@ -38,7 +45,9 @@ function halfBits(value: number): number | undefined {
   const size = Math.abs(value);
   if (Number.isNaN(size)) return 0x7e00;
   if (size === Infinity) return sign + 0x7c00;
-  const fractions = Array.from({ length: 31 }, (_, exponent) => (exponent === 0 ? size * 0x100_0000 : (size * 0x200_0000) / (1 << exponent) - 1024));
+  const fractions = Array.from({ length: 31 }, (_, exponent) =>
+    exponent === 0 ? size * 0x100_0000 : (size * 0x200_0000) / (1 << exponent) - 1024,
+  );
   const exponent = fractions.findIndex((fraction) => Number.isInteger(fraction) && fraction >= 0 && fraction < 1024);
   return exponent < 0 ? undefined : sign + exponent * 1024 + fractions[exponent]!;
 }
@@ -48,7 +57,9 @@ function fractionBytes(value: number): readonly number[] {
   const half = halfBits(value);
   if (half !== undefined) return [SIMPLE * 32 + 25, ...bytesBy(u16, half)];
   const single = bytesBy(float, value);
-  return readFrom(float, Uint8Array.from(single)) === value ? [SIMPLE * 32 + 26, ...single] : [SIMPLE * 32 + 27, ...bytesBy(double, value)];
+  return readFrom(float, Uint8Array.from(single)) === value
+    ? [SIMPLE * 32 + 26, ...single]
+    : [SIMPLE * 32 + 27, ...bytesBy(double, value)];
 }
 
 const half: Kind<Long> = {
@@ -97,11 +108,18 @@ function readValue(input: Input): Json {
   if (major === NEGATIVE) return longOf(-1n - number);
   if (major === BYTES || major === TEXT) return octetsOf(input.take(Number(number)), () => major === TEXT);
   const constant = major === SIMPLE ? constants[Number(number) - FIRST_CONSTANT] : undefined;
-  return constant === undefined ? input.refuse({ hex: hexOf(Uint8Array.from(headBytes(major, number))) }, 'RFC 8949') : constant;
+  return constant === undefined
+    ? input.refuse({ hex: hexOf(Uint8Array.from(headBytes(major, number))) }, 'RFC 8949')
+    : constant;
 }
 
 /** A value; `given` are its bytes where somebody wrote it in another way. */
-const scalar = (given: Uint8Array | undefined): Kind<Json> => ({ expected: 'RFC 8949', read: readValue, accept: (value) => value, write: (output, value) => output.put(given ?? usualBytes(value)) });
+const scalar = (given: Uint8Array | undefined): Kind<Json> => ({
+  expected: 'RFC 8949',
+  read: readValue,
+  accept: (value) => value,
+  write: (output, value) => output.put(given ?? usualBytes(value)),
+});
 
 /** How many elements follow. */
 function count(major: number): Kind<number> {
@@ -117,12 +135,23 @@ function count(major: number): Kind<number> {
 }
 const listCount = count(LIST);
 const mapCount = count(MAP);
-const key: Kind<Octets> = { expected: '"…"', read: (input) => octets.accept(readValue(input)) ?? input.refuse('…', '"…"'), accept: (value) => octets.accept(value), write: (output, value) => output.put(usualBytes(value)) };
+const key: Kind<Octets> = {
+  expected: '"…"',
+  read: (input) => octets.accept(readValue(input)) ?? input.refuse('…', '"…"'),
+  accept: (value) => octets.accept(value),
+  write: (output, value) => output.put(usualBytes(value)),
+};
 
 function anyValue(wire: Wire, name: string, said: Json | undefined): Unusual {
   const given = wire.given(name) ?? null;
   const major = wire.writing ? (Array.isArray(given) ? LIST : isTable(given) ? MAP : SIMPLE) : (wire.peek() ?? 0) >> 5;
-  if (major === LIST) return unusualOf(said, (element) => anyValue(wire, 'item', element), (each) => wire.list(name, () => wire.counted(null, listCount, 'item', each)));
+  if (major === LIST) {
+    return unusualOf(
+      said,
+      (element) => anyValue(wire, 'item', element),
+      (each) => wire.list(name, () => wire.counted(null, listCount, 'item', each)),
+    );
+  }
   if (major === MAP) {
     wire.group(name, () => members(wire));
     return null;
@@ -147,5 +176,8 @@ function members(wire: Wire): void {
 /** An object as CBOR, or a single value. */
 export const cbor: Protocol = {
   begin: null,
-  message: (wire) => ((wire.writing ? wire.given('value') === undefined || wire.names().length > 1 : (wire.peek() ?? 0) >> 5 === MAP) ? members(wire) : void anyValue(wire, 'value', undefined)),
+  message: (wire) =>
+    (wire.writing ? wire.given('value') === undefined || wire.names().length > 1 : (wire.peek() ?? 0) >> 5 === MAP)
+      ? members(wire)
+      : void anyValue(wire, 'value', undefined),
 };

@@ -26,7 +26,13 @@ export const types: Names = {
 };
 
 export const classes: Names = { '0x0001': 'IN', '0x0003': 'CH', '0x0004': 'HS', '0x00fe': 'NONE', '0x00ff': 'ANY' };
-export const opcodes: Names = { 0: 'Standard query', 1: 'Inverse query', 2: 'Server status request', 4: 'Zone change notification', 5: 'Dynamic update' };
+export const opcodes: Names = {
+  0: 'Standard query',
+  1: 'Inverse query',
+  2: 'Server status request',
+  4: 'Zone change notification',
+  5: 'Dynamic update',
+};
 export const responseCodes: Names = {
   0: 'No error',
   1: 'Format error',

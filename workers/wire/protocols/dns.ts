@@ -26,10 +26,13 @@ interface Names {
 }
 
 /** The labels of a name at a position, and where what follows begins; null where there is none. */
-function labelsAt(bytes: Uint8Array, start: number): { readonly labels: readonly Uint8Array[]; readonly end: number } | null {
+function labelsAt(
+  bytes: Uint8Array,
+  start: number,
+): { readonly labels: readonly Uint8Array[]; readonly end: number } | null {
   const labels: Uint8Array[] = [];
   let end = -1;
-  for (let [at, limit, size] = [start, start, 0]; size <= NAME_MAX; ) {
+  for (let [at, limit, size] = [start, start, 0]; size <= NAME_MAX;) {
     const length = bytes[at];
     if (length === undefined) return null;
     if (length === 0) return { labels, end: end < 0 ? at + 1 : end };
@@ -50,14 +53,25 @@ function labelsAt(bytes: Uint8Array, start: number): { readonly labels: readonly
 }
 
 /** Bytes that would not be read as what they are stand as `\DDD` (section 5.1). */
-const labelText = (label: Uint8Array): string => label.reduce((text, byte) => text + (byte > 0x20 && byte < 0x7f && byte !== 0x2e && byte !== 0x5c ? String.fromCharCode(byte) : `\\${String(byte).padStart(3, '0')}`), '');
-const nameText = (labels: readonly Uint8Array[]): string => (labels.length === 0 ? ROOT : labels.map(labelText).join('.'));
+const labelText = (label: Uint8Array): string =>
+  label.reduce(
+    (text, byte) =>
+      text +
+      (byte > 0x20 && byte < 0x7f && byte !== 0x2e && byte !== 0x5c
+        ? String.fromCharCode(byte)
+        : `\\${String(byte).padStart(3, '0')}`),
+    '',
+  );
+const nameText = (labels: readonly Uint8Array[]): string =>
+  labels.length === 0 ? ROOT : labels.map(labelText).join('.');
 
 /** The bytes of a name without pointers, or undefined where it is none. */
 function plainName(name: string): readonly number[] | undefined {
   const bytes: number[] = [];
   for (const escaped of name === ROOT ? [] : name.split('.')) {
-    const label = escaped.replace(/\\(\d{3})?/g, (_, code?: string) => (code === undefined ? '' : String.fromCharCode(Number(code))));
+    const label = escaped.replace(/\\(\d{3})?/g, (_, code?: string) =>
+      code === undefined ? '' : String.fromCharCode(Number(code)),
+    );
     if (label.length === 0 || label.length >= 64) return undefined;
     bytes.push(label.length);
     for (let at = 0; at < label.length; at++) bytes.push(label.charCodeAt(at));
@@ -76,7 +90,8 @@ function nameKind(wire: Wire, names: Names, owner: boolean): Kind<string> {
   return {
     expected: 'example.org',
     read(input) {
-      const found = labelsAt(names.bytes, wire.position) ?? input.refuse({ hex: hexOf(input.ahead.subarray(0, 8)) }, this.expected);
+      const found =
+        labelsAt(names.bytes, wire.position) ?? input.refuse({ hex: hexOf(input.ahead.subarray(0, 8)) }, this.expected);
       input.take(found.end - wire.position);
       return nameText(found.labels);
     },
@@ -120,7 +135,9 @@ const data: { readonly [type: number]: (wire: Wire, names: Names) => void } = {
   6(wire, names) {
     domain(wire, names, 'mname');
     domain(wire, names, 'rname');
-    for (const name of ['serial_number', 'refresh_interval', 'retry_interval', 'expire_limit', 'minimum_ttl']) wire.field(name, u32);
+    for (const name of ['serial_number', 'refresh_interval', 'retry_interval', 'expire_limit', 'minimum_ttl']) {
+      wire.field(name, u32);
+    }
   },
   12: (wire, names) => void domain(wire, names, 'domain_name'),
   15(wire, names) {
@@ -157,7 +174,11 @@ function options(wire: Wire): void {
 function serviceName(name: string): { readonly part: Part; readonly service: string; readonly proto: string } {
   const [service = '', proto = '', ...rest] = name.split('.');
   const before = `${service}.${proto}.`;
-  return { service, proto, part: rest.length === 0 ? all : { shown: () => rest.join('.'), whole: (shown) => before + shown } };
+  return {
+    service,
+    proto,
+    part: rest.length === 0 ? all : { shown: () => rest.join('.'), whole: (shown) => before + shown },
+  };
 }
 
 function record(wire: Wire, names: Names, key: string): void {
@@ -183,7 +204,13 @@ function record(wire: Wire, names: Names, key: string): void {
 }
 
 /** Records by their names. */
-function section(wire: Wire, names: Names, title: string, count: number, body: (wire: Wire, names: Names, key: string) => void): void {
+function section(
+  wire: Wire,
+  names: Names,
+  title: string,
+  count: number,
+  body: (wire: Wire, names: Names, key: string) => void,
+): void {
   if (count === 0) return;
   wire.group(title, () => {
     for (const key of wire.names()) while (wire.more(key)) wire.group(key, () => body(wire, names, key));

@@ -22,7 +22,9 @@ function message(wire: Http2Wire, stream: number): void {
       return { start: position, compressed: flag !== 0 };
     });
   });
-  if (!compressed && wire.position > start) wire.again(start, () => void wire.attempt(() => wire.group('protobuf', () => protobuf(wire, type))));
+  if (!compressed && wire.position > start) {
+    wire.again(start, () => void wire.attempt(() => wire.group('protobuf', () => protobuf(wire, type))));
+  }
 }
 
 /** How many bytes the next message takes with its head, or null where none begins here. */
@@ -41,7 +43,10 @@ function pieces(wire: Http2Wire, stream: number): void {
     if (missing === undefined && lengthOf(wire.ahead) !== null && length <= left) message(wire, stream);
     else {
       wire.field('segment', octetsOfSize(Math.min(length, left)));
-      wire.conversation = { ...wire.conversation, unfinished: length > left ? { ...unfinished, [key]: length - left } : unfinished };
+      wire.conversation = {
+        ...wire.conversation,
+        unfinished: length > left ? { ...unfinished, [key]: length - left } : unfinished,
+      };
     }
   }
 }

@@ -101,11 +101,17 @@ export function withHeader({ headers, maximum }: HeaderTable, header: Header): H
   return resized([header, ...headers], maximum);
 }
 
-const same = (one: Octets, other: Octets): boolean => one === other || (typeof one !== 'string' && typeof other !== 'string' && one.hex === other.hex);
+const same = (one: Octets, other: Octets): boolean =>
+  one === other || (typeof one !== 'string' && typeof other !== 'string' && one.hex === other.hex);
 
 /** The number of a header, and else that of one with the same name; 0 is none. */
-export function indexOf({ headers }: HeaderTable, [name, value]: Header): { readonly index: number; readonly whole: boolean } {
+export function indexOf(
+  { headers }: HeaderTable,
+  [name, value]: Header,
+): { readonly index: number; readonly whole: boolean } {
   const all = [...fixed, ...headers];
   const whole = all.findIndex((header) => same(header[0], name) && same(header[1], value));
-  return whole >= 0 ? { index: whole + 1, whole: true } : { index: all.findIndex((header) => same(header[0], name)) + 1, whole: false };
+  return whole >= 0
+    ? { index: whole + 1, whole: true }
+    : { index: all.findIndex((header) => same(header[0], name)) + 1, whole: false };
 }

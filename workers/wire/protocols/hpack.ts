@@ -1,5 +1,14 @@
 /** Header lists as HPACK writes them (RFC 7541). Each side of a connection has a table that every list changes. */
-import { emptyTable, FIXED, headerAt, indexOf, resized, withHeader, type Header, type HeaderTable } from './hpack-table.ts';
+import {
+  emptyTable,
+  FIXED,
+  headerAt,
+  indexOf,
+  resized,
+  withHeader,
+  type Header,
+  type HeaderTable,
+} from './hpack-table.ts';
 import { huffmanDecoded, huffmanEncoded, huffmanLength } from './huffman.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { asOctets, bytesOfOctets, octets, octetsOf, type Octets } from '../kinds/octets.ts';
@@ -22,7 +31,8 @@ function integer(bits: number, pattern: number): Kind<number> {
       }
       return input.refuse(value, this.expected);
     },
-    accept: (given) => (Number.isInteger(given) && Number(given) >= 0 && Number(given) < 0x1_0000_0000 ? Number(given) : undefined),
+    accept: (given) =>
+      Number.isInteger(given) && Number(given) >= 0 && Number(given) < 0x1_0000_0000 ? Number(given) : undefined,
     write(output, value) {
       const bytes = [pattern + Math.min(value, most)];
       let rest = value - most;
@@ -80,10 +90,15 @@ const forms = [
 const [INDEXED, LEARNED, SECRET, PLAIN] = forms;
 const KNOWN = ' - Indexed Name';
 const NEW = ' - New Name';
-const formOf = (representation: string): (typeof forms)[number] => forms.find(({ name }) => representation.startsWith(name)) ?? PLAIN;
-const representations = forms.flatMap((form) => (form === INDEXED ? [form.name] : [form.name + KNOWN, form.name + NEW]));
+const formOf = (representation: string): (typeof forms)[number] =>
+  forms.find(({ name }) => representation.startsWith(name)) ?? PLAIN;
+const representations = forms.flatMap((form) =>
+  form === INDEXED ? [form.name] : [form.name + KNOWN, form.name + NEW],
+);
 
-/** The form of a header. Where its name is new the whole byte says that, otherwise the rest of it belongs to a number. */
+/**
+ * The form of a header. Where its name is new the whole byte says that, otherwise the rest of it belongs to a number.
+ */
 const representationKind: Kind<string> = {
   expected: representations.join(', '),
   looksAt: 1,
@@ -102,10 +117,23 @@ const representationKind: Kind<string> = {
 };
 
 /** Headers that change with every message, so that nobody learns them, as nghttp2 has it. */
-const changing = new Set<Octets>([':path', 'age', 'content-length', 'etag', 'if-modified-since', 'if-none-match', 'location', 'set-cookie']);
+const changing = new Set<Octets>([
+  ':path',
+  'age',
+  'content-length',
+  'etag',
+  'if-modified-since',
+  'if-none-match',
+  'location',
+  'set-cookie',
+]);
 
 /** How most would write a header. */
-function usualForm(table: HeaderTable, name: Octets, value: Octets): { readonly representation: string; readonly index: number } {
+function usualForm(
+  table: HeaderTable,
+  name: Octets,
+  value: Octets,
+): { readonly representation: string; readonly index: number } {
   const { index, whole } = indexOf(table, [name, value]);
   if (whole) return { representation: INDEXED.name, index };
   const form = name === 'authorization' ? SECRET : changing.has(name) ? PLAIN : LEARNED;
@@ -130,13 +158,21 @@ function indexKind(table: HeaderTable, { bits, pattern }: (typeof forms)[number]
 function header(wire: Wire, table: HeaderTable): readonly [Header, HeaderTable] {
   // What is given is asked for before it is taken.
   const isFree = wire.writing && wire.given('representation') === undefined;
-  const usual = isFree ? usualForm(table, asOctets(wire.given('name')) ?? '', asOctets(wire.given('value')) ?? '') : { representation: '', index: 0 };
+  const usual = isFree
+    ? usualForm(table, asOctets(wire.given('name')) ?? '', asOctets(wire.given('value')) ?? '')
+    : { representation: '', index: 0 };
   const representation = wire.chosen('representation', representationKind, () => usual.representation);
   const form = formOf(representation);
-  const after = (one: Header): readonly [Header, HeaderTable] => [one, form === LEARNED ? withHeader(table, one) : table];
+  const after = (one: Header): readonly [Header, HeaderTable] => [
+    one,
+    form === LEARNED ? withHeader(table, one) : table,
+  ];
   if (representation.endsWith(NEW)) return after([textOf(wire, 'name'), textOf(wire, 'value')]);
   const start = wire.position;
-  const [name, value] = headerAt(table, wire.chosen('index', indexKind(table, form), () => usual.index)) ?? ['', ''];
+  const [name, value] = headerAt(
+    table,
+    wire.chosen('index', indexKind(table, form), () => usual.index),
+  ) ?? ['', ''];
   wire.derived('name', () => name, start);
   if (form !== INDEXED) return after([name, textOf(wire, 'value')]);
   wire.derived('value', () => value, start);
@@ -144,7 +180,10 @@ function header(wire: Wire, table: HeaderTable): readonly [Header, HeaderTable] 
 }
 
 /** A list of headers up to the end of what is being read. @returns the headers, and what the table has become */
-export function headerList(wire: Wire, before: HeaderTable): { readonly headers: readonly Header[]; readonly table: HeaderTable } {
+export function headerList(
+  wire: Wire,
+  before: HeaderTable,
+): { readonly headers: readonly Header[]; readonly table: HeaderTable } {
   let table = before;
   const headers: Header[] = [];
   while ((wire.peek() ?? 0) >> 5 === 1 || wire.given('header_table_size_update') !== undefined) {

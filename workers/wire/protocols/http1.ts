@@ -6,8 +6,8 @@ import type { Protocol } from '../protocol.ts';
 import type { Wire } from '../wire.ts';
 
 /**
- * Methods of the requests that wait for their answers, because whether an answer has a body depends on what was asked, and the end of
- * a body that was announced and comes later.
+ * Methods of the requests that wait for their answers, because whether an answer has a body depends on what was asked,
+ * and the end of a body that was announced and comes later.
  */
 type Conversation = { readonly methods: readonly Octets[]; readonly later: End };
 type Headers = readonly (readonly [name: string, value: string])[];
@@ -24,7 +24,8 @@ const statusCode: Kind<number> = {
     const digits = plain(word.read(input));
     return /^[1-9]\d\d$/.test(digits) ? Number(digits) : input.refuse(digits, this.expected);
   },
-  accept: (given) => (Number.isInteger(given) && Number(given) >= 100 && Number(given) <= 999 ? Number(given) : undefined),
+  accept: (given) =>
+    Number.isInteger(given) && Number(given) >= 100 && Number(given) <= 999 ? Number(given) : undefined,
   write: (output, value) => word.write(output, String(value)),
 };
 
@@ -33,7 +34,10 @@ const token = /^[\w!#$%&'*+.^`|~-]+$/;
 
 const bare = (name: string): string => name.replace(/:[ \t]*$/, '');
 
-/** The name of a header, its colon, and the spaces before the value: nearly everybody writes one. Where somebody did not, they are told with the name. */
+/**
+ * The name of a header, its colon, and the spaces before the value: nearly everybody writes one. Where somebody did
+ * not, they are told with the name.
+ */
 const headerName: Kind<string> = {
   expected: 'Name: ',
   read(input) {
@@ -51,7 +55,12 @@ function headersOf(wire: Wire): Headers {
   const headers: [string, string][] = [];
   wire.list('headers', () => {
     while (wire.writing ? wire.more('header') : !wire.begins(LINE)) {
-      wire.list('header', () => headers.push([bare(wire.field('name', headerName)).toLowerCase(), plain(wire.field('value', line)).toLowerCase()]));
+      wire.list('header', () =>
+        headers.push([
+          bare(wire.field('name', headerName)).toLowerCase(),
+          plain(wire.field('value', line)).toLowerCase(),
+        ]),
+      );
     }
     wire.literal(13, 10);
   });
@@ -69,7 +78,7 @@ const chunks: Kind<Octets> = {
   ...octets,
   read(input: Input) {
     const { ahead } = input;
-    for (let size = 1; size > 0; ) {
+    for (let size = 1; size > 0;) {
       const start = wholeLine(input);
       const digits = /^[\da-f]{1,8}(?=[;\s])/i.exec(start)?.[0] ?? input.refuse(start, '0 … ffffffff');
       size = Number.parseInt(digits, 16);
@@ -95,7 +104,9 @@ function endOf(headers: Headers, asked: boolean): End {
 function bodyOf(wire: Wire, end: End): void {
   if (wire.writing) {
     if (wire.more('body')) wire.field('body', octets);
-  } else if (end !== null && (end !== 'close' || wire.more('body'))) wire.field('body', end === 'chunks' ? chunks : end === 'close' ? octets : octetsOfSize(end));
+  } else if (end !== null && (end !== 'close' || wire.more('body'))) {
+    wire.field('body', end === 'chunks' ? chunks : end === 'close' ? octets : octetsOfSize(end));
+  }
 }
 
 function request(wire: Wire<Conversation>): void {
@@ -105,7 +116,10 @@ function request(wire: Wire<Conversation>): void {
   const headers = headersOf(wire);
   const end = endOf(headers, true);
   // Who waits for "100 Continue" sends the body later, as a message of its own.
-  const later = end !== null && !wire.more('body') && headers.some(([name, value]) => name === 'expect' && value === '100-continue');
+  const later =
+    end !== null &&
+    !wire.more('body') &&
+    headers.some(([name, value]) => name === 'expect' && value === '100-continue');
   wire.conversation = { methods: [...wire.conversation.methods, method], later: later ? end : null };
   if (!later) bodyOf(wire, end);
 }
@@ -123,9 +137,15 @@ function answer(wire: Wire<Conversation>): void {
   bodyOf(wire, none || unknown ? null : end);
 }
 
-/** Whoever writes a body piece by piece gives the later ones alone. They are read together, when the last one is there. */
+/**
+ * Whoever writes a body piece by piece gives the later ones alone. They are read together, when the last one is there.
+ */
 function isPiece(wire: Wire<Conversation>): boolean {
-  return wire.writing && ['method', 'code'].every((name) => wire.given(name) === undefined) && wire.given('body') !== undefined;
+  return (
+    wire.writing &&
+    ['method', 'code'].every((name) => wire.given(name) === undefined) &&
+    wire.given('body') !== undefined
+  );
 }
 
 function message(wire: Wire<Conversation>): void {

@@ -20,7 +20,21 @@ export type Http2Wire = Wire<Http2Conversation>;
 
 /** `PRI * HTTP/2.0` and what comes with it (section 3.4). */
 const PREFACE_BYTES = 24;
-const types: Names = { 0: 'DATA', 1: 'HEADERS', 2: 'PRIORITY', 3: 'RST_STREAM', 4: 'SETTINGS', 5: 'PUSH_PROMISE', 6: 'PING', 7: 'GOAWAY', 8: 'WINDOW_UPDATE', 9: 'CONTINUATION', 10: 'ALTSVC', 12: 'ORIGIN', 16: 'PRIORITY_UPDATE' };
+const types: Names = {
+  0: 'DATA',
+  1: 'HEADERS',
+  2: 'PRIORITY',
+  3: 'RST_STREAM',
+  4: 'SETTINGS',
+  5: 'PUSH_PROMISE',
+  6: 'PING',
+  7: 'GOAWAY',
+  8: 'WINDOW_UPDATE',
+  9: 'CONTINUATION',
+  10: 'ALTSVC',
+  12: 'ORIGIN',
+  16: 'PRIORITY_UPDATE',
+};
 const errors: Names = {
   0: 'NO_ERROR',
   1: 'PROTOCOL_ERROR',
@@ -37,16 +51,46 @@ const errors: Names = {
   12: 'INADEQUATE_SECURITY',
   13: 'HTTP_1_1_REQUIRED',
 };
-const settings: Names = { 1: 'Header table size', 2: 'Enable PUSH', 3: 'Max concurrent streams', 4: 'Initial Windows size', 5: 'Max frame size', 6: 'Max header list size', 8: 'Extended CONNECT' };
-const settingFields: Names = { 1: 'header_table_size', 2: 'enable_push', 3: 'max_concurrent_streams', 4: 'initial_window_size', 5: 'max_frame_size', 6: 'max_header_list_size', 8: 'extended_connect' };
+const settings: Names = {
+  1: 'Header table size',
+  2: 'Enable PUSH',
+  3: 'Max concurrent streams',
+  4: 'Initial Windows size',
+  5: 'Max frame size',
+  6: 'Max header list size',
+  8: 'Extended CONNECT',
+};
+const settingFields: Names = {
+  1: 'header_table_size',
+  2: 'enable_push',
+  3: 'max_concurrent_streams',
+  4: 'initial_window_size',
+  5: 'max_frame_size',
+  6: 'max_header_list_size',
+  8: 'extended_connect',
+};
 
-type Flags = { readonly padded: boolean; readonly priority: boolean; readonly endHeaders: boolean; readonly endStream: boolean; readonly acknowledged: boolean };
+type Flags = {
+  readonly padded: boolean;
+  readonly priority: boolean;
+  readonly endHeaders: boolean;
+  readonly endStream: boolean;
+  readonly acknowledged: boolean;
+};
 const none: Flags = { padded: false, priority: false, endHeaders: false, endStream: false, acknowledged: false };
 
 /** Which flags there are depends on the type (section 6). */
 function flagsOf(bits: Bits, type: number): Flags {
   if (type === 0) return { ...none, padded: bits.flag('padded', 0x08), endStream: bits.flag('end_stream', 0x01) };
-  if (type === 1) return { ...none, priority: bits.flag('priority', 0x20), padded: bits.flag('padded', 0x08), endHeaders: bits.flag('eh', 0x04), endStream: bits.flag('end_stream', 0x01) };
+  if (type === 1) {
+    return {
+      ...none,
+      priority: bits.flag('priority', 0x20),
+      padded: bits.flag('padded', 0x08),
+      endHeaders: bits.flag('eh', 0x04),
+      endStream: bits.flag('end_stream', 0x01),
+    };
+  }
   if (type === 4) return { ...none, acknowledged: bits.flag('settings', 0x01) };
   if (type === 5) return { ...none, padded: bits.flag('padded', 0x08), endHeaders: bits.flag('eh', 0x04) };
   if (type === 6) return { ...none, acknowledged: bits.flag('ping', 0x01) };
@@ -83,15 +127,30 @@ function priority(wire: Http2Wire): void {
 /** A header block that began in earlier frames is only a whole with what this one adds. */
 function continued(begun: string): Packing {
   const before = bytesOfHex(begun) ?? new Uint8Array();
-  return { name: 'RFC 7541', unpack: (bytes) => Uint8Array.from([...before, ...bytes]), pack: (bytes) => bytes.subarray(before.length) };
+  return {
+    name: 'RFC 7541',
+    unpack: (bytes) => Uint8Array.from([...before, ...bytes]),
+    pack: (bytes) => bytes.subarray(before.length),
+  };
 }
 
 function headersOf(wire: Http2Wire, stream: number): void {
   const { tables, paths } = wire.conversation;
   const { headers, table } = headerList(wire, tables[wire.sender]);
-  const [scheme, authority, path] = [':scheme', ':authority', ':path'].map((wanted) => headers.find(([name]) => name === wanted)?.[1]);
-  wire.conversation = { ...wire.conversation, tables: { ...tables, [wire.sender]: table }, begun: '', paths: path === undefined ? paths : { ...paths, [stream]: path } };
-  wire.derived('full_uri', () => (typeof scheme === 'string' && typeof authority === 'string' && typeof path === 'string' ? `${scheme}://${authority}${path}` : undefined));
+  const [scheme, authority, path] = [':scheme', ':authority', ':path'].map(
+    (wanted) => headers.find(([name]) => name === wanted)?.[1],
+  );
+  wire.conversation = {
+    ...wire.conversation,
+    tables: { ...tables, [wire.sender]: table },
+    begun: '',
+    paths: path === undefined ? paths : { ...paths, [stream]: path },
+  };
+  wire.derived('full_uri', () =>
+    typeof scheme === 'string' && typeof authority === 'string' && typeof path === 'string'
+      ? `${scheme}://${authority}${path}`
+      : undefined,
+  );
 }
 
 function headerBlock(wire: Http2Wire, stream: number, { endHeaders }: Flags): void {
@@ -155,7 +214,9 @@ function payload(wire: Http2Wire, type: number, stream: number, flags: Flags, da
 const BESIDES = -6;
 
 export function frame(wire: Http2Wire, data: Data): void {
-  if (wire.begins('PRI *') || wire.given('magic') !== undefined) return void wire.field('magic', octetsOfSize(PREFACE_BYTES));
+  if (wire.begins('PRI *') || wire.given('magic') !== undefined) {
+    return void wire.field('magic', octetsOfSize(PREFACE_BYTES));
+  }
   wire.sized(
     'length',
     u24,
@@ -173,7 +234,12 @@ export function frame(wire: Http2Wire, data: Data): void {
   );
 }
 
-export const emptyConversation: Http2Conversation = { tables: { client: emptyTable, server: emptyTable }, begun: '', paths: {}, unfinished: {} };
+export const emptyConversation: Http2Conversation = {
+  tables: { client: emptyTable, server: emptyTable },
+  begun: '',
+  paths: {},
+  unfinished: {},
+};
 
 export const http2: Protocol<Http2Conversation> = {
   begin: emptyConversation,

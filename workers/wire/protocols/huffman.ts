@@ -1,6 +1,9 @@
 /** The Huffman code of HPACK (RFC 7541, Appendix B). */
 
-/** How many bits each byte takes, in base 36. The codes follow: shorter ones come first, and of equal length the lower byte. */
+/**
+ * How many bits each byte takes, in base 36. The codes follow: shorter ones come first, and of equal length the lower
+ * byte.
+ */
 const lengths = Array.from(
   [
     'dnsssssssoussussssssssusssssssss6aacd68baa8b8666555666666678f6ca',
@@ -14,9 +17,14 @@ const lengths = Array.from(
 const END_LENGTH = 30;
 
 /** Bytes by length of their code, in the order of the codes. */
-const byLength = Array.from({ length: END_LENGTH + 1 }, (_, length) => lengths.flatMap((one, byte) => (one === length ? [byte] : [])));
+const byLength = Array.from({ length: END_LENGTH + 1 }, (_, length) =>
+  lengths.flatMap((one, byte) => (one === length ? [byte] : [])),
+);
 /** The first code of each length. */
-const firstCodes = byLength.reduce<number[]>((codes, _, length) => [...codes, length === 0 ? 0 : (codes[length - 1]! + byLength[length - 1]!.length) * 2], []);
+const firstCodes = byLength.reduce<number[]>(
+  (codes, _, length) => [...codes, length === 0 ? 0 : (codes[length - 1]! + byLength[length - 1]!.length) * 2],
+  [],
+);
 const codes = lengths.map((length, byte) => firstCodes[length]! + byLength[length]!.indexOf(byte));
 
 export function huffmanLength(text: Uint8Array): number {
@@ -27,7 +35,9 @@ export function huffmanEncoded(text: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(huffmanLength(text)).fill(0);
   let position = 0;
   const put = (code: number, length: number): void => {
-    for (let bit = length - 1; bit >= 0; bit--, position++) bytes[position >> 3]! |= ((code >>> bit) & 1) << (7 - (position & 7));
+    for (let bit = length - 1; bit >= 0; bit--, position++) {
+      bytes[position >> 3]! |= ((code >>> bit) & 1) << (7 - (position & 7));
+    }
   };
   for (const byte of text) put(codes[byte]!, lengths[byte]!);
   const filling = 8 * bytes.length - position;

@@ -31,7 +31,9 @@ function expect(input: Input, byte: number): void {
 /** Where the text ends that begins here. */
 function textEnd(input: Input, start: number): number {
   let at = start + 1;
-  for (let byte = input.peek(at); byte !== undefined && byte !== QUOTE; byte = input.peek(at)) at += byte === BACKSLASH ? 2 : 1;
+  for (let byte = input.peek(at); byte !== undefined && byte !== QUOTE; byte = input.peek(at)) {
+    at += byte === BACKSLASH ? 2 : 1;
+  }
   return at + 1;
 }
 
@@ -86,7 +88,12 @@ function opening(sign: number): Kind<number> {
     write: (output) => output.put([sign]),
   };
 }
-const sign = (byte: number): Kind<null> => ({ expected: String.fromCharCode(byte), read: (input) => (expect(input, byte), null), accept: () => null, write: (output) => output.put([byte]) });
+const sign = (byte: number): Kind<null> => ({
+  expected: String.fromCharCode(byte),
+  read: (input) => (expect(input, byte), null),
+  accept: () => null,
+  write: (output) => output.put([byte]),
+});
 
 /** Names with their colons, and commas before all but the first. */
 function keys(): Kind<Octets> {
@@ -105,7 +112,8 @@ function keys(): Kind<Octets> {
       return typeof name === 'string' ? name : input.refuse(name, this.expected);
     },
     accept: (given) => octets.accept(given),
-    write: (output, value) => output.put([...(comma() ? [COMMA] : []), ...bytesOf(JSON.stringify(plain(value))), COLON]),
+    write: (output, value) =>
+      output.put([...(comma() ? [COMMA] : []), ...bytesOf(JSON.stringify(plain(value))), COLON]),
   };
 }
 
@@ -134,7 +142,9 @@ function members(wire: Wire): void {
 export const json: Protocol = {
   begin: null,
   message(wire) {
-    const isWhole = wire.writing ? wire.given('value') === undefined || wire.names().length > 1 : nextSign(wire) === OBJECT;
+    const isWhole = wire.writing
+      ? wire.given('value') === undefined || wire.names().length > 1
+      : nextSign(wire) === OBJECT;
     if (isWhole) members(wire);
     else anyValue(wire, 'value');
     while (isSpace(wire.peek())) wire.literal(wire.peek()!);

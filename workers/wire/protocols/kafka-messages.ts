@@ -1,7 +1,7 @@
 /**
- * The messages of Kafka's clients by version (kafka.apache.org/protocol). A line has fields with their types, deeper lines are inside.
- * `[]` is a list, `=` a group, `?` may be null, and `@` says which versions have it. Behind each name stand the last version that is described
- * here, and the first flexible one.
+ * The messages of Kafka's clients by version (kafka.apache.org/protocol). A line has fields with their types, deeper
+ * lines are inside. `[]` is a list, `=` a group, `?` may be null, and `@` says which versions have it. Behind each name
+ * stand the last version that is described here, and the first flexible one.
  */
 const text = `
 0 Produce 12 9
@@ -248,18 +248,29 @@ export interface Api {
 
 /** `name:type[]@2-4`, or `Name[]` and `Name=` with what is inside. */
 function entryOf(part: string, inside: readonly Entry[] | null): Entry {
-  const [, name = '', type = '', list, from = '0', plus, to] = /^([^:=[@]+)(?::([\w?]+)|=|(?=\[))(\[\])?(?:@(\d+)(\+)?(?:-(\d+))?)?$/.exec(part) ?? [];
-  return { name, content: inside ?? type, list: list !== undefined, from: Number(from), to: to !== undefined ? Number(to) : plus !== undefined || !part.includes('@') ? Infinity : Number(from) };
+  const [, name = '', type = '', list, from = '0', plus, to] =
+    /^([^:=[@]+)(?::([\w?]+)|=|(?=\[))(\[\])?(?:@(\d+)(\+)?(?:-(\d+))?)?$/.exec(part) ?? [];
+  return {
+    name,
+    content: inside ?? type,
+    list: list !== undefined,
+    from: Number(from),
+    to: to !== undefined ? Number(to) : plus !== undefined || !part.includes('@') ? Infinity : Number(from),
+  };
 }
 
 /** Lines of one depth, each with the deeper ones below it. */
 function entriesOf(lines: readonly string[]): readonly Entry[] {
   const entries: Entry[] = [];
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const next = lines.findIndex((line, index) => index > at && !line.startsWith(' '));
     const end = next < 0 ? lines.length : next;
     const below = lines.slice(at + 1, end).map((line) => line.slice(1));
-    entries.push(...(below.length > 0 ? [entryOf(lines[at]!, entriesOf(below))] : lines[at]!.split(', ').map((part) => entryOf(part, null))));
+    entries.push(
+      ...(below.length > 0
+        ? [entryOf(lines[at]!, entriesOf(below))]
+        : lines[at]!.split(', ').map((part) => entryOf(part, null))),
+    );
     at = end;
   }
   return entries;
@@ -268,8 +279,17 @@ function entriesOf(lines: readonly string[]): readonly Entry[] {
 function apiOf(section: string): readonly [number, Api] {
   const [head = '', ...lines] = section.split('\n');
   const [key, name = '', versionMax, flexible] = head.split(' ');
-  const side = (arrow: string): readonly Entry[] => entriesOf(lines.filter((line) => line.startsWith(arrow)).map((line) => line.slice(2)));
-  return [Number(key), { name, versionMax: Number(versionMax), flexible: Number(flexible), request: side('>'), response: side('<') }];
+  const side = (arrow: string): readonly Entry[] =>
+    entriesOf(lines.filter((line) => line.startsWith(arrow)).map((line) => line.slice(2)));
+  return [
+    Number(key),
+    { name, versionMax: Number(versionMax), flexible: Number(flexible), request: side('>'), response: side('<') },
+  ];
 }
 
-export const apis: ReadonlyMap<number, Api> = new Map(text.trim().split(/\n(?=\d)/).map(apiOf));
+export const apis: ReadonlyMap<number, Api> = new Map(
+  text
+    .trim()
+    .split(/\n(?=\d)/)
+    .map(apiOf),
+);

@@ -15,7 +15,12 @@ const HEAD_BYTES = 12;
 
 /** Numbers in records are folded to positive ones, so that small ones take a byte. */
 const folded = varlong(-(1n << 63n), (1n << 63n) - 1n, true);
-const small: Kind<number> = { ...varlong(-(1n << 31n), (1n << 31n) - 1n, true), read: (input) => Number(folded.read(input)), accept: (given) => i32.accept(given), write: (output, value) => folded.write(output, value) };
+const small: Kind<number> = {
+  ...varlong(-(1n << 31n), (1n << 31n) - 1n, true),
+  read: (input) => Number(folded.read(input)),
+  accept: (given) => i32.accept(given),
+  write: (output, value) => folded.write(output, value),
+};
 
 /** Bytes behind their length; nobody tells nothing from an empty text, unless it is one. */
 function content(wire: Wire, name: string): void {
@@ -41,11 +46,17 @@ function content(wire: Wire, name: string): void {
 }
 
 /** A number that is written as its difference from another one. */
-function difference(from: Long, show: (value: bigint) => Long, parse: (given: Json) => bigint | null, expected: string): Kind<Long> {
+function difference(
+  from: Long,
+  show: (value: bigint) => Long,
+  parse: (given: Json) => bigint | null,
+  expected: string,
+): Kind<Long> {
   return {
     expected,
     read: (input) => show(BigInt(from) + BigInt(folded.read(input))),
-    accept: (given) => (parse(given) === null || (typeof given !== 'string' && typeof given !== 'number') ? undefined : given),
+    accept: (given) =>
+      parse(given) === null || (typeof given !== 'string' && typeof given !== 'number') ? undefined : given,
     write: (output, value) => folded.write(output, longOf((parse(value) ?? 0n) - BigInt(from))),
   };
 }
@@ -57,7 +68,8 @@ const milliseconds = (given: Json): bigint | null => {
 };
 /** The last second of the year 9999, in ms. */
 const LAST = 253_402_300_799_000n;
-const instantText = (value: bigint): Long => (value < 0n || value > LAST ? longOf(value) : dateText(value / 1000n, (value % 1000n) * 1_000_000n));
+const instantText = (value: bigint): Long =>
+  value < 0n || value > LAST ? longOf(value) : dateText(value / 1000n, (value % 1000n) * 1_000_000n);
 
 function header(wire: Wire): void {
   wire.group('Header', () => {
@@ -70,17 +82,24 @@ function record(wire: Wire, offset: Long, time: Long): void {
   wire.group('Record', () =>
     wire.sized(null, small, () => {
       wire.field('record_attributes', i8);
-      wire.field('message_timestamp', difference(time, instantText, milliseconds, 'Jan  1, 1970 00:00:00.000000000 UTC'));
+      wire.field(
+        'message_timestamp',
+        difference(time, instantText, milliseconds, 'Jan  1, 1970 00:00:00.000000000 UTC'),
+      );
       wire.field('offset', difference(offset, longOf, whole, i64.expected));
       content(wire, 'message_key');
       content(wire, 'message_value');
-      if (wire.writing ? wire.more('Headers') : wire.peek() !== 0) wire.group('Headers', () => wire.counted(null, small, 'Header', () => header(wire)));
-      else wire.silent(small, () => 0);
+      if (wire.writing ? wire.more('Headers') : wire.peek() !== 0) {
+        wire.group('Headers', () => wire.counted(null, small, 'Header', () => header(wire)));
+      } else wire.silent(small, () => 0);
     }),
   );
 }
 
-/** Packed records are told as they are, because nobody packs them into the same bytes again, and then as what is in them. */
+/**
+ * Packed records are told as they are, because nobody packs them into the same bytes again, and then as what is in
+ * them.
+ */
 function packedRecords(wire: Wire, codec: number, records: () => void): void {
   const name = `records (${codecs[codec] ?? codec})`;
   if (wire.writing && !wire.more(name) && codec === GZIP) return wire.packed(gzip, records);
@@ -130,7 +149,11 @@ function batch(wire: Wire): void {
 export function batches(wire: Wire): void {
   const cut = (): boolean => {
     const { ahead } = wire;
-    return !wire.writing && (ahead.length < HEAD_BYTES || new DataView(ahead.buffer, ahead.byteOffset).getInt32(8) > ahead.length - HEAD_BYTES);
+    return (
+      !wire.writing &&
+      (ahead.length < HEAD_BYTES ||
+        new DataView(ahead.buffer, ahead.byteOffset).getInt32(8) > ahead.length - HEAD_BYTES)
+    );
   };
   while (wire.more('Record Batch') && !cut()) wire.group('Record Batch', () => batch(wire));
   if (wire.more('Partial Batch')) wire.field('Partial Batch', raw);

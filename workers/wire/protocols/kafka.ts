@@ -18,7 +18,12 @@ type KafkaWire = Wire<Conversation>;
 const NULL = '[ Null ]';
 const unsigned = varint(5);
 /** In flexible versions a length is one more than it says, so that 0 is null. */
-const compact: Kind<number> = { expected: '-1 …', read: (input) => unsigned.read(input) - 1, accept: (given) => i32.accept(given), write: (output, value) => unsigned.write(output, value + 1) };
+const compact: Kind<number> = {
+  expected: '-1 …',
+  read: (input) => unsigned.read(input) - 1,
+  accept: (given) => i32.accept(given),
+  write: (output, value) => unsigned.write(output, value + 1),
+};
 
 /** Bytes behind their length, or null. */
 function sizedBytes(length: Kind<number>, readable?: () => boolean): Kind<Octets> {
@@ -92,13 +97,16 @@ const memberData: { readonly [type: string]: (wire: Wire) => void } = {
 function inside(wire: Wire, name: string, length: Kind<number>, body: (wire: Wire) => void): void {
   const given = wire.given(name);
   const isGroup = wire.writing ? isTable(given) : (readFrom(length, wire.ahead) ?? 0) > 0;
-  if (!isGroup || !wire.attempt(() => wire.group(name, () => wire.sized(null, length, () => body(wire))))) wire.field(name, sizedBytes(length));
+  if (!isGroup || !wire.attempt(() => wire.group(name, () => wire.sized(null, length, () => body(wire))))) {
+    wire.field(name, sizedBytes(length));
+  }
 }
 
 function records(wire: Wire, name: string, flexible: boolean): void {
   const length = flexible ? compact : i32;
-  if (wire.writing ? wire.more(name) : (readFrom(length, wire.ahead) ?? 1) > 0) wire.group(name, () => wire.sized(null, length, () => batches(wire)));
-  else {
+  if (wire.writing ? wire.more(name) : (readFrom(length, wire.ahead) ?? 1) > 0) {
+    wire.group(name, () => wire.sized(null, length, () => batches(wire)));
+  } else {
     const flag = `${name} (null)`;
     const size = wire.silent(length, () => (wire.given(flag) === true ? -1 : 0));
     wire.derived(flag, () => (size < 0 ? true : undefined));

@@ -5,7 +5,13 @@ import { hex } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
 
 const etypes = { '0x0800': 'IPv4', '0x0806': 'ARP', '0x8100': '802.1Q Virtual LAN', '0x86dd': 'IPv6' };
-const packetTypes = { 0: 'Unicast to us', 1: 'Broadcast', 2: 'Multicast', 3: 'Unicast to another host', 4: 'Sent by us' };
+const packetTypes = {
+  0: 'Unicast to us',
+  1: 'Broadcast',
+  2: 'Multicast',
+  3: 'Unicast to another host',
+  4: 'Sent by us',
+};
 
 /** The tag of a virtual network (IEEE 802.1Q). */
 export const vlan: Protocol<null> = {

@@ -3,7 +3,17 @@ import type { Json } from '../../model/json.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { named, u16, u32, u8, varint } from '../kinds/numbers.ts';
 import { octets, prefixed, text } from '../kinds/octets.ts';
-import { disconnectReasons, granted, qualities, reasons, retainHandling, returnCodes, subscribeReasons, types, versions } from './mqtt-names.ts';
+import {
+  disconnectReasons,
+  granted,
+  qualities,
+  reasons,
+  retainHandling,
+  returnCodes,
+  subscribeReasons,
+  types,
+  versions,
+} from './mqtt-names.ts';
 import type { Protocol } from '../protocol.ts';
 import { sizedText, type Bits, type Wire } from '../wire.ts';
 
@@ -58,7 +68,9 @@ function propertiesOf(wire: MqttWire, name = 'properties'): void {
   if (wire.conversation.version < 5) return;
   wire.group(name, () =>
     wire.sized('property_len', length, () => {
-      if (wire.more('property')) wire.list('property', () => wire.repeat('property', () => wire.group('property', () => property(wire))));
+      if (wire.more('property')) {
+        wire.list('property', () => wire.repeat('property', () => wire.group('property', () => property(wire))));
+      }
     }),
   );
 }

@@ -20,9 +20,21 @@ interface Format {
   readonly constant?: Json;
 }
 
-const single = (name: string, first: number, content: Content, number?: Kind<Json>): Format => ({ name, first, last: first, content, ...(number && { number }) });
+const single = (name: string, first: number, content: Content, number?: Kind<Json>): Format => ({
+  name,
+  first,
+  last: first,
+  content,
+  ...(number && { number }),
+});
 const range = (name: string, first: number, last: number, content: Content): Format => ({ name, first, last, content });
-const constant = (name: string, first: number, value: Json): Format => ({ name, first, last: first, content: 'constant', constant: value });
+const constant = (name: string, first: number, value: Json): Format => ({
+  name,
+  first,
+  last: first,
+  content: 'constant',
+  constant: value,
+});
 
 const formats: readonly Format[] = [
   range('positive fixint', 0x00, 0x7f, 'small'),
@@ -48,7 +60,14 @@ const formats: readonly Format[] = [
   single('int 16', 0xd1, 'number', i16),
   single('int 32', 0xd2, 'number', i32),
   single('int 64', 0xd3, 'number', i64),
-  ...[1, 2, 4, 8, 16].map((size, at) => single(`fixext ${size}`, 0xd4 + at, 'extension', { expected: '', read: () => size, accept: () => size, write: () => undefined })),
+  ...[1, 2, 4, 8, 16].map((size, at) =>
+    single(`fixext ${size}`, 0xd4 + at, 'extension', {
+      expected: '',
+      read: () => size,
+      accept: () => size,
+      write: () => undefined,
+    }),
+  ),
   single('str 8', 0xd9, 'text', u8),
   single('str 16', 0xda, 'text', u16),
   single('str 32', 0xdb, 'text', u32),
@@ -59,7 +78,8 @@ const formats: readonly Format[] = [
   range('negative fixint', 0xe0, 0xff, 'small'),
 ];
 const byName = new Map(formats.map((format) => [format.name, format]));
-const formatOf = (byte: number | undefined): Format | undefined => formats.find(({ first, last }) => byte !== undefined && byte >= first && byte <= last);
+const formatOf = (byte: number | undefined): Format | undefined =>
+  formats.find(({ first, last }) => byte !== undefined && byte >= first && byte <= last);
 
 /** How a program writes what could be written in several ways. */
 export interface Habits {
@@ -69,21 +89,55 @@ export interface Habits {
   readonly fractions?: boolean;
 }
 
-const sized = (length: number, names: readonly [number, string][]): string => names.find(([limit]) => length < limit)?.[1] ?? names.at(-1)![1];
+const sized = (length: number, names: readonly [number, string][]): string =>
+  names.find(([limit]) => length < limit)?.[1] ?? names.at(-1)![1];
 const wholeNumber = (value: number): string =>
   value < 0
-    ? sized(-value - 1, [[32, 'negative fixint'], [0x80, 'int 8'], [0x8000, 'int 16'], [0x8000_0000, 'int 32'], [Infinity, 'int 64']])
-    : sized(value, [[0x80, 'positive fixint'], [0x100, 'uint 8'], [0x1_0000, 'uint 16'], [0x1_0000_0000, 'uint 32'], [Infinity, 'uint 64']]);
+    ? sized(-value - 1, [
+        [32, 'negative fixint'],
+        [0x80, 'int 8'],
+        [0x8000, 'int 16'],
+        [0x8000_0000, 'int 32'],
+        [Infinity, 'int 64'],
+      ])
+    : sized(value, [
+        [0x80, 'positive fixint'],
+        [0x100, 'uint 8'],
+        [0x1_0000, 'uint 16'],
+        [0x1_0000_0000, 'uint 32'],
+        [Infinity, 'uint 64'],
+      ]);
 
 /** The shortest format of a value. */
 function usual(value: Json, { old = false, fractions = false }: Habits): string {
-  if (typeof value === 'number') return fractions || !Number.isInteger(value) || Object.is(value, -0) ? 'float 64' : wholeNumber(value);
+  if (typeof value === 'number') {
+    return fractions || !Number.isInteger(value) || Object.is(value, -0) ? 'float 64' : wholeNumber(value);
+  }
   if (value === null) return 'nil';
   if (typeof value === 'boolean') return String(value);
   const bytes = bytesOfOctets(value);
-  if (bytes && (typeof value === 'string' || old)) return sized(bytes.length, [[32, 'fixstr'], [old ? 0 : 0x100, 'str 8'], [0x1_0000, 'str 16'], [Infinity, 'str 32']]);
-  if (bytes) return sized(bytes.length, [[0x100, 'bin 8'], [0x1_0000, 'bin 16'], [Infinity, 'bin 32']]);
-  if (Array.isArray(value)) return sized(value.length, [[16, 'fixarray'], [0x1_0000, 'array 16'], [Infinity, 'array 32']]);
+  if (bytes && (typeof value === 'string' || old)) {
+    return sized(bytes.length, [
+      [32, 'fixstr'],
+      [old ? 0 : 0x100, 'str 8'],
+      [0x1_0000, 'str 16'],
+      [Infinity, 'str 32'],
+    ]);
+  }
+  if (bytes) {
+    return sized(bytes.length, [
+      [0x100, 'bin 8'],
+      [0x1_0000, 'bin 16'],
+      [Infinity, 'bin 32'],
+    ]);
+  }
+  if (Array.isArray(value)) {
+    return sized(value.length, [
+      [16, 'fixarray'],
+      [0x1_0000, 'array 16'],
+      [Infinity, 'array 32'],
+    ]);
+  }
   return '';
 }
 
@@ -107,7 +161,9 @@ function scalar(format: Format): Kind<Json> {
       if (content === 'small') return first === 0 ? input.unsigned(1) : i8.read(input);
       if (content === 'number' && number) return input.take(1).length === 1 ? number.read(input) : null;
       const length = readHead(format, input);
-      return content === 'extension' ? rawOfSize(length + 1).read(input) : octetsOf(input.take(length), content === 'text' ? undefined : () => false);
+      return content === 'extension'
+        ? rawOfSize(length + 1).read(input)
+        : octetsOf(input.take(length), content === 'text' ? undefined : () => false);
     },
     accept(given) {
       if (content === 'constant') return given;
@@ -141,10 +197,22 @@ function head(names: readonly [number, string][]): Kind<number> {
     write: (output, value) => writeHead(byName.get(sized(value, names))!, output, value),
   };
 }
-export const listHead = head([[16, 'fixarray'], [0x1_0000, 'array 16'], [Infinity, 'array 32']]);
+export const listHead = head([
+  [16, 'fixarray'],
+  [0x1_0000, 'array 16'],
+  [Infinity, 'array 32'],
+]);
 /** Bytes in the old way, behind their length. */
-export const bytesHead = head([[32, 'fixstr'], [0x1_0000, 'str 16'], [Infinity, 'str 32']]);
-const mapHead = head([[16, 'fixmap'], [0x1_0000, 'map 16'], [Infinity, 'map 32']]);
+export const bytesHead = head([
+  [32, 'fixstr'],
+  [0x1_0000, 'str 16'],
+  [Infinity, 'str 32'],
+]);
+const mapHead = head([
+  [16, 'fixmap'],
+  [0x1_0000, 'map 16'],
+  [Infinity, 'map 32'],
+]);
 /** Whether a map comes next. */
 export const isMap = (next: number | undefined): boolean => formatOf(next)?.content === 'map';
 
@@ -167,20 +235,30 @@ type Special = { readonly [name: string]: (wire: Wire) => void };
 
 /** Names with their values. */
 export function packedMap(wire: Wire, habits: Habits = {}, special: Special = {}): void {
-  wire.entries(key(habits), (name) => (Object.hasOwn(special, name) ? special[name]!(wire) : packedValue(wire, name, habits)), mapHead);
+  wire.entries(
+    key(habits),
+    (name) => (Object.hasOwn(special, name) ? special[name]!(wire) : packedValue(wire, name, habits)),
+    mapHead,
+  );
 }
 
 /** A value. @returns its format where that is longer than it need be, of a list those of its values */
 function typedValue(wire: Wire, name: string, habits: Habits, said: Json | undefined): Unusual {
   const given = wire.given(name) ?? null;
   if (wire.writing ? Array.isArray(given) : formatOf(wire.peek())?.content === 'list') {
-    return unusualOf(said, (element) => typedValue(wire, 'item', habits, element), (each) => wire.list(name, () => wire.counted(null, listHead, 'item', each)));
+    return unusualOf(
+      said,
+      (element) => typedValue(wire, 'item', habits, element),
+      (each) => wire.list(name, () => wire.counted(null, listHead, 'item', each)),
+    );
   }
   if (wire.writing ? isTable(given) : isMap(wire.peek())) {
     wire.group(name, () => packedMap(wire, habits));
     return null;
   }
-  const format = wire.writing ? byName.get(typeof said === 'string' ? said : usual(given, habits)) : formatOf(wire.peek());
+  const format = wire.writing
+    ? byName.get(typeof said === 'string' ? said : usual(given, habits))
+    : formatOf(wire.peek());
   const found = wire.field(name, format ? scalar(format) : never);
   return format === undefined || format.name === usual(found, habits) ? null : format.name;
 }
@@ -193,13 +271,19 @@ export function packedValue(wire: Wire, name: string, habits: Habits = {}): void
 }
 
 /** 0xc1 is no format, and never will be. */
-const never: Kind<Json> = { expected: '00 … c0, c2 … ff', read: (input) => input.refuse(input.unsigned(1), '00 … c0, c2 … ff'), accept: () => undefined, write: () => undefined };
+const never: Kind<Json> = {
+  expected: '00 … c0, c2 … ff',
+  read: (input) => input.refuse(input.unsigned(1), '00 … c0, c2 … ff'),
+  accept: () => undefined,
+  write: () => undefined,
+};
 
 /** An object as MessagePack, or a single value. */
 export const msgpack: Protocol = {
   begin: null,
   message(wire) {
-    if (wire.writing ? wire.given('value') === undefined || wire.names().length > 1 : isMap(wire.peek())) packedMap(wire);
-    else packedValue(wire, 'value');
+    if (wire.writing ? wire.given('value') === undefined || wire.names().length > 1 : isMap(wire.peek())) {
+      packedMap(wire);
+    } else packedValue(wire, 'value');
   },
 };

@@ -7,7 +7,13 @@ import type { Protocol } from '../protocol.ts';
 import { internetChecksum, pairsOf } from './internet-checksum.ts';
 import type { Bits, Wire } from '../wire.ts';
 
-const messageTypes: Names = { 1: 'Hello Packet', 2: 'DB Description', 3: 'LS Request', 4: 'LS Update', 5: 'LS Acknowledge' };
+const messageTypes: Names = {
+  1: 'Hello Packet',
+  2: 'DB Description',
+  3: 'LS Request',
+  4: 'LS Update',
+  5: 'LS Acknowledge',
+};
 const advertisementTypes: Names = {
   1: 'Router-LSA',
   2: 'Network-LSA',
@@ -78,7 +84,9 @@ function advertisementHead(wire: Wire): number {
 /** Groups are named after the type of the advertisement, which stands in its fourth byte. */
 function advertisements(wire: Wire, body: () => void): void {
   while (wire.ahead.length > 0) wire.group(`LSA-type ${wire.peek(3) ?? 0}`, body);
-  for (const name of wire.names().filter((one) => one.startsWith('LSA-type '))) while (wire.more(name)) wire.group(name, body);
+  for (const name of wire.names().filter((one) => one.startsWith('LSA-type '))) {
+    while (wire.more(name)) wire.group(name, body);
+  }
 }
 
 /** Heads alone: what a router has, or what it has got. */
@@ -199,7 +207,13 @@ function update(wire: Wire): void {
   });
 }
 
-const messages: { readonly [type: number]: (wire: Wire) => void } = { 1: hello, 2: databaseDescription, 3: requests, 4: update, 5: headsAlone };
+const messages: { readonly [type: number]: (wire: Wire) => void } = {
+  1: hello,
+  2: databaseDescription,
+  3: requests,
+  4: update,
+  5: headsAlone,
+};
 
 /** Appendix D: nothing, a password, or a digest that stands behind the packet. */
 function authentication(wire: Wire): number {
@@ -244,12 +258,16 @@ function message(wire: Wire): void {
   const end = wire.position;
   head.settleLength(() => end);
   // A digest takes the place of the checksum, and passwords are no part of it.
-  head.settleChecksum(() => (head.secured ? '0x0000' : internetChecksum(pairsOf(without(wire, 0, 12).subarray(0, 16)) + pairsOf(wire.since(24)))));
+  head.settleChecksum(() =>
+    head.secured ? '0x0000' : internetChecksum(pairsOf(without(wire, 0, 12).subarray(0, 16)) + pairsOf(wire.since(24))),
+  );
   const behind = head.secured ? 'data' : 'trailer';
   if (wire.more(behind)) wire.field(behind, raw);
 }
 
 export const ospfv2: Protocol = { begin: null, message };
 
-/** An advertisement alone: how long it is, and its checksum, stand in its head wherever that is told without the rest. */
+/**
+ * An advertisement alone: how long it is, and its checksum, stand in its head wherever that is told without the rest.
+ */
 export const advertisementAlone: Protocol = { begin: null, message: advertisement };

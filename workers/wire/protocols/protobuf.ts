@@ -6,14 +6,36 @@ import { octets, rawOfSize, text } from '../kinds/octets.ts';
 import type { Protocol } from '../protocol.ts';
 import type { Wire } from '../wire.ts';
 
-export type Scalar = 'int32' | 'int64' | 'uint32' | 'uint64' | 'sint32' | 'sint64' | 'bool' | 'enum' | 'fixed32' | 'fixed64' | 'sfixed32' | 'sfixed64' | 'float' | 'double' | 'string' | 'bytes';
+export type Scalar =
+  | 'int32'
+  | 'int64'
+  | 'uint32'
+  | 'uint64'
+  | 'sint32'
+  | 'sint64'
+  | 'bool'
+  | 'enum'
+  | 'fixed32'
+  | 'fixed64'
+  | 'sfixed32'
+  | 'sfixed64'
+  | 'float'
+  | 'double'
+  | 'string'
+  | 'bytes';
 /** The fields of a message: number, name, type. */
-export type Message = readonly (readonly [number: number, name: string, type: Scalar | Message, repeated?: 'repeated'])[];
+export type Message = readonly (readonly [
+  number: number,
+  name: string,
+  type: Scalar | Message,
+  repeated?: 'repeated',
+])[];
 
 /** How a value ends (wire type): with its last group of 7 bits, after 8 or 4 bytes, or after its length. */
 const [VARINT, EIGHT, SIZED, FOUR] = [0, 1, 2, 5] as const;
 
-const within = (bits: bigint, signed: boolean): readonly [bigint, bigint] => (signed ? [-(1n << (bits - 1n)), (1n << (bits - 1n)) - 1n] : [0n, (1n << bits) - 1n]);
+const within = (bits: bigint, signed: boolean): readonly [bigint, bigint] =>
+  signed ? [-(1n << (bits - 1n)), (1n << (bits - 1n)) - 1n] : [0n, (1n << bits) - 1n];
 
 const bool: Kind<boolean> = {
   expected: 'true, false',
@@ -44,30 +66,54 @@ const kinds: { readonly [scalar in Scalar]: readonly [wireType: number, kind: Ki
 const size = varint(5);
 const unsigned = kinds.uint64[1];
 /** Numbers that a type does not have are named by themselves and by how they end. */
-const unknown: { readonly [wireType: number]: readonly [name: string, kind: Kind<Json>] } = { [VARINT]: ['varint', unsigned], [EIGHT]: ['8 bytes', rawOfSize(8)], [SIZED]: ['bytes', octets], [FOUR]: ['4 bytes', rawOfSize(4)] };
+const unknown: { readonly [wireType: number]: readonly [name: string, kind: Kind<Json>] } = {
+  [VARINT]: ['varint', unsigned],
+  [EIGHT]: ['8 bytes', rawOfSize(8)],
+  [SIZED]: ['bytes', octets],
+  [FOUR]: ['4 bytes', rawOfSize(4)],
+};
 
 /** Groups, and ways to end that nobody has defined. */
-const impossible: Kind<null> = { expected: '0, 1, 2, 5', read: (input) => input.refuse(input.unsigned(1) % 8, '0, 1, 2, 5'), accept: () => undefined, write: () => undefined };
+const impossible: Kind<null> = {
+  expected: '0, 1, 2, 5',
+  read: (input) => input.refuse(input.unsigned(1) % 8, '0, 1, 2, 5'),
+  accept: () => undefined,
+  write: () => undefined,
+};
 
 /** A value behind its key: the number of its field, and how it ends. */
 function entry(wire: Wire, number: number, name: string, wireType: number, kind: Kind<Json>): void {
   const value = (): void => void wire.field(name, kind);
-  wire.behind(size, () => number * 8 + wireType, () => (wireType === SIZED ? wire.sized(null, size, value) : value()));
+  wire.behind(
+    size,
+    () => number * 8 + wireType,
+    () => (wireType === SIZED ? wire.sized(null, size, value) : value()),
+  );
 }
 
 function knownEntry(wire: Wire, [number, name, type, repeated]: Message[number]): void {
-  const sized = (body: () => void): void => wire.behind(size, () => number * 8 + SIZED, () => wire.sized(null, size, body));
+  const sized = (body: () => void): void =>
+    wire.behind(
+      size,
+      () => number * 8 + SIZED,
+      () => wire.sized(null, size, body),
+    );
   if (typeof type !== 'string') return sized(() => wire.group(name, () => protobuf(wire, type)));
   const [wireType, kind] = kinds[type];
   // Repeated numbers share one key.
-  return repeated && wireType !== SIZED ? sized(() => wire.repeat(name, () => void wire.field(name, kind))) : entry(wire, number, name, wireType, kind);
+  return repeated && wireType !== SIZED
+    ? sized(() => wire.repeat(name, () => void wire.field(name, kind)))
+    : entry(wire, number, name, wireType, kind);
 }
 
 function readEntry(wire: Wire, message: Message): void {
   const first = wire.peek() ?? 0;
   const key = first < 128 ? first : (readFrom(size, wire.ahead) ?? 0);
   const [number, wireType] = [Math.floor(key / 8), key % 8];
-  const known = message.find(([one, , type, repeated]) => one === number && (typeof type !== 'string' || (repeated ? SIZED : kinds[type][0]) === wireType));
+  const known = message.find(
+    ([one, , type, repeated]) =>
+      one === number && (typeof type !== 'string' || (repeated ? SIZED : kinds[type][0]) === wireType),
+  );
   if (known) return knownEntry(wire, known);
   const [name, kind] = unknown[wireType] ?? [];
   if (name === undefined || kind === undefined) return void wire.field(String(number), impossible);
@@ -79,7 +125,9 @@ function writeEntries(wire: Wire, message: Message): void {
   for (const name of wire.names()) {
     const [, number, ending] = /^(\d+) \((.*)\)$/.exec(name) ?? [];
     const wireType = [VARINT, EIGHT, SIZED, FOUR].find((one) => unknown[one]?.[0] === ending);
-    if (wireType !== undefined) while (wire.given(name) !== undefined) entry(wire, Number(number), name, wireType, unknown[wireType]![1]);
+    if (wireType !== undefined) {
+      while (wire.given(name) !== undefined) entry(wire, Number(number), name, wireType, unknown[wireType]![1]);
+    }
   }
 }
 

@@ -1,4 +1,7 @@
-/** A sensor's reading in Protocol Buffers: its fields have numbers instead of names, so a receiver has to know this beforehand. */
+/**
+ * A sensor's reading in Protocol Buffers: its fields have numbers instead of names, so a receiver has to know this
+ * beforehand.
+ */
 import { protobufOf } from './protobuf.ts';
 
 export const reading = protobufOf([

@@ -9,8 +9,34 @@ import { crc32 } from './crc32.ts';
 import { lzwPacked, lzwUnpacked } from './lzw.ts';
 import { bytesHead, isMap, listHead, packedMap, packedValue, type Habits } from './msgpack.ts';
 
-const types: Names = { 0: 'ping', 1: 'indirectPing', 2: 'ackResp', 3: 'suspect', 4: 'alive', 5: 'dead', 6: 'pushPull', 7: 'compound', 8: 'user', 9: 'compress', 10: 'encrypt', 11: 'nackResp', 12: 'hasCrc', 13: 'err' };
-const serfTypes: Names = { 0: 'leave', 1: 'join', 2: 'pushPull', 3: 'userEvent', 4: 'query', 5: 'queryResponse', 6: 'conflictResponse', 7: 'keyRequest', 8: 'keyResponse', 9: 'relay' };
+const types: Names = {
+  0: 'ping',
+  1: 'indirectPing',
+  2: 'ackResp',
+  3: 'suspect',
+  4: 'alive',
+  5: 'dead',
+  6: 'pushPull',
+  7: 'compound',
+  8: 'user',
+  9: 'compress',
+  10: 'encrypt',
+  11: 'nackResp',
+  12: 'hasCrc',
+  13: 'err',
+};
+const serfTypes: Names = {
+  0: 'leave',
+  1: 'join',
+  2: 'pushPull',
+  3: 'userEvent',
+  4: 'query',
+  5: 'queryResponse',
+  6: 'conflictResponse',
+  7: 'keyRequest',
+  8: 'keyResponse',
+  9: 'relay',
+};
 
 const old: Habits = { old: true };
 /** First bytes of data that hold Serf's tags, and its coordinates. */
@@ -19,7 +45,12 @@ const COORDINATE = 1;
 const NIL = 0xc0;
 
 /** The first byte of what stands behind a length. */
-const firstInside: Kind<number> = { expected: '', read: (input) => (bytesHead.read(input) > 0 ? (input.peek() ?? -1) : -1), accept: () => undefined, write: () => undefined };
+const firstInside: Kind<number> = {
+  expected: '',
+  read: (input) => (bytesHead.read(input) > 0 ? (input.peek() ?? -1) : -1),
+  accept: () => undefined,
+  write: () => undefined,
+};
 
 /** Bytes that hold fields of their own where they begin in this way. */
 function inside(wire: Wire, name: string, first: number, body: () => void): void {
@@ -96,7 +127,8 @@ function compressed(wire: Wire): void {
     expected: SEEN,
     read: (input) => (input.take(input.ahead.length).length > 0 ? SEEN : input.refuse('', 'LZW')),
     accept: () => SEEN,
-    write: (output) => output.put(lzwPacked(encode({ begin: null, message }, isObject(inner) ? inner : {}, wire.sender).bytes)),
+    write: (output) =>
+      output.put(lzwPacked(encode({ begin: null, message }, isObject(inner) ? inner : {}, wire.sender).bytes)),
   };
   const algorithm = (): void => {
     packedValue(wire, 'Algo', old);
@@ -127,7 +159,14 @@ function pushPull(wire: Wire): void {
   if (wire.more('userState')) wire.group('userState', () => user(wire));
 }
 
-const bodies: { readonly [type: number]: (wire: Wire) => void } = { 6: pushPull, 7: compound, 8: user, 9: compressed, 10: (wire) => void wire.field('data', raw), 12: checked };
+const bodies: { readonly [type: number]: (wire: Wire) => void } = {
+  6: pushPull,
+  7: compound,
+  8: user,
+  9: compressed,
+  10: (wire) => void wire.field('data', raw),
+  12: checked,
+};
 
 function message(wire: Wire): void {
   const type = wire.field('type', u8, types);

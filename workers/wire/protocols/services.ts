@@ -1,6 +1,14 @@
 /** Services whose messages gRPC shows by their names. */
 import { databaseService, fleetService } from './application-services.ts';
-import { commitService, consulService, multiPaxosService, paxosService, raftService, storeService, viewstampedService } from './consensus-services.ts';
+import {
+  commitService,
+  consulService,
+  multiPaxosService,
+  paxosService,
+  raftService,
+  storeService,
+  viewstampedService,
+} from './consensus-services.ts';
 import { messageOf, type Shape } from './grpc-messages.ts';
 import type { Message } from './protobuf.ts';
 

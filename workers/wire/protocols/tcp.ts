@@ -11,7 +11,8 @@ import type { BehindTransport } from './udp.ts';
 const headerLength: Kind<number> = {
   expected: '20 … 60',
   read: (input) => 4 * (input.unsigned(1) >> 4),
-  accept: (given) => (Number.isInteger(given) && Number(given) % 4 === 0 && Number(given) <= 60 ? Number(given) : undefined),
+  accept: (given) =>
+    Number.isInteger(given) && Number(given) % 4 === 0 && Number(given) <= 60 ? Number(given) : undefined,
   write: (output, value) => output.put([(value / 4) << 4]),
 };
 
@@ -39,7 +40,15 @@ const options: { readonly [kind: number]: (wire: Wire) => void } = {
 };
 
 function option(wire: Wire): void {
-  const kind = wire.field('kind', u8, { 0: 'End of Option List', 1: 'No-Operation', 2: 'Maximum Segment Size', 3: 'Window Scale', 4: 'SACK Permitted', 5: 'SACK', 8: 'Timestamps' });
+  const kind = wire.field('kind', u8, {
+    0: 'End of Option List',
+    1: 'No-Operation',
+    2: 'Maximum Segment Size',
+    3: 'Window Scale',
+    4: 'SACK Permitted',
+    5: 'SACK',
+    8: 'Timestamps',
+  });
   if (kind === END || kind === NO_OPERATION) return;
   const known = options[kind];
   const body = (): void => {
@@ -61,7 +70,9 @@ export const tcp: Protocol<BehindTransport> = {
     const length = 4 * ((wire.peek() ?? 0x50) >> 4);
     const settleLength = wire.computed('hdr_len', headerLength, 20);
     wire.bits('flags', 1, (bits) => {
-      for (const [at, name] of ['cwr', 'ece', 'urg', 'ack', 'push', 'reset', 'syn', 'fin'].entries()) bits.flag(name, 0x80 >> at);
+      for (const [at, name] of ['cwr', 'ece', 'urg', 'ack', 'push', 'reset', 'syn', 'fin'].entries()) {
+        bits.flag(name, 0x80 >> at);
+      }
     });
     wire.field('window_size_value', u16);
     const settleChecksum = wire.computed('checksum', hex(2), '0x0000');

@@ -1,8 +1,20 @@
 /** Numbers of TLS (IANA), by the names that network analysers give them. */
 import type { Names } from '../kinds/kind.ts';
 
-export const contentTypes: Names = { 20: 'Change Cipher Spec', 21: 'Alert', 22: 'Handshake', 23: 'Application Data', 24: 'Heartbeat' };
-export const versions: Names = { '0x0300': 'SSL 3.0', '0x0301': 'TLS 1.0', '0x0302': 'TLS 1.1', '0x0303': 'TLS 1.2', '0x0304': 'TLS 1.3' };
+export const contentTypes: Names = {
+  20: 'Change Cipher Spec',
+  21: 'Alert',
+  22: 'Handshake',
+  23: 'Application Data',
+  24: 'Heartbeat',
+};
+export const versions: Names = {
+  '0x0300': 'SSL 3.0',
+  '0x0301': 'TLS 1.0',
+  '0x0302': 'TLS 1.1',
+  '0x0303': 'TLS 1.2',
+  '0x0304': 'TLS 1.3',
+};
 export const handshakeTypes: Names = {
   0: 'Hello Request',
   1: 'Client Hello',
@@ -64,8 +76,14 @@ const groupNumbers: readonly (readonly [number, string])[] = [
   [4588, 'X25519MLKEM768'],
 ];
 export const groups: Names = Object.fromEntries(groupNumbers);
-export const groupsByDigits: Names = Object.fromEntries(groupNumbers.map(([number, name]) => [`0x${number.toString(16).padStart(4, '0')}`, name]));
-export const pointFormats: Names = { 0: 'uncompressed', 1: 'ansiX962_compressed_prime', 2: 'ansiX962_compressed_char2' };
+export const groupsByDigits: Names = Object.fromEntries(
+  groupNumbers.map(([number, name]) => [`0x${number.toString(16).padStart(4, '0')}`, name]),
+);
+export const pointFormats: Names = {
+  0: 'uncompressed',
+  1: 'ansiX962_compressed_prime',
+  2: 'ansiX962_compressed_char2',
+};
 export const signatures: Names = {
   '0x0201': 'rsa_pkcs1_sha1',
   '0x0203': 'ecdsa_sha1',
@@ -90,7 +108,16 @@ export const signatures: Names = {
   '0x080a': 'rsa_pss_pss_sha384',
   '0x080b': 'rsa_pss_pss_sha512',
 };
-export const hashes: Names = { 0: 'None', 1: 'MD5', 2: 'SHA1', 3: 'SHA224', 4: 'SHA256', 5: 'SHA384', 6: 'SHA512', 8: 'Intrinsic' };
+export const hashes: Names = {
+  0: 'None',
+  1: 'MD5',
+  2: 'SHA1',
+  3: 'SHA224',
+  4: 'SHA256',
+  5: 'SHA384',
+  6: 'SHA512',
+  8: 'Intrinsic',
+};
 export const signers: Names = { 0: 'Anonymous', 1: 'RSA', 2: 'DSA', 3: 'ECDSA', 7: 'ED25519', 8: 'ED448' };
 export const alertLevels: Names = { 1: 'Warning', 2: 'Fatal' };
 export const alerts: Names = {

@@ -1,11 +1,27 @@
-/** TLS 1.2 and 1.3 (RFC 5246 and 8446) as anybody sees them on the way: without the keys, what is encrypted is bytes. */
+/**
+ * TLS 1.2 and 1.3 (RFC 5246 and 8446) as anybody sees them on the way: without the keys, what is encrypted is bytes.
+ */
 import type { Kind, Names } from '../kinds/kind.ts';
 import { asLong, u16, u24, u32, u8 } from '../kinds/numbers.ts';
 import { hex, isTable, octets, raw, rawOfSize, text } from '../kinds/octets.ts';
 import { instant } from '../kinds/timestamp.ts';
 import type { Protocol } from '../protocol.ts';
 import { sizedText, type Sender, type Wire } from '../wire.ts';
-import { alertLevels, alerts, cipherSuites, contentTypes, extensionTypes, groups, groupsByDigits, handshakeTypes, hashes, pointFormats, signatures, signers, versions } from './tls-names.ts';
+import {
+  alertLevels,
+  alerts,
+  cipherSuites,
+  contentTypes,
+  extensionTypes,
+  groups,
+  groupsByDigits,
+  handshakeTypes,
+  hashes,
+  pointFormats,
+  signatures,
+  signers,
+  versions,
+} from './tls-names.ts';
 
 /** The version that both agree on, and who encrypts what follows. */
 type Conversation = { readonly version: '1.2' | '1.3'; readonly encrypted: { readonly [sender in Sender]: boolean } };
@@ -33,8 +49,18 @@ function random(wire: TlsWire, plain: boolean): void {
 }
 
 /** Numbers behind their length, in a group of their own. */
-function numbers<Value extends number | string>(wire: Wire, length: string, lengthKind: Kind<number>, group: string, name: string, kind: Kind<Value>, names: Names): void {
-  wire.sized(length, lengthKind, () => wire.group(group, () => wire.repeat(name, () => void wire.field(name, kind, names))));
+function numbers<Value extends number | string>(
+  wire: Wire,
+  length: string,
+  lengthKind: Kind<number>,
+  group: string,
+  name: string,
+  kind: Kind<Value>,
+  names: Names,
+): void {
+  wire.sized(length, lengthKind, () =>
+    wire.group(group, () => wire.repeat(name, () => void wire.field(name, kind, names))),
+  );
 }
 
 /** A way to sign: before TLS 1.3 its two bytes were a hash and a signature. */
@@ -71,7 +97,14 @@ function serverName(wire: Wire): void {
 }
 
 function protocols(wire: Wire): void {
-  wire.sized('extensions_alpn_len', u16, () => wire.group('extensions_alpn_list', () => wire.repeat('extensions_alpn_str', () => void sizedText(wire, 'extensions_alpn_str_len', u8, 'extensions_alpn_str', text))));
+  wire.sized('extensions_alpn_len', u16, () =>
+    wire.group('extensions_alpn_list', () =>
+      wire.repeat(
+        'extensions_alpn_str',
+        () => void sizedText(wire, 'extensions_alpn_str_len', u8, 'extensions_alpn_str', text),
+      ),
+    ),
+  );
 }
 
 function supportedVersions(wire: Wire, type: number): void {
@@ -87,10 +120,13 @@ function keyShare(wire: Wire, type: number): void {
       optional(wire, 'extensions_key_share_key_exchange_length', u16, 'extensions_key_share_key_exchange');
     });
   wire.group('Key Share extension', () => {
-    if (type === CLIENT_HELLO) wire.sized('extensions_key_share_client_length', u16, () => wire.repeat('Key Share Entry', share));
+    if (type === CLIENT_HELLO) {
+      wire.sized('extensions_key_share_client_length', u16, () => wire.repeat('Key Share Entry', share));
+    }
     // A server that wants another group names only that (RFC 8446, section 4.2.8).
-    else if (wire.writing ? wire.more('extensions_key_share_selected_group') : wire.ahead.length === 2) wire.field('extensions_key_share_selected_group', u16, groups);
-    else share();
+    else if (wire.writing ? wire.more('extensions_key_share_selected_group') : wire.ahead.length === 2) {
+      wire.field('extensions_key_share_selected_group', u16, groups);
+    } else share();
   });
 }
 
@@ -110,14 +146,34 @@ function presharedKey(wire: Wire, type: number): void {
 }
 
 function renegotiation(wire: Wire): void {
-  wire.group('Renegotiation Info extension', () => optional(wire, 'extensions_reneg_info_len', u8, 'extensions_reneg_info'));
+  wire.group('Renegotiation Info extension', () =>
+    optional(wire, 'extensions_reneg_info_len', u8, 'extensions_reneg_info'),
+  );
 }
 
 /** What an extension holds, by its type. `hello` is the type of the message in which it stands. */
 const extensions: { readonly [type: number]: (wire: Wire, hello: number) => void } = {
   0: serverName,
-  10: (wire) => numbers(wire, 'extensions_supported_groups_length', u16, 'extensions_supported_groups', 'extensions_supported_group', hex(2), groupsByDigits),
-  11: (wire) => numbers(wire, 'extensions_ec_point_formats_length', u8, 'extensions_ec_point_formats', 'extensions_ec_point_format', u8, pointFormats),
+  10: (wire) =>
+    numbers(
+      wire,
+      'extensions_supported_groups_length',
+      u16,
+      'extensions_supported_groups',
+      'extensions_supported_group',
+      hex(2),
+      groupsByDigits,
+    ),
+  11: (wire) =>
+    numbers(
+      wire,
+      'extensions_ec_point_formats_length',
+      u8,
+      'extensions_ec_point_formats',
+      'extensions_ec_point_format',
+      u8,
+      pointFormats,
+    ),
   13: signatureAlgorithms,
   16: protocols,
   22: () => undefined,
@@ -125,7 +181,17 @@ const extensions: { readonly [type: number]: (wire: Wire, hello: number) => void
   35: (wire) => void wire.field('data', octets),
   41: presharedKey,
   43: supportedVersions,
-  45: (wire) => wire.sized('psk_ke_modes_length', u8, () => wire.repeat('psk_ke_mode', () => void wire.field('psk_ke_mode', u8, { 0: 'PSK-only key establishment (psk_ke)', 1: 'PSK with (EC)DHE key establishment (psk_dhe_ke)' }))),
+  45: (wire) =>
+    wire.sized('psk_ke_modes_length', u8, () =>
+      wire.repeat(
+        'psk_ke_mode',
+        () =>
+          void wire.field('psk_ke_mode', u8, {
+            0: 'PSK-only key establishment (psk_ke)',
+            1: 'PSK with (EC)DHE key establishment (psk_dhe_ke)',
+          }),
+      ),
+    ),
   51: keyShare,
   65281: renegotiation,
 };
@@ -133,7 +199,9 @@ const extensions: { readonly [type: number]: (wire: Wire, hello: number) => void
 /** What a part holds. Bytes in another form than they should have are told as they are. */
 function known(wire: Wire, body: (() => void) | undefined): void {
   if (wire.writing && !wire.more('data')) body?.();
-  else if ((wire.writing || !body || !wire.attempt(() => wire.before(0, body))) && wire.more('data')) wire.field('data', raw);
+  else if ((wire.writing || !body || !wire.attempt(() => wire.before(0, body))) && wire.more('data')) {
+    wire.field('data', raw);
+  }
 }
 
 function extension(wire: Wire, hello: number): void {
@@ -168,7 +236,11 @@ function serverHello(wire: TlsWire): void {
 }
 
 function certificates(wire: Wire): void {
-  wire.sized('certificates_length', u24, () => wire.group('certificates', () => wire.repeat('certificate', () => void sizedText(wire, 'certificate_length', u24, 'certificate', raw))));
+  wire.sized('certificates_length', u24, () =>
+    wire.group('certificates', () =>
+      wire.repeat('certificate', () => void sizedText(wire, 'certificate_length', u24, 'certificate', raw)),
+    ),
+  );
 }
 
 function signature(wire: Wire): void {
@@ -196,7 +268,15 @@ function sessionTicket(wire: Wire): void {
   });
 }
 
-const handshakes: { readonly [type: number]: (wire: TlsWire) => void } = { 1: clientHello, 2: serverHello, 4: sessionTicket, 11: certificates, 12: serverKeyExchange, 15: signature, 16: clientKeyExchange };
+const handshakes: { readonly [type: number]: (wire: TlsWire) => void } = {
+  1: clientHello,
+  2: serverHello,
+  4: sessionTicket,
+  11: certificates,
+  12: serverKeyExchange,
+  15: signature,
+  16: clientKeyExchange,
+};
 
 function handshake(wire: TlsWire): void {
   wire.group('handshake', () => {
@@ -208,7 +288,9 @@ function handshake(wire: TlsWire): void {
 
 function content(wire: TlsWire, type: number): void {
   // A handshake that is given by its fields is in the clear: the two have begun anew.
-  if (isTable([wire.given('handshake')].flat()[0])) wire.conversation = { ...wire.conversation, encrypted: { ...wire.conversation.encrypted, [wire.sender]: false } };
+  if (isTable([wire.given('handshake')].flat()[0])) {
+    wire.conversation = { ...wire.conversation, encrypted: { ...wire.conversation.encrypted, [wire.sender]: false } };
+  }
   const { sender, conversation } = wire;
   const encrypted = conversation.encrypted[sender];
   if (type === CHANGE) {
@@ -221,7 +303,12 @@ function content(wire: TlsWire, type: number): void {
       wire.field('level', u8, alertLevels);
       wire.field('desc', u8, alerts);
     });
-  } else wire.field(type === DATA ? 'app_data' : type === HANDSHAKE ? 'handshake' : type === ALERT ? 'alert_message' : 'data', raw);
+  } else {
+    wire.field(
+      type === DATA ? 'app_data' : type === HANDSHAKE ? 'handshake' : type === ALERT ? 'alert_message' : 'data',
+      raw,
+    );
+  }
 }
 
 /** In TLS 1.3 the type of what is encrypted is encrypted too, and "Application Data" says nothing. */

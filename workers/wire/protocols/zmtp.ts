@@ -16,7 +16,12 @@ function greeting(wire: Wire): void {
   });
   wire.field('mechanism', padded(20));
   wire.field('as-server', u8);
-  wire.field('filler', { expected: '31 zero octets', read: (input) => (input.take(FILLER).some((byte) => byte !== 0) ? input.refuse('…', '0') : '31 zero octets'), accept: () => '31 zero octets', write: (output) => output.put(new Uint8Array(FILLER)) });
+  wire.field('filler', {
+    expected: '31 zero octets',
+    read: (input) => (input.take(FILLER).some((byte) => byte !== 0) ? input.refuse('…', '0') : '31 zero octets'),
+    accept: () => '31 zero octets',
+    write: (output) => output.put(new Uint8Array(FILLER)),
+  });
 }
 
 const short = prefixed(u8, text);
@@ -47,9 +52,19 @@ const commands: { readonly [name: string]: (wire: Wire) => void } = {
 
 function frame(wire: Wire): void {
   const { long: large, command } = wire.group('flags', () =>
-    wire.flatBits(null, 1, (bits) => ({ more: bits.flag('more', 0x01), long: bits.flag('long', 0x02), command: bits.flag('command', 0x04) })),
+    wire.flatBits(null, 1, (bits) => ({
+      more: bits.flag('more', 0x01),
+      long: bits.flag('long', 0x02),
+      command: bits.flag('command', 0x04),
+    })),
   );
-  const size: Kind<number> = large ? { ...u64, read: (input) => Number(u64.read(input)), accept: (given) => (typeof given === 'number' ? given : undefined) } : u8;
+  const size: Kind<number> = large
+    ? {
+        ...u64,
+        read: (input) => Number(u64.read(input)),
+        accept: (given) => (typeof given === 'number' ? given : undefined),
+      }
+    : u8;
   wire.sized('size', size, () => {
     if (!command) return void wire.field('body', octets);
     const name = wire.field('command-name', short);

@@ -71,8 +71,35 @@ export const errors: Names = {
   [-127]: 'THROTTLEDOP',
 };
 
-export const modes: Names = { 0: 'PERSISTENT', 1: 'EPHEMERAL', 2: 'PERSISTENT_SEQUENTIAL', 3: 'EPHEMERAL_SEQUENTIAL', 4: 'CONTAINER', 5: 'PERSISTENT_WITH_TTL', 6: 'PERSISTENT_SEQUENTIAL_WITH_TTL' };
+export const modes: Names = {
+  0: 'PERSISTENT',
+  1: 'EPHEMERAL',
+  2: 'PERSISTENT_SEQUENTIAL',
+  3: 'EPHEMERAL_SEQUENTIAL',
+  4: 'CONTAINER',
+  5: 'PERSISTENT_WITH_TTL',
+  6: 'PERSISTENT_SEQUENTIAL_WITH_TTL',
+};
 
-export const watchEvents: Names = { [-1]: 'None', 1: 'NodeCreated', 2: 'NodeDeleted', 3: 'NodeDataChanged', 4: 'NodeChildrenChanged', 5: 'DataWatchRemoved', 6: 'ChildWatchRemoved', 7: 'PersistentWatchRemoved' };
+export const watchEvents: Names = {
+  [-1]: 'None',
+  1: 'NodeCreated',
+  2: 'NodeDeleted',
+  3: 'NodeDataChanged',
+  4: 'NodeChildrenChanged',
+  5: 'DataWatchRemoved',
+  6: 'ChildWatchRemoved',
+  7: 'PersistentWatchRemoved',
+};
 
-export const states: Names = { [-112]: 'Expired', [-1]: 'Unknown', 0: 'Disconnected', 1: 'NoSyncConnected', 3: 'SyncConnected', 4: 'AuthFailed', 5: 'ConnectedReadOnly', 6: 'SaslAuthenticated', 7: 'Closed' };
+export const states: Names = {
+  [-112]: 'Expired',
+  [-1]: 'Unknown',
+  0: 'Disconnected',
+  1: 'NoSyncConnected',
+  3: 'SyncConnected',
+  4: 'AuthFailed',
+  5: 'ConnectedReadOnly',
+  6: 'SaslAuthenticated',
+  7: 'Closed',
+};

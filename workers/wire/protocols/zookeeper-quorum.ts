@@ -1,4 +1,7 @@
-/** ZooKeeper between servers: the packets of a leader and its learners (`QuorumPacket` in zookeeper.jute), and votes (`FastLeaderElection.buildMsg`). */
+/**
+ * ZooKeeper between servers: the packets of a leader and its learners (`QuorumPacket` in zookeeper.jute), and votes
+ * (`FastLeaderElection.buildMsg`).
+ */
 import { boolean, i32 } from '../kinds/numbers.ts';
 import { hex, octets } from '../kinds/octets.ts';
 import { bytesOf } from '../kinds/utf8.ts';
@@ -105,7 +108,10 @@ const contents: { readonly [type: number]: (wire: KeeperWire) => void } = {
   18: (wire) => void wire.field('epoch', i32),
 };
 
-/** The whole tree follows the packet (`DataTree.serialize`): sessions, access lists, nodes from the root on, and a word that ends it. */
+/**
+ * The whole tree follows the packet (`DataTree.serialize`): sessions, access lists, nodes from the root on, and a word
+ * that ends it.
+ */
 function snapshot(wire: KeeperWire): void {
   vector(wire, 'sessions', () =>
     wire.group('session', () => {
@@ -159,5 +165,11 @@ function vote(wire: KeeperWire): void {
   });
 }
 
-export const zookeeperQuorum: Protocol<{ readonly asked: { readonly [xid: string]: number } }> = { begin: { asked: {} }, message: packet };
-export const zookeeperElection: Protocol<{ readonly asked: { readonly [xid: string]: number } }> = { begin: { asked: {} }, message: vote };
+export const zookeeperQuorum: Protocol<{ readonly asked: { readonly [xid: string]: number } }> = {
+  begin: { asked: {} },
+  message: packet,
+};
+export const zookeeperElection: Protocol<{ readonly asked: { readonly [xid: string]: number } }> = {
+  begin: { asked: {} },
+  message: vote,
+};

@@ -219,7 +219,11 @@ function transaction(wire: KeeperWire, name: string, bodies: typeof requests): v
 }
 
 /** What opens a session has no head; it is known by the password of 16 bytes at its place. */
-const isSession = (wire: KeeperWire, offset: number): boolean => wire.given('protocolVersion') !== undefined || ([0, 0, 0, 0].every((byte, at) => wire.peek(at) === byte) && [0, 0, 0, 16].every((byte, at) => wire.ahead[offset + at] === byte) && wire.ahead.length - offset <= 21);
+const isSession = (wire: KeeperWire, offset: number): boolean =>
+  wire.given('protocolVersion') !== undefined ||
+  ([0, 0, 0, 0].every((byte, at) => wire.peek(at) === byte) &&
+    [0, 0, 0, 16].every((byte, at) => wire.ahead[offset + at] === byte) &&
+    wire.ahead.length - offset <= 21);
 
 function session(wire: KeeperWire): void {
   wire.field('protocolVersion', i32);

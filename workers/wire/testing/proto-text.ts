@@ -9,7 +9,13 @@ const isShape = (type: Shape[number][2]): type is Shape => Array.isArray(type);
 function messageLines(name: string, shape: Shape, choice = false): readonly string[] {
   const types = shape.flatMap(([, field, type]): readonly string[] => {
     if (isShape(type)) return messageLines(pascal(field), type);
-    return typeof type === 'object' ? [`enum ${pascal(field)} {`, ...type.names.map((value, number) => `  ${value.replaceAll('-', '_')} = ${number};`), '}'] : [];
+    return typeof type === 'object'
+      ? [
+          `enum ${pascal(field)} {`,
+          ...type.names.map((value, number) => `  ${value.replaceAll('-', '_')} = ${number};`),
+          '}',
+        ]
+      : [];
   });
   const fields = shape.map(([number, field, type, repeated]) => {
     const plain = typeof type === 'object' ? pascal(field) : type === 'json' || type === 'zeros' ? 'bytes' : type;
@@ -21,6 +27,21 @@ function messageLines(name: string, shape: Shape, choice = false): readonly stri
 
 /** Services in which both sides say one of several messages, when they like. */
 export function protoText(services: readonly (readonly [name: string, shape: Shape])[]): string {
-  const parts = services.map(([name, shape]) => [`service ${name} {`, `  rpc Talk (stream ${name}Message) returns (stream ${name}Message);`, '}', '', ...messageLines(`${name}Message`, shape, true)].join('\n'));
-  return ['// What simulated servers and clients say to each other over gRPC. Written from workers/wire/protocols/consensus-services.ts.\nsyntax = "proto3";\npackage netsplit;', ...parts, ''].join('\n\n').trimEnd().concat('\n');
+  const parts = services.map(([name, shape]) =>
+    [
+      `service ${name} {`,
+      `  rpc Talk (stream ${name}Message) returns (stream ${name}Message);`,
+      '}',
+      '',
+      ...messageLines(`${name}Message`, shape, true),
+    ].join('\n'),
+  );
+  return [
+    '// What simulated servers and clients say to each other over gRPC. Written from workers/wire/protocols/consensus-services.ts.\nsyntax = "proto3";\npackage netsplit;',
+    ...parts,
+    '',
+  ]
+    .join('\n\n')
+    .trimEnd()
+    .concat('\n');
 }

@@ -15,12 +15,18 @@ import type { State } from './state.ts';
 type Run = ReturnType<typeof run>;
 
 const peers = ['p1', 'p2', 'p3', 'p4'];
-const ran = (scenario: Scenario, set: JsonObject = {}): Run => run(applySettings(scenario, { set }, registry), scenario.horizon);
-const piecesOf = ({ kernel }: Run): readonly string[] => peers.map((peer) => (kernel.look.state(peer, 'bittorrent') as State).pieces);
+const ran = (scenario: Scenario, set: JsonObject = {}): Run =>
+  run(applySettings(scenario, { set }, registry), scenario.horizon);
+const piecesOf = ({ kernel }: Run): readonly string[] =>
+  peers.map((peer) => (kernel.look.state(peer, 'bittorrent') as State).pieces);
 
 /** When the last peer has the whole file. */
 function finishOf({ events }: Run): number {
-  return Math.max(...events.filter(({ effects }) => effects.some((effect) => effect.kind === 'note' && effect.args['form'] === 'complete')).map(({ time }) => time));
+  return Math.max(
+    ...events
+      .filter(({ effects }) => effects.some((effect) => effect.kind === 'note' && effect.args['form'] === 'complete'))
+      .map(({ time }) => time),
+  );
 }
 
 test('peers that give each other what they have finish sooner than with one server', () => {
@@ -39,13 +45,19 @@ describe('a damaged piece', () => {
   test('has another hash, is thrown away, and comes from somebody else', () => {
     expect(hashOf(3, 16_384, true)).not.toBe(hashOf(3, 16_384, false));
     const done = ran(damagedPieces);
-    expect(done.events.some(({ effects }) => effects.some((effect) => effect.kind === 'note' && effect.key === 'bittorrent.damaged'))).toBe(true);
+    expect(
+      done.events.some(({ effects }) =>
+        effects.some((effect) => effect.kind === 'note' && effect.key === 'bittorrent.damaged'),
+      ),
+    ).toBe(true);
     expect(piecesOf(done)).toEqual(peers.map(() => '1'.repeat(12)));
     expect(done.kernel.world.violations).toEqual([]);
   });
 
   test('without the rule hash-unchecked it is taken for a good one', () => {
-    expect(ran({ ...damagedPieces, bugs: ['hash-unchecked'] }).kernel.world.violations.map(({ invariant }) => invariant)).toContain('bittorrent.whole');
+    expect(
+      ran({ ...damagedPieces, bugs: ['hash-unchecked'] }).kernel.world.violations.map(({ invariant }) => invariant),
+    ).toContain('bittorrent.whole');
   });
 });
 

@@ -15,12 +15,29 @@ export const bittorrentCharts: readonly ChartFold[] = [
     step: (value, event) =>
       notesOf(event, 'bittorrent.piece').reduce((progress: Progress, { node, have, form }) => {
         const curves = withPoint(progress.curves, String(node), [event.time, Number(have)]);
-        return form === 'complete' ? { curves, complete: progress.complete + 1, completeAt: event.time } : { ...progress, curves };
+        return form === 'complete'
+          ? { curves, complete: progress.complete + 1, completeAt: event.time }
+          : { ...progress, curves };
       }, value as Progress),
     read(value) {
       const { curves, complete, completeAt } = value as Progress;
-      const finding = complete === 0 ? { key: 'bittorrent.chart.incomplete' } : { key: 'bittorrent.chart.complete', args: { complete, time: Math.round(millisecondsOf(completeAt)) } };
-      return { charts: [{ kind: 'lines', id: 'progress', title: { key: 'bittorrent.chart.progress' }, unit: 'count', lines: curves, findings: [finding] }], warnings: [] };
+      const finding =
+        complete === 0
+          ? { key: 'bittorrent.chart.incomplete' }
+          : { key: 'bittorrent.chart.complete', args: { complete, time: Math.round(millisecondsOf(completeAt)) } };
+      return {
+        charts: [
+          {
+            kind: 'lines',
+            id: 'progress',
+            title: { key: 'bittorrent.chart.progress' },
+            unit: 'count',
+            lines: curves,
+            findings: [finding],
+          },
+        ],
+        warnings: [],
+      };
     },
   },
 ];

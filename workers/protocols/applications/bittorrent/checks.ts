@@ -30,20 +30,33 @@ function ofNotes(name: string, source: string, key: string, isBroken: (args: Not
   };
 }
 
-const whole = ofNotes('bittorrent.whole', 'BEP 3, peer protocol: a peer announces a piece after it has checked that the hash matches', 'bittorrent.piece', ({ damaged }) => damaged === true);
-const choked = ofNotes('bittorrent.choked', 'BEP 3, peer protocol: no data is sent until unchoking happens', 'bittorrent.give', ({ choked: isChoked }) => isChoked === true);
+const whole = ofNotes(
+  'bittorrent.whole',
+  'BEP 3, peer protocol: a peer announces a piece after it has checked that the hash matches',
+  'bittorrent.piece',
+  ({ damaged }) => damaged === true,
+);
+const choked = ofNotes(
+  'bittorrent.choked',
+  'BEP 3, peer protocol: no data is sent until unchoking happens',
+  'bittorrent.give',
+  ({ choked: isChoked }) => isChoked === true,
+);
 
 /** Pieces that nobody has who is there. */
 function lostPieces(look: Look): readonly number[] {
   const peers = peersIn(look);
   const [first] = peers;
   if (!first || peers.every(({ state }) => !state.pieces.includes('0'))) return [];
-  return Array.from(first.state.pieces, (_digit, piece) => piece).filter((piece) => !peers.some(({ state }) => has(state.pieces, piece)));
+  return Array.from(first.state.pieces, (_digit, piece) => piece).filter(
+    (piece) => !peers.some(({ state }) => has(state.pieces, piece)),
+  );
 }
 
 const available: Invariant = {
   name: 'bittorrent.available',
-  source: 'Legout and others, Rarest First and Choke Algorithms Are Enough (2006), section 2: a torrent is alive while each piece has a copy',
+  source:
+    'Legout and others, Rarest First and Choke Algorithms Are Enough (2006), section 2: a torrent is alive while each piece has a copy',
   sense: 'always',
   on: ['intervention', 'start'],
   initial: [],
@@ -64,9 +77,13 @@ const told: Invariant = {
   step(value, event, look, broken) {
     const { node, effects } = event;
     const state = node === null ? undefined : (look.state(node, 'bittorrent') as State | undefined);
-    const heard = effects.flatMap((effect) => (effect.kind === 'send' && (effect.message as Message).kind === 'Have' ? [effect.to] : []));
+    const heard = effects.flatMap((effect) =>
+      effect.kind === 'send' && (effect.message as Message).kind === 'Have' ? [effect.to] : [],
+    );
     const missed = state?.links.find(({ peer, isReady }) => isReady && !heard.includes(peer));
-    for (const { piece } of missed ? notesOf(event, 'bittorrent.piece') : []) broken({ node, piece: Number(piece), peer: missed!.peer });
+    for (const { piece } of missed ? notesOf(event, 'bittorrent.piece') : []) {
+      broken({ node, piece: Number(piece), peer: missed!.peer });
+    }
     return value;
   },
 };

@@ -6,7 +6,9 @@ const gives = ({ config: { sharing, seeds }, id }: Process): boolean => sharing 
 
 /** A peer asks to be let in: it is, where a place is free. */
 export function letIn(self: Process, state: State, link: Link): State {
-  const others = state.links.filter(({ isChoked, theyInterest, peer }) => !isChoked && theyInterest && peer !== link.peer);
+  const others = state.links.filter(
+    ({ isChoked, theyInterest, peer }) => !isChoked && theyInterest && peer !== link.peer,
+  );
   const isFree = gives(self) && link.isChoked && others.length < self.config.uploadSlots;
   const next = { ...link, isChoked: isFree ? false : link.isChoked };
   if (isFree) say(self, link, { kind: 'Unchoke' });
@@ -30,7 +32,14 @@ export function decide(self: Process, state: State): State {
     const next = { ...link, received: 0, sent: 0 };
     if (link.isChoked !== isIn) return next;
     const form = isIn ? (link.peer === optimistic ? 'optimistic' : null) : 'choke';
-    self.note('bittorrent.choke', { node: self.id, peer: link.peer, bytes: rateOf(link), slots: uploadSlots, interested: interested.length, ...(form !== null && { form }) });
+    self.note('bittorrent.choke', {
+      node: self.id,
+      peer: link.peer,
+      bytes: rateOf(link),
+      slots: uploadSlots,
+      interested: interested.length,
+      ...(form !== null && { form }),
+    });
     say(self, link, { kind: isIn ? 'Unchoke' : 'Choke' });
     return { ...next, isChoked: !isIn, wanted: isIn ? link.wanted : [] };
   });

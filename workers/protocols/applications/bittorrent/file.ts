@@ -17,7 +17,9 @@ export function hashOf(piece: number, length: number, isDamaged: boolean): strin
 
 /** Of which file a connection speaks: the hash of what its metainfo says (BEP 3, "info dictionary"). */
 export function infoHash({ pieces, pieceLength }: Pick<Config, 'pieces' | 'pieceLength'>): string {
-  const head = bytesOf(`d6:lengthi${pieces * pieceLength}e4:name4:file12:piece lengthi${pieceLength}e6:pieces${20 * pieces}:`);
+  const head = bytesOf(
+    `d6:lengthi${pieces * pieceLength}e4:name4:file12:piece lengthi${pieceLength}e6:pieces${20 * pieces}:`,
+  );
   const hashes = Array.from({ length: pieces }, (_piece, piece) => sha1(pieceOf(piece, pieceLength, false)));
   return bytesToHex(sha1(Uint8Array.from([...head, ...hashes.flatMap((hash) => [...hash]), ...bytesOf('e')])));
 }

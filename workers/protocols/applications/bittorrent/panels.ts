@@ -11,14 +11,21 @@ const CELLS = 32;
 /** A piece that a peer has is dark, one that it has asked for dashed; a damaged one has a cross for its number. */
 function cellsOf({ pieces, damaged, links }: State): readonly QueueCell[] {
   const isAsked = (piece: number): boolean => links.some(({ asked }) => asked.includes(piece));
-  return Array.from(pieces.slice(0, CELLS), (_digit, piece) => ({ text: damaged.includes(piece) ? '×' : String(piece), state: has(pieces, piece) ? 'works' : isAsked(piece) ? 'held' : 'over' }));
+  return Array.from(pieces.slice(0, CELLS), (_digit, piece) => ({
+    text: damaged.includes(piece) ? '×' : String(piece),
+    state: has(pieces, piece) ? 'works' : isAsked(piece) ? 'held' : 'over',
+  }));
 }
 
 function project(state: State): View {
   if (state.role === 'network') return { glyph: 'network', numbers: {} };
   const [have, pieces] = [countOf(state.pieces), state.pieces.length];
   const says = { key: 'bittorrent.says.have', args: { have, pieces } };
-  return { glyph: 'sharer', queues: [{ name: '', cells: cellsOf(state), length: Math.min(pieces, CELLS), says }], numbers: { have, peers: state.links.length } };
+  return {
+    glyph: 'sharer',
+    queues: [{ name: '', cells: cellsOf(state), length: Math.min(pieces, CELLS), says }],
+    numbers: { have, peers: state.links.length },
+  };
 }
 
 const mark = (isSo: boolean): { readonly value: string } => ({ value: isSo ? '✓' : '–' });
@@ -39,7 +46,14 @@ function panels({ role, links }: State): readonly Panel[] {
         { title: 'bittorrent.column.asked' },
       ],
       rows: links.map(({ peer, theirs, isChoked, theyChoke, theyInterest, isInterested, received, asked }) => ({
-        cells: [{ value: peer, node: peer }, { value: countOf(theirs) }, mark(!isChoked && theyInterest), mark(!theyChoke && isInterested), { value: received }, { value: asked.join(', ') }],
+        cells: [
+          { value: peer, node: peer },
+          { value: countOf(theirs) },
+          mark(!isChoked && theyInterest),
+          mark(!theyChoke && isInterested),
+          { value: received },
+          { value: asked.join(', ') },
+        ],
       })),
     },
   ];

@@ -8,11 +8,24 @@ import type { Link, Process, State } from './state.ts';
 /** How many others have a piece, as far as they have said so. */
 const copiesOf = ({ links }: State, piece: number): number => links.filter(({ theirs }) => has(theirs, piece)).length;
 
-/** The next piece to ask this peer for: one that nobody was asked for yet; when there is none, it asks everybody for the rest (endgame). */
-function choose(self: Process, state: State, { theirs, asked }: Link): { readonly piece: number; readonly isEndgame: boolean } | null {
-  const missing = Array.from(theirs, (_digit, piece) => piece).filter((piece) => has(theirs, piece) && !has(state.pieces, piece) && !asked.includes(piece));
+/**
+ * The next piece to ask this peer for: one that nobody was asked for yet; when there is none, it asks everybody for the
+ * rest (endgame).
+ */
+function choose(
+  self: Process,
+  state: State,
+  { theirs, asked }: Link,
+): { readonly piece: number; readonly isEndgame: boolean } | null {
+  const missing = Array.from(theirs, (_digit, piece) => piece).filter(
+    (piece) => has(theirs, piece) && !has(state.pieces, piece) && !asked.includes(piece),
+  );
   const fresh = missing.filter((piece) => !state.links.some((other) => other.asked.includes(piece)));
-  const isEndgame = fresh.length === 0 && Array.from(state.pieces).every((digit, piece) => digit === '1' || state.links.some((other) => other.asked.includes(piece)));
+  const isEndgame =
+    fresh.length === 0 &&
+    Array.from(state.pieces).every(
+      (digit, piece) => digit === '1' || state.links.some((other) => other.asked.includes(piece)),
+    );
   const among = isEndgame ? missing : fresh;
   if (among.length === 0) return null;
   if (self.config.selection === 'in-order') return { piece: among[0]!, isEndgame };
@@ -30,7 +43,14 @@ export function ask(self: Process, before: State, peer: NodeId, connection: numb
     const next = choose(self, state, link);
     if (!next) return state;
     const { piece, isEndgame } = next;
-    self.note('bittorrent.ask', { node: self.id, from: peer, piece, copies: copiesOf(state, piece), peers: state.links.length, ...(isEndgame && { form: 'endgame' }) });
+    self.note('bittorrent.ask', {
+      node: self.id,
+      from: peer,
+      piece,
+      copies: copiesOf(state, piece),
+      peers: state.links.length,
+      ...(isEndgame && { form: 'endgame' }),
+    });
     say(self, link, { kind: 'Request', piece, length: self.config.pieceLength });
     state = withLink(state, { ...link, asked: [...link.asked, piece] });
   }
@@ -58,16 +78,31 @@ export function serve(self: Process, state: State, link: Link): State {
 export function take(self: Process, before: State, from: Link, piece: number, isDamaged: boolean): State {
   const { pieceLength } = self.config;
   const { peer, connection } = from;
-  const state = withLink(before, { ...from, asked: from.asked.filter((other) => other !== piece), received: from.received + pieceLength });
+  const state = withLink(before, {
+    ...from,
+    asked: from.asked.filter((other) => other !== piece),
+    received: from.received + pieceLength,
+  });
   if (has(state.pieces, piece)) return ask(self, state, peer, connection);
   const expected = hashOf(piece, pieceLength, false);
   const hash = isDamaged ? hashOf(piece, pieceLength, true) : expected;
-  if (hash !== expected && !self.bug('hash-unchecked')) return refuse(self, state, from, { piece, hash: hash.slice(0, 8), expected: expected.slice(0, 8) });
+  if (hash !== expected && !self.bug('hash-unchecked')) {
+    return refuse(self, state, from, { piece, hash: hash.slice(0, 8), expected: expected.slice(0, 8) });
+  }
   const pieces = withPiece(state.pieces, piece);
   const damaged = isDamaged ? [...state.damaged, piece] : state.damaged;
   self.persist({ pieces, damaged, banned: state.banned });
   const [have, all] = [countOf(pieces), pieces.length];
-  self.note('bittorrent.piece', { node: self.id, from: peer, piece, have, pieces: all, damaged: isDamaged, hash: hash.slice(0, 8), ...(have === all && { form: 'complete' }) });
+  self.note('bittorrent.piece', {
+    node: self.id,
+    from: peer,
+    piece,
+    have,
+    pieces: all,
+    damaged: isDamaged,
+    hash: hash.slice(0, 8),
+    ...(have === all && { form: 'complete' }),
+  });
   const links = state.links.map((link): Link => {
     if (link.isReady && !self.bug('have-untold')) say(self, link, { kind: 'Have', piece, length: pieceLength });
     if (!link.asked.includes(piece)) return link;
@@ -75,11 +110,19 @@ export function take(self: Process, before: State, from: Link, piece: number, is
     return { ...link, asked: link.asked.filter((other) => other !== piece) };
   });
   const told: State = { ...state, pieces, damaged, links };
-  return askAll(self, links.reduce((next, link) => updateInterest(self, next, link), told));
+  return askAll(
+    self,
+    links.reduce((next, link) => updateInterest(self, next, link), told),
+  );
 }
 
 /** Who has sent what is wrong is not asked again. */
-function refuse(self: Process, state: State, { peer, connection }: Link, found: { readonly piece: number; readonly hash: string; readonly expected: string }): State {
+function refuse(
+  self: Process,
+  state: State,
+  { peer, connection }: Link,
+  found: { readonly piece: number; readonly hash: string; readonly expected: string },
+): State {
   self.note('bittorrent.damaged', { node: self.id, from: peer, ...found });
   tellTcp(self, { kind: 'abort', peer, connection });
   const banned = [...state.banned, peer];

@@ -18,8 +18,19 @@ export const bittorrent: Protocol<Config, State, Message, Timer, Request> = {
   connection: ({ connection }) => connection,
   start(self, { peers, seeds, pieces, joins }, disk) {
     const place = peers.indexOf(self.id);
-    const own = (disk as Disk | undefined) ?? { pieces: (seeds.includes(self.id) ? '1' : '0').repeat(pieces), damaged: [], banned: [] };
-    const state: State = { role: place < 0 ? 'network' : 'peer', hasBegun: false, ...own, links: [], round: 0, optimistic: null };
+    const own = (disk as Disk | undefined) ?? {
+      pieces: (seeds.includes(self.id) ? '1' : '0').repeat(pieces),
+      damaged: [],
+      banned: [],
+    };
+    const state: State = {
+      role: place < 0 ? 'network' : 'peer',
+      hasBegun: false,
+      ...own,
+      links: [],
+      round: 0,
+      optimistic: null,
+    };
     if (place < 0) return state;
     findWays(self);
     const delay = disk === undefined ? joins[Math.min(place, joins.length - 1)]! : 0;
@@ -34,7 +45,8 @@ export const bittorrent: Protocol<Config, State, Message, Timer, Request> = {
     tellTcp(self, { kind: 'abort', peer: from, connection: message.connection });
     return state;
   },
-  expire: (self, state, timer) => (timer === 'begin' ? begin(self, state) : timer === 'connect' ? connect(self, state) : decide(self, state)),
+  expire: (self, state, timer) =>
+    timer === 'begin' ? begin(self, state) : timer === 'connect' ? connect(self, state) : decide(self, state),
   request(self, state, { piece }) {
     if (!has(state.pieces, piece) || state.damaged.includes(piece)) return state;
     const damaged = [...state.damaged, piece];
@@ -58,7 +70,12 @@ function findWays(self: Process): void {
   if (!line || links.length > 1) return;
   const next = [{ link: line.link, node: line.neighbour }];
   const others = [line.neighbour, ...config.peers.filter((peer) => peer !== id && peer !== line.neighbour)];
-  self.installRoutes(others.reduce<Routes>((routes, node) => tableSet(routes, node, { cost: node === line.neighbour ? 1 : 2, next }), emptyTable()));
+  self.installRoutes(
+    others.reduce<Routes>(
+      (routes, node) => tableSet(routes, node, { cost: node === line.neighbour ? 1 : 2, next }),
+      emptyTable(),
+    ),
+  );
 }
 
 function begin(self: Process, state: State): State {
@@ -83,7 +100,9 @@ function hear(self: Process, state: State, link: Link, message: Message): State 
     case 'NotInterested':
       return withLink(state, { ...link, theyInterest: false });
     case 'Request':
-      return (link.isChoked && !self.bug('choke-ignored')) || !has(state.pieces, message.piece) ? state : serve(self, state, { ...link, wanted: [...link.wanted, message.piece] });
+      return (link.isChoked && !self.bug('choke-ignored')) || !has(state.pieces, message.piece)
+        ? state
+        : serve(self, state, { ...link, wanted: [...link.wanted, message.piece] });
     case 'Cancel':
       return withLink(state, { ...link, wanted: link.wanted.filter((piece) => piece !== message.piece) });
     case 'Piece':

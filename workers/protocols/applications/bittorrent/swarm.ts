@@ -20,21 +20,43 @@ export function linkAt({ links }: State, peer: NodeId, connection: number): Link
 }
 
 export function withLink(state: State, link: Link): State {
-  return { ...state, links: state.links.map((other) => (other.peer === link.peer && other.connection === link.connection ? link : other)) };
+  return {
+    ...state,
+    links: state.links.map((other) =>
+      other.peer === link.peer && other.connection === link.connection ? link : other,
+    ),
+  };
 }
 
 export const has = (pieces: string, piece: number): boolean => pieces[piece] === '1';
 export const countOf = (pieces: string): number => pieces.replaceAll('0', '').length;
-export const withPiece = (pieces: string, piece: number): string => `${pieces.slice(0, piece)}1${pieces.slice(piece + 1)}`;
+export const withPiece = (pieces: string, piece: number): string =>
+  `${pieces.slice(0, piece)}1${pieces.slice(piece + 1)}`;
 
 function newLink({ config: { pieces } }: Process, peer: NodeId, connection: number): Link {
-  return { peer, connection, isReady: false, theirs: '0'.repeat(pieces), isChoked: true, isInterested: false, theyChoke: true, theyInterest: false, asked: [], wanted: [], isBusy: false, received: 0, sent: 0 };
+  return {
+    peer,
+    connection,
+    isReady: false,
+    theirs: '0'.repeat(pieces),
+    isChoked: true,
+    isInterested: false,
+    theyChoke: true,
+    theyInterest: false,
+    asked: [],
+    wanted: [],
+    isBusy: false,
+    received: 0,
+    sent: 0,
+  };
 }
 
 /** Of two peers the later one in the list connects to the earlier one, as long as it takes. */
 export function connect(self: Process, state: State): State {
   const { peers, reconnect } = self.config;
-  const missing = peers.slice(0, peers.indexOf(self.id)).filter((peer) => !state.banned.includes(peer) && !state.links.some((link) => link.peer === peer));
+  const missing = peers
+    .slice(0, peers.indexOf(self.id))
+    .filter((peer) => !state.banned.includes(peer) && !state.links.some((link) => link.peer === peer));
   const opened = missing.map((peer) => {
     const link = newLink(self, peer, 1 + self.random(CONNECTIONS));
     tellTcp(self, { kind: 'open', peer, connection: link.connection });
@@ -55,14 +77,22 @@ export function greet(self: Process, state: State, from: NodeId, connection: num
   const link = { ...(known ?? newLink(self, from, connection)), isReady: true };
   if (!known) say(self, link, { kind: 'Handshake' });
   if (countOf(state.pieces) > 0) say(self, link, { kind: 'Bitfield', pieces: state.pieces });
-  self.note('bittorrent.connect', { node: self.id, peer: from, have: countOf(state.pieces), pieces: state.pieces.length });
+  self.note('bittorrent.connect', {
+    node: self.id,
+    peer: from,
+    have: countOf(state.pieces),
+    pieces: state.pieces.length,
+  });
   // One whose last connection broke without a word may be back.
-  return known ? withLink(state, link) : { ...state, links: [...state.links.filter(({ peer }) => peer !== from), link] };
+  return known
+    ? withLink(state, link)
+    : { ...state, links: [...state.links.filter(({ peer }) => peer !== from), link] };
 }
 
 /** It tells a peer whether it would take something from it. */
 export function updateInterest(self: Process, state: State, link: Link): State {
-  const isInterested = link.isReady && Array.from(link.theirs).some((digit, piece) => digit === '1' && !has(state.pieces, piece));
+  const isInterested =
+    link.isReady && Array.from(link.theirs).some((digit, piece) => digit === '1' && !has(state.pieces, piece));
   if (isInterested === link.isInterested) return state;
   say(self, link, { kind: isInterested ? 'Interested' : 'NotInterested' });
   return withLink(state, { ...link, isInterested });

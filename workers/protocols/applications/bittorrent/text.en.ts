@@ -1,23 +1,29 @@
 /** What is said of a file that peers share. */
 export const texts = {
-  'bittorrent.connect.sentence': '<n>{node}</n> and <n>{peer}</n> are connected, and tell each other which pieces they have.',
+  'bittorrent.connect.sentence':
+    '<n>{node}</n> and <n>{peer}</n> are connected, and tell each other which pieces they have.',
   'bittorrent.connect.why': '<v>pieces here</v>= <b>{have}</b> of {pieces}',
   'bittorrent.lost.sentence': '<n>{node}</n> has lost its connection to <n>{peer}</n>.',
   'bittorrent.lost.why': '<v>requests to reassign</v>= <b>{asked}</b>',
   'bittorrent.ask.sentence': '<n>{node}</n> asks <n>{from}</n> for piece {piece}.',
-  'bittorrent.ask.sentence_endgame': 'Endgame: few pieces are missing, so <n>{node}</n> also asks <n>{from}</n> for piece {piece}.',
+  'bittorrent.ask.sentence_endgame':
+    'Endgame: few pieces are missing, so <n>{node}</n> also asks <n>{from}</n> for piece {piece}.',
   'bittorrent.ask.why': '<v>peers that have it</v>= <b>{copies}</b> of {peers}',
   'bittorrent.give.sentence': '<n>{node}</n> sends piece {piece} to <n>{to}</n>.',
   'bittorrent.give.why': '<v>requests still queued</v>= <b>{waiting}</b>',
   'bittorrent.piece.sentence': '<n>{node}</n> accepts piece {piece}, and announces it to its peers.',
   'bittorrent.piece.sentence_complete': '<n>{node}</n> has the whole file. The last piece to arrive was piece {piece}.',
   'bittorrent.piece.why': '<v>pieces</v>= <b>{have}</b> of {pieces}, <v>SHA-1</v>= {hash}…',
-  'bittorrent.damaged.sentence': 'Piece {piece} from <n>{from}</n> has the wrong hash. <n>{node}</n> discards it, and asks other peers from now on.',
+  'bittorrent.damaged.sentence':
+    'Piece {piece} from <n>{from}</n> has the wrong hash. <n>{node}</n> discards it, and asks other peers from now on.',
   'bittorrent.damaged.why': '<v>SHA-1</v>= <b>{hash}</b>… ≠ {expected}…',
-  'bittorrent.choke.sentence': '<n>{node}</n> unchokes <n>{peer}</n>: by recent transfer rate, it ranks high enough for an upload slot.',
-  'bittorrent.choke.sentence_optimistic': '<n>{node}</n> unchokes <n>{peer}</n> optimistically: one upload slot goes to a peer chosen at random.',
+  'bittorrent.choke.sentence':
+    '<n>{node}</n> unchokes <n>{peer}</n>: by recent transfer rate, it ranks high enough for an upload slot.',
+  'bittorrent.choke.sentence_optimistic':
+    '<n>{node}</n> unchokes <n>{peer}</n> optimistically: one upload slot goes to a peer chosen at random.',
   'bittorrent.choke.sentence_choke': '<n>{node}</n> chokes <n>{peer}</n>, which gets no upload slot in this round.',
-  'bittorrent.choke.why': '<v>recent transfer</v>= <b>{bytes}</b> {bytes:byte|bytes}, <v>upload slots</v>= {slots}; interested peers: {interested}',
+  'bittorrent.choke.why':
+    '<v>recent transfer</v>= <b>{bytes}</b> {bytes:byte|bytes}, <v>upload slots</v>= {slots}; interested peers: {interested}',
   'bittorrent.harm.sentence': 'Piece {piece} is corrupted on the disk of <n>{node}</n>, which does not notice.',
   'bittorrent.harm.why': '<v>wrong</v>= <b>1</b> bit',
   'bittorrent.timer.begin.next': '{node} joins',
@@ -40,7 +46,8 @@ export const texts = {
   'bittorrent.chart.incomplete': 'No peer has completed the download yet',
   'bittorrent.timer.choke.sentence': '<n>{node}</n> reviews which peers to unchoke, and changes nothing.',
   'invariant.bittorrent.whole': 'No damaged piece is accepted',
-  'invariant.bittorrent.whole.broken': '<n>{node}</n> accepted piece {piece} from <n>{from}</n>, although its hash is wrong.',
+  'invariant.bittorrent.whole.broken':
+    '<n>{node}</n> accepted piece {piece} from <n>{from}</n>, although its hash is wrong.',
   'invariant.bittorrent.choked': 'Nothing is sent to a choked peer',
   'invariant.bittorrent.choked.broken': '<n>{node}</n> sends piece {piece} to <n>{to}</n>, which it has choked.',
   'invariant.bittorrent.available': 'Every piece has at least one copy',

@@ -12,12 +12,14 @@ export const texts = {
   'bittorrent.piece.sentence': '<n>{node}</n> 收下分片 {piece}，并告知其他节点。',
   'bittorrent.piece.sentence_complete': '<n>{node}</n> 已下载完整个文件，最后收到的是分片 {piece}。',
   'bittorrent.piece.why': '<v>分片</v>= {pieces} 片中的 <b>{have}</b> 片，<v>SHA-1</v>= {hash}…',
-  'bittorrent.damaged.sentence': '<n>{from}</n> 发来的分片 {piece} 未通过哈希校验，<n>{node}</n> 将其丢弃，此后改向其他节点请求。',
+  'bittorrent.damaged.sentence':
+    '<n>{from}</n> 发来的分片 {piece} 未通过哈希校验，<n>{node}</n> 将其丢弃，此后改向其他节点请求。',
   'bittorrent.damaged.why': '<v>SHA-1</v>= <b>{hash}</b>…，应为 {expected}…',
   'bittorrent.choke.sentence': '<n>{node}</n> 解除对 <n>{peer}</n> 的阻塞：按最近的传输量排名，它得到一个上传名额。',
   'bittorrent.choke.sentence_optimistic': '<n>{node}</n> 随机选中 <n>{peer}</n>，给它一个上传名额（乐观解除阻塞）。',
   'bittorrent.choke.sentence_choke': '<n>{node}</n> 阻塞 <n>{peer}</n>：本轮不给它上传名额。',
-  'bittorrent.choke.why': '<v>最近传输量</v>= <b>{bytes}</b> 字节，<v>上传名额</v>= {slots} 个，感兴趣的节点 {interested} 个',
+  'bittorrent.choke.why':
+    '<v>最近传输量</v>= <b>{bytes}</b> 字节，<v>上传名额</v>= {slots} 个，感兴趣的节点 {interested} 个',
   'bittorrent.harm.sentence': '<n>{node}</n> 磁盘上的分片 {piece} 损坏了，它自己并不知道。',
   'bittorrent.harm.why': '<v>错误</v>= <b>1</b> 位',
   'bittorrent.timer.begin.next': '{node} 加入',

@@ -37,9 +37,17 @@ export const bittorrentLooks: ProtocolLooks<Message> = {
     'bittorrent.lost': { weight: 76, slots: ['node', 'peer', 'asked'] },
     'bittorrent.ask': { weight: 54, slots: ['node', 'from', 'piece', 'copies', 'peers'], forms: { endgame: [] } },
     'bittorrent.give': { weight: 50, slots: ['node', 'to', 'piece', 'choked', 'waiting'] },
-    'bittorrent.piece': { weight: 64, slots: ['node', 'from', 'piece', 'have', 'pieces', 'damaged', 'hash'], forms: { complete: [] } },
+    'bittorrent.piece': {
+      weight: 64,
+      slots: ['node', 'from', 'piece', 'have', 'pieces', 'damaged', 'hash'],
+      forms: { complete: [] },
+    },
     'bittorrent.damaged': { weight: 94, slots: ['node', 'from', 'piece', 'hash', 'expected'] },
-    'bittorrent.choke': { weight: 58, slots: ['node', 'peer', 'bytes', 'slots', 'interested'], forms: { optimistic: [], choke: [] } },
+    'bittorrent.choke': {
+      weight: 58,
+      slots: ['node', 'peer', 'bytes', 'slots', 'interested'],
+      forms: { optimistic: [], choke: [] },
+    },
     'bittorrent.harm': { weight: 85, slots: ['node', 'piece'] },
   },
 };

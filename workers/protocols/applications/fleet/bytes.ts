@@ -4,4 +4,7 @@ import { grpcBytes } from '../../grpc.ts';
 import { withReadings } from './readings.ts';
 import type { Message } from './state.ts';
 
-export const fleetBytes = { ...grpcBytes<Message>(fleetService, '/netsplit.Fleet/Talk', ['Stored']), fields: (message: Message) => grpcFrames(fleetService, withReadings(message)) };
+export const fleetBytes = {
+  ...grpcBytes<Message>(fleetService, '/netsplit.Fleet/Talk', ['Stored']),
+  fields: (message: Message) => grpcFrames(fleetService, withReadings(message)),
+};

@@ -9,14 +9,25 @@ export const fleetCharts: readonly ChartFold[] = [
     on: ['fleet.alarm'],
     initial: [],
     step: (value, { time, effects }) =>
-      effects.reduce((curves, effect) => {
-        if (effect.kind !== 'note' || effect.key !== 'fleet.alarm') return curves;
-        const { from, took, deadline } = effect.args;
-        return withPoint(withPoint(curves, String(from), [time, Number(took) * MILLISECOND]), 'deadline', [time, Number(deadline) * MILLISECOND]);
-      }, value as readonly Curve[]),
+      effects.reduce(
+        (curves, effect) => {
+          if (effect.kind !== 'note' || effect.key !== 'fleet.alarm') return curves;
+          const { from, took, deadline } = effect.args;
+          return withPoint(withPoint(curves, String(from), [time, Number(took) * MILLISECOND]), 'deadline', [
+            time,
+            Number(deadline) * MILLISECOND,
+          ]);
+        },
+        value as readonly Curve[],
+      ),
     read(value) {
-      const lines = (value as readonly Curve[]).map((curve) => (curve.name === 'deadline' ? { ...curve, title: { key: 'fleet.chart.deadline' } } : curve));
-      return { charts: [{ kind: 'lines', id: 'alarms', title: { key: 'fleet.chart.alarms' }, unit: 'time', lines }], warnings: [] };
+      const lines = (value as readonly Curve[]).map((curve) =>
+        curve.name === 'deadline' ? { ...curve, title: { key: 'fleet.chart.deadline' } } : curve,
+      );
+      return {
+        charts: [{ kind: 'lines', id: 'alarms', title: { key: 'fleet.chart.alarms' }, unit: 'time', lines }],
+        warnings: [],
+      };
     },
   },
 ];

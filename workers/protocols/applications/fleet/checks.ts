@@ -19,11 +19,24 @@ const inTime: Invariant = {
   initial: [],
   step(value, event, _look, broken) {
     let heard = value as readonly Heard[];
-    for (const { node, device } of notesOf(event, 'fleet.hear')) heard = [...heard, { gateway: String(node), device: Number(device), event: event.event }].slice(-REMEMBERED);
+    for (const { node, device } of notesOf(event, 'fleet.hear')) {
+      heard = [...heard, { gateway: String(node), device: Number(device), event: event.event }].slice(-REMEMBERED);
+    }
     for (const { node, from, device, took, deadline, form } of notesOf(event, 'fleet.alarm')) {
       const began = heard.find((alarm) => alarm.gateway === from && alarm.device === device);
       heard = heard.filter((alarm) => alarm !== began);
-      if (form === 'late') broken({ node: String(node), from: String(from), device: Number(device), took: Number(took), deadline: Number(deadline) }, { allowed: true, ...(began && { missing: { node: String(node), from: began.event } }) });
+      if (form === 'late') {
+        broken(
+          {
+            node: String(node),
+            from: String(from),
+            device: Number(device),
+            took: Number(took),
+            deadline: Number(deadline),
+          },
+          { allowed: true, ...(began && { missing: { node: String(node), from: began.event } }) },
+        );
+      }
     }
     return heard;
   },
@@ -55,7 +68,9 @@ const kept: Invariant = {
   step(value, { node }, look, broken) {
     const gateway = node === null ? undefined : (look.state(node, 'fleet') as State | undefined);
     if (node === null || gateway?.role !== 'gateway') return value;
-    const log = look.nodes.map((other) => look.state(other, 'fleet') as State | undefined).find((state) => state?.role === 'log');
+    const log = look.nodes
+      .map((other) => look.state(other, 'fleet') as State | undefined)
+      .find((state) => state?.role === 'log');
     const written = log?.role === 'log' ? (lookUp(log.from, node)?.readings ?? 0) : null;
     if (written !== null && gateway.stored > written) broken({ node, count: gateway.stored - written });
     return value;
@@ -65,7 +80,13 @@ const kept: Invariant = {
 export const fleetInvariants: readonly Invariant[] = [inTime, once, kept];
 
 function sum(name: string, key: string, of: (args: NoteArgs) => number): Metric {
-  return { name, on: [key], initial: 0, step: (value, event) => notesOf(event, key).reduce((total, args) => total + of(args), Number(value)), read: Number };
+  return {
+    name,
+    on: [key],
+    initial: 0,
+    step: (value, event) => notesOf(event, key).reduce((total, args) => total + of(args), Number(value)),
+    read: Number,
+  };
 }
 
 export const fleetMetrics: readonly Metric[] = [
@@ -75,6 +96,12 @@ export const fleetMetrics: readonly Metric[] = [
 ];
 
 export const fleetBugs: readonly BugSwitch[] = [
-  { name: 'batch-twice', rule: 'Kafka KIP-98, idempotent producer: a batch that was written already is not written again' },
-  { name: 'sent-is-stored', rule: 'Kafka documentation, acks: a producer holds a record until it has been acknowledged' },
+  {
+    name: 'batch-twice',
+    rule: 'Kafka KIP-98, idempotent producer: a batch that was written already is not written again',
+  },
+  {
+    name: 'sent-is-stored',
+    rule: 'Kafka documentation, acks: a producer holds a record until it has been acknowledged',
+  },
 ];

@@ -12,8 +12,10 @@ import type { GatewayState, LogState } from './state.ts';
 
 type Run = ReturnType<typeof run>;
 
-const ran = (set: JsonObject, until = sensorFleet.horizon): Run => run(applySettings(sensorFleet, { set }, registry), until);
-const late = ({ kernel }: Run): number => kernel.world.losses.filter(({ invariant }) => invariant === 'fleet.in-time').length;
+const ran = (set: JsonObject, until = sensorFleet.horizon): Run =>
+  run(applySettings(sensorFleet, { set }, registry), until);
+const late = ({ kernel }: Run): number =>
+  kernel.world.losses.filter(({ invariant }) => invariant === 'fleet.in-time').length;
 const gateway = ({ kernel }: Run): GatewayState => kernel.look.state('port', 'fleet') as GatewayState;
 
 test('an alarm that waits for its batch is late; one that does not is late only while the line is cut', () => {
@@ -30,12 +32,16 @@ test('a buffer that is too small for ten seconds without a line loses readings',
 test('a tenth of what sensors send is heard by nobody', () => {
   const done = ran({ radioLoss: 0.1, buffer: 2000 });
   const { readings } = (done.kernel.look.state('log', 'fleet') as LogState).from['hill']!;
-  // 1,000 sensors report every 10 s, for 40 s: 3,600 of 4,000 on average, with a standard deviation of 19; the last batch is under way.
+  // 1,000 sensors report every 10 s, for 40 s: 3,600 of 4,000 on average, with a standard deviation of 19; the last
+  // batch is under way.
   expect(readings).toBeGreaterThan(3300);
   expect(readings).toBeLessThan(3700);
 });
 
-test.each([['batch-twice', 'fleet.once'], ['sent-is-stored', 'fleet.kept']] as const)('without the rule %s, a hunt finds %s broken', (bug, broken) => {
+test.each([
+  ['batch-twice', 'fleet.once'],
+  ['sent-is-stored', 'fleet.kept'],
+] as const)('without the rule %s, a hunt finds %s broken', (bug, broken) => {
   const found = (bugs: readonly string[], seed: number): string | null => {
     const { outcome } = huntSeed({ scenario: { ...sensorFleet, bugs }, registry, faults: survivableFaults }, seed);
     return outcome.result === 'violation' ? outcome.invariant : null;

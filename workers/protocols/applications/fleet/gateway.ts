@@ -15,7 +15,19 @@ export function startGateway(self: Process, disk: { readonly number: number } | 
   self.setTimer('report', Math.floor(reporting / ROUNDS), true);
   // They do not all have an alarm at the same time.
   self.setTimer('alarm', Math.floor((alarms * (gateways.indexOf(self.id) + 1)) / Math.max(1, gateways.length)), true);
-  return { role: 'gateway', devices, rounds: [], turn: 0, waiting: 0, alarms: [], sending: [], number: disk?.number ?? 0, stored: 0, dropped: 0, raised: null };
+  return {
+    role: 'gateway',
+    devices,
+    rounds: [],
+    turn: 0,
+    waiting: 0,
+    alarms: [],
+    sending: [],
+    number: disk?.number ?? 0,
+    stored: 0,
+    dropped: 0,
+    raised: null,
+  };
 }
 
 const isHeard = (self: Process): boolean => self.random(PARTS) >= self.config.radioLoss * PARTS;
@@ -53,7 +65,14 @@ export function sendBatch(self: Process, state: GatewayState): GatewayState {
 function send(self: Process, state: GatewayState, content: Omit<Batch, 'number'>): GatewayState {
   const batch = { number: state.number + 1, ...content };
   self.persist({ number: batch.number });
-  self.note('fleet.send', { node: self.id, to: self.config.log, number: batch.number, readings: batch.readings, alarms: batch.alarms.length, waiting: state.waiting });
+  self.note('fleet.send', {
+    node: self.id,
+    to: self.config.log,
+    number: batch.number,
+    readings: batch.readings,
+    alarms: batch.alarms.length,
+    waiting: state.waiting,
+  });
   deliver(self, batch);
   if (state.sending.length === 0) self.setTimer('again', self.config.requestTimeout);
   // The rule that is turned off here: what was sent is not yet stored.
@@ -67,7 +86,13 @@ function deliver(self: Process, batch: Batch): void {
 
 export function sendAgain(self: Process, state: GatewayState): GatewayState {
   if (state.sending.length === 0) return state;
-  self.note('fleet.again', { node: self.id, to: self.config.log, batches: state.sending.length, waiting: state.waiting, waited: millisecondsOf(self.config.requestTimeout) });
+  self.note('fleet.again', {
+    node: self.id,
+    to: self.config.log,
+    batches: state.sending.length,
+    waiting: state.waiting,
+    waited: millisecondsOf(self.config.requestTimeout),
+  });
   for (const batch of state.sending) deliver(self, batch);
   self.setTimer('again', self.config.requestTimeout);
   return state;
@@ -91,7 +116,13 @@ export function raise(self: Process, state: GatewayState): GatewayState {
     return { ...state, raised: alarm };
   }
   self.setTimer('alarm', alarms, true);
-  self.note('fleet.hear', { node: self.id, device: alarm.device, waiting: state.waiting, took: millisecondsOf(self.now - alarm.at), ...(alarmsFirst && { form: 'first' }) });
+  self.note('fleet.hear', {
+    node: self.id,
+    device: alarm.device,
+    waiting: state.waiting,
+    took: millisecondsOf(self.now - alarm.at),
+    ...(alarmsFirst && { form: 'first' }),
+  });
   const next = { ...state, raised: null };
   if (alarmsFirst) return send(self, next, { readings: 1, alarms: [alarm], urgent: true });
   return collect(self, { ...next, alarms: [...state.alarms, alarm] }, 1);

@@ -11,13 +11,21 @@ export function startLog(disk: LogState | undefined): LogState {
   return disk ?? { role: 'log', from: {}, newest: [] };
 }
 
-export function store(self: Process, state: LogState, gateway: NodeId, { number, readings, alarms }: Extract<Message, { kind: 'Batch' }>): LogState {
+export function store(
+  self: Process,
+  state: LogState,
+  gateway: NodeId,
+  { number, readings, alarms }: Extract<Message, { kind: 'Batch' }>,
+): LogState {
   self.send(gateway, { kind: 'Stored', number });
   const known = lookUp(state.from, gateway) ?? { readings: 0, numbers: [] };
   if (known.numbers.includes(number) && !self.bug('batch-twice')) return state;
   const next: LogState = {
     ...state,
-    from: { ...state.from, [gateway]: { readings: known.readings + readings, numbers: [...known.numbers, number].slice(-REMEMBERED) } },
+    from: {
+      ...state.from,
+      [gateway]: { readings: known.readings + readings, numbers: [...known.numbers, number].slice(-REMEMBERED) },
+    },
     newest: [...state.newest, { gateway, readings, alarms: alarms.length }].slice(-SHOWN),
   };
   self.persist(next);
@@ -25,7 +33,15 @@ export function store(self: Process, state: LogState, gateway: NodeId, { number,
   const { deadline } = self.config;
   for (const { device, at } of alarms) {
     const took = self.now - at;
-    self.note('fleet.alarm', { node: self.id, from: gateway, device, number, took: millisecondsOf(took), deadline: millisecondsOf(deadline), ...(took > deadline && { form: 'late' }) });
+    self.note('fleet.alarm', {
+      node: self.id,
+      from: gateway,
+      device,
+      number,
+      took: millisecondsOf(took),
+      deadline: millisecondsOf(deadline),
+      ...(took > deadline && { form: 'late' }),
+    });
   }
   return next;
 }

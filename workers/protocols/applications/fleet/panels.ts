@@ -9,13 +9,19 @@ const DEVICES = 20;
 const READINGS = 50;
 const CELLS = 24;
 
-const dots = (count: number, state: QueueCell['state']): readonly QueueCell[] => Array.from({ length: count }, () => ({ text: '', state }));
+const dots = (count: number, state: QueueCell['state']): readonly QueueCell[] =>
+  Array.from({ length: count }, () => ({ text: '', state }));
 
 function devicesOf({ rounds, devices }: GatewayState): Queue {
   const [sent, heard] = rounds.reduce(([all, well], round) => [all + round.sent, well + round.heard], [0, 0]);
   const part = sent === 0 ? 0 : heard / sent;
   const filled = Math.floor(part * DEVICES);
-  return { name: '', cells: [...dots(DEVICES - filled, 'held'), ...dots(filled, 'waits')], length: DEVICES, says: { key: 'fleet.says.heard', args: { heard: Math.floor(100 * part), devices } } };
+  return {
+    name: '',
+    cells: [...dots(DEVICES - filled, 'held'), ...dots(filled, 'waits')],
+    length: DEVICES,
+    says: { key: 'fleet.says.heard', args: { heard: Math.floor(100 * part), devices } },
+  };
 }
 
 /** The alarms among the readings are dark: they wait with all others. */
@@ -23,23 +29,50 @@ function bufferOf({ waiting, alarms, sending }: GatewayState): Queue {
   const urgent = alarms.map((): QueueCell => ({ text: '!', state: 'works' }));
   const away = sending.flatMap(({ readings }) => dots(Math.ceil(readings / READINGS), 'held'));
   const cells = [...dots(Math.max(0, Math.ceil(waiting / READINGS) - urgent.length), 'waits'), ...urgent, ...away];
-  return { name: '', cells: cells.slice(-CELLS), length: cells.length, says: { key: 'fleet.says.waiting', args: { count: waiting } } };
+  return {
+    name: '',
+    cells: cells.slice(-CELLS),
+    length: cells.length,
+    says: { key: 'fleet.says.waiting', args: { count: waiting } },
+  };
 }
 
 function logOf({ newest, from }: LogState): Queue {
-  const total = Object.keys(from).sort().reduce((sum, gateway) => sum + from[gateway]!.readings, 0);
-  return { name: '', cells: newest.map(({ readings, alarms }) => ({ text: alarms > 0 ? `${readings}!` : String(readings), state: alarms > 0 ? 'works' : 'waits' })), length: newest.length, says: { key: 'fleet.says.stored', args: { count: total } } };
+  const total = Object.keys(from)
+    .sort()
+    .reduce((sum, gateway) => sum + from[gateway]!.readings, 0);
+  return {
+    name: '',
+    cells: newest.map(({ readings, alarms }) => ({
+      text: alarms > 0 ? `${readings}!` : String(readings),
+      state: alarms > 0 ? 'works' : 'waits',
+    })),
+    length: newest.length,
+    says: { key: 'fleet.says.stored', args: { count: total } },
+  };
 }
 
 function project(state: State): View {
   if (state.role === 'log') return { glyph: 'archive', queues: [logOf(state)], numbers: {} };
-  return { glyph: 'gateway', queues: [devicesOf(state), bufferOf(state)], numbers: { waiting: state.waiting, dropped: state.dropped } };
+  return {
+    glyph: 'gateway',
+    queues: [devicesOf(state), bufferOf(state)],
+    numbers: { waiting: state.waiting, dropped: state.dropped },
+  };
 }
 
 function panels(state: State): readonly Panel[] {
   if (state.role === 'gateway') {
     const { devices, waiting, sending, stored, dropped } = state;
-    const fields = ([['devices', devices], ['waiting', waiting], ['sending', sending.length], ['stored', stored], ['dropped', dropped]] as const).map(([name, value]) => ({ name: `fleet.field.${name}`, value: String(value) }));
+    const fields = (
+      [
+        ['devices', devices],
+        ['waiting', waiting],
+        ['sending', sending.length],
+        ['stored', stored],
+        ['dropped', dropped],
+      ] as const
+    ).map(([name, value]) => ({ name: `fleet.field.${name}`, value: String(value) }));
     return [{ kind: 'fields', id: 'gateway', title: { key: 'fleet.panel.gateway' }, fields }];
   }
   const gateways = Object.keys(state.from).sort();

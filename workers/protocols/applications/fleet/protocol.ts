@@ -16,7 +16,10 @@ export const fleet: Protocol<Config, State, Message, Timer, never> = {
   header: LOWER_HEADERS,
   settling: ({ requestTimeout }) => 2 * requestTimeout,
   size: (message) => lengthOf(withReadings(message)),
-  start: (self, { log }, disk) => (self.id === log ? startLog(disk as LogState | undefined) : startGateway(self, disk as { readonly number: number } | undefined)),
+  start: (self, { log }, disk) =>
+    self.id === log
+      ? startLog(disk as LogState | undefined)
+      : startGateway(self, disk as { readonly number: number } | undefined),
   receive(self, state, from, message) {
     if (state.role === 'log') return message.kind === 'Batch' ? store(self, state, from, message) : state;
     return message.kind === 'Stored' ? stored(self, state, message.number) : state;

@@ -13,7 +13,12 @@ export type Config = ConfigOf<typeof fleetSettings>;
 /** `at`: when the device has raised it, by the gateway's clock. */
 export type Alarm = { readonly device: number; readonly at: Nanoseconds };
 /** `urgent`: it did not wait for others. */
-export type Batch = { readonly number: number; readonly readings: number; readonly alarms: readonly Alarm[]; readonly urgent: boolean };
+export type Batch = {
+  readonly number: number;
+  readonly readings: number;
+  readonly alarms: readonly Alarm[];
+  readonly urgent: boolean;
+};
 
 export type Message = ({ readonly kind: 'Batch' } & Batch) | { readonly kind: 'Stored'; readonly number: number };
 

@@ -1,6 +1,7 @@
 /** What is said of sensors, their gateways and the log. */
 export const texts = {
-  'fleet.send.sentence': '<n>{node}</n> sends a batch to <n>{to}</n>: {readings} {readings:reading|readings} and {alarms} {alarms:alarm|alarms}.',
+  'fleet.send.sentence':
+    '<n>{node}</n> sends a batch to <n>{to}</n>: {readings} {readings:reading|readings} and {alarms} {alarms:alarm|alarms}.',
   'fleet.send.why': '<v>batch</v>= <b>{number}</b>, <v>still in the buffer</v>= {waiting}',
   'fleet.again.sentence': '<n>{node}</n> has no answer from <n>{to}</n>, and resends the unacknowledged batches.',
   'fleet.again.why': '<v>waited</v>= <b>{waited}</b> ms, <v>batches</v>= {batches}, <v>in the buffer</v>= {waiting}',
@@ -36,13 +37,15 @@ export const texts = {
   'fleet.chart.alarms': 'Delivery time of the latest alarm',
   'fleet.chart.deadline': 'deadline',
   'invariant.fleet.in-time': 'Alarms arrive in time',
-  'invariant.fleet.in-time.broken': 'The alarm from sensor {device} at gateway <n>{from}</n> took {took} ms; the deadline is {deadline} ms.',
+  'invariant.fleet.in-time.broken':
+    'The alarm from sensor {device} at gateway <n>{from}</n> took {took} ms; the deadline is {deadline} ms.',
   'invariant.fleet.in-time.lost_one': '{count} alarm late',
   'invariant.fleet.in-time.lost_other': '{count} alarms late',
   'invariant.fleet.once': 'Each batch is stored once',
   'invariant.fleet.once.broken': '<n>{node}</n> has written batch {number} from <n>{from}</n> twice.',
   'invariant.fleet.kept': 'A gateway keeps readings until the log has them',
-  'invariant.fleet.kept.broken': '<n>{node}</n> has discarded {count} {count:reading|readings} that the log has not stored.',
+  'invariant.fleet.kept.broken':
+    '<n>{node}</n> has discarded {count} {count:reading|readings} that the log has not stored.',
   'metric.readingsStored': 'Readings stored',
   'metric.readingsDropped': 'Readings lost in full buffers',
   'metric.alarmsLate': 'Alarms late',

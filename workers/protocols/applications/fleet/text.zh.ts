@@ -36,7 +36,8 @@ export const texts = {
   'fleet.chart.alarms': '最近一次警报的送达用时',
   'fleet.chart.deadline': '期限',
   'invariant.fleet.in-time': '警报按时送达',
-  'invariant.fleet.in-time.broken': '网关 <n>{from}</n> 下传感器 {device} 的警报用了 {took} ms 才送达，超过了 {deadline} ms 的期限。',
+  'invariant.fleet.in-time.broken':
+    '网关 <n>{from}</n> 下传感器 {device} 的警报用了 {took} ms 才送达，超过了 {deadline} ms 的期限。',
   'invariant.fleet.in-time.lost_one': '{count} 条警报迟到',
   'invariant.fleet.in-time.lost_other': '{count} 条警报迟到',
   'invariant.fleet.once': '每个批次只记一次',

@@ -11,10 +11,23 @@ export const multiPrimaryCharts: readonly ChartFold[] = [
     initial: [],
     step(value, { node, time, effects }) {
       const said = effects.find((effect) => effect.kind === 'note' && changing.includes(effect.key));
-      return said?.kind === 'note' && node !== null ? withPoint(value as readonly Curve[], node, [time, Number(said.args['ahead'])]) : value;
+      return said?.kind === 'note' && node !== null
+        ? withPoint(value as readonly Curve[], node, [time, Number(said.args['ahead'])])
+        : value;
     },
     read(value) {
-      return { charts: [{ kind: 'lines', id: 'apart', title: { key: 'multi-primary.chart.apart' }, unit: 'count', lines: value as readonly Curve[] }], warnings: [] };
+      return {
+        charts: [
+          {
+            kind: 'lines',
+            id: 'apart',
+            title: { key: 'multi-primary.chart.apart' },
+            unit: 'count',
+            lines: value as readonly Curve[],
+          },
+        ],
+        warnings: [],
+      };
     },
   },
 ];

@@ -11,7 +11,15 @@ import { covers, itemsOf, knows } from './versions.ts';
 const REMEMBERED = 256;
 
 /** A change of a client; `event`: where a database wrote it, as its own change `dot`. */
-type Change = { readonly client: NodeId; readonly number: number; readonly item: string; readonly removes: boolean; readonly dot: Dot | null; readonly event: number; readonly isTold: boolean };
+type Change = {
+  readonly client: NodeId;
+  readonly number: number;
+  readonly item: string;
+  readonly removes: boolean;
+  readonly dot: Dot | null;
+  readonly event: number;
+  readonly isTold: boolean;
+};
 
 const changes = ['multi-primary.ask', 'multi-primary.write', 'multi-primary.too-old', 'multi-primary.done'];
 const reconciled = ['multi-primary.take', 'multi-primary.conflict'];
@@ -25,10 +33,22 @@ function serverAt(look: Look, node: NodeId): ServerState | undefined {
 function remembered(known: readonly Change[], event: TapeEvent): readonly Change[] {
   return notesIn(event).reduce((all, { key, args }) => {
     const [node, number] = [String(args['node']), Number(args['number'])];
-    const change = (client: NodeId, more: Partial<Change>): readonly Change[] => all.map((one) => (one.client === client && one.number === number ? { ...one, ...more } : one));
+    const change = (client: NodeId, more: Partial<Change>): readonly Change[] =>
+      all.map((one) => (one.client === client && one.number === number ? { ...one, ...more } : one));
     switch (key) {
       case 'multi-primary.ask':
-        return [...all, { client: node, number, item: String(args['item']), removes: args['form'] === 'remove', dot: null, event: event.event, isTold: false }].slice(-REMEMBERED);
+        return [
+          ...all,
+          {
+            client: node,
+            number,
+            item: String(args['item']),
+            removes: args['form'] === 'remove',
+            dot: null,
+            event: event.event,
+            isTold: false,
+          },
+        ].slice(-REMEMBERED);
       case 'multi-primary.write':
       case 'multi-primary.too-old':
         return change(String(args['client']), { dot: { node, count: Number(args['count']) }, event: event.event });
@@ -40,7 +60,10 @@ function remembered(known: readonly Change[], event: TapeEvent): readonly Change
   }, known);
 }
 
-/** Who has written what stands in a cart now, or at least this item: that server did not know of a change that has no effect there. */
+/**
+ * Who has written what stands in a cart now, or at least this item: that server did not know of a change that has no
+ * effect there.
+ */
 function writerOf({ cart: { versions } }: ServerState, item: string): NodeId | undefined {
   return (versions.find(({ items }) => items.includes(item)) ?? versions.at(-1))?.node;
 }
@@ -69,10 +92,18 @@ function ofChanges({ name, source, promised, isBroken }: Rule): Invariant {
         const items = itemsOf(server.cart);
         for (const change of all) {
           const { dot, isTold, client, number, item, event: from } = change;
-          if (!dot || !isTold || lost.has(change) || !knows(server.cart.clock, dot) || !isBroken(change, items, all)) continue;
+          if (!dot || !isTold || lost.has(change) || !knows(server.cart.clock, dot) || !isBroken(change, items, all)) {
+            continue;
+          }
           lost.add(change);
           const writer = writerOf(server, item);
-          broken({ node, client, number, item, by: writer ?? node }, { ...(!promised.includes(server.resolution) && { allowed: true }), ...(writer !== undefined && writer !== dot.node && { missing: { node: writer, from } }) });
+          broken(
+            { node, client, number, item, by: writer ?? node },
+            {
+              ...(!promised.includes(server.resolution) && { allowed: true }),
+              ...(writer !== undefined && writer !== dot.node && { missing: { node: writer, from } }),
+            },
+          );
         }
       }
       return lost.size === 0 ? all : all.filter((change) => !lost.has(change));
@@ -84,19 +115,22 @@ const kept = ofChanges({
   name: 'multi-primary.kept',
   source: 'DeCandia and others, Dynamo (2007), section 4.4: what was added to a cart is never lost',
   promised: ['siblings', 'set'],
-  isBroken: ({ item, removes }, items, all) => !removes && !items.includes(item) && !all.some((other) => other.removes && other.item === item),
+  isBroken: ({ item, removes }, items, all) =>
+    !removes && !items.includes(item) && !all.some((other) => other.removes && other.item === item),
 });
 
 const removed = ofChanges({
   name: 'multi-primary.removed',
-  source: 'Shapiro and others, A comprehensive study of Convergent and Commutative Replicated Data Types (2011), Observed-Remove Set: a removal takes away what its client has seen',
+  source:
+    'Shapiro and others, A comprehensive study of Convergent and Commutative Replicated Data Types (2011), Observed-Remove Set: a removal takes away what its client has seen',
   promised: ['set'],
   isBroken: ({ item, removes }, items) => removes && items.includes(item),
 });
 
 const sameState: Invariant = {
   name: 'multi-primary.same-state',
-  source: 'Shapiro and others, Conflict-free Replicated Data Types (2011), definition 2.3: replicas that have delivered the same updates have equivalent state',
+  source:
+    'Shapiro and others, Conflict-free Replicated Data Types (2011), definition 2.3: replicas that have delivered the same updates have equivalent state',
   sense: 'always',
   on: reconciled,
   initial: null,
@@ -104,7 +138,14 @@ const sameState: Invariant = {
     const own = node === null ? undefined : serverAt(look, node);
     for (const other of own ? look.nodes : []) {
       const there = serverAt(look, other);
-      if (!there || other === node || !covers(own!.cart.clock, there.cart.clock) || !covers(there.cart.clock, own!.cart.clock)) continue;
+      if (
+        !there ||
+        other === node ||
+        !covers(own!.cart.clock, there.cart.clock) ||
+        !covers(there.cart.clock, own!.cart.clock)
+      ) {
+        continue;
+      }
       if (JSON.stringify(there.cart.versions) !== JSON.stringify(own!.cart.versions)) broken({ node, other });
     }
     return value;
@@ -113,10 +154,22 @@ const sameState: Invariant = {
 
 export const multiPrimaryInvariants: readonly Invariant[] = [kept, removed, sameState];
 
-export const multiPrimaryMetrics: readonly Metric[] = [counter('changesSaved', 'multi-primary.done'), counter('conflicts', 'multi-primary.conflict')];
+export const multiPrimaryMetrics: readonly Metric[] = [
+  counter('changesSaved', 'multi-primary.done'),
+  counter('conflicts', 'multi-primary.conflict'),
+];
 
 export const multiPrimaryBugs: readonly BugSwitch[] = [
-  { name: 'last-to-arrive-wins', rule: 'Shapiro and others, Conflict-free Replicated Data Types (2011), section 2.3: the order in which states are merged does not matter' },
-  { name: 'context-ignored', rule: 'DeCandia and others, Dynamo (2007), section 4.4: a write replaces only versions that its client has read' },
-  { name: 'removals-forgotten', rule: 'Bieniusa and others, An optimized conflict-free replicated set (2012): what a replica knows and does not have was removed there' },
+  {
+    name: 'last-to-arrive-wins',
+    rule: 'Shapiro and others, Conflict-free Replicated Data Types (2011), section 2.3: the order in which states are merged does not matter',
+  },
+  {
+    name: 'context-ignored',
+    rule: 'DeCandia and others, Dynamo (2007), section 4.4: a write replaces only versions that its client has read',
+  },
+  {
+    name: 'removals-forgotten',
+    rule: 'Bieniusa and others, An optimized conflict-free replicated set (2012): what a replica knows and does not have was removed there',
+  },
 ];

@@ -9,7 +9,13 @@ export function startClient(self: Process, disk: ClientDisk | undefined): Client
   const place = Math.max(0, clients.indexOf(self.id));
   // They take turns.
   self.setTimer('write', Math.floor((writing * (place + 1)) / Math.max(1, clients.length)), true);
-  return { role: 'client', number: disk?.number ?? 0, saved: 0, server: servers[place % servers.length] ?? '', asked: null };
+  return {
+    role: 'client',
+    number: disk?.number ?? 0,
+    saved: 0,
+    server: servers[place % servers.length] ?? '',
+    asked: null,
+  };
 }
 
 export function begin(self: Process, state: ClientState): ClientState {
@@ -21,19 +27,39 @@ export function begin(self: Process, state: ClientState): ClientState {
 }
 
 /** It has read the cart, and changes it. */
-export function change(self: Process, state: ClientState, from: NodeId, { number, clock: context, versions }: Received<'Found'>): ClientState {
+export function change(
+  self: Process,
+  state: ClientState,
+  from: NodeId,
+  { number, clock: context, versions }: Received<'Found'>,
+): ClientState {
   const { asked } = state;
   if (asked?.item !== '' || number !== state.number) return state;
   const found = itemsOf({ versions });
   const own = found.filter((item) => item.slice(0, item.lastIndexOf(' ')) === self.id);
   const removes = own.length >= self.config.items;
   const item = removes ? own[0]! : `${self.id} ${number}`;
-  if (self.config.resolution === 'set') self.send(from, removes ? { kind: 'Remove', number, context, item } : { kind: 'Add', number, item });
-  else {
-    if (versions.length > 1) self.note('multi-primary.unite', { node: self.id, from, versions: versions.length, items: found.length });
-    self.send(from, { kind: 'Put', number, context, items: removes ? found.filter((each) => each !== item) : [...found, item] });
+  if (self.config.resolution === 'set') {
+    self.send(from, removes ? { kind: 'Remove', number, context, item } : { kind: 'Add', number, item });
+  } else {
+    if (versions.length > 1) {
+      self.note('multi-primary.unite', { node: self.id, from, versions: versions.length, items: found.length });
+    }
+    self.send(from, {
+      kind: 'Put',
+      number,
+      context,
+      items: removes ? found.filter((each) => each !== item) : [...found, item],
+    });
   }
-  self.note('multi-primary.ask', { node: self.id, to: from, number, item, items: found.length, ...(removes && { form: 'remove' }) });
+  self.note('multi-primary.ask', {
+    node: self.id,
+    to: from,
+    number,
+    item,
+    items: found.length,
+    ...(removes && { form: 'remove' }),
+  });
   return { ...state, asked: { ...asked, item, removes } };
 }
 
@@ -46,7 +72,14 @@ function rest(self: Process, state: ClientState): ClientState {
 export function saved(self: Process, state: ClientState, from: NodeId, { number }: Received<'Saved'>): ClientState {
   const { asked } = state;
   if (!asked || asked.item === '' || number !== state.number) return state;
-  self.note('multi-primary.done', { node: self.id, from, number, item: asked.item, took: millisecondsOf(self.monotonic - asked.at), ...(asked.removes && { form: 'remove' }) });
+  self.note('multi-primary.done', {
+    node: self.id,
+    from,
+    number,
+    item: asked.item,
+    took: millisecondsOf(self.monotonic - asked.at),
+    ...(asked.removes && { form: 'remove' }),
+  });
   return rest(self, { ...state, saved: state.saved + 1 });
 }
 
@@ -54,6 +87,12 @@ export function saved(self: Process, state: ClientState, from: NodeId, { number 
 export function giveUp(self: Process, state: ClientState): ClientState {
   const { servers, patience } = self.config;
   const to = servers[(servers.indexOf(state.server) + 1) % servers.length] ?? state.server;
-  self.note('multi-primary.give-up', { node: self.id, server: state.server, to, number: state.number, waited: millisecondsOf(patience) });
+  self.note('multi-primary.give-up', {
+    node: self.id,
+    server: state.server,
+    to,
+    number: state.number,
+    waited: millisecondsOf(patience),
+  });
   return rest(self, { ...state, server: to });
 }

@@ -37,14 +37,34 @@ test('a fast clock makes later writes lose without any cut; vector clocks do not
   expect(lost(ran('siblings', fastClock))).toEqual(new Set());
 });
 
-// DeCandia and others, Dynamo (2007), figure 3: D3 [(Sx, 2), (Sy, 1)] and D4 [(Sx, 2), (Sz, 1)] are in conflict, and both replace D2.
+// DeCandia and others, Dynamo (2007), figure 3: D3 [(Sx, 2), (Sy, 1)] and D4 [(Sx, 2), (Sz, 1)] are in conflict, and
+// both replace D2.
 test('the versions of figure 3 of the Dynamo paper', () => {
   const version = (node: string, count: number) => ({ node, count, time: count, items: [`${node} ${count}`] });
   const d2 = { clock: [{ node: 'Sx', count: 2 }], versions: [version('Sx', 2)] };
-  const d3 = { clock: [{ node: 'Sx', count: 2 }, { node: 'Sy', count: 1 }], versions: [version('Sy', 1)] };
-  const d4 = { clock: [{ node: 'Sx', count: 2 }, { node: 'Sz', count: 1 }], versions: [version('Sz', 1)] };
+  const d3 = {
+    clock: [
+      { node: 'Sx', count: 2 },
+      { node: 'Sy', count: 1 },
+    ],
+    versions: [version('Sy', 1)],
+  };
+  const d4 = {
+    clock: [
+      { node: 'Sx', count: 2 },
+      { node: 'Sz', count: 1 },
+    ],
+    versions: [version('Sz', 1)],
+  };
   expect(merged(d2, d3, 'siblings')).toEqual(d3);
-  const both = { clock: [{ node: 'Sx', count: 2 }, { node: 'Sy', count: 1 }, { node: 'Sz', count: 1 }], versions: [version('Sy', 1), version('Sz', 1)] };
+  const both = {
+    clock: [
+      { node: 'Sx', count: 2 },
+      { node: 'Sy', count: 1 },
+      { node: 'Sz', count: 1 },
+    ],
+    versions: [version('Sy', 1), version('Sz', 1)],
+  };
   expect(merged(d3, d4, 'siblings')).toEqual(both);
   expect(merged(d4, d3, 'siblings')).toEqual(both);
   expect(merged(both, d2, 'siblings')).toEqual(both);

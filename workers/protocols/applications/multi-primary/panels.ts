@@ -14,9 +14,13 @@ const [ROWS, CELLS] = [3, 32];
 const secondsOf = (time: Nanoseconds): number => Math.floor(time / MILLISECOND) / 1000;
 const clockText = (clock: Clock): string => clock.map(({ node, count }) => `${node} ${count}`).join(', ');
 
-/** Items are dark as long as another database may not have them; what was replaced unseen stands before them, struck out. */
+/**
+ * Items are dark as long as another database may not have them; what was replaced unseen stands before them, struck
+ * out.
+ */
 function rowsOf({ cart, others, gone, resolution }: ServerState): readonly Queue[] {
-  const cellsOf = (items: readonly string[]): readonly QueueCell[] => items.map((text) => ({ text, state: others.every((other) => other.items.includes(text)) ? 'waits' : 'works' }));
+  const cellsOf = (items: readonly string[]): readonly QueueCell[] =>
+    items.map((text) => ({ text, state: others.every((other) => other.items.includes(text)) ? 'waits' : 'works' }));
   const row = (items: readonly string[], says: Queue['says'], lost: readonly string[] = []): Queue => {
     const cells = [...lost.map((text): QueueCell => ({ text, state: 'over' })), ...cellsOf(items)];
     return { name: '', cells: cells.slice(-CELLS), length: cells.length, ...(says && { says }) };
@@ -24,22 +28,42 @@ function rowsOf({ cart, others, gone, resolution }: ServerState): readonly Queue
   const { versions } = cart;
   if (resolution === 'set' || versions.length === 0) return [row(itemsOf(cart), undefined)];
   const says = resolution === 'siblings' ? 'multi-primary.says.version' : 'multi-primary.says.time';
-  return versions.slice(-ROWS).map(({ items, node, count, time }) => row(items, { key: says, args: { node, count, time: secondsOf(time) } }, gone));
+  return versions
+    .slice(-ROWS)
+    .map(({ items, node, count, time }) =>
+      row(items, { key: says, args: { node, count, time: secondsOf(time) } }, gone),
+    );
 }
 
 function project(state: State): View {
   if (state.role === 'client') {
     const { asked, saved } = state;
-    const says = asked && asked.item !== '' ? { says: { key: asked.removes ? 'multi-primary.says.removes' : 'multi-primary.says.adds', args: { item: asked.item } } } : {};
+    const says =
+      asked && asked.item !== ''
+        ? {
+            says: {
+              key: asked.removes ? 'multi-primary.says.removes' : 'multi-primary.says.adds',
+              args: { item: asked.item },
+            },
+          }
+        : {};
     return { glyph: 'shopper', ...says, numbers: { saved } };
   }
-  return { glyph: 'primary', queues: rowsOf(state), numbers: { versions: state.cart.versions.length, items: itemsOf(state.cart).length } };
+  return {
+    glyph: 'primary',
+    queues: rowsOf(state),
+    numbers: { versions: state.cart.versions.length, items: itemsOf(state.cart).length },
+  };
 }
 
 function panels(state: State): readonly Panel[] {
   if (state.role === 'client') {
     const { number, saved, server } = state;
-    const fields = [{ name: 'multi-primary.field.changes', value: String(number) }, { name: 'multi-primary.field.saved', value: String(saved) }, { name: 'multi-primary.field.server', value: server }];
+    const fields = [
+      { name: 'multi-primary.field.changes', value: String(number) },
+      { name: 'multi-primary.field.saved', value: String(saved) },
+      { name: 'multi-primary.field.server', value: server },
+    ];
     return [{ kind: 'fields', id: 'shopper', title: { key: 'multi-primary.panel.client' }, fields }];
   }
   const { cart, others } = state;
@@ -48,15 +72,25 @@ function panels(state: State): readonly Panel[] {
       kind: 'table',
       id: 'versions',
       title: { key: 'multi-primary.panel.versions' },
-      columns: [{ title: 'multi-primary.column.by' }, { title: 'multi-primary.column.change', align: 'end' }, { title: 'multi-primary.column.time', align: 'end' }, { title: 'multi-primary.column.items' }],
-      rows: cart.versions.slice(-CELLS).map(({ node, count, time, items }) => ({ cells: [{ value: node, node }, { value: count }, { value: secondsOf(time) }, { value: items.join(', ') }] })),
+      columns: [
+        { title: 'multi-primary.column.by' },
+        { title: 'multi-primary.column.change', align: 'end' },
+        { title: 'multi-primary.column.time', align: 'end' },
+        { title: 'multi-primary.column.items' },
+      ],
+      rows: cart.versions.slice(-CELLS).map(({ node, count, time, items }) => ({
+        cells: [{ value: node, node }, { value: count }, { value: secondsOf(time) }, { value: items.join(', ') }],
+      })),
     },
     {
       kind: 'table',
       id: 'clocks',
       title: { key: 'multi-primary.panel.clocks' },
       columns: [{ title: 'multi-primary.column.database' }, { title: 'multi-primary.column.knows' }],
-      rows: [{ cells: [{ value: '–' }, { value: clockText(cart.clock), style: 'strong' }] }, ...others.map(({ node, clock }) => ({ cells: [{ value: node, node }, { value: clockText(clock) }] }))],
+      rows: [
+        { cells: [{ value: '–' }, { value: clockText(cart.clock), style: 'strong' }] },
+        ...others.map(({ node, clock }) => ({ cells: [{ value: node, node }, { value: clockText(clock) }] })),
+      ],
     },
   ];
 }

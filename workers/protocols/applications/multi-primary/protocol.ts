@@ -13,10 +13,17 @@ export const multiPrimary: Protocol<Config, State, Message, Timer, never> = {
   header: LOWER_HEADERS,
   settling: ({ antiEntropy }) => 2 * antiEntropy,
   size: grpcLengths(databaseService),
-  start: (self, { servers }, disk) => (servers.includes(self.id) ? startServer(self, disk as ServerDisk | undefined) : startClient(self, disk as ClientDisk | undefined)),
+  start: (self, { servers }, disk) =>
+    servers.includes(self.id)
+      ? startServer(self, disk as ServerDisk | undefined)
+      : startClient(self, disk as ClientDisk | undefined),
   receive(self, state, from, message) {
     if (state.role === 'server') return receiveAtServer(self, state, from, message);
-    return message.kind === 'Found' ? change(self, state, from, message) : message.kind === 'Saved' ? saved(self, state, from, message) : state;
+    return message.kind === 'Found'
+      ? change(self, state, from, message)
+      : message.kind === 'Saved'
+        ? saved(self, state, from, message)
+        : state;
   },
   expire(self, state, timer) {
     if (state.role === 'server') return compare(self, state);

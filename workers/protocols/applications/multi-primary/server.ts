@@ -31,13 +31,26 @@ type Change = { readonly kept: readonly Version[]; readonly items: readonly stri
 function changeOf(self: Process, { versions }: Cart, message: Received<'Put' | 'Add' | 'Remove'>): Change {
   if (message.kind === 'Add') return { kept: versions, items: [message.item] };
   const isReplaced = (version: Version): boolean => knows(message.context, version);
-  if (message.kind === 'Remove') return { kept: versions.filter((version) => !version.items.includes(message.item) || !isReplaced(version)), items: null };
+  if (message.kind === 'Remove') {
+    return {
+      kept: versions.filter((version) => !version.items.includes(message.item) || !isReplaced(version)),
+      items: null,
+    };
+  }
   // Last write wins: timestamps alone decide, whatever its writer had read.
   if (self.config.resolution === 'last-write-wins') return { kept: versions, items: message.items };
-  return { kept: self.bug('context-ignored') ? [] : versions.filter((version) => !isReplaced(version)), items: message.items };
+  return {
+    kept: self.bug('context-ignored') ? [] : versions.filter((version) => !isReplaced(version)),
+    items: message.items,
+  };
 }
 
-export function write(self: Process, state: ServerState, client: NodeId, message: Received<'Put' | 'Add' | 'Remove'>): ServerState {
+export function write(
+  self: Process,
+  state: ServerState,
+  client: NodeId,
+  message: Received<'Put' | 'Add' | 'Remove'>,
+): ServerState {
   const { number } = message;
   if ((lookUp(state.done, client) ?? 0) >= number) {
     self.send(client, { kind: 'Saved', number });
@@ -53,9 +66,25 @@ export function write(self: Process, state: ServerState, client: NodeId, message
   self.persist({ cart, done: next.done });
   const winner = versions.at(-1);
   if (written[0] && winner && !versions.includes(written[0])) {
-    const args = { node: self.id, client, number, count, by: winner.node, behind: millisecondsOf(winner.time - written[0].time) };
+    const args = {
+      node: self.id,
+      client,
+      number,
+      count,
+      by: winner.node,
+      behind: millisecondsOf(winner.time - written[0].time),
+    };
     self.note('multi-primary.too-old', args);
-  } else self.note('multi-primary.write', { node: self.id, client, number, count, items: itemsOf(cart).length, ahead: aheadOf(next) });
+  } else {
+    self.note('multi-primary.write', {
+      node: self.id,
+      client,
+      number,
+      count,
+      items: itemsOf(cart).length,
+      ahead: aheadOf(next),
+    });
+  }
   for (const other of othersOf(self)) self.send(other, { kind: 'Replicate', ...cart });
   self.send(client, { kind: 'Saved', number });
   return next;
@@ -68,7 +97,12 @@ function aheadOf({ cart: { clock }, others }: ServerState): number {
 
 /** What another server has is known now. */
 function heardOf(state: ServerState, node: NodeId, clock: Clock, items: readonly string[]): ServerState {
-  return { ...state, others: [...state.others.filter((other) => other.node !== node), { node, clock, items }].sort((a, b) => (a.node < b.node ? -1 : 1)) };
+  return {
+    ...state,
+    others: [...state.others.filter((other) => other.node !== node), { node, clock, items }].sort((a, b) =>
+      a.node < b.node ? -1 : 1,
+    ),
+  };
 }
 
 /** Another server's clock: it gets what it does not know. */
@@ -77,24 +111,51 @@ export function compared(self: Process, state: ServerState, from: NodeId, { cloc
   if (isBehind) self.send(from, { kind: 'Replicate', ...state.cart });
   const known = state.others.find(({ node }) => node === from)?.items ?? [];
   const next = heardOf(state, from, clock, isBehind ? known : itemsOf(state.cart));
-  if (aheadOf(state) > 0 && aheadOf(next) === 0) self.note('multi-primary.reached', { node: self.id, from, count: countOf(state.cart.clock, self.id), ahead: 0 });
+  if (aheadOf(state) > 0 && aheadOf(next) === 0) {
+    self.note('multi-primary.reached', { node: self.id, from, count: countOf(state.cart.clock, self.id), ahead: 0 });
+  }
   return next;
 }
 
-export function reconcile(self: Process, state: ServerState, from: NodeId, { clock, versions }: Received<'Replicate'>): ServerState {
+export function reconcile(
+  self: Process,
+  state: ServerState,
+  from: NodeId,
+  { clock, versions }: Received<'Replicate'>,
+): ServerState {
   const { resolution } = self.config;
   const other = { clock, versions };
   const cart = mergedHere(self, state.cart, other);
   const isConflict = !covers(clock, state.cart.clock) && !covers(state.cart.clock, clock);
   const known = state.others.find(({ node }) => node === from)?.items ?? [];
   const items = itemsOf(cart);
-  const gone = isConflict && resolution === 'last-write-wins' ? itemsOf({ versions: [...state.cart.versions, ...versions] }).filter((item) => !items.includes(item) && !known.includes(item)) : [];
+  const gone =
+    isConflict && resolution === 'last-write-wins'
+      ? itemsOf({ versions: [...state.cart.versions, ...versions] }).filter(
+          (item) => !items.includes(item) && !known.includes(item),
+        )
+      : [];
   const next = heardOf({ ...state, cart, gone: isConflict ? gone : state.gone }, from, clock, itemsOf(other));
   if (!covers(state.cart.clock, clock)) {
     self.persist({ cart, done: state.done });
-    const args = { node: self.id, from, known: ahead(state.cart.clock, clock), new: ahead(clock, state.cart.clock), ahead: aheadOf(next) };
+    const args = {
+      node: self.id,
+      from,
+      known: ahead(state.cart.clock, clock),
+      new: ahead(clock, state.cart.clock),
+      ahead: aheadOf(next),
+    };
     if (!isConflict) self.note('multi-primary.take', args);
-    else self.note('multi-primary.conflict', { ...args, by: cart.versions.at(-1)?.node ?? self.id, versions: cart.versions.length, items: items.length, gone: gone.length, ...(resolution !== 'last-write-wins' && { form: resolution }) });
+    else {
+      self.note('multi-primary.conflict', {
+        ...args,
+        by: cart.versions.at(-1)?.node ?? self.id,
+        versions: cart.versions.length,
+        items: items.length,
+        gone: gone.length,
+        ...(resolution !== 'last-write-wins' && { form: resolution }),
+      });
+    }
   }
   self.send(from, { kind: 'Compare', clock: cart.clock });
   return next;
@@ -102,8 +163,22 @@ export function reconcile(self: Process, state: ServerState, from: NodeId, { clo
 
 function mergedHere(self: Process, own: Cart, other: Cart): Cart {
   const { resolution } = self.config;
-  // The rules that are turned off here: the order in which versions come does not matter, and what was removed stays removed.
+  // The rules that are turned off here: the order in which versions come does not matter, and what was removed stays
+  // removed.
   if (self.bug('last-to-arrive-wins')) return { clock: joined(own.clock, other.clock), versions: other.versions };
-  if (self.bug('removals-forgotten')) return { clock: joined(own.clock, other.clock), versions: resolved([...own.versions.filter((version) => !other.versions.some(({ node, count }) => node === version.node && count === version.count)), ...other.versions], resolution) };
+  if (self.bug('removals-forgotten')) {
+    return {
+      clock: joined(own.clock, other.clock),
+      versions: resolved(
+        [
+          ...own.versions.filter(
+            (version) => !other.versions.some(({ node, count }) => node === version.node && count === version.count),
+          ),
+          ...other.versions,
+        ],
+        resolution,
+      ),
+    };
+  }
   return merged(own, other, resolution);
 }

@@ -7,7 +7,12 @@ export const multiPrimarySettings = {
   /** Programs that change the cart; the first is nearest to the first database, the second to the second. */
   clients: { type: 'node', list: true, default: [], fixed: true },
   /** What becomes of versions that were written without knowing of each other. */
-  resolution: { type: 'text', choices: ['last-write-wins', 'siblings', 'set'], default: 'last-write-wins', fixed: true },
+  resolution: {
+    type: 'text',
+    choices: ['last-write-wins', 'siblings', 'set'],
+    default: 'last-write-wins',
+    fixed: true,
+  },
   /** With so many items of its own in the cart, a client removes its oldest one instead of adding another. */
   items: { type: 'integer', default: 3, minimum: 1, maximum: 100 },
   /** How often databases compare what they have. */

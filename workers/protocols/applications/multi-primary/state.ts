@@ -17,7 +17,10 @@ export type Dot = { readonly node: NodeId; readonly count: number };
 /** A vector clock: of each server, how many of its changes are known. In the order of the servers' ids. */
 export type Clock = readonly Dot[];
 
-/** What one change has written; `time`: what its server's clock showed. With the resolution `set` it holds one item, otherwise a whole cart. */
+/**
+ * What one change has written; `time`: what its server's clock showed. With the resolution `set` it holds one item,
+ * otherwise a whole cart.
+ */
 export type Version = Dot & { readonly time: Nanoseconds; readonly items: readonly string[] };
 
 /** A cart: what is known of it, and the versions that nothing has replaced. */

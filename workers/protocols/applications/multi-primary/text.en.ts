@@ -3,24 +3,33 @@ export const texts = {
   'multi-primary.ask.sentence': '<n>{node}</n> has read the cart on <n>{to}</n>, and adds item {item}.',
   'multi-primary.ask.sentence_remove': '<n>{node}</n> has read the cart on <n>{to}</n>, and removes item {item}.',
   'multi-primary.ask.why': '<v>items found</v>= <b>{items}</b>',
-  'multi-primary.write.sentence': '<n>{node}</n> stores the change from <n>{client}</n>, and sends it to the other databases.',
+  'multi-primary.write.sentence':
+    '<n>{node}</n> stores the change from <n>{client}</n>, and sends it to the other databases.',
   'multi-primary.write.why': '<v>changes made here</v>= <b>{count}</b>, <v>not yet at another database</v>= {ahead}',
-  'multi-primary.too-old.sentence': '<n>{node}</n> keeps the cart written on <n>{by}</n>, and discards the change from <n>{client}</n>: its timestamp is older.',
-  'multi-primary.too-old.why': '<v>timestamp</v>= <b>{behind}</b> ms behind; <n>{client}</n> is told “saved” all the same',
+  'multi-primary.too-old.sentence':
+    '<n>{node}</n> keeps the cart written on <n>{by}</n>, and discards the change from <n>{client}</n>: its timestamp is older.',
+  'multi-primary.too-old.why':
+    '<v>timestamp</v>= <b>{behind}</b> ms behind; <n>{client}</n> is told “saved” all the same',
   'multi-primary.done.sentence': '<n>{node}</n> has been told that item {item} is in the cart.',
   'multi-primary.done.sentence_remove': '<n>{node}</n> has been told that item {item} is removed.',
   'multi-primary.done.why': '<v>took</v>= <b>{took}</b> ms',
   'multi-primary.take.sentence': '<n>{node}</n> applies the changes from <n>{from}</n>.',
   'multi-primary.take.why': '<v>new changes</v>= <b>{new}</b>; <n>{from}</n> knew of everything here',
-  'multi-primary.conflict.sentence': 'Conflict: <n>{node}</n> keeps the cart with the later timestamp, written on <n>{by}</n>, and discards the other.',
-  'multi-primary.conflict.sentence_siblings': 'Conflict: <n>{node}</n> keeps {versions} versions of the cart until a client merges them.',
+  'multi-primary.conflict.sentence':
+    'Conflict: <n>{node}</n> keeps the cart with the later timestamp, written on <n>{by}</n>, and discards the other.',
+  'multi-primary.conflict.sentence_siblings':
+    'Conflict: <n>{node}</n> keeps {versions} versions of the cart until a client merges them.',
   'multi-primary.conflict.sentence_set': '<n>{node}</n> merges the changes of both sides, item by item.',
-  'multi-primary.conflict.why': '<v>only here</v>= <b>{known}</b> {known:change|changes}, <v>only on</v> <n>{from}</n>= <b>{new}</b>',
-  'multi-primary.reached.sentence': '<n>{node}</n> learns from <n>{from}</n> that its own changes have all been replicated.',
+  'multi-primary.conflict.why':
+    '<v>only here</v>= <b>{known}</b> {known:change|changes}, <v>only on</v> <n>{from}</n>= <b>{new}</b>',
+  'multi-primary.reached.sentence':
+    '<n>{node}</n> learns from <n>{from}</n> that its own changes have all been replicated.',
   'multi-primary.reached.why': '<v>changes made here</v>= <b>{count}</b>',
-  'multi-primary.unite.sentence': '<n>{node}</n> finds {versions} versions of the cart, and takes the union of their items.',
+  'multi-primary.unite.sentence':
+    '<n>{node}</n> finds {versions} versions of the cart, and takes the union of their items.',
   'multi-primary.unite.why': '<v>items</v>= <b>{items}</b>; an item that only one side has removed comes back',
-  'multi-primary.give-up.sentence': '<n>{node}</n> has no answer from <n>{server}</n>, and will use <n>{to}</n> for its next request.',
+  'multi-primary.give-up.sentence':
+    '<n>{node}</n> has no answer from <n>{server}</n>, and will use <n>{to}</n> for its next request.',
   'multi-primary.give-up.why': '<v>waited</v>= <b>{waited}</b> ms',
   'multi-primary.timer.write.next': '{node} changes the cart',
   'multi-primary.timer.patience.next': '{node} stops waiting for an answer',
@@ -45,15 +54,18 @@ export const texts = {
   'multi-primary.field.server': 'changes the cart on',
   'multi-primary.chart.apart': 'Changes not yet replicated',
   'invariant.multi-primary.kept': 'What was put into the cart stays there',
-  'invariant.multi-primary.kept.broken': 'Item {item} is lost: <n>{client}</n> was told that it was saved and nobody removed it, but the cart written on <n>{by}</n> lacks it.',
+  'invariant.multi-primary.kept.broken':
+    'Item {item} is lost: <n>{client}</n> was told that it was saved and nobody removed it, but the cart written on <n>{by}</n> lacks it.',
   'invariant.multi-primary.kept.lost_one': '{count} saved item lost',
   'invariant.multi-primary.kept.lost_other': '{count} saved items lost',
   'invariant.multi-primary.removed': 'A removed item stays removed',
-  'invariant.multi-primary.removed.broken': 'Item {item} is back: <n>{client}</n> was told that it was removed, but the cart written on <n>{by}</n> still has it.',
+  'invariant.multi-primary.removed.broken':
+    'Item {item} is back: <n>{client}</n> was told that it was removed, but the cart written on <n>{by}</n> still has it.',
   'invariant.multi-primary.removed.lost_one': '{count} removed item is back',
   'invariant.multi-primary.removed.lost_other': '{count} removed items are back',
   'invariant.multi-primary.same-state': 'Databases that know the same changes have the same cart',
-  'invariant.multi-primary.same-state.broken': '<n>{node}</n> and <n>{other}</n> have seen the same changes, but have different carts.',
+  'invariant.multi-primary.same-state.broken':
+    '<n>{node}</n> and <n>{other}</n> have seen the same changes, but have different carts.',
   'metric.changesSaved': 'Changes saved',
   'metric.conflicts': 'Conflicts',
   'rule.last-to-arrive-wins': 'A merge gives the same cart in whichever order versions arrive',

@@ -5,17 +5,21 @@ export const texts = {
   'multi-primary.ask.why': '<v>读到的商品</v>= <b>{items}</b> 件',
   'multi-primary.write.sentence': '<n>{node}</n> 写入 <n>{client}</n> 的修改，并发给其他数据库。',
   'multi-primary.write.why': '<v>在此处做过的修改</v>= <b>{count}</b>，<v>别处还没有的</v>= {ahead}',
-  'multi-primary.too-old.sentence': '<n>{node}</n> 保留在 <n>{by}</n> 上写入的购物车，丢弃 <n>{client}</n> 的修改：它的时间戳更早。',
+  'multi-primary.too-old.sentence':
+    '<n>{node}</n> 保留在 <n>{by}</n> 上写入的购物车，丢弃 <n>{client}</n> 的修改：它的时间戳更早。',
   'multi-primary.too-old.why': '<v>时间戳</v>= 落后 <b>{behind}</b> ms；<n>{client}</n> 照样收到“已保存”',
   'multi-primary.done.sentence': '<n>{node}</n> 得知商品 {item} 已在购物车里。',
   'multi-primary.done.sentence_remove': '<n>{node}</n> 得知商品 {item} 已删除。',
   'multi-primary.done.why': '<v>用时</v>= <b>{took}</b> ms',
   'multi-primary.take.sentence': '<n>{node}</n> 应用来自 <n>{from}</n> 的修改。',
   'multi-primary.take.why': '<v>新修改</v>= <b>{new}</b>；这里有的，<n>{from}</n> 都知道',
-  'multi-primary.conflict.sentence': '发生冲突：<n>{node}</n> 保留时间戳较晚的版本（在 <n>{by}</n> 上写入），丢弃另一个。',
-  'multi-primary.conflict.sentence_siblings': '冲突：<n>{node}</n> 同时保留购物车的 {versions} 个版本，等客户端来合并。',
+  'multi-primary.conflict.sentence':
+    '发生冲突：<n>{node}</n> 保留时间戳较晚的版本（在 <n>{by}</n> 上写入），丢弃另一个。',
+  'multi-primary.conflict.sentence_siblings':
+    '冲突：<n>{node}</n> 同时保留购物车的 {versions} 个版本，等客户端来合并。',
   'multi-primary.conflict.sentence_set': '<n>{node}</n> 按商品逐件合并两边的修改。',
-  'multi-primary.conflict.why': '<v>只有这里知道的修改</v>= <b>{known}</b>，<v>只有对方知道的</v>= <b>{new}</b>（<n>{from}</n>）',
+  'multi-primary.conflict.why':
+    '<v>只有这里知道的修改</v>= <b>{known}</b>，<v>只有对方知道的</v>= <b>{new}</b>（<n>{from}</n>）',
   'multi-primary.reached.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知，自己的修改已全部复制到其他数据库。',
   'multi-primary.reached.why': '<v>在此处做过的修改</v>= <b>{count}</b>',
   'multi-primary.unite.sentence': '<n>{node}</n> 读到购物车的 {versions} 个版本，取它们的并集。',
@@ -45,11 +49,13 @@ export const texts = {
   'multi-primary.field.server': '所用的数据库',
   'multi-primary.chart.apart': '尚未复制的修改',
   'invariant.multi-primary.kept': '放进购物车的商品一直都在',
-  'invariant.multi-primary.kept.broken': '商品 {item} 丢失了：<n>{client}</n> 已收到保存成功的确认，也没有人删除过它，但在 <n>{by}</n> 上写入的购物车里没有它。',
+  'invariant.multi-primary.kept.broken':
+    '商品 {item} 丢失了：<n>{client}</n> 已收到保存成功的确认，也没有人删除过它，但在 <n>{by}</n> 上写入的购物车里没有它。',
   'invariant.multi-primary.kept.lost_one': '丢失 {count} 件已保存的商品',
   'invariant.multi-primary.kept.lost_other': '丢失 {count} 件已保存的商品',
   'invariant.multi-primary.removed': '删掉的商品不再出现',
-  'invariant.multi-primary.removed.broken': '商品 {item} 又出现了：<n>{client}</n> 已收到删除成功的确认，但在 <n>{by}</n> 上写入的购物车里还有它。',
+  'invariant.multi-primary.removed.broken':
+    '商品 {item} 又出现了：<n>{client}</n> 已收到删除成功的确认，但在 <n>{by}</n> 上写入的购物车里还有它。',
   'invariant.multi-primary.removed.lost_one': '{count} 件删掉的商品又出现',
   'invariant.multi-primary.removed.lost_other': '{count} 件删掉的商品又出现',
   'invariant.multi-primary.same-state': '知道同样修改的数据库，购物车也相同',

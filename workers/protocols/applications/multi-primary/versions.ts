@@ -27,7 +27,9 @@ const byTime = (a: Version, b: Version): number => a.time - b.time || byNode(a, 
 
 export function joined(clock: Clock, other: Clock): Clock {
   const more = other.filter((dot) => !knows(clock, dot));
-  return more.length === 0 ? clock : [...clock.filter(({ node }) => !more.some((dot) => dot.node === node)), ...more].sort(byNode);
+  return more.length === 0
+    ? clock
+    : [...clock.filter(({ node }) => !more.some((dot) => dot.node === node)), ...more].sort(byNode);
 }
 
 /** Of versions that nothing has replaced: which of them stay. */
@@ -36,7 +38,8 @@ export function resolved(versions: readonly Version[], resolution: Resolution): 
   return resolution === 'last-write-wins' ? inOrder.slice(-1) : inOrder;
 }
 
-const holds = (versions: readonly Version[], { node, count }: Dot): boolean => versions.some((other) => other.node === node && other.count === count);
+const holds = (versions: readonly Version[], { node, count }: Dot): boolean =>
+  versions.some((other) => other.node === node && other.count === count);
 
 /** Both carts in one: a version that one side knows and does not have any more was replaced there. */
 export function merged(own: Cart, other: Cart, resolution: Resolution): Cart {

@@ -28,7 +28,11 @@ export const multiPrimaryLooks: ProtocolLooks<Message> = {
     'multi-primary.too-old': { weight: 86, slots: ['node', 'client', 'number', 'count', 'by', 'behind'] },
     'multi-primary.done': { weight: 60, slots: ['node', 'from', 'number', 'item', 'took'], forms: { remove: [] } },
     'multi-primary.take': { weight: 50, slots: reconciled },
-    'multi-primary.conflict': { weight: 92, slots: [...reconciled, 'by', 'versions', 'items', 'gone'], forms: { siblings: [], set: [] } },
+    'multi-primary.conflict': {
+      weight: 92,
+      slots: [...reconciled, 'by', 'versions', 'items', 'gone'],
+      forms: { siblings: [], set: [] },
+    },
     'multi-primary.reached': { weight: 36, slots: ['node', 'from', 'count', 'ahead'] },
     'multi-primary.unite': { weight: 84, slots: ['node', 'from', 'versions', 'items'] },
     'multi-primary.give-up': { weight: 78, slots: ['node', 'server', 'to', 'number', 'waited'] },

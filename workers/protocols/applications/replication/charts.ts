@@ -1,4 +1,7 @@
-/** How long reads and writes take, how long the logs are, and all logs side by side: what a former primary had to delete stays struck where it stood. */
+/**
+ * How long reads and writes take, how long the logs are, and all logs side by side: what a former primary had to delete
+ * stays struck where it stood.
+ */
 import type { ChartFold, LogCell, LogRow } from '../../../model/chart.ts';
 import type { NoteArgs } from '../../../model/event.ts';
 import { lookUp } from '../../../model/names.ts';
@@ -18,13 +21,23 @@ function cellOf(index: number, entry: string): LogCell {
   return { index, term: Number(entry.slice(0, space)), text: entry.slice(space + 1) };
 }
 
-function rowOf(node: NodeId, { role, log, applied }: ServerState, newest: ServerState | undefined, last: number, deleted: readonly LogCell[]): LogRow {
+function rowOf(
+  node: NodeId,
+  { role, log, applied }: ServerState,
+  newest: ServerState | undefined,
+  last: number,
+  deleted: readonly LogCell[],
+): LogRow {
   const first = Math.max(1, last - SHOWN + 1);
   const known = newest?.received.find((each) => each.node === node)?.length;
   return {
     node,
     leads: role === 'primary',
-    entries: slice(log, first - 1, SHOWN).map(({ timeline, client, number }, at) => ({ index: first + at, term: timeline, text: `${client} ${number}` })),
+    entries: slice(log, first - 1, SHOWN).map(({ timeline, client, number }, at) => ({
+      index: first + at,
+      term: timeline,
+      text: `${client} ${number}`,
+    })),
     lastIndex: log.length,
     committed: applied,
     next: known === undefined ? null : known + 1,
@@ -39,7 +52,11 @@ type Answers = { readonly curves: readonly Curve[]; readonly count: number; read
 const noAnswers: Answers = { curves: [], count: 0, slowest: 0 };
 
 function withAnswer({ curves, count, slowest }: Answers, { node, took }: NoteArgs, time: Nanoseconds): Answers {
-  return { curves: withPoint(curves, String(node), [time, Math.round(Number(took) * MILLISECOND)]), count: count + 1, slowest: Math.max(slowest, Number(took)) };
+  return {
+    curves: withPoint(curves, String(node), [time, Math.round(Number(took) * MILLISECOND)]),
+    count: count + 1,
+    slowest: Math.max(slowest, Number(took)),
+  };
 }
 
 type Reads = Answers & { readonly stale: number };
@@ -51,12 +68,36 @@ const readChart: ChartFold = {
   initial: { ...noAnswers, stale: 0 },
   step(value, event) {
     const reads = notesIn(event).filter(({ key }) => this.on.includes(key));
-    return reads.reduce((all, { key, args }): Reads => ({ ...withAnswer(all, args, event.time), stale: all.stale + Number(key === 'replication.stale') }), value as Reads);
+    return reads.reduce(
+      (all, { key, args }): Reads => ({
+        ...withAnswer(all, args, event.time),
+        stale: all.stale + Number(key === 'replication.stale'),
+      }),
+      value as Reads,
+    );
   },
   read(value) {
     const { curves, count, slowest, stale } = value as Reads;
-    const findings = [{ key: 'replication.chart.stale', args: { stale, reads: count } }, { key: 'replication.chart.slowest-read', args: { slowest } }];
-    return { charts: count === 0 ? [] : [{ kind: 'lines', id: 'reads', title: { key: 'replication.chart.reads' }, unit: 'time', lines: curves, findings }], warnings: [] };
+    const findings = [
+      { key: 'replication.chart.stale', args: { stale, reads: count } },
+      { key: 'replication.chart.slowest-read', args: { slowest } },
+    ];
+    return {
+      charts:
+        count === 0
+          ? []
+          : [
+              {
+                kind: 'lines',
+                id: 'reads',
+                title: { key: 'replication.chart.reads' },
+                unit: 'time',
+                lines: curves,
+                findings,
+              },
+            ],
+      warnings: [],
+    };
   },
 };
 
@@ -64,11 +105,30 @@ const writeChart: ChartFold = {
   name: 'replication.answers',
   on: ['replication.done'],
   initial: noAnswers,
-  step: (value, event) => notesIn(event).reduce((all, { key, args }) => (key === 'replication.done' ? withAnswer(all, args, event.time) : all), value as Answers),
+  step: (value, event) =>
+    notesIn(event).reduce(
+      (all, { key, args }) => (key === 'replication.done' ? withAnswer(all, args, event.time) : all),
+      value as Answers,
+    ),
   read(value) {
     const { curves, count, slowest } = value as Answers;
     const findings = [{ key: 'replication.chart.slowest', args: { count, slowest } }];
-    return { charts: count === 0 ? [] : [{ kind: 'lines', id: 'confirmation', title: { key: 'replication.chart.confirmation' }, unit: 'time', lines: curves, findings }], warnings: [] };
+    return {
+      charts:
+        count === 0
+          ? []
+          : [
+              {
+                kind: 'lines',
+                id: 'confirmation',
+                title: { key: 'replication.chart.confirmation' },
+                unit: 'time',
+                lines: curves,
+                findings,
+              },
+            ],
+      warnings: [],
+    };
   },
 };
 
@@ -101,7 +161,19 @@ const lengthChart: ChartFold = {
     // It is about failovers, which need a monitor; where clients read, their answers matter more.
     if (!config || config.monitor === '' || config.readFrom !== 'none') return { charts: [], warnings: [] };
     const findings = [{ key: 'replication.chart.discarded', args: { discarded } }];
-    return { charts: [{ kind: 'lines', id: 'lengths', title: { key: 'replication.chart.lengths' }, unit: 'count', lines: curves, findings }], warnings: [] };
+    return {
+      charts: [
+        {
+          kind: 'lines',
+          id: 'lengths',
+          title: { key: 'replication.chart.lengths' },
+          unit: 'count',
+          lines: curves,
+          findings,
+        },
+      ],
+      warnings: [],
+    };
   },
 };
 
@@ -118,7 +190,10 @@ export const replicationCharts: readonly ChartFold[] = [
       const said = effects.find((effect) => effect.kind === 'note' && effect.key === 'replication.rewind');
       if (said?.kind !== 'note' || node === null) return value;
       const { first, gone } = said.args;
-      return { ...(value as Deleted), [node]: (Array.isArray(gone) ? gone : []).map((entry: string, at) => cellOf(Number(first) + at, entry)) };
+      return {
+        ...(value as Deleted),
+        [node]: (Array.isArray(gone) ? gone : []).map((entry: string, at) => cellOf(Number(first) + at, entry)),
+      };
     },
     read(value, _time, look) {
       const servers = look.nodes.flatMap((node) => {
@@ -126,8 +201,16 @@ export const replicationCharts: readonly ChartFold[] = [
         return state && state.role !== 'client' && state.role !== 'monitor' ? [{ node, state }] : [];
       });
       const last = Math.max(0, ...servers.map(({ state }) => state.log.length));
-      const primaries = servers.filter(({ state }) => state.role === 'primary').sort((a, b) => b.state.timeline - a.state.timeline);
-      return { charts: [], warnings: [], logs: servers.map(({ node, state }) => rowOf(node, state, primaries[0]?.state, last, lookUp(value as Deleted, node) ?? [])) };
+      const primaries = servers
+        .filter(({ state }) => state.role === 'primary')
+        .sort((a, b) => b.state.timeline - a.state.timeline);
+      return {
+        charts: [],
+        warnings: [],
+        logs: servers.map(({ node, state }) =>
+          rowOf(node, state, primaries[0]?.state, last, lookUp(value as Deleted, node) ?? []),
+        ),
+      };
     },
   },
 ];

@@ -11,7 +11,10 @@ import type { Entry, ServerState, State } from './state.ts';
 /** Writes that are remembered: one that is older has long come to all who will have it. */
 const REMEMBERED = 512;
 
-/** A write as its primary has it; `event`: where it was written. `copies`: replicas that had it when it was confirmed, null before that. */
+/**
+ * A write as its primary has it; `event`: where it was written. `copies`: replicas that had it when it was confirmed,
+ * null before that.
+ */
 type Write = Entry & { readonly index: number; readonly event: number; readonly copies: number | null };
 type Failover = { readonly node: NodeId; readonly timeline: number; readonly heard: number; readonly servers: number };
 type Kept = { readonly writes: readonly Write[]; readonly told: readonly Write[]; readonly newest: Failover | null };
@@ -22,7 +25,14 @@ function serverAt(look: Look, node: NodeId): ServerState | undefined {
 }
 
 function writeOf({ client, number, index, timeline }: NoteArgs, event: number): Write {
-  return { client: String(client), number: Number(number), index: Number(index), timeline: Number(timeline), event, copies: null };
+  return {
+    client: String(client),
+    number: Number(number),
+    index: Number(index),
+    timeline: Number(timeline),
+    event,
+    copies: null,
+  };
 }
 
 const sameWrite = (a: Write, b: Write): boolean => a.timeline === b.timeline && a.index === b.index;
@@ -33,32 +43,58 @@ function remember({ writes, told, newest }: Kept, key: string, args: NoteArgs, {
     case 'replication.write':
       return { writes: [...writes, write].slice(-REMEMBERED), told, newest };
     case 'replication.confirm':
-      return { writes: writes.map((each) => (sameWrite(each, write) ? { ...each, copies: Number(args['copies']) } : each)), told, newest };
+      return {
+        writes: writes.map((each) => (sameWrite(each, write) ? { ...each, copies: Number(args['copies']) } : each)),
+        told,
+        newest,
+      };
     case 'replication.done': {
-      const done = writes.findLast(({ client, number, copies }) => client === args['node'] && number === args['number'] && copies !== null);
-      return done ? { writes: writes.filter((each) => each !== done), told: [...told, done].slice(-REMEMBERED), newest } : { writes, told, newest };
+      const done = writes.findLast(
+        ({ client, number, copies }) => client === args['node'] && number === args['number'] && copies !== null,
+      );
+      return done
+        ? { writes: writes.filter((each) => each !== done), told: [...told, done].slice(-REMEMBERED), newest }
+        : { writes, told, newest };
     }
     default:
-      return { writes, told, newest: { node: String(args['node']), timeline: Number(args['timeline']), heard: Number(args['heard']), servers: Number(args['servers']) } };
+      return {
+        writes,
+        told,
+        newest: {
+          node: String(args['node']),
+          timeline: Number(args['timeline']),
+          heard: Number(args['heard']),
+          servers: Number(args['servers']),
+        },
+      };
   }
 }
 
 const kept: Invariant = {
   name: 'replication.kept',
-  source: 'MySQL 8.4 Reference Manual, section 19.4.10: a commit that was acknowledged by a replica is on two servers; a failover then takes the one that has most',
+  source:
+    'MySQL 8.4 Reference Manual, section 19.4.10: a commit that was acknowledged by a replica is on two servers; a failover then takes the one that has most',
   sense: 'always',
   on: ['replication.write', 'replication.confirm', 'replication.done', 'replication.promote'],
   initial: { writes: [], told: [], newest: null },
   step(value, event, look, broken) {
-    const after = notesIn(event).reduce((all, { key, args }) => (this.on.includes(key) ? remember(all, key, args, event) : all), value as Kept);
+    const after = notesIn(event).reduce(
+      (all, { key, args }) => (this.on.includes(key) ? remember(all, key, args, event) : all),
+      value as Kept,
+    );
     const { newest } = after;
     const primary = newest && serverAt(look, newest.node);
     if (!newest || primary?.role !== 'primary') return after;
-    const lost = after.told.filter(({ timeline, index }) => timeline < newest.timeline && entryAt(primary.log, index)?.timeline !== timeline);
+    const lost = after.told.filter(
+      ({ timeline, index }) => timeline < newest.timeline && entryAt(primary.log, index)?.timeline !== timeline,
+    );
     for (const { client, number, copies, event: from } of lost) {
       // With one server missing, a write that two have is still there.
       const promised = (copies ?? 0) > 0 && newest.heard >= newest.servers - 1;
-      broken({ node: newest.node, client, number }, { missing: { node: newest.node, from }, ...(!promised && { allowed: true }) });
+      broken(
+        { node: newest.node, client, number },
+        { missing: { node: newest.node, from }, ...(!promised && { allowed: true }) },
+      );
     }
     return lost.length === 0 ? after : { ...after, told: after.told.filter((each) => !lost.includes(each)) };
   },
@@ -76,7 +112,9 @@ const sameLog: Invariant = {
     if (!own || !last) return value;
     for (const other of look.nodes) {
       const there = entryAt(serverAt(look, other)?.log ?? own.log, own.log.length);
-      if (there?.timeline === last.timeline && (there.client !== last.client || there.number !== last.number)) broken({ node, other, index: own.log.length });
+      if (there?.timeline === last.timeline && (there.client !== last.client || there.number !== last.number)) {
+        broken({ node, other, index: own.log.length });
+      }
     }
     return value;
   },
@@ -84,7 +122,8 @@ const sameLog: Invariant = {
 
 const ownWrites: Invariant = {
   name: 'replication.own-writes',
-  source: 'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994), section 3.1: a read sees the earlier writes of its session',
+  source:
+    'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994), section 3.1: a read sees the earlier writes of its session',
   sense: 'always',
   on: ['replication.done', 'replication.write', 'replication.stale'],
   initial: {},
@@ -95,7 +134,13 @@ const ownWrites: Invariant = {
       if (key !== 'replication.stale') continue;
       const { node, from, number, value: read, own } = args;
       const last = lookUp(written, String(node));
-      broken({ node: String(node), from: String(from), number: Number(number), value: Number(read) }, { ...(last !== undefined && { missing: { node: String(from), from: last } }), ...(own !== true && { allowed: true }) });
+      broken(
+        { node: String(node), from: String(from), number: Number(number), value: Number(read) },
+        {
+          ...(last !== undefined && { missing: { node: String(from), from: last } }),
+          ...(own !== true && { allowed: true }),
+        },
+      );
     }
     return written;
   },
@@ -113,7 +158,12 @@ const inTime: Invariant = {
       const { node, number, took, deadline, form } = args;
       if (key === 'replication.ask') asked = { ...asked, [String(node)]: event.event };
       const from = lookUp(asked, String(node));
-      if (form === 'late') broken({ node: String(node), number: Number(number), took: Number(took), deadline: Number(deadline) }, { allowed: true, ...(from !== undefined && { missing: { node: String(node), from } }) });
+      if (form === 'late') {
+        broken(
+          { node: String(node), number: Number(number), took: Number(took), deadline: Number(deadline) },
+          { allowed: true, ...(from !== undefined && { missing: { node: String(node), from } }) },
+        );
+      }
     }
     return asked;
   },
@@ -128,8 +178,14 @@ export const replicationMetrics: readonly Metric[] = [
 ];
 
 export const replicationBugs: readonly BugSwitch[] = [
-  { name: 'sent-is-received', rule: 'MySQL 8.4 Reference Manual, section 19.4.10: the source waits until a replica has acknowledged that it has received the transaction' },
+  {
+    name: 'sent-is-received',
+    rule: 'MySQL 8.4 Reference Manual, section 19.4.10: the source waits until a replica has acknowledged that it has received the transaction',
+  },
   { name: 'any-replica', rule: 'A failover promotes the replica that has most of the log' },
   { name: 'gap-ignored', rule: 'PostgreSQL 17, section 26.2: a standby applies the log without a gap' },
-  { name: 'read-at-once', rule: 'MySQL 8.4 Reference Manual, section 14.18.2: WAIT_FOR_EXECUTED_GTID_SET waits until the transaction is applied' },
+  {
+    name: 'read-at-once',
+    rule: 'MySQL 8.4 Reference Manual, section 14.18.2: WAIT_FOR_EXECUTED_GTID_SET waits until the transaction is applied',
+  },
 ];

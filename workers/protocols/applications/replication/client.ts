@@ -23,11 +23,22 @@ export function writeNext(self: Process, state: ClientState): ClientState {
   return { ...state, written: number, asked: { kind: 'write', at: self.monotonic, of: state.server } };
 }
 
-export function written(self: Process, state: ClientState, from: NodeId, { number, place }: Extract<Message, { kind: 'Written' }>): ClientState {
+export function written(
+  self: Process,
+  state: ClientState,
+  from: NodeId,
+  { number, place }: Extract<Message, { kind: 'Written' }>,
+): ClientState {
   if (state.asked?.kind !== 'write' || number !== state.written) return state;
   const took = self.monotonic - state.asked.at;
   const { deadline } = self.config;
-  self.note('replication.done', { node: self.id, from, number, took: millisecondsOf(took), ...(deadline > 0 && took > deadline && { form: 'late', deadline: millisecondsOf(deadline) }) });
+  self.note('replication.done', {
+    node: self.id,
+    from,
+    number,
+    took: millisecondsOf(took),
+    ...(deadline > 0 && took > deadline && { form: 'late', deadline: millisecondsOf(deadline) }),
+  });
   const next = { ...state, confirmed: number, place };
   return self.config.readFrom === 'none' ? rest(self, next) : readBack(self, next);
 }
@@ -39,17 +50,34 @@ function readBack(self: Process, state: ClientState): ClientState {
   return { ...state, asked: { kind: 'read', at: self.monotonic, of } };
 }
 
-export function row(self: Process, state: ClientState, from: NodeId, { number, value, timeline }: Extract<Message, { kind: 'Row' }>): ClientState {
+export function row(
+  self: Process,
+  state: ClientState,
+  from: NodeId,
+  { number, value, timeline }: Extract<Message, { kind: 'Row' }>,
+): ClientState {
   if (state.asked?.kind !== 'read' || number !== state.confirmed) return state;
   const took = millisecondsOf(self.monotonic - state.asked.at);
   const isStale = value < number;
   // After a failover another log may have grown as long.
-  self.note(isStale ? 'replication.stale' : 'replication.fresh', { node: self.id, from, number, value, took, own: self.config.ownWrites && timeline === state.place.timeline });
+  self.note(isStale ? 'replication.stale' : 'replication.fresh', {
+    node: self.id,
+    from,
+    number,
+    value,
+    took,
+    own: self.config.ownWrites && timeline === state.place.timeline,
+  });
   return rest(self, isStale ? { ...state, stale: state.stale + 1 } : state);
 }
 
 /** Whoever was asked does not write. */
-export function refused(self: Process, state: ClientState, from: NodeId, { number, primary }: Extract<Message, { kind: 'ReadOnly' }>): ClientState {
+export function refused(
+  self: Process,
+  state: ClientState,
+  from: NodeId,
+  { number, primary }: Extract<Message, { kind: 'ReadOnly' }>,
+): ClientState {
   if (state.asked?.kind !== 'write' || number !== state.written) return state;
   const to = primary ?? after(self, from);
   self.note('replication.read-only', { node: self.id, from, to, number });
@@ -61,6 +89,12 @@ export function giveUp(self: Process, state: ClientState): ClientState {
   const { kind, of } = state.asked;
   if (kind === 'read') return rest(self, state);
   const to = after(self, of);
-  self.note('replication.give-up', { node: self.id, server: of, to, number: state.written, waited: millisecondsOf(self.config.patience) });
+  self.note('replication.give-up', {
+    node: self.id,
+    server: of,
+    to,
+    number: state.written,
+    waited: millisecondsOf(self.config.patience),
+  });
   return writeNext(self, { ...state, server: to, asked: null });
 }

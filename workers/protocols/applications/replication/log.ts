@@ -20,7 +20,10 @@ export function placeOf(log: Log, length = log.length): Place {
 }
 
 export function append({ entries, length }: Log, added: readonly Entry[]): Log {
-  return { entries: added.reduce((table, entry, at) => tableSet(table, keyOf(length + 1 + at), entry), entries), length: length + added.length };
+  return {
+    entries: added.reduce((table, entry, at) => tableSet(table, keyOf(length + 1 + at), entry), entries),
+    length: length + added.length,
+  };
 }
 
 export function cutAfter(log: Log, length: number): Log {
@@ -30,10 +33,15 @@ export function cutAfter(log: Log, length: number): Log {
 }
 
 export function slice(log: Log, after: number, count: number): readonly Entry[] {
-  return Array.from({ length: Math.max(0, Math.min(count, log.length - after)) }, (_entry, at) => entryAt(log, after + 1 + at)!);
+  return Array.from({ length: Math.max(0, Math.min(count, log.length - after)) }, (_entry, at) =>
+    entryAt(log, after + 1 + at)!,
+  );
 }
 
-/** Whether a log holds all of one that ends here. A place of a timeline is written once, by its primary: where one entry is the same, all before it are. */
+/**
+ * Whether a log holds all of one that ends here. A place of a timeline is written once, by its primary: where one entry
+ * is the same, all before it are.
+ */
 export function holds(log: Log, { timeline, length }: Place): boolean {
   return length <= log.length && timelineAt(log, length) === timeline;
 }
@@ -50,7 +58,10 @@ export function compare(a: Place, b: Place): number {
   return a.timeline - b.timeline || a.length - b.length;
 }
 
-/** A timeline belongs to one server: of three, the first has 1, 4, 7, the second 2, 5, 8. @returns its next one, not below `least` */
+/**
+ * A timeline belongs to one server: of three, the first has 1, 4, 7, the second 2, 5, 8.
+ * @returns its next one, not below `least`
+ */
 export function timelineOf(servers: readonly NodeId[], server: NodeId, least: number): number {
   const away = (servers.indexOf(server) + 1 - least) % servers.length;
   return least + (away < 0 ? away + servers.length : away);

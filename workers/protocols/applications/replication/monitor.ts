@@ -10,7 +10,12 @@ export function check(self: Process, state: MonitorState): MonitorState {
   if (stopped !== null) return stopped.length > 0 ? choose(self, state) : askToStop(self, state);
   self.send(primary, { kind: 'Check' }, undefined, true);
   if (state.missed < self.config.misses) return { ...state, missed: state.missed + 1 };
-  self.note('replication.suspect', { node: self.id, primary, missed: state.missed, silence: millisecondsOf(state.missed * self.config.checking) });
+  self.note('replication.suspect', {
+    node: self.id,
+    primary,
+    missed: state.missed,
+    silence: millisecondsOf(state.missed * self.config.checking),
+  });
   return askToStop(self, { ...state, timeline: state.timeline + 1, stopped: [] });
 }
 
@@ -21,13 +26,24 @@ function askToStop(self: Process, state: MonitorState): MonitorState {
 }
 
 /** The primary has answered. One that does not know yet that it is one is no primary. */
-export function answered(state: MonitorState, from: NodeId, { primary, timeline }: Extract<Message, { kind: 'Alive' }>): MonitorState {
+export function answered(
+  state: MonitorState,
+  from: NodeId,
+  { primary, timeline }: Extract<Message, { kind: 'Alive' }>,
+): MonitorState {
   if (from !== state.primary || !primary || state.stopped !== null) return state;
   return { ...state, missed: 0, timeline: Math.max(timeline, state.timeline) };
 }
 
-export function hasStopped(self: Process, state: MonitorState, from: NodeId, { timeline, place }: Extract<Message, { kind: 'Stopped' }>): MonitorState {
-  if (state.stopped === null || timeline !== state.timeline || state.stopped.some(({ node }) => node === from)) return state;
+export function hasStopped(
+  self: Process,
+  state: MonitorState,
+  from: NodeId,
+  { timeline, place }: Extract<Message, { kind: 'Stopped' }>,
+): MonitorState {
+  if (state.stopped === null || timeline !== state.timeline || state.stopped.some(({ node }) => node === from)) {
+    return state;
+  }
   const next = { ...state, stopped: [...state.stopped, { node: from, place }] };
   const others = self.config.servers.filter((server) => server !== state.primary);
   return others.every((server) => next.stopped.some(({ node }) => node === server)) ? choose(self, next) : next;
@@ -36,9 +52,18 @@ export function hasStopped(self: Process, state: MonitorState, from: NodeId, { t
 function choose(self: Process, state: MonitorState): MonitorState {
   const { servers } = self.config;
   const candidates = state.stopped ?? [];
-  const best = self.bug('any-replica') ? candidates[0] : [...candidates].sort((a, b) => compare(b.place, a.place) || servers.indexOf(a.node) - servers.indexOf(b.node))[0];
+  const best = self.bug('any-replica')
+    ? candidates[0]
+    : [...candidates].sort((a, b) => compare(b.place, a.place) || servers.indexOf(a.node) - servers.indexOf(b.node))[0];
   if (!best) return state;
-  self.note('replication.choose', { node: self.id, to: best.node, length: best.place.length, heard: candidates.length, servers: servers.length, primary: state.primary });
+  self.note('replication.choose', {
+    node: self.id,
+    to: best.node,
+    length: best.place.length,
+    heard: candidates.length,
+    servers: servers.length,
+    primary: state.primary,
+  });
   const timeline = timelineOf(servers, best.node, state.timeline);
   self.send(best.node, { kind: 'Promote', timeline, heard: candidates.length });
   const next = { ...state, primary: best.node, timeline, missed: 0, stopped: null };

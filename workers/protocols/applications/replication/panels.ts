@@ -9,7 +9,15 @@ import { replicationLooks } from './view.ts';
 const [SHOWN, LISTED] = [8, 40];
 
 function project(state: State): View {
-  if (state.role === 'monitor') return { glyph: 'monitor', numbers: { missed: state.missed }, says: state.stopped ? { key: 'replication.says.replacing' } : { key: 'replication.says.watches', args: { node: state.primary } } };
+  if (state.role === 'monitor') {
+    return {
+      glyph: 'monitor',
+      numbers: { missed: state.missed },
+      says: state.stopped
+        ? { key: 'replication.says.replacing' }
+        : { key: 'replication.says.watches', args: { node: state.primary } },
+    };
+  }
   if (state.role === 'client') return { glyph: 'client', numbers: { confirmed: state.confirmed } };
   const { role, log, timeline, applied, pending } = state;
   const last = slice(log, Math.max(0, log.length - SHOWN), SHOWN);
@@ -18,7 +26,9 @@ function project(state: State): View {
     glyph: 'database',
     role,
     strip: { length: log.length, committed: applied, terms: last.map((entry) => entry.timeline) },
-    ...(behind > 0 && { says: { key: role === 'replica' ? 'replication.says.behind' : 'replication.says.waits', args: { count: behind } } }),
+    ...(behind > 0 && {
+      says: { key: role === 'replica' ? 'replication.says.behind' : 'replication.says.waits', args: { count: behind } },
+    }),
     numbers: { timeline, length: log.length, applied },
   };
 }
@@ -29,7 +39,9 @@ function rowsPanel({ rows }: ServerState): Panel {
     id: 'rows',
     title: { key: 'replication.panel.rows' },
     columns: [{ title: 'replication.column.client' }, { title: 'replication.column.value', align: 'end' }],
-    rows: Object.entries(rows).sort(([a], [b]) => (a < b ? -1 : 1)).map(([node, value]) => ({ cells: [{ value: node, node }, { value }] })),
+    rows: Object.entries(rows)
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([node, value]) => ({ cells: [{ value: node, node }, { value }] })),
   };
 }
 
@@ -42,25 +54,39 @@ function panels(state: State): readonly Panel[] {
         kind: 'fields',
         id: 'client',
         title: { key: 'replication.panel.client' },
-        fields: [{ name: 'replication.field.confirmed', value: String(confirmed) }, { name: 'replication.field.server', value: server }, { name: 'replication.field.stale', value: String(stale) }],
+        fields: [
+          { name: 'replication.field.confirmed', value: String(confirmed) },
+          { name: 'replication.field.server', value: server },
+          { name: 'replication.field.stale', value: String(stale) },
+        ],
       },
     ];
   }
   const { log, applied, received } = state;
   const first = Math.max(0, log.length - LISTED);
   return [
-    ...(received.length === 0 ? [] : [{
-      kind: 'table',
-      id: 'received',
-      title: { key: 'replication.panel.received' },
-      columns: [{ title: 'replication.column.replica' }, { title: 'replication.column.length', align: 'end' }],
-      rows: received.map(({ node, length }) => ({ cells: [{ value: node, node }, { value: length }] })),
-    } satisfies Panel]),
+    ...(received.length === 0
+      ? []
+      : [
+          {
+            kind: 'table',
+            id: 'received',
+            title: { key: 'replication.panel.received' },
+            columns: [{ title: 'replication.column.replica' }, { title: 'replication.column.length', align: 'end' }],
+            rows: received.map(({ node, length }) => ({ cells: [{ value: node, node }, { value: length }] })),
+          } satisfies Panel,
+        ]),
     {
       kind: 'log',
       id: 'log',
       title: { key: 'replication.panel.log' },
-      entries: slice(log, first, LISTED).map(({ timeline, client, number }, at) => ({ index: first + at + 1, term: timeline, command: `${client} ${number}` })).reverse(),
+      entries: slice(log, first, LISTED)
+        .map(({ timeline, client, number }, at) => ({
+          index: first + at + 1,
+          term: timeline,
+          command: `${client} ${number}`,
+        }))
+        .reverse(),
       commitIndex: applied,
       lastApplied: applied,
       snapshotIndex: 0,

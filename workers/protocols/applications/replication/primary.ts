@@ -18,8 +18,12 @@ export function write(self: Process, state: ServerState, client: NodeId, number:
   const log = append(state.log, [entry]);
   self.persist({ role: state.role, log, timeline });
   self.note('replication.write', { node: self.id, client, number, index: log.length, timeline });
-  for (const { node } of state.received) self.send(node, { kind: 'Log', timeline, after: before, entries: [entry], length: log.length });
-  if (state.pending.length === 0 && needed(self, state) > 0 && self.config.fallback > 0) self.setTimer('fallback', self.config.fallback);
+  for (const { node } of state.received) {
+    self.send(node, { kind: 'Log', timeline, after: before, entries: [entry], length: log.length });
+  }
+  if (state.pending.length === 0 && needed(self, state) > 0 && self.config.fallback > 0) {
+    self.setTimer('fallback', self.config.fallback);
+  }
   return confirm(self, { ...state, log, pending: [...state.pending, { index: log.length, client, number }] });
 }
 
@@ -33,7 +37,8 @@ function needed({ config }: Process, { fallen }: ServerState): number {
 function confirm(self: Process, state: ServerState): ServerState {
   const need = needed(self, state);
   // The rule that is turned off here: what was sent is not yet received.
-  const copies = (index: number): number => state.received.filter(({ length }) => length >= index || self.bug('sent-is-received')).length;
+  const copies = (index: number): number =>
+    state.received.filter(({ length }) => length >= index || self.bug('sent-is-received')).length;
   const waits = state.pending.findIndex(({ index }) => copies(index) < need);
   const done = waits < 0 ? state.pending : state.pending.slice(0, waits);
   if (done.length === 0) return state;
@@ -41,7 +46,16 @@ function confirm(self: Process, state: ServerState): ServerState {
   let { rows } = state;
   for (const { index, client, number } of done) {
     rows = { ...rows, [client]: number };
-    self.note('replication.confirm', { node: self.id, client, number, index, timeline: state.timeline, copies: copies(index), need, ...(need === 0 && { form: 'alone' }) });
+    self.note('replication.confirm', {
+      node: self.id,
+      client,
+      number,
+      index,
+      timeline: state.timeline,
+      copies: copies(index),
+      need,
+      ...(need === 0 && { form: 'alone' }),
+    });
     self.send(client, { kind: 'Written', number, place: placeOf(state.log, index) });
   }
   if (pending.length === 0) self.clearTimer('fallback');
@@ -52,19 +66,34 @@ function confirm(self: Process, state: ServerState): ServerState {
 /** It has waited too long for its replicas: from now on it confirms alone. */
 export function fallBack(self: Process, state: ServerState): ServerState {
   if (state.role !== 'primary' || state.pending.length === 0) return state;
-  self.note('replication.fall-back', { node: self.id, timeout: millisecondsOf(self.config.fallback), waiting: state.pending.length });
+  self.note('replication.fall-back', {
+    node: self.id,
+    timeout: millisecondsOf(self.config.fallback),
+    waiting: state.pending.length,
+  });
   return confirm(self, { ...state, fallen: true });
 }
 
 /** A replica has asked for what it lacks. */
-export function serve(self: Process, state: ServerState, replica: NodeId, place: Extract<Message, { kind: 'Follow' }>['place']): ServerState {
+export function serve(
+  self: Process,
+  state: ServerState,
+  replica: NodeId,
+  place: Extract<Message, { kind: 'Follow' }>['place'],
+): ServerState {
   if (state.role !== 'primary') return state;
   const { log, timeline } = state;
   if (!holds(log, place)) {
     self.send(replica, { kind: 'Diverged', timeline, place: placeOf(log, commonWith(log, place)) });
     return state;
   }
-  self.send(replica, { kind: 'Log', timeline, after: place, entries: slice(log, place.length, BATCH), length: log.length });
+  self.send(replica, {
+    kind: 'Log',
+    timeline,
+    after: place,
+    entries: slice(log, place.length, BATCH),
+    length: log.length,
+  });
   return heard(self, state, replica, place.length);
 }
 
@@ -84,7 +113,14 @@ export function keepAlive(self: Process, state: ServerState): ServerState {
   if (state.role !== 'primary') return state;
   const { log, timeline } = state;
   for (const server of self.config.servers) {
-    if (server !== self.id) self.send(server, { kind: 'Log', timeline, after: placeOf(log), entries: [], length: log.length }, undefined, true);
+    if (server !== self.id) {
+      self.send(
+        server,
+        { kind: 'Log', timeline, after: placeOf(log), entries: [], length: log.length },
+        undefined,
+        true,
+      );
+    }
   }
   self.setTimer('keepalive', self.config.keepalive, true);
   return state;

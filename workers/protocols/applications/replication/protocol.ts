@@ -17,31 +17,69 @@ export const replication: Protocol<Config, State, Message, Timer, Request> = {
   start(self, { servers, monitor, writing }, disk) {
     if (self.id === monitor) {
       self.setTimer('check', self.config.checking, true);
-      return (disk as MonitorState | undefined) ?? { role: 'monitor', primary: servers[0] ?? '', timeline: 1, missed: 0, stopped: null };
+      return (
+        (disk as MonitorState | undefined) ?? {
+          role: 'monitor',
+          primary: servers[0] ?? '',
+          timeline: 1,
+          missed: 0,
+          stopped: null,
+        }
+      );
     }
     if (servers.includes(self.id)) return startServer(self, disk as Extract<Disk, { log: unknown }> | undefined);
     self.setTimer('write', writing, true);
-    return { role: 'client', written: 0, confirmed: 0, place: { timeline: 0, length: 0 }, server: servers[0] ?? '', asked: null, stale: 0 };
+    return {
+      role: 'client',
+      written: 0,
+      confirmed: 0,
+      place: { timeline: 0, length: 0 },
+      server: servers[0] ?? '',
+      asked: null,
+      stale: 0,
+    };
   },
   receive(self, state, from, message) {
     if (state.role === 'client') return receiveAtClient(self, state, from, message);
     if (state.role !== 'monitor') return receiveAtServer(self, state, from, message);
-    return message.kind === 'Alive' ? answered(state, from, message) : message.kind === 'Stopped' ? hasStopped(self, state, from, message) : state;
+    return message.kind === 'Alive'
+      ? answered(state, from, message)
+      : message.kind === 'Stopped'
+        ? hasStopped(self, state, from, message)
+        : state;
   },
   expire(self, state, timer) {
     if (state.role === 'monitor') return check(self, state);
     if (state.role === 'client') return timer === 'write' ? writeNext(self, state) : giveUp(self, state);
-    return timer === 'apply' ? apply(self, state) : timer === 'fallback' ? fallBack(self, state) : keepAlive(self, state);
+    return timer === 'apply'
+      ? apply(self, state)
+      : timer === 'fallback'
+        ? fallBack(self, state)
+        : keepAlive(self, state);
   },
   request(self, state) {
-    return state.role === 'replica' || state.role === 'diverged' ? promote(self, state, timelineOf(self.config.servers, self.id, state.timeline + 1), null) : state;
+    return state.role === 'replica' || state.role === 'diverged'
+      ? promote(self, state, timelineOf(self.config.servers, self.id, state.timeline + 1), null)
+      : state;
   },
 };
 
 function startServer(self: Process, disk: Extract<Disk, { log: unknown }> | undefined): ServerState {
   const first = self.config.servers[0] === self.id;
   const { role, log, timeline } = disk ?? { role: first ? 'primary' : 'replica', log: noLog, timeline: 1 };
-  const state: ServerState = { role, log, timeline, source: null, joined: false, applied: log.length, rows: rowsAfter(log, log.length), received: [], pending: [], readings: [], fallen: false };
+  const state: ServerState = {
+    role,
+    log,
+    timeline,
+    source: null,
+    joined: false,
+    applied: log.length,
+    rows: rowsAfter(log, log.length),
+    received: [],
+    pending: [],
+    readings: [],
+    fallen: false,
+  };
   return keepAlive(self, state);
 }
 
@@ -65,13 +103,20 @@ function receiveAtServer(self: Process, state: ServerState, from: string, messag
     case 'Stop':
       return stop(self, state, from, message.timeline);
     case 'Promote':
-      return state.role !== 'primary' && message.timeline >= state.timeline ? promote(self, state, message.timeline, message.heard) : state;
+      return state.role !== 'primary' && message.timeline >= state.timeline
+        ? promote(self, state, message.timeline, message.heard)
+        : state;
     default:
       return state;
   }
 }
 
-function receiveAtClient(self: Process, state: Extract<State, { role: 'client' }>, from: string, message: Message): State {
+function receiveAtClient(
+  self: Process,
+  state: Extract<State, { role: 'client' }>,
+  from: string,
+  message: Message,
+): State {
   switch (message.kind) {
     case 'Written':
       return written(self, state, from, message);

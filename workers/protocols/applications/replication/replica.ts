@@ -1,4 +1,7 @@
-/** A replica: it follows the primary's log, applies it, and answers reads. It may have to take the primary's place, or has lost its own. */
+/**
+ * A replica: it follows the primary's log, applies it, and answers reads. It may have to take the primary's place, or
+ * has lost its own.
+ */
 import { lookUp } from '../../../model/names.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { append, commonWith, cutAfter, placeOf, slice } from './log.ts';
@@ -24,7 +27,12 @@ export function rowsAfter(log: Log, applied: number): ServerState['rows'] {
 }
 
 /** The primary has sent a piece of its log, or a sign of life. */
-export function follow(self: Process, before: ServerState, from: NodeId, { timeline, after, entries, length }: Received<'Log'>): ServerState {
+export function follow(
+  self: Process,
+  before: ServerState,
+  from: NodeId,
+  { timeline, after, entries, length }: Received<'Log'>,
+): ServerState {
   if (timeline < before.timeline || (before.role === 'primary' && timeline === before.timeline)) return before;
   const state = before.source === from && before.timeline === timeline ? before : turnTo(self, before, from, timeline);
   if (state.role === 'diverged') return state;
@@ -41,7 +49,13 @@ export function follow(self: Process, before: ServerState, from: NodeId, { timel
   const next = { ...state, log, joined: true };
   if (fresh.length > 0) {
     write(self, next);
-    self.note('replication.receive', { node: self.id, from, first: own.length + 1, last: log.length, count: fresh.length });
+    self.note('replication.receive', {
+      node: self.id,
+      from,
+      first: own.length + 1,
+      last: log.length,
+      count: fresh.length,
+    });
     if (state.applied === own.length) self.setTimer('apply', self.config.applying);
   }
   self.send(from, { kind: 'Received', timeline, length: log.length }, undefined, entries.length === 0);
@@ -52,17 +66,38 @@ export function follow(self: Process, before: ServerState, from: NodeId, { timel
 /** There is another primary, of a newer timeline. */
 function turnTo(self: Process, state: ServerState, primary: NodeId, timeline: number): ServerState {
   const { role, pending, log } = state;
-  self.note(role === 'primary' ? 'replication.step-down' : 'replication.follow', { node: self.id, primary, timeline, was: state.timeline, pending: pending.length });
+  self.note(role === 'primary' ? 'replication.step-down' : 'replication.follow', {
+    node: self.id,
+    primary,
+    timeline,
+    was: state.timeline,
+    pending: pending.length,
+  });
   self.clearTimer('keepalive');
   self.clearTimer('fallback');
-  const next: ServerState = { ...state, role: role === 'diverged' ? role : 'replica', timeline, source: primary, joined: false, pending: [], received: [], fallen: false, applied: Math.min(state.applied, log.length) };
+  const next: ServerState = {
+    ...state,
+    role: role === 'diverged' ? role : 'replica',
+    timeline,
+    source: primary,
+    joined: false,
+    pending: [],
+    received: [],
+    fallen: false,
+    applied: Math.min(state.applied, log.length),
+  };
   write(self, next);
   if (role === 'primary' && next.applied < log.length) self.setTimer('apply', self.config.applying);
   return next;
 }
 
 /** Its log has something that the primary's has not. */
-export function part(self: Process, state: ServerState, primary: NodeId, { timeline, place }: Received<'Diverged'>): ServerState {
+export function part(
+  self: Process,
+  state: ServerState,
+  primary: NodeId,
+  { timeline, place }: Received<'Diverged'>,
+): ServerState {
   if (timeline !== state.timeline || state.role !== 'replica' || state.source !== primary || state.joined) return state;
   const { log } = state;
   const common = commonWith(log, place);
@@ -74,7 +109,12 @@ export function part(self: Process, state: ServerState, primary: NodeId, { timel
     write(self, next);
     return next;
   }
-  if (count > 0) self.note('replication.rewind', { ...args, gone: slice(log, common, NAMED).map(({ timeline: of, client, number }) => `${of} ${client} ${number}`) });
+  if (count > 0) {
+    self.note('replication.rewind', {
+      ...args,
+      gone: slice(log, common, NAMED).map(({ timeline: of, client, number }) => `${of} ${client} ${number}`),
+    });
+  }
   const kept = cutAfter(log, common);
   const applied = Math.min(state.applied, common);
   const next: ServerState = { ...state, log: kept, applied, rows: rowsAfter(kept, applied) };
@@ -89,7 +129,13 @@ export function apply(self: Process, before: ServerState): ServerState {
   if (!entry) return before;
   const applied = before.applied + 1;
   const state = { ...before, applied, rows: { ...before.rows, [entry.client]: entry.number } };
-  self.note('replication.apply', { node: self.id, index: applied, client: entry.client, number: entry.number, behind: state.log.length - applied });
+  self.note('replication.apply', {
+    node: self.id,
+    index: applied,
+    client: entry.client,
+    number: entry.number,
+    behind: state.log.length - applied,
+  });
   if (applied < state.log.length) self.setTimer('apply', self.config.applying);
   const ready = state.readings.filter(({ after }) => after <= applied);
   for (const reading of ready) answer(self, state, reading);
@@ -99,7 +145,12 @@ export function apply(self: Process, before: ServerState): ServerState {
 /** Reads that are kept waiting at most: whoever asks gives up in the end. */
 const READINGS_MAX = 64;
 
-export function read(self: Process, state: ServerState, client: NodeId, { number, after }: Received<'Read'>): ServerState {
+export function read(
+  self: Process,
+  state: ServerState,
+  client: NodeId,
+  { number, after }: Received<'Read'>,
+): ServerState {
   const reading = { client, number, after };
   if (after <= state.applied || self.bug('read-at-once')) {
     answer(self, state, reading);
@@ -110,7 +161,12 @@ export function read(self: Process, state: ServerState, client: NodeId, { number
 }
 
 function answer(self: Process, { rows, log, applied }: ServerState, { client, number }: Reading): void {
-  self.send(client, { kind: 'Row', number, value: lookUp(rows, client) ?? 0, timeline: placeOf(log, applied).timeline });
+  self.send(client, {
+    kind: 'Row',
+    number,
+    value: lookUp(rows, client) ?? 0,
+    timeline: placeOf(log, applied).timeline,
+  });
 }
 
 /** The monitor replaces the primary: nobody listens to the old one any more, and says how much of its log he has. */
@@ -125,7 +181,16 @@ function turnAway(self: Process, state: ServerState, timeline: number): ServerSt
   self.note('replication.stop', { node: self.id, length: state.log.length, timeline });
   self.clearTimer('keepalive');
   self.clearTimer('fallback');
-  const next: ServerState = { ...state, role: state.role === 'diverged' ? 'diverged' : 'replica', timeline, source: null, joined: false, pending: [], received: [], fallen: false };
+  const next: ServerState = {
+    ...state,
+    role: state.role === 'diverged' ? 'diverged' : 'replica',
+    timeline,
+    source: null,
+    joined: false,
+    pending: [],
+    received: [],
+    fallen: false,
+  };
   write(self, next);
   if (state.role === 'primary' && next.applied < next.log.length) self.setTimer('apply', self.config.applying);
   return next;
@@ -138,8 +203,27 @@ function turnAway(self: Process, state: ServerState, timeline: number): ServerSt
 export function promote(self: Process, state: ServerState, timeline: number, heard: number | null): ServerState {
   const { log } = state;
   self.clearTimer('apply');
-  self.note('replication.promote', { node: self.id, timeline, length: log.length, heard: heard ?? 0, servers: self.config.servers.length, ...(heard === null && { form: 'hand' }) });
-  const next: ServerState = { ...state, role: 'primary', timeline, source: null, joined: false, applied: log.length, rows: rowsAfter(log, log.length), received: [], pending: [], readings: [], fallen: false };
+  self.note('replication.promote', {
+    node: self.id,
+    timeline,
+    length: log.length,
+    heard: heard ?? 0,
+    servers: self.config.servers.length,
+    ...(heard === null && { form: 'hand' }),
+  });
+  const next: ServerState = {
+    ...state,
+    role: 'primary',
+    timeline,
+    source: null,
+    joined: false,
+    applied: log.length,
+    rows: rowsAfter(log, log.length),
+    received: [],
+    pending: [],
+    readings: [],
+    fallen: false,
+  };
   write(self, next);
   for (const reading of state.readings) answer(self, next, reading);
   return keepAlive(self, next);

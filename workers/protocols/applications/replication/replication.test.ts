@@ -1,4 +1,5 @@
-// What MySQL and PostgreSQL say of their replication, and what is lost where they promise nothing. Each rule that can be turned off is missed by a check.
+// What MySQL and PostgreSQL say of their replication, and what is lost where they promise nothing. Each rule that can
+// be turned off is missed by a check.
 import { describe, expect, test } from 'vitest';
 import { applySettings } from '../../../formats/settings.ts';
 import { huntSeed } from '../../../checks/hunt.ts';
@@ -18,7 +19,8 @@ function ran(set: JsonObject, scenario = lostWrite): Run {
   return run(applySettings(scenario, { set }, registry), scenario.horizon);
 }
 
-const lost = ({ kernel }: Run): number => kernel.world.losses.filter(({ invariant }) => invariant === 'replication.kept').length;
+const lost = ({ kernel }: Run): number =>
+  kernel.world.losses.filter(({ invariant }) => invariant === 'replication.kept').length;
 const server = ({ kernel }: Run, node: string): ServerState => kernel.look.state(node, 'replication') as ServerState;
 
 describe('the primary is cut off, and comes back', () => {
@@ -27,14 +29,17 @@ describe('the primary is cut off, and comes back', () => {
     expect(lost(done)).toBeGreaterThan(5);
     expect([server(done, 'db1').role, server(done, 'db2').role]).toEqual(['replica', 'primary']);
     const { log } = server(done, 'db1');
-    expect(Array.from({ length: log.length }, (_entry, index) => entryAt(log, index + 1))).toEqual(Array.from({ length: log.length }, (_entry, index) => entryAt(server(done, 'db2').log, index + 1)));
+    expect(Array.from({ length: log.length }, (_entry, index) => entryAt(log, index + 1))).toEqual(
+      Array.from({ length: log.length }, (_entry, index) => entryAt(server(done, 'db2').log, index + 1)),
+    );
   });
 
   test('semi-synchronous without an end to the waiting: nothing is lost', () => {
     expect(lost(ran({ mode: 'semi-synchronous', fallback: 0 }))).toBe(0);
   });
 
-  // MySQL 8.4 Reference Manual, section 19.4.10.2: after rpl_semi_sync_source_timeout the source reverts to asynchronous replication.
+  // MySQL 8.4 Reference Manual, section 19.4.10.2: after rpl_semi_sync_source_timeout the source reverts to
+  // asynchronous replication.
   test('semi-synchronous that reverts to asynchronous: what it confirms from then on is lost', () => {
     expect(lost(ran({ mode: 'semi-synchronous', fallback: 400 * MILLISECOND }))).toBeGreaterThan(0);
   });
@@ -59,7 +64,11 @@ test.each([
   ['gap-ignored', 'replication.same-log', lostWrite],
   ['read-at-once', 'replication.own-writes', ownWrites],
 ] as const)('without the rule %s, a hunt finds %s broken', (bug, broken, scenario) => {
-  const ready = applySettings(scenario, { set: scenario === ownWrites ? { ownWrites: true } : { mode: 'semi-synchronous' } }, registry);
+  const ready = applySettings(
+    scenario,
+    { set: scenario === ownWrites ? { ownWrites: true } : { mode: 'semi-synchronous' } },
+    registry,
+  );
   const found = (bugs: readonly string[], seed: number): string | null => {
     const { outcome } = huntSeed({ scenario: { ...ready, bugs }, registry, faults: survivableFaults }, seed);
     return outcome.result === 'violation' ? outcome.invariant : null;

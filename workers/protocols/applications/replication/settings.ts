@@ -10,7 +10,10 @@ export const replicationSettings = {
   monitor: { type: 'node', default: '', fixed: true },
   /** What the primary waits for before it confirms a write: nothing, one replica, or all of them. */
   mode: { type: 'text', choices: ['asynchronous', 'semi-synchronous', 'synchronous'], default: 'asynchronous' },
-  /** After so long without an answer the primary goes on as if it were asynchronous (MySQL's `rpl_semi_sync_source_timeout`); 0: it waits for ever. */
+  /**
+   * After so long without an answer the primary goes on as if it were asynchronous (MySQL's
+   * `rpl_semi_sync_source_timeout`); 0: it waits for ever.
+   */
   fallback: { type: 'duration', default: 10 * SECOND, maximum: DAY },
   /** How long a replica needs to apply one write that it has received. */
   applying: { type: 'duration', default: MILLISECOND, maximum: DAY },

@@ -12,7 +12,10 @@ import type { replicationRequests, replicationSettings } from './settings.ts';
 export type Config = ConfigOf<typeof replicationSettings>;
 export type Request = RequestOf<typeof replicationRequests>;
 
-/** The `number`-th write of a client: it sets that client's row to this number. A timeline is the log of one primary (PostgreSQL, section 25.3.6). */
+/**
+ * The `number`-th write of a client: it sets that client's row to this number. A timeline is the log of one primary
+ * (PostgreSQL, section 25.3.6).
+ */
 export type Entry = { readonly timeline: number; readonly client: NodeId; readonly number: number };
 
 /** A place in a log: so many entries, the last of them of this timeline. */
@@ -31,7 +34,13 @@ export type Message =
   /** A replica asks for what comes after its own log. */
   | { readonly kind: 'Follow'; readonly place: Place }
   /** The primary's log after `after`; without entries, a sign of life. `length`: how long it is in all. */
-  | { readonly kind: 'Log'; readonly timeline: number; readonly after: Place; readonly entries: readonly Entry[]; readonly length: number }
+  | {
+      readonly kind: 'Log';
+      readonly timeline: number;
+      readonly after: Place;
+      readonly entries: readonly Entry[];
+      readonly length: number;
+    }
   | { readonly kind: 'Received'; readonly timeline: number; readonly length: number }
   /** The replica's log has something that the primary's has not: they can be the same up to this place. */
   | { readonly kind: 'Diverged'; readonly timeline: number; readonly place: Place }

@@ -2,28 +2,36 @@
 export const texts = {
   'replication.message.Log.small': 'heartbeat',
   'replication.ask.sentence': '<n>{node}</n> sends write {number} to <n>{to}</n>.',
-  'replication.write.sentence': '<n>{node}</n> appends write {number} from {client} to its log and sends it to the replicas.',
+  'replication.write.sentence':
+    '<n>{node}</n> appends write {number} from {client} to its log and sends it to the replicas.',
   'replication.write.why': '<v>position</v>= <b>{index}</b> on timeline {timeline}',
   'replication.receive.sentence': '<n>{node}</n> has stored the log on disk, up to entry {last}.',
   'replication.receive.why': '<v>new</v>= <b>{count}</b> from <n>{from}</n>',
   'replication.apply.sentence': '<n>{node}</n> applies write {number} from {client}, which can now be read there.',
   'replication.apply.why': '<v>not applied yet</v>= <b>{behind}</b>',
-  'replication.confirm.sentence': '<n>{node}</n> tells <n>{client}</n> that write {number} is saved: {copies} {copies:replica has|replicas have} it.',
-  'replication.confirm.sentence_alone': '<n>{node}</n> tells <n>{client}</n> that write {number} is saved, without waiting for any replica.',
+  'replication.confirm.sentence':
+    '<n>{node}</n> tells <n>{client}</n> that write {number} is saved: {copies} {copies:replica has|replicas have} it.',
+  'replication.confirm.sentence_alone':
+    '<n>{node}</n> tells <n>{client}</n> that write {number} is saved, without waiting for any replica.',
   'replication.confirm.why': '<v>replicas</v>= <b>{copies}</b> ≥ {need}',
   'replication.done.sentence': '<n>{node}</n> has been told that write {number} is saved.',
-  'replication.done.sentence_late': '<n>{node}</n> has been told that write {number} is saved, but only after the deadline.',
+  'replication.done.sentence_late':
+    '<n>{node}</n> has been told that write {number} is saved, but only after the deadline.',
   'replication.done.why_late': '<v>took</v>= <b>{took}</b> ms > {deadline}',
   'replication.done.why': '<v>took</v>= <b>{took}</b> ms',
-  'replication.fall-back.sentence': '<n>{node}</n> has timed out waiting for a replica, and now confirms writes without waiting.',
+  'replication.fall-back.sentence':
+    '<n>{node}</n> has timed out waiting for a replica, and now confirms writes without waiting.',
   'replication.fall-back.why': '<v>waited</v>= <b>{timeout}</b> ms, <v>writes waiting</v>= {waiting}',
-  'replication.wait-again.sentence': '<n>{from}</n> has caught up, so <n>{node}</n> again waits for replicas before it confirms a write.',
+  'replication.wait-again.sentence':
+    '<n>{from}</n> has caught up, so <n>{node}</n> again waits for replicas before it confirms a write.',
   'replication.wait-again.why': '<v>log</v>= {index} {index:entry|entries} on both',
-  'replication.suspect.sentence': '<n>{node}</n> gets no answer from the primary <n>{primary}</n>, and asks the other servers to stop replicating from it.',
+  'replication.suspect.sentence':
+    '<n>{node}</n> gets no answer from the primary <n>{primary}</n>, and asks the other servers to stop replicating from it.',
   'replication.suspect.why': '<v>checks without an answer</v>= <b>{missed}</b>, in {silence} ms',
   'replication.stop.sentence': '<n>{node}</n> stops replicating and reports the length of its log.',
   'replication.stop.why': '<v>length</v>= <b>{length}</b>',
-  'replication.choose.sentence': '<n>{node}</n> promotes <n>{to}</n> to primary: of the servers that answered, none has a more recent log.',
+  'replication.choose.sentence':
+    '<n>{node}</n> promotes <n>{to}</n> to primary: of the servers that answered, none has a more recent log.',
   'replication.choose.why': '<v>length</v>= <b>{length}</b>, <v>answered</v>= {heard} of {servers}',
   'replication.promote.sentence': '<n>{node}</n> becomes the primary, with a log of length {length}.',
   'replication.promote.sentence_hand': '<n>{node}</n> is manually promoted to primary, with a log of length {length}.',
@@ -31,21 +39,26 @@ export const texts = {
   'replication.promote.why_hand': '<v>timeline</v>= <b>{timeline}</b>; no other log was looked at',
   'replication.follow.sentence': '<n>{node}</n> now replicates from <n>{primary}</n>.',
   'replication.follow.why': '<v>timeline</v>= {was} → <b>{timeline}</b>',
-  'replication.step-down.sentence': '<n>{node}</n> learns that <n>{primary}</n> is the primary now, and takes no more writes.',
+  'replication.step-down.sentence':
+    '<n>{node}</n> learns that <n>{primary}</n> is the primary now, and takes no more writes.',
   'replication.step-down.why': '<v>timeline</v>= {was} → <b>{timeline}</b>, <v>not confirmed</v>= {pending}',
-  'replication.rewind.sentence': '<n>{node}</n> discards entries {first} to {last}, which the new primary <n>{primary}</n> does not have.',
+  'replication.rewind.sentence':
+    '<n>{node}</n> discards entries {first} to {last}, which the new primary <n>{primary}</n> does not have.',
   'replication.rewind.why': '<v>deleted</v>= <b>{count}</b>',
-  'replication.diverged.sentence': '<n>{node}</n> cannot replicate from <n>{primary}</n>: its entries {first} to {last} diverge from the primary’s log.',
+  'replication.diverged.sentence':
+    '<n>{node}</n> cannot replicate from <n>{primary}</n>: its entries {first} to {last} diverge from the primary’s log.',
   'replication.diverged.why': '<v>only here</v>= <b>{count}</b>',
   'replication.read-only.sentence': '<n>{from}</n> is read-only, so <n>{node}</n> tries <n>{to}</n>.',
   'replication.read-only.why': '<v>write</v>= <b>{number}</b>',
   'replication.give-up.sentence': '<n>{node}</n> has no answer from <n>{server}</n>, and tries <n>{to}</n>.',
   'replication.give-up.why': '<v>write</v>= <b>{number}</b>, <v>waited</v>= {waited} ms',
-  'replication.read-waits.sentence': '<n>{node}</n> delays the read until it has applied the last write of <n>{client}</n>.',
+  'replication.read-waits.sentence':
+    '<n>{node}</n> delays the read until it has applied the last write of <n>{client}</n>.',
   'replication.read-waits.why': '<v>applied</v>= <b>{applied}</b> < {after}',
   'replication.fresh.sentence': '<n>{node}</n> reads from <n>{from}</n> and sees its own latest write.',
   'replication.fresh.why': '<v>read</v>= <b>{value}</b> ≥ {number}, after {took} ms',
-  'replication.stale.sentence': '<n>{node}</n> has just written the value {number}, but reads the stale value {value} from <n>{from}</n>.',
+  'replication.stale.sentence':
+    '<n>{node}</n> has just written the value {number}, but reads the stale value {value} from <n>{from}</n>.',
   'replication.stale.why': '<v>read</v>= <b>{value}</b> < {number}, after {took} ms',
   'replication.timer.keepalive.next': '{node} sends a heartbeat',
   'replication.timer.apply.next': '{node} applies an entry of the log',
@@ -84,17 +97,20 @@ export const texts = {
   'replication.chart.slowest-read': 'The slowest read took {slowest} ms',
   'replication.chart.stale': 'Stale reads: {stale} of {reads}',
   'invariant.replication.kept': 'What was saved stays saved',
-  'invariant.replication.kept.broken': 'Write {number} from <n>{client}</n> is lost: <n>{client}</n> was told that it was saved, but the new primary <n>{node}</n> does not have it.',
+  'invariant.replication.kept.broken':
+    'Write {number} from <n>{client}</n> is lost: <n>{client}</n> was told that it was saved, but the new primary <n>{node}</n> does not have it.',
   'invariant.replication.kept.lost_one': '{count} saved write lost',
   'invariant.replication.kept.lost_other': '{count} saved writes lost',
   'invariant.replication.same-log': 'Servers have the same entry at the same index',
   'invariant.replication.same-log.broken': '<n>{node}</n> and <n>{other}</n> have different entries at index {index}.',
   'invariant.replication.own-writes': 'A client reads its own writes',
-  'invariant.replication.own-writes.broken': '<n>{node}</n> wrote {number}, but then read the stale value {value} from <n>{from}</n>.',
+  'invariant.replication.own-writes.broken':
+    '<n>{node}</n> wrote {number}, but then read the stale value {value} from <n>{from}</n>.',
   'invariant.replication.own-writes.lost_one': '{count} old value read',
   'invariant.replication.own-writes.lost_other': '{count} old values read',
   'invariant.replication.in-time': 'Writes are confirmed in time',
-  'invariant.replication.in-time.broken': 'Write {number} of <n>{node}</n> took {took} ms to confirm; the deadline is {deadline} ms.',
+  'invariant.replication.in-time.broken':
+    'Write {number} of <n>{node}</n> took {took} ms to confirm; the deadline is {deadline} ms.',
   'invariant.replication.in-time.lost_one': '{count} write late',
   'invariant.replication.in-time.lost_other': '{count} writes late',
   'metric.writesConfirmed': 'Writes confirmed',

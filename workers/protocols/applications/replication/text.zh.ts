@@ -8,7 +8,8 @@ export const texts = {
   'replication.receive.why': '<v>新收到</v>= <b>{count}</b>，来自 <n>{from}</n>',
   'replication.apply.sentence': '<n>{node}</n> 应用了 {client} 的第 {number} 次写入，从现在起可以在这里读到。',
   'replication.apply.why': '<v>尚未应用</v>= <b>{behind}</b>',
-  'replication.confirm.sentence': '<n>{node}</n> 告诉 <n>{client}</n> 第 {number} 次写入已保存：{copies} 个副本已收到。',
+  'replication.confirm.sentence':
+    '<n>{node}</n> 告诉 <n>{client}</n> 第 {number} 次写入已保存：{copies} 个副本已收到。',
   'replication.confirm.sentence_alone': '<n>{node}</n> 不等任何副本，就告诉 <n>{client}</n> 第 {number} 次写入已保存。',
   'replication.confirm.why': '<v>副本数</v>= <b>{copies}</b> ≥ {need}',
   'replication.done.sentence': '<n>{node}</n> 得知第 {number} 次写入已保存。',
@@ -33,9 +34,11 @@ export const texts = {
   'replication.follow.why': '<v>时间线</v>= {was} → <b>{timeline}</b>',
   'replication.step-down.sentence': '<n>{node}</n> 得知主库现在是 <n>{primary}</n>，不再接受写入。',
   'replication.step-down.why': '<v>时间线</v>= {was} → <b>{timeline}</b>，<v>未确认</v>= {pending}',
-  'replication.rewind.sentence': '<n>{node}</n> 删除第 {first} 到 {last} 条日志：新主库 <n>{primary}</n> 没有这些条目。',
+  'replication.rewind.sentence':
+    '<n>{node}</n> 删除第 {first} 到 {last} 条日志：新主库 <n>{primary}</n> 没有这些条目。',
   'replication.rewind.why': '<v>删除</v>= <b>{count}</b> 条',
-  'replication.diverged.sentence': '<n>{node}</n> 的第 {first} 到 {last} 条日志与主库 <n>{primary}</n> 不一致，无法继续复制。',
+  'replication.diverged.sentence':
+    '<n>{node}</n> 的第 {first} 到 {last} 条日志与主库 <n>{primary}</n> 不一致，无法继续复制。',
   'replication.diverged.why': '<v>只在这里</v>= <b>{count}</b> 条',
   'replication.read-only.sentence': '<n>{from}</n> 是只读的，<n>{node}</n> 改向 <n>{to}</n> 写入。',
   'replication.read-only.why': '<v>写入</v>= <b>{number}</b>',
@@ -83,7 +86,8 @@ export const texts = {
   'replication.chart.slowest-read': '最慢的一次读取用了 {slowest} ms',
   'replication.chart.stale': '{reads} 次读取中有 {stale} 次读到旧值',
   'invariant.replication.kept': '已保存的写入不会丢',
-  'invariant.replication.kept.broken': '<n>{client}</n> 的第 {number} 次写入丢失了：<n>{client}</n> 已收到保存成功的确认，但新主库 <n>{node}</n> 上没有这次写入。',
+  'invariant.replication.kept.broken':
+    '<n>{client}</n> 的第 {number} 次写入丢失了：<n>{client}</n> 已收到保存成功的确认，但新主库 <n>{node}</n> 上没有这次写入。',
   'invariant.replication.kept.lost_other': '{count} 次已保存的写入丢失',
   'invariant.replication.same-log': '各服务器在同一位置的日志相同',
   'invariant.replication.same-log.broken': '<n>{node}</n> 和 <n>{other}</n> 的第 {index} 条日志不一致。',
@@ -91,7 +95,8 @@ export const texts = {
   'invariant.replication.own-writes.broken': '<n>{node}</n> 写入了 {number}，随后却从 <n>{from}</n> 读到旧值 {value}。',
   'invariant.replication.own-writes.lost_other': '读到 {count} 次旧值',
   'invariant.replication.in-time': '写入按时得到确认',
-  'invariant.replication.in-time.broken': '<n>{node}</n> 的第 {number} 次写入过了 {took} ms 才得到确认，超过 {deadline} ms。',
+  'invariant.replication.in-time.broken':
+    '<n>{node}</n> 的第 {number} 次写入过了 {took} ms 才得到确认，超过 {deadline} ms。',
   'invariant.replication.in-time.lost_other': '{count} 次写入迟到',
   'metric.writesConfirmed': '已确认的写入',
   'metric.staleReads': '读到旧值的次数',

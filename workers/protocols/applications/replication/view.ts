@@ -29,13 +29,27 @@ export const replicationLooks: ProtocolLooks<Message> = {
   },
   carries: () => [],
   opensAtCharts: true,
-  marks: (message) => (message.kind === 'Log' ? (message.entries.length > 0 ? { entries: message.entries.length } : { small: true }) : message.kind === 'ReadOnly' ? { refused: true } : {}),
+  marks: (message) =>
+    message.kind === 'Log'
+      ? message.entries.length > 0
+        ? { entries: message.entries.length }
+        : { small: true }
+      : message.kind === 'ReadOnly'
+        ? { refused: true }
+        : {},
   roles: {
     primary: { look: 'solid', hue: 'blue' },
     replica: { look: 'open', hue: 'slate' },
     diverged: { look: 'dashed', hue: 'orange' },
   },
-  asks: [{ id: 'promote', fields: [], offered: ({ role }) => role === 'replica' || role === 'diverged', request: (): Request => ({ kind: 'promote' }) }],
+  asks: [
+    {
+      id: 'promote',
+      fields: [],
+      offered: ({ role }) => role === 'replica' || role === 'diverged',
+      request: (): Request => ({ kind: 'promote' }),
+    },
+  ],
   notes: {
     'replication.ask': { weight: 30, slots: ['node', 'to', 'number'] },
     'replication.write': { weight: 52, slots: entry },
@@ -48,7 +62,11 @@ export const replicationLooks: ProtocolLooks<Message> = {
     'replication.suspect': { weight: 88, slots: ['node', 'primary', 'missed', 'silence'] },
     'replication.stop': { weight: 70, slots: ['node', 'length', 'timeline'] },
     'replication.choose': { weight: 86, slots: ['node', 'to', 'length', 'heard', 'servers', 'primary'] },
-    'replication.promote': { weight: 94, slots: ['node', 'timeline', 'length', 'heard', 'servers'], forms: { hand: [] } },
+    'replication.promote': {
+      weight: 94,
+      slots: ['node', 'timeline', 'length', 'heard', 'servers'],
+      forms: { hand: [] },
+    },
     'replication.follow': { weight: 72, slots: ['node', 'primary', 'timeline', 'was', 'pending'] },
     'replication.step-down': { weight: 92, slots: ['node', 'primary', 'timeline', 'was', 'pending'] },
     'replication.rewind': { weight: 93, slots: ['node', 'primary', 'first', 'last', 'count', 'gone'] },

@@ -18,7 +18,8 @@ const hosts = [
 ] as const;
 const programs: readonly NodeId[] = ['shop', 'db1', 'db2'];
 const machines: readonly NodeId[] = hosts.map(([{ id }]) => id);
-const inHouse = (machine: NodeId, router: NodeId): LinkSpec => link(machine, router, { latency: 200_000, bandwidth: 1_000_000_000 });
+const inHouse = (machine: NodeId, router: NodeId): LinkSpec =>
+  link(machine, router, { latency: 200_000, bandwidth: 1_000_000_000 });
 
 /** A database above a broker above TCP above Link-State routing: a fibre is cut, and the application feels it. */
 export const layers = scenarioOf(
@@ -28,21 +29,48 @@ export const layers = scenarioOf(
     text: {
       en: {
         title: 'A cut fibre, seen from the application',
-        watch: 'A shop writes to a database, which waits for its replica in Chicago. They communicate through an MQTT broker, over TCP, across routers that run Link-State routing. At 14 s the fibre Indianapolis–Kansas City is cut, and a write is late.',
+        watch:
+          'A shop writes to a database, which waits for its replica in Chicago. They communicate through an MQTT broker, over TCP, across routers that run Link-State routing. At 14 s the fibre Indianapolis–Kansas City is cut, and a write is late.',
         try: 'When “write late” appears at the top left, click it and follow the causes through all layers to the fibre.',
       },
       zh: {
         title: '从应用看一根被切断的光纤',
-        watch: '商店向数据库写入，数据库要等 Chicago 的副本。它们经 MQTT broker 通信，传输层是 TCP，网络层使用链路状态路由。14 s 时 Indianapolis–Kansas City 的光纤被切断，一次写入迟到了。',
+        watch:
+          '商店向数据库写入，数据库要等 Chicago 的副本。它们经 MQTT broker 通信，传输层是 TCP，网络层使用链路状态路由。14 s 时 Indianapolis–Kansas City 的光纤被切断，一次写入迟到了。',
         try: '等左上角出现“写入迟到”后点击它，沿着原因逐层往下，一直追到光纤。',
       },
     },
-    topology: { nodes: [...abilene.topology.nodes, ...hosts.map(([host]) => host)], links: [...abilene.topology.links, ...hosts.map(([{ id }, router]) => inHouse(id, router))] },
+    topology: {
+      nodes: [...abilene.topology.nodes, ...hosts.map(([host]) => host)],
+      links: [...abilene.topology.links, ...hosts.map(([{ id }, router]) => inHouse(id, router))],
+    },
     processes: [
       { protocol: 'link-state', nodes: 'all', config: {} },
       { protocol: 'tcp', nodes: machines, config: { carries: ['mqtt'], nagle: false } },
-      { protocol: 'mqtt', nodes: machines, config: { broker: 'broker', carries: ['replication'], consumers: programs, subscriptions: programs.map((program) => `to/${program}`), qos: 1, subscriptionQos: 1, handling: [0] } },
-      { protocol: 'replication', nodes: programs, config: { servers: ['db1', 'db2'], clients: ['shop'], mode: 'semi-synchronous', writing: 60 * MILLISECOND, deadline: 200 * MILLISECOND } },
+      {
+        protocol: 'mqtt',
+        nodes: machines,
+        config: {
+          broker: 'broker',
+          carries: ['replication'],
+          consumers: programs,
+          subscriptions: programs.map((program) => `to/${program}`),
+          qos: 1,
+          subscriptionQos: 1,
+          handling: [0],
+        },
+      },
+      {
+        protocol: 'replication',
+        nodes: programs,
+        config: {
+          servers: ['db1', 'db2'],
+          clients: ['shop'],
+          mode: 'semi-synchronous',
+          writing: 60 * MILLISECOND,
+          deadline: 200 * MILLISECOND,
+        },
+      },
     ],
     parameters: [
       { sets: [{ protocol: 'link-state', config: 'spfInitial' }], maximum: 60 * SECOND },
@@ -54,5 +82,10 @@ export const layers = scenarioOf(
     horizon: 16 * SECOND,
     opening: { time: 13_950 * MILLISECOND, speed: 0.05 },
   },
-  new Map<string, Settings>([['link-state', linkStateSettings], ['tcp', tcpSettings], ['mqtt', mqttSettings], ['replication', replicationSettings]]),
+  new Map<string, Settings>([
+    ['link-state', linkStateSettings],
+    ['tcp', tcpSettings],
+    ['mqtt', mqttSettings],
+    ['replication', replicationSettings],
+  ]),
 );

@@ -11,7 +11,14 @@ const servers: readonly NodeId[] = ['db1', 'db2', 'db3'];
 
 /** `shop` is close to the first database; all others stand on the other side of the cut. */
 const across = ['db1-db2', 'db1-db3', 'db1-monitor', 'db1-till', 'shop-db2', 'shop-db3'];
-const places: readonly (readonly [id: NodeId, x: number, y: number])[] = [['shop', 0, 150], ['db1', 200, 150], ['db2', 560, 20], ['db3', 560, 280], ['monitor', 800, 20], ['till', 800, 280]];
+const places: readonly (readonly [id: NodeId, x: number, y: number])[] = [
+  ['shop', 0, 150],
+  ['db1', 200, 150],
+  ['db2', 560, 20],
+  ['db3', 560, 280],
+  ['monitor', 800, 20],
+  ['till', 800, 280],
+];
 
 /** Where a link crosses the line that parts the two sides: then the cut is seen as one. */
 function crossing(id: LinkId): number {
@@ -27,7 +34,13 @@ const topology = {
   }),
 };
 
-type Draft = { readonly id: string; readonly en: ScenarioText; readonly zh: ScenarioText; readonly config?: JsonObject; readonly parameters: readonly (keyof typeof replicationSettings)[] } & Partial<Pick<Scenario, 'interventions' | 'opening' | 'horizon'>>;
+type Draft = {
+  readonly id: string;
+  readonly en: ScenarioText;
+  readonly zh: ScenarioText;
+  readonly config?: JsonObject;
+  readonly parameters: readonly (keyof typeof replicationSettings)[];
+} & Partial<Pick<Scenario, 'interventions' | 'opening' | 'horizon'>>;
 
 function replicationScenario({ id, en, zh, config = {}, parameters, ...rest }: Draft): Scenario {
   return scenarioOf(
@@ -36,7 +49,13 @@ function replicationScenario({ id, en, zh, config = {}, parameters, ...rest }: D
       family: 'application',
       text: { en, zh },
       topology,
-      processes: [{ protocol: 'replication', nodes: 'all', config: { servers, clients: ['shop', 'till'], monitor: 'monitor', ...config } }],
+      processes: [
+        {
+          protocol: 'replication',
+          nodes: 'all',
+          config: { servers, clients: ['shop', 'till'], monitor: 'monitor', ...config },
+        },
+      ],
       parameters: parameters.map((name) => ({ sets: [{ protocol: 'replication', config: name }] })),
       horizon: 8 * SECOND,
       ...rest,
@@ -47,7 +66,10 @@ function replicationScenario({ id, en, zh, config = {}, parameters, ...rest }: D
 
 /** The first database and its shop are cut off from all others, and come back. */
 const away = [
-  happens('the primary is cut off', 2 * SECOND, { kind: 'partition', cuts: across.map((cut) => ({ link: cut, position: crossing(cut) })) }),
+  happens('the primary is cut off', 2 * SECOND, {
+    kind: 'partition',
+    cuts: across.map((cut) => ({ link: cut, position: crossing(cut) })),
+  }),
   happens('it comes back', 5 * SECOND, { kind: 'heal', links: across }),
 ];
 
@@ -55,7 +77,8 @@ export const lostWrite = replicationScenario({
   id: 'application-lost-write',
   en: {
     title: 'Saved, and lost',
-    watch: 'db1 tells the shop “saved” before any replica has the write. Then a cut separates db1 from the others, db2 takes over, and what only db1 has is lost.',
+    watch:
+      'db1 tells the shop “saved” before any replica has the write. Then a cut separates db1 from the others, db2 takes over, and what only db1 has is lost.',
     try: 'When “writes lost” appears at the top left, click it to trace the loss back to the cut.',
   },
   zh: {
@@ -72,12 +95,14 @@ export const semiSynchronous = replicationScenario({
   id: 'application-semi-synchronous',
   en: {
     title: 'Wait for one replica, but how long?',
-    watch: 'The primary confirms a write when one replica has it. In A it waits for ever: after the cut the shop gets no answer, and nothing is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
+    watch:
+      'The primary confirms a write when one replica has it. In A it waits for ever: after the cut the shop gets no answer, and nothing is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
     try: 'Set the mode to “asynchronous” in A: the shop never waits for a replica, and more writes are lost.',
   },
   zh: {
     title: '等一个副本，但等多久？',
-    watch: '有一个副本收到写入后，主库才确认。A 中主库一直等：切断后 shop 得不到答复，但不会丢失写入。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
+    watch:
+      '有一个副本收到写入后，主库才确认。A 中主库一直等：切断后 shop 得不到答复，但不会丢失写入。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
     try: '把 A 的模式改成“异步”：shop 不必等待副本，但丢失的写入更多。',
   },
   config: { mode: 'semi-synchronous', fallback: 0 },
@@ -90,12 +115,14 @@ export const ownWrites = replicationScenario({
   id: 'application-own-writes',
   en: {
     title: 'I saved it. Why do I see the old one?',
-    watch: 'Each client writes a value to the primary and reads it back from a replica, which needs 30 ms to apply a write. In A the replica answers at once, with an old value. In B it waits until it has applied what the client wrote.',
+    watch:
+      'Each client writes a value to the primary and reads it back from a replica, which needs 30 ms to apply a write. In A the replica answers at once, with an old value. In B it waits until it has applied what the client wrote.',
     try: 'Let clients read from the primary: they get the latest value, but the replicas no longer share the read load.',
   },
   zh: {
     title: '明明保存了，怎么还是旧的？',
-    watch: '客户端写主库，然后从副本读回来；副本应用一次写入要 30 ms。A 的副本立刻答复，给的是旧值。B 的副本等到应用了客户端的写入才答复。',
+    watch:
+      '客户端写主库，然后从副本读回来；副本应用一次写入要 30 ms。A 的副本立刻答复，给的是旧值。B 的副本等到应用了客户端的写入才答复。',
     try: '改为从主库读：读到的是最新值，但副本无法再分担读负载。',
   },
   config: { readFrom: 'replica', applying: 30 * MILLISECOND },

@@ -1,4 +1,5 @@
-// Whatever is set while it runs, and whoever crashes: nothing halts, no state is changed in place, and every invariant holds.
+// Whatever is set while it runs, and whoever crashes: nothing halts, no state is changed in place, and every invariant
+// holds.
 import { expect, test } from 'vitest';
 import { drawBelow, nameWords, Purpose, seedKey } from '../../../kernel/draws.ts';
 import { Kernel } from '../../../kernel/kernel.ts';
@@ -86,7 +87,11 @@ function actionsOf(draw: (below: number) => number): readonly AddressedIntervent
     () => ({ kind: 'configure', process: 'balance', set: { ...change(), ...change() } }),
     () => ({ kind: 'configure', process: 'balance', set: change() }),
   ];
-  return Array.from({ length: 30 }, (_item, index) => ({ id: `action${index}`, at: { time: index * 100 * MILLISECOND + draw(100) * MILLISECOND, done: 0, order: index }, do: any(kinds)() }));
+  return Array.from({ length: 30 }, (_item, index) => ({
+    id: `action${index}`,
+    at: { time: index * 100 * MILLISECOND + draw(100) * MILLISECOND, done: 0, order: index },
+    do: any(kinds)(),
+  }));
 }
 
 /** Seed 169 crashes a balancer amid errors. */
@@ -95,12 +100,17 @@ const seeds = [...Array.from({ length: 24 }, (_item, index) => index + 1), 169];
 test.each(seeds)('seed %i', (seed) => {
   const base: JsonObject = { rate: 100, arrivals: 'poisson', service: 'exponential', tableSize: 251 };
   const direction = seed % 2 === 0 ? { loss: 0.02, jitter: MILLISECOND } : {};
-  const scenario = { ...systemOf({ clients: 3, balancers: 2, servers: 5, seed, direction }, base), horizon: 3500 * MILLISECOND };
+  const scenario = {
+    ...systemOf({ clients: 3, balancers: 2, servers: 5, seed, direction }, base),
+    horizon: 3500 * MILLISECOND,
+  };
   const kernel = new Kernel({ scenario, seed, registry: frozen(registry), interventions: actionsOf(drawer(seed)) });
   while (kernel.step(scenario.horizon));
   expect(kernel.halt).toBeNull();
   expect(kernel.world.time).toBeGreaterThan(SECOND);
   expect(violationsOf(kernel)).toEqual([]);
-  const states = nodes.map((node) => kernel.look.state(node, 'balance') as State | undefined).filter((state) => state !== undefined);
+  const states = nodes
+    .map((node) => kernel.look.state(node, 'balance') as State | undefined)
+    .filter((state) => state !== undefined);
   for (const state of states) expect(balanceView.panels(state).length).toBeGreaterThan(0);
 });

@@ -32,12 +32,19 @@ export function isEjected({ ejectedUntil }: Known): boolean {
   return ejectedUntil > 0;
 }
 
-/** Who may get something now; who gets nothing, and why. In a panic those that are down or ejected get their requests all the same. */
-export function availability({ config }: Pick<Process, 'config'>, { servers, scale }: Pick<BalancerState, 'servers' | 'scale'>): Pick<BalancerState, 'open' | 'out' | 'panic'> {
+/**
+ * Who may get something now; who gets nothing, and why. In a panic those that are down or ejected get their requests
+ * all the same.
+ */
+export function availability(
+  { config }: Pick<Process, 'config'>,
+  { servers, scale }: Pick<BalancerState, 'servers' | 'scale'>,
+): Pick<BalancerState, 'open' | 'out' | 'panic'> {
   const lanes = servers.map((known) => ({ known, why: whyOut(config, scale, known) }));
   const members = lanes.filter(({ why }) => why === null || isForgivable(why)).length;
   const well = lanes.filter(({ why }) => why === null).length;
-  // Envoy takes a set for whole while 1.4 times those that are well would be everybody: then there is no panic, whatever the threshold.
+  // Envoy takes a set for whole while 1.4 times those that are well would be everybody: then there is no panic,
+  // whatever the threshold.
   const isWhole = Math.floor((OVERPROVISIONING * well) / Math.max(1, members)) >= 100;
   const panic = !isWhole && well * 100 < members * config.panicThreshold;
   const isOpen = (why: Why | null): boolean => why === null || (panic && isForgivable(why));
@@ -48,12 +55,19 @@ export function availability({ config }: Pick<Process, 'config'>, { servers, sca
   };
 }
 
-/** With whom may be chosen now. Where they are others than before, or weigh otherwise, some policies begin their round anew. */
+/**
+ * With whom may be chosen now. Where they are others than before, or weigh otherwise, some policies begin their round
+ * anew.
+ */
 export function reopened(self: Pick<Process, 'config'>, before: BalancerState, after: BalancerState): BalancerState {
   const now = availability(self, after);
   const weights = ({ servers }: BalancerState): readonly number[] => now.open.map((index) => servers[index]!.weight);
   const isAsBefore = isSame(now.open, before.open) && isSame(weights(before), weights(after));
-  return { ...after, ...now, memory: isAsBefore ? after.memory : (policyOf(after.policy).anew?.(after.memory) ?? after.memory) };
+  return {
+    ...after,
+    ...now,
+    memory: isAsBefore ? after.memory : (policyOf(after.policy).anew?.(after.memory) ?? after.memory),
+  };
 }
 
 type Why = LaneChoice['out'][number]['why'];
@@ -75,7 +89,10 @@ function whyOut({ draining }: Config, { ready, starting }: BalancerState['scale'
 /** Hashing knows no slow start, in Envoy either: with each instant it would be another ring, and keys would move. */
 const steady: readonly PolicyId[] = ['source-hash', 'ring-hash', 'maglev'];
 
-/** Those that may be chosen. Mostly that is everybody as the balancer knows them: then nothing is copied, be there a thousand. */
+/**
+ * Those that may be chosen. Mostly that is everybody as the balancer knows them: then nothing is copied, be there a
+ * thousand.
+ */
 export function candidatesOf({ config, now }: Process, { servers, open }: BalancerState): readonly Candidate[] {
   const { requestsMax, slowStart, policy } = config;
   const some = open.length === servers.length ? servers : open.map((index) => servers[index]!);
@@ -86,5 +103,7 @@ export function candidatesOf({ config, now }: Process, { servers, open }: Balanc
 /** As it is in its slow start. */
 function eased({ slowStart, aggression }: Config, now: Nanoseconds, known: Known): Candidate {
   const { since, weight } = known;
-  return since < 0 || now - since >= slowStart ? known : { ...known, weight: weight * slowStartFactor(now - since, slowStart, aggression) };
+  return since < 0 || now - since >= slowStart
+    ? known
+    : { ...known, weight: weight * slowStartFactor(now - since, slowStart, aggression) };
 }

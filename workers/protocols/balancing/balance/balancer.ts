@@ -55,7 +55,17 @@ export function reconfigureBalancer(self: Process, state: BalancerState): Balanc
   const servers = state.servers.map((known, index) => ({ ...known, weight: weightOf(self.config, index) }));
   const policy = policyIn(self);
   const memory = policy === state.policy ? state.memory : policyOf(policy).initial(servers.length);
-  return admitWaiting(self, reopened(self, state, { ...state, policy, memory, scale, servers, placing: reconfigurePlacing(self, state.placing) }));
+  return admitWaiting(
+    self,
+    reopened(self, state, {
+      ...state,
+      policy,
+      memory,
+      scale,
+      servers,
+      placing: reconfigurePlacing(self, state.placing),
+    }),
+  );
 }
 
 export function receiveAtBalancer(self: Process, state: BalancerState, from: NodeId, message: Message): BalancerState {
@@ -146,36 +156,83 @@ function sendOn(self: Process, state: BalancerState, asked: Again): BalancerStat
   const candidates = candidatesOf(self, state);
   const choice = chosenFrom(self, state, asked, candidates);
   if (!choice) {
-    self.note('balance.nobody', { node: self.id, client, request, out: state.servers.length - candidates.length, servers: state.servers.length, threshold: config.panicThreshold });
+    self.note('balance.nobody', {
+      node: self.id,
+      client,
+      request,
+      out: state.servers.length - candidates.length,
+      servers: state.servers.length,
+      threshold: config.panicThreshold,
+    });
     return reply(self, { ...state, chosen: { to: null, among: [] } }, asked, 503, '', 0);
   }
   const { server, why } = choice;
   const target = config.servers[server]!;
   if (state.panic) self.note('balance.panic', { node: self.id, threshold: config.panicThreshold });
-  self.note('balance.pick', { node: self.id, client, request, attempt, key, server, target, policy: config.policy, how: choice.held ? 'sticky' : state.policy, arithmetic: [...why.steps.slice(0, -1), `${why.steps.at(-1)!} → ${target}`, ...(why.after ? [why.after] : [])], ...(choice.held && { form: 'sticky' }) });
+  self.note('balance.pick', {
+    node: self.id,
+    client,
+    request,
+    attempt,
+    key,
+    server,
+    target,
+    policy: config.policy,
+    how: choice.held ? 'sticky' : state.policy,
+    arithmetic: [...why.steps.slice(0, -1), `${why.steps.at(-1)!} → ${target}`, ...(why.after ? [why.after] : [])],
+    ...(choice.held && { form: 'sticky' }),
+  });
   const stream = state.streams + 1;
   self.send(target, { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer });
   const servers = state.policy === 'peak-ewma' ? withLooks(self, state.servers, choice.drawn ?? []) : state.servers;
   const known = servers[server]!;
-  const underway: Underway = { client, request, attempt, key, demand, bytes, answer, server, at: self.now, stream, asked: asked.asked };
+  const underway: Underway = {
+    client,
+    request,
+    attempt,
+    key,
+    demand,
+    bytes,
+    answer,
+    server,
+    at: self.now,
+    stream,
+    asked: asked.asked,
+  };
   // Not one literal that spreads and sets: each field set so costs half a microsecond, and this runs for every request.
-  const after: BalancerState = Object.assign({ ...state }, {
-    memory: choice.state,
-    streams: stream,
-    servers: servers.with(server, Object.assign({ ...known }, { active: known.active + 1, picked: known.picked + 1 })),
-    underway: tableSet(state.underway, keyOf(stream), underway),
-    retrying: state.retrying + (attempt > 1 ? 1 : 0),
-    held: config.sticky ? tableSet(state.held, key, server) : state.held,
-    placing: placingAfter(state.placing, state.policy, candidates),
-    isEased: config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight),
-    chosen: { to: target, among: (choice.drawn ?? []).filter((drawn) => drawn !== server).slice(0, AMONG_MAX).map((drawn) => config.servers[drawn]!) },
-  });
+  const after: BalancerState = Object.assign(
+    { ...state },
+    {
+      memory: choice.state,
+      streams: stream,
+      servers: servers.with(
+        server,
+        Object.assign({ ...known }, { active: known.active + 1, picked: known.picked + 1 }),
+      ),
+      underway: tableSet(state.underway, keyOf(stream), underway),
+      retrying: state.retrying + (attempt > 1 ? 1 : 0),
+      held: config.sticky ? tableSet(state.held, key, server) : state.held,
+      placing: placingAfter(state.placing, state.policy, candidates),
+      isEased: config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight),
+      chosen: {
+        to: target,
+        among: (choice.drawn ?? [])
+          .filter((drawn) => drawn !== server)
+          .slice(0, AMONG_MAX)
+          .map((drawn) => config.servers[drawn]!),
+      },
+    },
+  );
   watch(self, after);
   return after;
 }
 
 /** A look at a latency ages it, and the next sample is compared with what is left. */
-function withLooks({ now, config }: Process, servers: BalancerState['servers'], drawn: readonly number[]): BalancerState['servers'] {
+function withLooks(
+  { now, config }: Process,
+  servers: BalancerState['servers'],
+  drawn: readonly number[],
+): BalancerState['servers'] {
   return drawn.reduce((after, index) => after.with(index, lookedAt(after[index]!, now, config.decay)), servers);
 }
 
@@ -193,7 +250,15 @@ function overdue(self: Process, state: BalancerState): BalancerState {
   for (;;) {
     const oldest = tableFirst(after.underway)?.value;
     if (!oldest || oldest.at + self.config.attemptTimeout > self.now) break;
-    self.note('balance.timeout', { node: self.id, client: oldest.client, request: oldest.request, attempt: oldest.attempt, server: oldest.server, target: self.config.servers[oldest.server]!, waited: (self.now - oldest.at) / MILLISECOND });
+    self.note('balance.timeout', {
+      node: self.id,
+      client: oldest.client,
+      request: oldest.request,
+      attempt: oldest.attempt,
+      server: oldest.server,
+      target: self.config.servers[oldest.server]!,
+      waited: (self.now - oldest.at) / MILLISECOND,
+    });
     after = failedAt(self, judged(self, settled(self, after, oldest), oldest.server, true), oldest, 504, 0);
   }
   watch(self, after);
@@ -203,29 +268,57 @@ function overdue(self: Process, state: BalancerState): BalancerState {
 /** Connections to those that are taken for down are closed: what was under way there has failed. */
 function closed(self: Process, before: BalancerState, after: BalancerState): BalancerState {
   const { closeOnDown, ejectAfter } = self.config;
-  const gone = closeOnDown ? after.servers.filter(({ index, healthy }) => !healthy && before.servers[index]!.healthy) : [];
+  const gone = closeOnDown
+    ? after.servers.filter(({ index, healthy }) => !healthy && before.servers[index]!.healthy)
+    : [];
   if (gone.length === 0) return after;
   const lost = tableValues(after.underway).filter(({ server }) => gone.some(({ index }) => index === server));
   const rest = lost.reduce((state, asked) => {
     const { client, request, server } = asked;
-    self.note('balance.bad', { node: self.id, client, request, server, target: self.config.servers[server]!, status: 502, limit: ejectAfter });
+    self.note('balance.bad', {
+      node: self.id,
+      client,
+      request,
+      server,
+      target: self.config.servers[server]!,
+      status: 502,
+      limit: ejectAfter,
+    });
     return failedAt(self, judged(self, settled(self, state, asked), server, true), asked, 502, 0);
   }, after);
   watch(self, rest);
   return rest;
 }
 
-/** Without this request among those under way. Whatever became of it, the time that it took is a sample (Finagle). @param known what is known of its server now */
-function settled({ now, config }: Process, state: BalancerState, { stream, server, attempt, at }: Underway, known = state.servers[server]!): BalancerState {
+/**
+ * Without this request among those under way. Whatever became of it, the time that it took is a sample (Finagle).
+ * @param known what is known of its server now
+ */
+function settled(
+  { now, config }: Process,
+  state: BalancerState,
+  { stream, server, attempt, at }: Underway,
+  known = state.servers[server]!,
+): BalancerState {
   const { latency, latencyAt } = observed(known, now - at, now, config.decay);
-  return Object.assign({ ...state }, {
-    servers: state.servers.with(server, Object.assign({ ...known }, { active: known.active - 1, latency, latencyAt })),
-    underway: tableRemove(state.underway, keyOf(stream)),
-    retrying: state.retrying - (attempt > 1 ? 1 : 0),
-  });
+  return Object.assign(
+    { ...state },
+    {
+      servers: state.servers.with(
+        server,
+        Object.assign({ ...known }, { active: known.active - 1, latency, latencyAt }),
+      ),
+      underway: tableRemove(state.underway, keyOf(stream)),
+      retrying: state.retrying - (attempt > 1 ? 1 : 0),
+    },
+  );
 }
 
-function answered(self: Process, state: BalancerState, { stream, status, queue, server, client, request }: Extract<Message, { kind: 'Response' }>): BalancerState {
+function answered(
+  self: Process,
+  state: BalancerState,
+  { stream, status, queue, server, client, request }: Extract<Message, { kind: 'Response' }>,
+): BalancerState {
   const underway = tableGet(state.underway, keyOf(stream));
   // After a restart its numbers begin again: an answer from before is not meant for whoever has that number now.
   if (!underway || underway.client !== client || underway.request !== request) {
@@ -234,7 +327,17 @@ function answered(self: Process, state: BalancerState, { stream, status, queue, 
   }
   const last = state.servers[underway.server]!;
   const known = self.config.reports ? { ...last, queue } : last;
-  if (status >= 500) self.note('balance.bad', { node: self.id, client, request, server: underway.server, target: server, status, limit: self.config.ejectAfter });
+  if (status >= 500) {
+    self.note('balance.bad', {
+      node: self.id,
+      client,
+      request,
+      server: underway.server,
+      target: server,
+      status,
+      limit: self.config.ejectAfter,
+    });
+  }
   const isError = status >= 500 && !self.bug('errors-ignored');
   const after = judged(self, settled(self, state, underway, known), underway.server, isError);
   watch(self, after);
@@ -257,8 +360,28 @@ function failedAt(self: Process, state: BalancerState, asked: Underway, status: 
   for (let tried = 1; tried < attempt && factor < 10; tried++) factor *= 2;
   const range = backOff * Math.min(10, factor);
   const delay = range === 0 ? 0 : self.draw(['back-off', client, request, attempt], range);
-  self.note('balance.retry', { node: self.id, client, request, attempt: attempt + 1, attempts, target: self.config.servers[asked.server]!, delay: delay / MILLISECOND, retries: retries + 1, allowed });
-  const again: Again = { client, request, key: asked.key, demand: asked.demand, bytes: asked.bytes, answer: asked.answer, asked: asked.asked, attempt: attempt + 1, due: self.now + delay };
+  self.note('balance.retry', {
+    node: self.id,
+    client,
+    request,
+    attempt: attempt + 1,
+    attempts,
+    target: self.config.servers[asked.server]!,
+    delay: delay / MILLISECOND,
+    retries: retries + 1,
+    allowed,
+  });
+  const again: Again = {
+    client,
+    request,
+    key: asked.key,
+    demand: asked.demand,
+    bytes: asked.bytes,
+    answer: asked.answer,
+    asked: asked.asked,
+    attempt: attempt + 1,
+    due: self.now + delay,
+  };
   const after = { ...state, again: [...state.again, again].sort((a, b) => a.due - b.due) };
   planRetry(self, after);
   return after;
@@ -275,9 +398,35 @@ function sendAgain(self: Process, state: BalancerState): BalancerState {
   return due.reduce((current, again) => dispatch(self, current, again), waiting);
 }
 
-function reply(self: Process, state: BalancerState, { client, request, attempt, asked, answer }: Pick<Again, 'client' | 'request' | 'attempt' | 'asked' | 'answer'>, status: Status, server: NodeId, queue: number): BalancerState {
+function reply(
+  self: Process,
+  state: BalancerState,
+  { client, request, attempt, asked, answer }: Pick<Again, 'client' | 'request' | 'attempt' | 'asked' | 'answer'>,
+  status: Status,
+  server: NodeId,
+  queue: number,
+): BalancerState {
   const bytes = status === 200 ? answer : 0;
-  self.note('balance.reply', { node: self.id, client, request, status, attempt, target: server, ...(status !== 200 && { form: 'failed' }) });
-  self.send(client, { kind: 'Response', client, request, attempt, leg: 4, stream: asked, status, server, queue, bytes });
+  self.note('balance.reply', {
+    node: self.id,
+    client,
+    request,
+    status,
+    attempt,
+    target: server,
+    ...(status !== 200 && { form: 'failed' }),
+  });
+  self.send(client, {
+    kind: 'Response',
+    client,
+    request,
+    attempt,
+    leg: 4,
+    stream: asked,
+    status,
+    server,
+    queue,
+    bytes,
+  });
   return state;
 }

@@ -17,12 +17,19 @@ function empty(inFlight: number): Slice {
 }
 
 function merged(a: Slice, b: Slice): Slice {
-  return { arrived: a.arrived + b.arrived, done: a.done + b.done, dropped: a.dropped + b.dropped, inFlight: Math.max(a.inFlight, b.inFlight) };
+  return {
+    arrived: a.arrived + b.arrived,
+    done: a.done + b.done,
+    dropped: a.dropped + b.dropped,
+    inFlight: Math.max(a.inFlight, b.inFlight),
+  };
 }
 
 function see(value: Flow, event: TapeEvent): Flow {
   let flow = value;
-  for (const effect of event.effects) if (effect.kind === 'note') flow = noted(flow, event.time, effect.key, effect.args);
+  for (const effect of event.effects) {
+    if (effect.kind === 'note') flow = noted(flow, event.time, effect.key, effect.args);
+  }
   return flow;
 }
 
@@ -48,7 +55,12 @@ function slicesTo({ inFlight, slices }: Flow, time: Nanoseconds): Slices<Slice> 
 function counted(flow: Flow, time: Nanoseconds, arrived: number, done: number, dropped: number): Flow {
   const inFlight = flow.inFlight + arrived - done - dropped;
   const { step, past, current } = slicesTo(flow, time);
-  const after: Slice = { arrived: current.arrived + arrived, done: current.done + done, dropped: current.dropped + dropped, inFlight: Math.max(current.inFlight, inFlight) };
+  const after: Slice = {
+    arrived: current.arrived + arrived,
+    done: current.done + done,
+    dropped: current.dropped + dropped,
+    inFlight: Math.max(current.inFlight, inFlight),
+  };
   return { inFlight, slices: { step, past, current: after } };
 }
 
@@ -66,13 +78,30 @@ function rates({ step, past }: Slices<Slice>, count: (slice: Slice) => number): 
 }
 
 function throughput(slices: Slices<Slice>): Chart {
-  const line = (name: 'arrived' | 'done' | 'dropped') => ({ name, title: { key: `balance.line.${name}` }, points: rates(slices, (slice) => slice[name]) });
-  return { kind: 'lines', id: 'throughput', title: { key: 'balance.chart.throughput' }, unit: 'rate', lines: [line('arrived'), line('done'), line('dropped')] };
+  const line = (name: 'arrived' | 'done' | 'dropped') => ({
+    name,
+    title: { key: `balance.line.${name}` },
+    points: rates(slices, (slice) => slice[name]),
+  });
+  return {
+    kind: 'lines',
+    id: 'throughput',
+    title: { key: 'balance.chart.throughput' },
+    unit: 'rate',
+    lines: [line('arrived'), line('done'), line('dropped')],
+  };
 }
 
 function inFlightOver({ slices, inFlight }: Flow, time: Nanoseconds): Chart {
-  const points: Point[] = [...slices.past, slices.current].map((slice, index): Point => [index * slices.step, slice.inFlight]);
-  const line = { name: 'in-flight', title: { key: 'balance.line.in-flight' }, points: [...points, [time, inFlight] as const] };
+  const points: Point[] = [...slices.past, slices.current].map((slice, index): Point => [
+    index * slices.step,
+    slice.inFlight,
+  ]);
+  const line = {
+    name: 'in-flight',
+    title: { key: 'balance.line.in-flight' },
+    points: [...points, [time, inFlight] as const],
+  };
   return { kind: 'lines', id: 'in-flight', title: { key: 'balance.chart.in-flight' }, unit: 'count', lines: [line] };
 }
 

@@ -9,7 +9,10 @@ import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.
 type Latencies = { readonly all: Histogram; readonly slices: Slices<Histogram> };
 
 const SLICES = 64;
-/** How far "lately" reaches back: so far that a 99th percentile means something, and no farther, for what is set while it runs to be seen. */
+/**
+ * How far "lately" reaches back: so far that a 99th percentile means something, and no farther, for what is set while
+ * it runs to be seen.
+ */
 export const LATELY = 3 * SECOND;
 /** The metric of those that failed in the same time. */
 export const FAILED_LATELY = 'failedLatelyPercent';
@@ -37,7 +40,11 @@ const record: Pick<Metric, 'on' | 'initial' | 'step'> = {
   step: (value, event) => see(value as Latencies, event),
 };
 
-function percentilesOf(id: string, title: Chart['title'], histogram: Histogram): Extract<Chart, { kind: 'percentiles' }> {
+function percentilesOf(
+  id: string,
+  title: Chart['title'],
+  histogram: Histogram,
+): Extract<Chart, { kind: 'percentiles' }> {
   const points = percents.flatMap((percent) => {
     const value = percentile(histogram, percent);
     return value === null ? [] : [{ percent, value }];
@@ -65,8 +72,20 @@ function groupsOf({ step, past, current }: Slices<Histogram>): readonly Group[] 
 
 function overTime(slices: Slices<Histogram>): Chart {
   const groups = groupsOf(slices);
-  const line = (name: string, percent: number) => ({ name, points: groups.map(({ from, histogram }): readonly [Nanoseconds, number] => [from, percentile(histogram, percent)!]) });
-  return { kind: 'lines', id: 'latency-over-time', title: { key: 'balance.chart.latency-over-time' }, unit: 'time', lines: [line('p50', 50), line('p99', 99)] };
+  const line = (name: string, percent: number) => ({
+    name,
+    points: groups.map(({ from, histogram }): readonly [Nanoseconds, number] => [
+      from,
+      percentile(histogram, percent)!,
+    ]),
+  });
+  return {
+    kind: 'lines',
+    id: 'latency-over-time',
+    title: { key: 'balance.chart.latency-over-time' },
+    unit: 'time',
+    lines: [line('p50', 50), line('p99', 99)],
+  };
 }
 
 /** Since the start. */
@@ -74,7 +93,10 @@ export const latencyChart: ChartFold = {
   name: 'balance.latency',
   tab: { chart: 'latency', name: 'balance.tab.latency', place: 1 },
   ...record,
-  read: (value) => ({ charts: [percentilesOf('latency', { key: 'balance.chart.latency' }, (value as Latencies).all)], warnings: [] }),
+  read: (value) => ({
+    charts: [percentilesOf('latency', { key: 'balance.chart.latency' }, (value as Latencies).all)],
+    warnings: [],
+  }),
 };
 
 export const recentLatencyChart: ChartFold = {
@@ -83,7 +105,11 @@ export const recentLatencyChart: ChartFold = {
   ...record,
   read(value, time) {
     const seconds = LATELY / SECOND;
-    const chart = percentilesOf('latency-lately', { key: 'balance.chart.latency-lately', args: { seconds } }, merged(latest((value as Latencies).slices, time, LATELY).slices));
+    const chart = percentilesOf(
+      'latency-lately',
+      { key: 'balance.chart.latency-lately', args: { seconds } },
+      merged(latest((value as Latencies).slices, time, LATELY).slices),
+    );
     return { charts: [{ ...chart, seconds, failed: FAILED_LATELY }], warnings: [] };
   },
 };
@@ -110,5 +136,10 @@ export function latencyMetric(name: string, percent: number): Metric {
 
 /** @returns the same of those that were answered lately */
 export function recentLatencyMetric(name: string, percent: number): Metric {
-  return { name, ...record, read: (value, { time }) => inMilliseconds(merged(latest((value as Latencies).slices, time, LATELY).slices), percent) };
+  return {
+    name,
+    ...record,
+    read: (value, { time }) =>
+      inMilliseconds(merged(latest((value as Latencies).slices, time, LATELY).slices), percent),
+  };
 }

@@ -24,10 +24,22 @@ function see(value: Seen, event: TapeEvent): Seen {
       const from = Number(args['from']);
       const wanted = Number(args['to']);
       const slices = now(seen ?? { slices: slicesOf({ wanted: from, ready: from }) }, event.time);
-      seen = { slices: { step: slices.step, past: slices.past, current: { wanted, ready: Math.min(slices.current.ready, wanted) } } };
+      seen = {
+        slices: {
+          step: slices.step,
+          past: slices.past,
+          current: { wanted, ready: Math.min(slices.current.ready, wanted) },
+        },
+      };
     } else if (key === 'balance.ready' && seen) {
       const slices = now(seen, event.time);
-      seen = { slices: { step: slices.step, past: slices.past, current: { wanted: slices.current.wanted, ready: Number(args['ready']) } } };
+      seen = {
+        slices: {
+          step: slices.step,
+          past: slices.past,
+          current: { wanted: slices.current.wanted, ready: Number(args['ready']) },
+        },
+      };
     }
   }
   return seen;
@@ -35,7 +47,9 @@ function see(value: Seen, event: TapeEvent): Seen {
 
 function lineOf(name: 'wanted' | 'ready', { step, past, current }: Slices<Pool>, time: Nanoseconds): ChartLine {
   const values = [...past, current].map((pool) => pool[name]);
-  const points = values.flatMap((value, at) => (at > 0 && values[at - 1] === value ? [] : [[at * step, value] as const]));
+  const points = values.flatMap((value, at) =>
+    at > 0 && values[at - 1] === value ? [] : [[at * step, value] as const],
+  );
   return { name, title: { key: `balance.line.${name}` }, points: [...points, [time, current[name]]] };
 }
 
@@ -48,6 +62,17 @@ export const poolCharts: ChartFold = {
     const seen = value as Seen;
     if (!seen) return { charts: [], warnings: [] };
     const slices = now(seen, time);
-    return { charts: [{ kind: 'lines', id: 'pool', title: { key: 'balance.chart.pool' }, unit: 'count', lines: [lineOf('wanted', slices, time), lineOf('ready', slices, time)] }], warnings: [] };
+    return {
+      charts: [
+        {
+          kind: 'lines',
+          id: 'pool',
+          title: { key: 'balance.chart.pool' },
+          unit: 'count',
+          lines: [lineOf('wanted', slices, time), lineOf('ready', slices, time)],
+        },
+      ],
+      warnings: [],
+    };
   },
 };

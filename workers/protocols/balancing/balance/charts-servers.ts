@@ -15,7 +15,12 @@ import type { ServerState } from './state.ts';
 type Slice = { readonly waiting: Counts; readonly picks: Counts };
 
 /** All lines together: how many wait, and that number × time since the first time that somebody did. */
-type Total = { readonly waiting: number; readonly area: number; readonly since: Nanoseconds | null; readonly at: Nanoseconds };
+type Total = {
+  readonly waiting: number;
+  readonly area: number;
+  readonly since: Nanoseconds | null;
+  readonly at: Nanoseconds;
+};
 
 type Seen = {
   /** Of each server, by its index; empty for one that nothing was heard of. */
@@ -31,10 +36,19 @@ const SLICES = 256;
 const KEPT = 16_384;
 const LINES = 16;
 const BARS = 32;
-/** Over how long it is judged whether a server gets more than it serves: the longer one tells it better, the shorter one sooner. */
+/**
+ * Over how long it is judged whether a server gets more than it serves: the longer one tells it better, the shorter one
+ * sooner.
+ */
 const WINDOWS = [5 * SECOND, SECOND];
 
-const nothing: Seen = { names: [], waiting: noCounts, picks: noCounts, slices: slicesOf<Slice>({ waiting: noCounts, picks: noCounts }), total: { waiting: 0, area: 0, since: null, at: 0 } };
+const nothing: Seen = {
+  names: [],
+  waiting: noCounts,
+  picks: noCounts,
+  slices: slicesOf<Slice>({ waiting: noCounts, picks: noCounts }),
+  total: { waiting: 0, area: 0, since: null, at: 0 },
+};
 
 function slicesMax(servers: number): number {
   return servers * SLICES <= KEPT ? SLICES : 2 * Math.max(4, Math.floor(KEPT / servers / 2));
@@ -43,7 +57,10 @@ function slicesMax(servers: number): number {
 function slicingOf({ waiting }: Pick<Seen, 'waiting'>): Slicing<Slice> {
   return {
     fresh: () => ({ waiting, picks: noCounts }),
-    merged: (a, b) => ({ waiting: mergedCounts(a.waiting, b.waiting, Math.max), picks: mergedCounts(a.picks, b.picks, plus) }),
+    merged: (a, b) => ({
+      waiting: mergedCounts(a.waiting, b.waiting, Math.max),
+      picks: mergedCounts(a.picks, b.picks, plus),
+    }),
   };
 }
 
@@ -87,8 +104,17 @@ function called(seen: Seen, index: number, name: NodeId): Seen {
 function picked(seen: Seen, time: Nanoseconds, index: number): Seen {
   const { names, waiting, picks, total } = seen;
   const { step, past, current } = slicesNow(seen, time);
-  const after: Slice = { waiting: current.waiting, picks: withCount(current.picks, index, countAt(current.picks, index) + 1) };
-  return { names, waiting, picks: withCount(picks, index, countAt(picks, index) + 1), slices: { step, past, current: after }, total };
+  const after: Slice = {
+    waiting: current.waiting,
+    picks: withCount(current.picks, index, countAt(current.picks, index) + 1),
+  };
+  return {
+    names,
+    waiting,
+    picks: withCount(picks, index, countAt(picks, index) + 1),
+    slices: { step, past, current: after },
+    total,
+  };
 }
 
 function waitingAt(seen: Seen, time: Nanoseconds, index: number, count: number): Seen {
@@ -96,9 +122,23 @@ function waitingAt(seen: Seen, time: Nanoseconds, index: number, count: number):
   if (last === count) return seen;
   const { names, picks } = seen;
   const { step, past, current } = slicesNow(seen, time);
-  const after: Slice = count > countAt(current.waiting, index) ? { waiting: withCount(current.waiting, index, count), picks: current.picks } : current;
-  const total: Total = { waiting: seen.total.waiting + count - last, area: areaAt(seen.total, time), since: seen.total.since ?? time, at: time };
-  return { names, waiting: withCount(seen.waiting, index, count), picks, slices: { step, past, current: after }, total };
+  const after: Slice =
+    count > countAt(current.waiting, index)
+      ? { waiting: withCount(current.waiting, index, count), picks: current.picks }
+      : current;
+  const total: Total = {
+    waiting: seen.total.waiting + count - last,
+    area: areaAt(seen.total, time),
+    since: seen.total.since ?? time,
+    at: time,
+  };
+  return {
+    names,
+    waiting: withCount(seen.waiting, index, count),
+    picks,
+    slices: { step, past, current: after },
+    total,
+  };
 }
 
 function areaAt({ waiting, area, at }: Total, time: Nanoseconds): number {
@@ -128,13 +168,18 @@ function waitingOf({ names, waiting, slices: { step, past, current } }: Seen, ti
   const known = names.flatMap((name, index) => (name === '' ? [] : [index]));
   const lines = topOf(known, LINES, (index) => countAt(peaks, index)).map((index): ChartLine => {
     const values = all.map((slice) => countAt(slice.waiting, index));
-    const points = values.flatMap((value, at) => (at > 0 && values[at - 1] === value ? [] : [[at * step, value] as const]));
+    const points = values.flatMap((value, at) =>
+      at > 0 && values[at - 1] === value ? [] : [[at * step, value] as const],
+    );
     return { name: names[index]!, points: [...points, [time, countAt(waiting, index)]] };
   });
   return { kind: 'lines', id: 'waiting', title: { key: 'balance.chart.waiting' }, unit: 'count', warned: true, lines };
 }
 
-/** The servers in the order of their indices, and how many of them, from the first, get requests: all, unless there is autoscaling. */
+/**
+ * The servers in the order of their indices, and how many of them, from the first, get requests: all, unless there is
+ * autoscaling.
+ */
 function poolOf(look: Look): { readonly servers: readonly NodeId[]; readonly ready: number } {
   const config = configOf(look);
   const states = (config?.balancers ?? []).map((node) => stateAt(look, node));
@@ -158,7 +203,12 @@ function sharesOf({ picks }: Seen, look: Look): Chart {
 type Overload = { readonly node: NodeId; readonly gets: number; readonly serves: number };
 
 /** Servers that get more than they serve: more by twice what chance alone may do. */
-function overloadedIn(window: Nanoseconds, { names, waiting, slices: all }: Seen, time: Nanoseconds, look: Look): readonly Overload[] {
+function overloadedIn(
+  window: Nanoseconds,
+  { names, waiting, slices: all }: Seen,
+  time: Nanoseconds,
+  look: Look,
+): readonly Overload[] {
   const { from, slices } = latest(all, time, window);
   const seconds = (time - from) / SECOND;
   const gets = slices.reduce((sum, { picks }) => mergedCounts(sum, picks, plus), noCounts);
@@ -176,7 +226,10 @@ function warnings(seen: Seen, time: Nanoseconds, look: Look): readonly TextRef[]
   const all = WINDOWS.flatMap((window) => overloadedIn(window, seen, time, look));
   const each = all.filter(({ node }, at) => all.findIndex((other) => other.node === node) === at);
   each.sort((a, b) => b.gets / b.serves - a.gets / a.serves);
-  return each.map(({ node, gets, serves }) => ({ key: 'balance.warning.overloaded', args: { node, gets: Math.round(gets), serves: Math.round(serves) } }));
+  return each.map(({ node, gets, serves }) => ({
+    key: 'balance.warning.overloaded',
+    args: { node, gets: Math.round(gets), serves: Math.round(serves) },
+  }));
 }
 
 const record: Pick<ChartFold, 'on' | 'initial' | 'step'> = {

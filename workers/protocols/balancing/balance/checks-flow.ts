@@ -6,7 +6,13 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
 import { configAt, stateAt } from './look.ts';
 
 /** `waiting`: how many answers each client waits for; one that is down, as it was when it went down. */
-type Flow = { readonly arrived: number; readonly done: number; readonly dropped: number; readonly inSystem: number; readonly waiting: Table<number> };
+type Flow = {
+  readonly arrived: number;
+  readonly done: number;
+  readonly dropped: number;
+  readonly inSystem: number;
+  readonly waiting: Table<number>;
+};
 
 const noFlow: Flow = { arrived: 0, done: 0, dropped: 0, inSystem: 0, waiting: emptyTable<number>() };
 const flowNotes = ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten'];
@@ -32,11 +38,24 @@ export const conservation: Invariant = {
     const dropped = before.dropped + notes.failed + notes.forgotten + lost;
     const inSystem = before.inSystem + state.pending.size - known;
     if (arrived !== done + dropped + inSystem) broken({ arrived, done, dropped, inSystem });
-    return { arrived, done, dropped, inSystem, waiting: state.pending.size === known ? before.waiting : tableSet(before.waiting, client, state.pending.size) };
+    return {
+      arrived,
+      done,
+      dropped,
+      inSystem,
+      waiting: state.pending.size === known ? before.waiting : tableSet(before.waiting, client, state.pending.size),
+    };
   },
 };
 
-type FlowNotes = { readonly arrived: number; readonly done: number; readonly failed: number; readonly forgotten: number; /** Times that the requests took that ended. */ readonly took: Nanoseconds };
+type FlowNotes = {
+  readonly arrived: number;
+  readonly done: number;
+  readonly failed: number;
+  readonly forgotten: number;
+  /** Times that the requests took that ended. */
+  readonly took: Nanoseconds;
+};
 
 /** What an event says of requests. */
 function countsOf({ effects }: TapeEvent): FlowNotes {
@@ -65,7 +84,10 @@ type Window = {
   readonly area: number;
   readonly at: Nanoseconds;
   readonly inSystem: number;
-  /** `waits`: a client was down, so the next window opens when nothing is in the system. `over`: a clock is off, and it is clients' clocks that measure. */
+  /**
+   * `waits`: a client was down, so the next window opens when nothing is in the system. `over`: a clock is off, and it
+   * is clients' clocks that measure.
+   */
   readonly phase: 'open' | 'waits' | 'over';
 };
 
@@ -76,12 +98,12 @@ const WINDOW_REQUESTS = 1000;
 const TOLERANCE = 1e-6;
 
 /**
- * L = λW on every window. Where requests are under way at its ends, what they had spent before it does not count, and what
- * they have spent in it by then does: so the law is exact, for windows of any length.
+ * L = λW on every window. Where requests are under way at its ends, what they had spent before it does not count, and
+ * what they have spent in it by then does: so the law is exact, for windows of any length.
  */
 export const littlesLaw: Invariant = {
   name: 'balance.littles-law',
-  source: "Little 1961; on every window: Little: \"Little's Law as Viewed on Its 50th Anniversary\", 2011, theorem LL.2",
+  source: 'Little 1961; on every window: Little: "Little\'s Law as Viewed on Its 50th Anniversary", 2011, theorem LL.2',
   sense: 'always',
   on: ['intervention', ...flowNotes],
   initial: noWindow,
@@ -105,14 +127,27 @@ export const littlesLaw: Invariant = {
     const age = inSystem === 0 ? 0 : ageOf(look, event.time);
     const wrong = phase === 'open' ? wrongOf(window, age) : null;
     if (wrong) broken(wrong);
-    return { since: event.time, age, ended: 0, took: 0, area: 0, at: event.time, inSystem, phase: inSystem === 0 && phase === 'waits' ? 'open' : phase };
+    return {
+      since: event.time,
+      age,
+      ended: 0,
+      took: 0,
+      area: 0,
+      at: event.time,
+      inSystem,
+      phase: inSystem === 0 && phase === 'waits' ? 'open' : phase,
+    };
   },
 };
 
 function phaseAfter({ phase }: Window, event: TapeEvent, look: Look): Window['phase'] {
   if (event.input.kind !== 'intervention') return phase;
   if (event.effects.some(({ kind }) => kind === 'clock')) return 'over';
-  const isGone = event.effects.some((effect) => (effect.kind === 'node' || effect.kind === 'removed-node') && isClient(look, typeof effect.node === 'string' ? effect.node : ''));
+  const isGone = event.effects.some(
+    (effect) =>
+      (effect.kind === 'node' || effect.kind === 'removed-node') &&
+      isClient(look, typeof effect.node === 'string' ? effect.node : ''),
+  );
   return isGone ? 'waits' : phase;
 }
 
@@ -137,5 +172,10 @@ function wrongOf({ since, at, age, took, area, ended }: Window, ageNow: Nanoseco
   if (Math.abs(area - spent) <= TOLERANCE * area + 1) return null;
   const length = Math.max(1, at - since);
   const rounded = (number: number): number => Math.round(number * 1000) / 1000;
-  return { requests: ended, seconds: rounded(length / SECOND), inSystem: rounded(area / length), product: rounded(spent / length) };
+  return {
+    requests: ended,
+    seconds: rounded(length / SECOND),
+    inSystem: rounded(area / length),
+    product: rounded(spent / length),
+  };
 }

@@ -20,7 +20,10 @@ type Placed = {
   readonly gained: Counts;
   readonly lost: Counts;
   readonly places: Table<Place>;
-  /** Of the keys whose server in the set before has no less weight now: how many stayed, and how many moved to one that has no more. */
+  /**
+   * Of the keys whose server in the set before has no less weight now: how many stayed, and how many moved to one that
+   * has no more.
+   */
   readonly stayed: number;
   readonly moved: number;
   /** What else decides where a key lies. */
@@ -29,7 +32,10 @@ type Placed = {
 
 /** So many keys are followed. */
 const KEYS_MAX = 4096;
-/** Maglev's table is large enough to be steady (the paper, section 5.3: M > 100 N): it moves at most so much besides, and a few by chance. */
+/**
+ * Maglev's table is large enough to be steady (the paper, section 5.3: M > 100 N): it moves at most so much besides,
+ * and a few by chance.
+ */
 const ENTRIES_EACH = 100;
 const PART_MAX = 0.05;
 const CHANCE = 3;
@@ -37,7 +43,11 @@ const CHANCE = 3;
 /** How a policy is followed: what else decides where a key lies, or null where more than the key decides. */
 type Follow = (config: Config) => number | null;
 
-function follower(policy: string, follow: Follow, judge: (placed: Placed, move: Move) => NoteArgs | null): Pick<Invariant, 'on' | 'initial' | 'step'> {
+function follower(
+  policy: string,
+  follow: Follow,
+  judge: (placed: Placed, move: Move) => NoteArgs | null,
+): Pick<Invariant, 'on' | 'initial' | 'step'> {
   return {
     on: ['start', 'balance.pick'],
     initial: emptyTable<Placed>(),
@@ -66,7 +76,12 @@ function follower(policy: string, follow: Follow, judge: (placed: Placed, move: 
 /** A key that moved from a server that did not go to one that did not come. */
 type Move = { readonly key: string; readonly was: number; readonly server: number };
 
-function moved(placed: Placed, key: string, server: number, event: number): { readonly after: Placed; readonly move: Move | null } {
+function moved(
+  placed: Placed,
+  key: string,
+  server: number,
+  event: number,
+): { readonly after: Placed; readonly move: Move | null } {
   const { open, weights, set, gained, lost, places, layout } = placed;
   const before = tableGet(places, key);
   if (!before && places.size >= KEYS_MAX) return { after: placed, move: null };
@@ -88,12 +103,32 @@ function moved(placed: Placed, key: string, server: number, event: number): { re
 }
 
 /** With what has changed in the set of servers since it was looked at last. */
-function placedAt(before: Placed | undefined, { open }: BalancerState, { weights, servers }: Config, layout: number, event: number): Placed {
-  if (before === undefined || before.layout !== layout) return { open, weights, set: 0, gained: noCounts, lost: noCounts, places: emptyTable(), stayed: 0, moved: 0, layout };
+function placedAt(
+  before: Placed | undefined,
+  { open }: BalancerState,
+  { weights, servers }: Config,
+  layout: number,
+  event: number,
+): Placed {
+  if (before === undefined || before.layout !== layout) {
+    return {
+      open,
+      weights,
+      set: 0,
+      gained: noCounts,
+      lost: noCounts,
+      places: emptyTable(),
+      stayed: 0,
+      moved: 0,
+      layout,
+    };
+  }
   if (isSame(before.open, open) && isSame(before.weights, weights)) return before;
   let { gained, lost } = before;
   for (let index = 0; index < servers.length; index++) {
-    const change = (open.includes(index) ? weightOf({ weights }, index) : 0) - (before.open.includes(index) ? weightOf(before, index) : 0);
+    const change =
+      (open.includes(index) ? weightOf({ weights }, index) : 0) -
+      (before.open.includes(index) ? weightOf(before, index) : 0);
     if (change > 0) gained = withCount(gained, index, event);
     if (change < 0) lost = withCount(lost, index, event);
   }
@@ -116,11 +151,13 @@ export const ringMonotone: Invariant = {
 /** Maglev moves what it must, and little besides. */
 export const maglevSteady: Invariant = {
   name: 'balance.maglev-steady',
-  source: 'Eisenbud et al.: "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, sections 3.4 and 5.3: minimal disruption',
+  source:
+    'Eisenbud et al.: "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, sections 3.4 and 5.3: minimal disruption',
   sense: 'always',
   ...follower(
     'maglev',
     ({ tableSize, servers }) => (tableSize < ENTRIES_EACH * servers.length ? null : tableSize),
-    ({ stayed, moved: besides }) => (besides > CHANCE + PART_MAX * (stayed + besides) ? { moved: besides, keys: stayed + besides } : null),
+    ({ stayed, moved: besides }) =>
+      besides > CHANCE + PART_MAX * (stayed + besides) ? { moved: besides, keys: stayed + besides } : null,
   ),
 };

@@ -6,15 +6,22 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
 import { metricsOf, runSystem, systemOf, type Shape } from './testing/system.ts';
 
 const base: JsonObject = { arrivals: 'constant', rate: 100, requests: 100, serviceMean: 5 * MILLISECOND };
-const metrics = (more: JsonObject, shape: Partial<Shape> = {}) => metricsOf(runSystem(systemOf({ clients: 1, servers: 4, ...shape }, { ...base, ...more })));
+const metrics = (more: JsonObject, shape: Partial<Shape> = {}) =>
+  metricsOf(runSystem(systemOf({ clients: 1, servers: 4, ...shape }, { ...base, ...more })));
 
 describe('Jain’s index of fairness', () => {
   test('is 1 where all servers get the same', () => expect(metrics({})['fairnessOfRequests']).toBe(1));
   test('is 1 / n where one gets everything, be it the first or the last', () => {
-    for (const weights of [[1, 0, 0, 0], [0, 0, 0, 1]]) expect(metrics({ weights })['fairnessOfRequests']).toBe(1 / 4);
+    for (const weights of [
+      [1, 0, 0, 0],
+      [0, 0, 0, 1],
+    ]) {
+      expect(metrics({ weights })['fairnessOfRequests']).toBe(1 / 4);
+    }
   });
   // (2 + 1 + 1)² / (4 · (4 + 1 + 1)) = 16 / 24.
-  test('is 2 / 3 for shares of 2, 1, 1 and 0', () => expect(metrics({ policy: 'smooth-wrr', weights: [2, 1, 1, 0] })['fairnessOfRequests']).toBeCloseTo(2 / 3, 10));
+  test('is 2 / 3 for shares of 2, 1, 1 and 0', () =>
+    expect(metrics({ policy: 'smooth-wrr', weights: [2, 1, 1, 0] })['fairnessOfRequests']).toBeCloseTo(2 / 3, 10));
 });
 
 test('utilisation: 100 requests a second of 5 ms keep a quarter of two servers busy', () => {
@@ -32,7 +39,9 @@ test('latency: the way there and back, and the work', () => {
 });
 
 test('drops by their reason, and requests are conserved', () => {
-  const { requestsArrived, requestsDone, requestsDropped, requestsInSystem, droppedOverload, droppedTimeout } = metrics({ serviceMean: SECOND, queueLimit: 2, timeout: 1500 * MILLISECOND });
+  const { requestsArrived, requestsDone, requestsDropped, requestsInSystem, droppedOverload, droppedTimeout } = metrics(
+    { serviceMean: SECOND, queueLimit: 2, timeout: 1500 * MILLISECOND },
+  );
   expect([requestsArrived, requestsInSystem]).toEqual([100, 0]);
   expect([droppedOverload, droppedTimeout].every((drops) => drops! > 0)).toBe(true);
   expect(droppedOverload! + droppedTimeout!).toBe(requestsDropped);
@@ -40,9 +49,21 @@ test('drops by their reason, and requests are conserved', () => {
 });
 
 describe('requests lost with a server', () => {
-  // At 100 a second in turn to four servers; S2 is down for a second. Nobody else is late, so all that is left at the end was lost.
-  const down = [100, 1100].map((at, index): AddressedIntervention => ({ id: `${at}`, at: { time: at * MILLISECOND, done: 0, order: 0 }, do: { kind: index === 0 ? 'crash' : 'restart', node: 'S2' } }));
-  const after = (more: JsonObject, horizon: Nanoseconds = 60 * SECOND) => metricsOf(runSystem({ ...systemOf({ clients: 1, servers: 4 }, { ...base, requests: 200, ...more }), horizon }, undefined, down));
+  // At 100 a second in turn to four servers; S2 is down for a second. Nobody else is late, so all that is left at the
+  // end was lost.
+  const down = [100, 1100].map((at, index): AddressedIntervention => ({
+    id: `${at}`,
+    at: { time: at * MILLISECOND, done: 0, order: 0 },
+    do: { kind: index === 0 ? 'crash' : 'restart', node: 'S2' },
+  }));
+  const after = (more: JsonObject, horizon: Nanoseconds = 60 * SECOND) =>
+    metricsOf(
+      runSystem(
+        { ...systemOf({ clients: 1, servers: 4 }, { ...base, requests: 200, ...more }), horizon },
+        undefined,
+        down,
+      ),
+    );
 
   test('are those that their clients wait for in vain', () => {
     const { requestsLostWithServer, requestsInSystem } = after({});
@@ -55,15 +76,23 @@ describe('requests lost with a server', () => {
     expect(failedLatelyPercent).toBeCloseTo((100 * requestsInSystem!) / (requestsDone! + requestsInSystem!), 10);
   });
   test('do not count as failed while they may still be sent again', () => {
-    const { requestsLostWithServer, failedLatelyPercent } = after({ requests: 100, attempts: 3, attemptTimeout: 20 * SECOND, retryBudget: 100 }, SECOND);
+    const { requestsLostWithServer, failedLatelyPercent } = after(
+      { requests: 100, attempts: 3, attemptTimeout: 20 * SECOND, retryBudget: 100 },
+      SECOND,
+    );
     expect(requestsLostWithServer).toBeGreaterThan(20);
     expect(failedLatelyPercent).toBe(0);
   });
   test('do so no more when the server has long been there again', () => {
-    for (const timeout of [0, 500 * MILLISECOND]) expect(after({ requests: 600, timeout })['failedLatelyPercent']).toBe(0);
+    for (const timeout of [0, 500 * MILLISECOND]) {
+      expect(after({ requests: 600, timeout })['failedLatelyPercent']).toBe(0);
+    }
   });
   test('not those that a client has given up, or a balancer has sent again', () => {
     expect(after({ timeout: 500 * MILLISECOND })).toMatchObject({ requestsLostWithServer: 0, requestsInSystem: 0 });
-    expect(after({ attempts: 3, attemptTimeout: 100 * MILLISECOND, retryBudget: 100 })).toMatchObject({ requestsLostWithServer: 0, requestsInSystem: 0 });
+    expect(after({ attempts: 3, attemptTimeout: 100 * MILLISECOND, retryBudget: 100 })).toMatchObject({
+      requestsLostWithServer: 0,
+      requestsInSystem: 0,
+    });
   });
 });

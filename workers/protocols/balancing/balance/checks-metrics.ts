@@ -13,7 +13,13 @@ import { countAt, noCounts, withCount, type Counts } from '../../counts.ts';
 import { configOf, stateAt } from './look.ts';
 
 /** By reason: time ran out, error, no room, rate limit, forgotten by a client that crashed. */
-type Drops = { readonly timeouts: number; readonly errors: number; readonly overloads: number; readonly limited: number; readonly forgotten: number };
+type Drops = {
+  readonly timeouts: number;
+  readonly errors: number;
+  readonly overloads: number;
+  readonly limited: number;
+  readonly forgotten: number;
+};
 
 /** What became of the requests. */
 type Requests = {
@@ -28,7 +34,16 @@ type Requests = {
   readonly lastAt: Nanoseconds;
 };
 
-const noRequests: Requests = { arrived: 0, done: 0, drops: { timeouts: 0, errors: 0, overloads: 0, limited: 0, forgotten: 0 }, retries: 0, latencySum: 0, area: 0, firstAt: null, lastAt: 0 };
+const noRequests: Requests = {
+  arrived: 0,
+  done: 0,
+  drops: { timeouts: 0, errors: 0, overloads: 0, limited: 0, forgotten: 0 },
+  retries: 0,
+  latencySum: 0,
+  area: 0,
+  firstAt: null,
+  lastAt: 0,
+};
 
 function dropped({ drops: { timeouts, errors, overloads, limited, forgotten } }: Requests): number {
   return timeouts + errors + overloads + limited + forgotten;
@@ -95,7 +110,16 @@ type Work = {
   readonly lastAt: Nanoseconds;
 };
 
-const noWork: Work = { picks: noCounts, served: 0, waitSum: 0, busySum: 0, places: emptyTable<number>(), moved: 0, firstAt: null, lastAt: 0 };
+const noWork: Work = {
+  picks: noCounts,
+  served: 0,
+  waitSum: 0,
+  busySum: 0,
+  places: emptyTable<number>(),
+  moved: 0,
+  firstAt: null,
+  lastAt: 0,
+};
 const hashing = ['source-hash', 'ring-hash', 'maglev'];
 
 function worked(before: Work, event: TapeEvent): Work {
@@ -135,8 +159,8 @@ function utilisation({ busySum, firstAt, lastAt }: Work, look: Look): number | n
 }
 
 /**
- * Requests that their clients still wait for though nobody works at them any more: they were at a server, or on their way
- * to it, when it was down. Read off the states as they are.
+ * Requests that their clients still wait for though nobody works at them any more: they were at a server, or on their
+ * way to it, when it was down. Read off the states as they are.
  * @param since only those that were sent there then or later
  */
 function lostWithServer(look: Look, since: Nanoseconds = 0): number {
@@ -154,7 +178,9 @@ function lostWithServer(look: Look, since: Nanoseconds = 0): number {
   return lost;
 }
 
-/** Those of them that will never be answered: no timeout ends them or has them sent again, and no connection is closed. */
+/**
+ * Those of them that will never be answered: no timeout ends them or has them sent again, and no connection is closed.
+ */
 function lostForGood(look: Look, since: Nanoseconds): number {
   const { timeout = 0, attemptTimeout = 0, closeOnDown = false, healthInterval = 0 } = configOf(look) ?? {};
   return timeout > 0 || attemptTimeout > 0 || (closeOnDown && healthInterval > 0) ? 0 : lostWithServer(look, since);
@@ -194,7 +220,13 @@ export const balanceMetrics: readonly Metric[] = [
   ofRequests('requestsDone', ({ done }) => done),
   ofRequests('requestsDropped', dropped),
   ofRequests('requestsInSystem', inSystem),
-  { name: 'requestsLostWithServer', on: [], initial: null, step: (value) => value, read: (_value, look) => lostWithServer(look) },
+  {
+    name: 'requestsLostWithServer',
+    on: [],
+    initial: null,
+    step: (value) => value,
+    read: (_value, look) => lostWithServer(look),
+  },
   ofRequests('droppedTimeout', ({ drops }) => drops.timeouts),
   ofRequests('droppedError', ({ drops }) => drops.errors),
   ofRequests('droppedOverload', ({ drops }) => drops.overloads),

@@ -8,7 +8,10 @@ import { countAt, type Counts, isSame, noCounts, withCount } from '../../counts.
 import { configAt, stateAt } from './look.ts';
 import type { BalancerState, Config } from './state.ts';
 
-/** What a balancer has chosen in the cycle that it is in; `cycle` 0: it cannot be said where one begins, until another policy begins. */
+/**
+ * What a balancer has chosen in the cycle that it is in; `cycle` 0: it cannot be said where one begins, until another
+ * policy begins.
+ */
 type Cycle = {
   readonly policy: string;
   readonly open: readonly number[];
@@ -24,7 +27,8 @@ const CYCLE_MAX = 100_000;
 
 export const weightedCounts: Invariant = {
   name: 'balance.weighted-counts',
-  source: 'Linux IPVS, nginx and Envoy, weighted round-robin: in a cycle each server is chosen as often as its weight says',
+  source:
+    'Linux IPVS, nginx and Envoy, weighted round-robin: in a cycle each server is chosen as often as its weight says',
   sense: 'always',
   // Servers may go and come back between two choices, and the policy begins anew all the same.
   on: ['start', 'balance.pick', 'balance.down', 'balance.up', 'balance.eject', 'balance.readmit', 'balance.return'],
@@ -41,34 +45,65 @@ export const weightedCounts: Invariant = {
     for (const server of picksOf(event)) {
       cycle = chosen(cycle, server);
       if (cycle.cycle === 0 || cycle.made < cycle.cycle) continue;
-      const wrong = cycle.open.find((index) => countAt(cycle.counts, index) * sumOf(cycle) !== weightOf(cycle, index) * cycle.cycle);
-      if (wrong !== undefined) broken({ node, target: config.servers[wrong] ?? null, counted: countAt(cycle.counts, wrong), picks: cycle.cycle, expected: (weightOf(cycle, wrong) * cycle.cycle) / sumOf(cycle) });
-      cycle = { policy: cycle.policy, open: cycle.open, weights: cycle.weights, cycle: cycle.cycle, made: 0, counts: noCounts };
+      const wrong = cycle.open.find(
+        (index) => countAt(cycle.counts, index) * sumOf(cycle) !== weightOf(cycle, index) * cycle.cycle,
+      );
+      if (wrong !== undefined) {
+        broken({
+          node,
+          target: config.servers[wrong] ?? null,
+          counted: countAt(cycle.counts, wrong),
+          picks: cycle.cycle,
+          expected: (weightOf(cycle, wrong) * cycle.cycle) / sumOf(cycle),
+        });
+      }
+      cycle = {
+        policy: cycle.policy,
+        open: cycle.open,
+        weights: cycle.weights,
+        cycle: cycle.cycle,
+        made: 0,
+        counts: noCounts,
+      };
     }
     return tableSet(cycles, node, cycle);
   },
 };
 
 function picksOf({ effects }: TapeEvent): readonly number[] {
-  return effects.flatMap((effect) => (effect.kind === 'note' && effect.key === 'balance.pick' ? [Number(effect.args['server'])] : []));
+  return effects.flatMap((effect) =>
+    effect.kind === 'note' && effect.key === 'balance.pick' ? [Number(effect.args['server'])] : [],
+  );
 }
 
 function chosen({ policy, open, weights, cycle, made, counts }: Cycle, server: number): Cycle {
-  return cycle === 0 ? { policy, open, weights, cycle, made, counts } : { policy, open, weights, cycle, made: made + 1, counts: withCount(counts, server, countAt(counts, server) + 1) };
+  return cycle === 0
+    ? { policy, open, weights, cycle, made, counts }
+    : { policy, open, weights, cycle, made: made + 1, counts: withCount(counts, server, countAt(counts, server) + 1) };
 }
 
-/** Goes on with the cycle, or begins one where the policy does; whose servers or weights have changed is somewhere in the middle of one. */
+/**
+ * Goes on with the cycle, or begins one where the policy does; whose servers or weights have changed is somewhere in
+ * the middle of one.
+ */
 function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerState, config: Config): Cycle {
   const { weights } = config;
   if (before?.policy !== policy) {
     const anew = { policy, open, weights, cycle: 0, made: 0, counts: noCounts };
     return mayJudge(config, servers) ? { ...anew, cycle: lengthOf(anew) } : anew;
   }
-  if (before.cycle === 0 || (isSame(before.open, open) && isSame(before.weights, weights) && mayJudge(config, servers))) return before;
+  if (
+    before.cycle === 0 ||
+    (isSame(before.open, open) && isSame(before.weights, weights) && mayJudge(config, servers))
+  ) {
+    return before;
+  }
   return { policy, open, weights, cycle: 0, made: 0, counts: noCounts };
 }
 
-/** Not where a key stays with its server, where one that is full is passed over, or where weights grow by the moment. */
+/**
+ * Not where a key stays with its server, where one that is full is passed over, or where weights grow by the moment.
+ */
 function mayJudge({ sticky, requestsMax, slowStart }: Config, servers: BalancerState['servers']): boolean {
   return !sticky && requestsMax === 0 && (slowStart === 0 || servers.every(({ since }) => since < 0));
 }
@@ -77,7 +112,10 @@ function sumOf(cycle: Pick<Cycle, 'open' | 'weights'>): number {
   return cycle.open.reduce((sum, index) => sum + weightOf(cycle, index), 0);
 }
 
-/** Choices in a cycle: the sum of the weights, by their greatest common divisor unless it goes round by round; 0 where there is none. */
+/**
+ * Choices in a cycle: the sum of the weights, by their greatest common divisor unless it goes round by round; 0 where
+ * there is none.
+ */
 function lengthOf({ policy, open, weights }: Cycle): number {
   const each = open.map((index) => weightOf({ weights }, index));
   if (!weighted.includes(policy) || each.some((weight) => !Number.isInteger(weight))) return 0;

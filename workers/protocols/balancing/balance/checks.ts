@@ -15,8 +15,14 @@ export { balanceMetrics } from './checks-metrics.ts';
 
 export const balanceBugs: readonly BugSwitch[] = [
   { name: 'errors-ignored', rule: 'Envoy, outlier detection: consecutive errors eject a server' },
-  { name: 'no-retry-budget', rule: 'Envoy, retry budget: retries under way are at most a part of the requests under way' },
-  { name: 'hash-modulo-n', rule: 'Karger et al. 1997, section 4, "monotone": a key moves only to a server that is new' },
+  {
+    name: 'no-retry-budget',
+    rule: 'Envoy, retry budget: retries under way are at most a part of the requests under way',
+  },
+  {
+    name: 'hash-modulo-n',
+    rule: 'Karger et al. 1997, section 4, "monotone": a key moves only to a server that is new',
+  },
 ];
 
 /** Requests sent and not heard of, by balancer and by server. */
@@ -55,7 +61,9 @@ const activeCounts: Invariant = {
 
 function changeOf(key: string, args: NoteArgs): number {
   if (key === 'balance.pick') return 1;
-  return key === 'balance.bad' || key === 'balance.timeout' || (key === 'balance.reply' && args['status'] === 200) ? -1 : 0;
+  return key === 'balance.bad' || key === 'balance.timeout' || (key === 'balance.reply' && args['status'] === 200)
+    ? -1
+    : 0;
 }
 
 const retryBudget: Invariant = {
@@ -65,7 +73,11 @@ const retryBudget: Invariant = {
   on: ['balance.retry'],
   initial: null,
   step(value, event, _look, broken) {
-    for (const { node, retries, allowed } of notesOf(event, 'balance.retry')) if (Number(retries) > Number(allowed)) broken({ node: node ?? null, retries: retries ?? 0, allowed: allowed ?? 0 });
+    for (const { node, retries, allowed } of notesOf(event, 'balance.retry')) {
+      if (Number(retries) > Number(allowed)) {
+        broken({ node: node ?? null, retries: retries ?? 0, allowed: allowed ?? 0 });
+      }
+    }
     return value;
   },
 };
@@ -85,7 +97,11 @@ const outlierEjected: Invariant = {
       streaks = tableSet(streaks, joinNames([String(node), String(target)]), streak);
     };
     // Who starts anew has counted nothing.
-    if (event.input.kind === 'start') for (const name of tableKeys(streaks).filter((key) => splitNames(key)[0] === event.node)) streaks = tableRemove(streaks, name);
+    if (event.input.kind === 'start') {
+      for (const name of tableKeys(streaks).filter((key) => splitNames(key)[0] === event.node)) {
+        streaks = tableRemove(streaks, name);
+      }
+    }
     if (streaks.size > 0) for (const args of notesOf(event, 'balance.reply')) if (args['status'] === 200) set(args, 0);
     const decided = [...notesOf(event, 'balance.eject'), ...notesOf(event, 'balance.spare')];
     for (const args of notesOf(event, 'balance.bad')) {
@@ -93,7 +109,8 @@ const outlierEjected: Invariant = {
       const errors = (tableGet(streaks, joinNames([String(node), String(target)])) ?? 0) + 1;
       set(args, errors);
       const limit = Number(args['limit']);
-      const isDecided = decided.some((other) => other['target'] === target) || isOut(look, String(node), String(target));
+      const isDecided =
+        decided.some((other) => other['target'] === target) || isOut(look, String(node), String(target));
       if (limit > 0 && errors >= limit && !isDecided) broken({ node, target, errors, limit });
     }
     for (const args of decided) set(args, 0);
@@ -106,4 +123,13 @@ function isOut(look: Look, node: string, target: string): boolean {
   return state?.role === 'balancer' && state.servers.some((known) => known.server === target && isEjected(known));
 }
 
-export const balanceInvariants: readonly Invariant[] = [conservation, littlesLaw, activeCounts, retryBudget, outlierEjected, weightedCounts, ringMonotone, maglevSteady];
+export const balanceInvariants: readonly Invariant[] = [
+  conservation,
+  littlesLaw,
+  activeCounts,
+  retryBudget,
+  outlierEjected,
+  weightedCounts,
+  ringMonotone,
+  maglevSteady,
+];

@@ -17,20 +17,41 @@ export function policyIn(self: Process): PolicyId {
 }
 
 /** @returns null where nobody can be chosen */
-export function chosenFrom(self: Process, state: BalancerState, asked: Again, candidates: readonly Candidate[]): Chosen | null {
+export function chosenFrom(
+  self: Process,
+  state: BalancerState,
+  asked: Again,
+  candidates: readonly Candidate[],
+): Chosen | null {
   if (candidates.length === 0) return null;
   return heldTo(self, state, asked.key, candidates) ?? chosenBy(self, state, asked, candidates);
 }
 
 /** A sticky session: the server that the key was given before, while that may be chosen. */
-function heldTo({ config }: Process, { held, memory }: BalancerState, key: string, candidates: readonly { readonly index: number }[]): Chosen | null {
+function heldTo(
+  { config }: Process,
+  { held, memory }: BalancerState,
+  key: string,
+  candidates: readonly { readonly index: number }[],
+): Chosen | null {
   const server = config.sticky ? tableGet(held, key) : undefined;
   if (server === undefined || !candidates.some(({ index }) => index === server)) return null;
   return { server, state: memory, why: { steps: [key] }, held: true };
 }
 
-function chosenBy(self: Process, state: BalancerState, { client, request, attempt, key }: Again, candidates: readonly Candidate[]): Chosen {
+function chosenBy(
+  self: Process,
+  state: BalancerState,
+  { client, request, attempt, key }: Again,
+  candidates: readonly Candidate[],
+): Chosen {
   let draws = 0;
   const random = (below: number): number => self.draw(['pick', client, request, attempt, draws++], below);
-  return policyOf(state.policy).pick(state.memory, candidates, { client, request, attempt, key, now: self.now }, random, self.config);
+  return policyOf(state.policy).pick(
+    state.memory,
+    candidates,
+    { client, request, attempt, key, now: self.now },
+    random,
+    self.config,
+  );
 }

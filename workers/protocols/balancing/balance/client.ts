@@ -1,4 +1,7 @@
-/** A client: requests come at times that depend on nothing but the seed (open loop), or each after the answer before it (closed loop). */
+/**
+ * A client: requests come at times that depend on nothing but the seed (open loop), or each after the answer before it
+ * (closed loop).
+ */
 import type { Self } from '../../../model/protocol.ts';
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
@@ -24,7 +27,16 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
   const begun = disk?.begun ?? 0;
   const known = disk?.ended ?? 0;
   const clients = clientsOf(self);
-  const state: ClientState = { role: 'client', place: clients.indexOf(self.id), clients: clients.length, begun, since: Math.max(config.start, self.now), pending: emptyTable(), done: 0, failed: 0 };
+  const state: ClientState = {
+    role: 'client',
+    place: clients.indexOf(self.id),
+    clients: clients.length,
+    begun,
+    since: Math.max(config.start, self.now),
+    pending: emptyTable(),
+    done: 0,
+    failed: 0,
+  };
   if (begun > known) {
     self.note('balance.forgotten', { node: self.id, client: self.id, requests: begun - known });
     write(self, { begun, ended: begun });
@@ -84,7 +96,9 @@ function gap(self: Process, state: ClientState): Nanoseconds {
     case 'poisson':
       return variate('exponential', mean, 0, (n, below) => self.draw(['arrival', begun, n], below));
     case 'bursty':
-      return begun % burst > 0 ? 0 : variate('exponential', mean * burst, 0, (n, below) => self.draw(['arrival', begun, n], below));
+      return begun % burst > 0
+        ? 0
+        : variate('exponential', mean * burst, 0, (n, below) => self.draw(['arrival', begun, n], below));
   }
 }
 
@@ -96,7 +110,10 @@ export function expireAtClient(self: Process, state: ClientState, timer: Timer):
 }
 
 /** What the trace says of the next request. */
-function toldOf({ config: { loop, arrivals, trace } }: Process, state: ClientState): { readonly key?: string; readonly work?: Nanoseconds } {
+function toldOf(
+  { config: { loop, arrivals, trace } }: Process,
+  state: ClientState,
+): { readonly key?: string; readonly work?: Nanoseconds } {
   const entry = loop === 'open' && arrivals === 'trace' ? trace[traced(state, state.begun)] : undefined;
   return typeof entry === 'object' ? entry : {};
 }
@@ -107,12 +124,27 @@ export function ask(self: Process, state: ClientState): ClientState {
   const request = state.begun + 1;
   const told = toldOf(self, state);
   const key = told.key ?? (keys === 0 ? self.id : `user-${self.draw(['key', request], keys) + 1}`);
-  const demand = told.work ?? variate(service, serviceMean, serviceShape, (n, below) => self.draw(['demand', request, n], below));
+  const demand =
+    told.work ?? variate(service, serviceMean, serviceShape, (n, below) => self.draw(['demand', request, n], below));
   const to = balancers[state.place % balancers.length] ?? self.id;
   write(self, { begun: request, ended: request - 1 - state.pending.size });
   self.note('balance.arrive', { node: self.id, client: self.id, request, key, work: demand / MILLISECOND, to });
-  self.send(to, { kind: 'Request', client: self.id, request, attempt: 1, leg: 1, stream: request, key, demand, bytes: bytesOf(self, 'body', request), answer: bytesOf(self, 'answer', request) });
-  const after: ClientState = Object.assign({ ...state }, { begun: request, pending: tableSet(state.pending, keyOf(request), { request, at: self.now }) });
+  self.send(to, {
+    kind: 'Request',
+    client: self.id,
+    request,
+    attempt: 1,
+    leg: 1,
+    stream: request,
+    key,
+    demand,
+    bytes: bytesOf(self, 'body', request),
+    answer: bytesOf(self, 'answer', request),
+  });
+  const after: ClientState = Object.assign(
+    { ...state },
+    { begun: request, pending: tableSet(state.pending, keyOf(request), { request, at: self.now }) },
+  );
   watch(self, after);
   return after;
 }
@@ -120,7 +152,9 @@ export function ask(self: Process, state: ClientState): ClientState {
 /** Bytes of a request's body, or of its answer's: they depend on the client and the request's number alone, too. */
 function bytesOf(self: Process, part: 'body' | 'answer', request: number): number {
   const { requestBytes, responseBytes, sizes, sizesShape } = self.config;
-  return variate(sizes, part === 'body' ? requestBytes : responseBytes, sizesShape, (n, below) => self.draw([part, request, n], below));
+  return variate(sizes, part === 'body' ? requestBytes : responseBytes, sizesShape, (n, below) =>
+    self.draw([part, request, n], below),
+  );
 }
 
 /** One timer for all: the oldest request has the earliest deadline. */
@@ -136,7 +170,15 @@ function overdue(self: Process, state: ClientState): ClientState {
   for (;;) {
     const oldest = tableFirst(after.pending)?.value;
     if (!oldest || oldest.at + self.config.timeout > self.now) break;
-    self.note('balance.fail', { node: self.id, client: self.id, request: oldest.request, status: 0, reason: 'timeout', form: 'unanswered', took: (self.now - oldest.at) / MILLISECOND });
+    self.note('balance.fail', {
+      node: self.id,
+      client: self.id,
+      request: oldest.request,
+      status: 0,
+      reason: 'timeout',
+      form: 'unanswered',
+      took: (self.now - oldest.at) / MILLISECOND,
+    });
     after = ended(self, after, oldest.request, false);
   }
   watch(self, after);
@@ -166,12 +208,15 @@ export function receiveAtClient(self: Process, state: ClientState, message: Mess
 function ended(self: Process, state: ClientState, request: number, isDone: boolean): ClientState {
   const isClosed = self.config.loop === 'closed';
   // Not one literal that spreads and sets: each field set so costs half a microsecond, and this runs for every request.
-  const after = Object.assign({ ...state }, {
-    since: isClosed ? self.now : state.since,
-    pending: tableRemove(state.pending, keyOf(request)),
-    done: state.done + (isDone ? 1 : 0),
-    failed: state.failed + (isDone ? 0 : 1),
-  });
+  const after = Object.assign(
+    { ...state },
+    {
+      since: isClosed ? self.now : state.since,
+      pending: tableRemove(state.pending, keyOf(request)),
+      done: state.done + (isDone ? 1 : 0),
+      failed: state.failed + (isDone ? 0 : 1),
+    },
+  );
   write(self, { begun: after.begun, ended: after.begun - after.pending.size });
   if (isClosed) planNext(self, after);
   return after;

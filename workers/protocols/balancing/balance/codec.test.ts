@@ -9,10 +9,30 @@ import type { Message, Status } from './state.ts';
 
 const count = fc.nat(10_000_000);
 const name = fc.oneof(fc.stringMatching(/^[A-Z]\d{1,3}$/), fc.string({ minLength: 1, unit: 'grapheme' }));
-const whose = { client: name, request: count, attempt: fc.integer({ min: 1, max: 9 }), stream: count, bytes: fc.nat(3000) };
+const whose = {
+  client: name,
+  request: count,
+  attempt: fc.integer({ min: 1, max: 9 }),
+  stream: count,
+  bytes: fc.nat(3000),
+};
 const message: fc.Arbitrary<Message> = fc.oneof(
-  fc.record({ kind: fc.constant('Request' as const), ...whose, leg: fc.constantFrom(1 as const, 2 as const), key: fc.oneof(name, fc.constant('')), demand: fc.nat(Number.MAX_SAFE_INTEGER), answer: count }),
-  fc.record({ kind: fc.constant('Response' as const), ...whose, leg: fc.constantFrom(3 as const, 4 as const), status: fc.constantFrom<Status>(200, 429, 500, 502, 503, 504), server: fc.oneof(name, fc.constant('')), queue: count }),
+  fc.record({
+    kind: fc.constant('Request' as const),
+    ...whose,
+    leg: fc.constantFrom(1 as const, 2 as const),
+    key: fc.oneof(name, fc.constant('')),
+    demand: fc.nat(Number.MAX_SAFE_INTEGER),
+    answer: count,
+  }),
+  fc.record({
+    kind: fc.constant('Response' as const),
+    ...whose,
+    leg: fc.constantFrom(3 as const, 4 as const),
+    status: fc.constantFrom<Status>(200, 429, 500, 502, 503, 504),
+    server: fc.oneof(name, fc.constant('')),
+    queue: count,
+  }),
   fc.record({ kind: fc.constant('HealthCheck' as const), number: count }),
   fc.record({ kind: fc.constant('HealthReply' as const), number: count, queue: count }),
 );
@@ -26,7 +46,9 @@ test('a message is as long as its size says, in bytes', () => {
 });
 
 test('a status that a person has put in has no phrase', () => {
-  const changed: Message = JSON.parse('{"kind":"Response","client":"C1","request":1,"attempt":1,"leg":4,"stream":1,"bytes":0,"status":404,"server":"S1","queue":0}');
+  const changed: Message = JSON.parse(
+    '{"kind":"Response","client":"C1","request":1,"attempt":1,"leg":4,"stream":1,"bytes":0,"status":404,"server":"S1","queue":0}',
+  );
   expect(new TextDecoder().decode(encode(changed))).toMatch(/^HTTP\/1.1 404 \r\n/);
   expect(sizeOf(changed)).toBe(encode(changed).length);
 });
@@ -40,15 +62,58 @@ test('what was encoded is decoded to the same', () => {
 });
 
 const textOf = (one: Message): string => new TextDecoder().decode(encode(one));
-const request: Message = { kind: 'Request', client: 'C1', request: 12, attempt: 2, leg: 2, stream: 34, key: 'user-17', demand: 20_000_000, bytes: 0, answer: 1000 };
-const response: Message = { kind: 'Response', client: 'C1', request: 12, attempt: 2, leg: 3, stream: 34, status: 503, server: 'S4', queue: 7, bytes: 5 };
+const request: Message = {
+  kind: 'Request',
+  client: 'C1',
+  request: 12,
+  attempt: 2,
+  leg: 2,
+  stream: 34,
+  key: 'user-17',
+  demand: 20_000_000,
+  bytes: 0,
+  answer: 1000,
+};
+const response: Message = {
+  kind: 'Response',
+  client: 'C1',
+  request: 12,
+  attempt: 2,
+  leg: 3,
+  stream: 34,
+  status: 503,
+  server: 'S4',
+  queue: 7,
+  bytes: 5,
+};
 
 test('a request, to be read', () => {
-  expect(textOf(request).split('\r\n')).toEqual(['GET /?key=user-17 HTTP/1.1', 'Host: service', 'Via: 1.1 balancer', 'X-Request-Id: C1/12', 'X-Attempt: 2', 'X-Stream: 34', 'X-Work: 20000000', 'X-Answer: 1000', '', '']);
+  expect(textOf(request).split('\r\n')).toEqual([
+    'GET /?key=user-17 HTTP/1.1',
+    'Host: service',
+    'Via: 1.1 balancer',
+    'X-Request-Id: C1/12',
+    'X-Attempt: 2',
+    'X-Stream: 34',
+    'X-Work: 20000000',
+    'X-Answer: 1000',
+    '',
+    '',
+  ]);
 });
 
 test('an answer, to be read', () => {
-  expect(textOf(response).split('\r\n')).toEqual(['HTTP/1.1 503 Service Unavailable', 'Server: S4', 'X-Request-Id: C1/12', 'X-Attempt: 2', 'X-Stream: 34', 'X-Queue: 7', 'Content-Length: 5', '', 'xxxxx']);
+  expect(textOf(response).split('\r\n')).toEqual([
+    'HTTP/1.1 503 Service Unavailable',
+    'Server: S4',
+    'X-Request-Id: C1/12',
+    'X-Attempt: 2',
+    'X-Stream: 34',
+    'X-Queue: 7',
+    'Content-Length: 5',
+    '',
+    'xxxxx',
+  ]);
 });
 
 test.each([
@@ -62,7 +127,8 @@ test.each([
   [textOf(request).replace('Host: service', 'Host'), 'expected Name: '],
 ])('%j is refused', (text, problem) => expect(() => decode(new TextEncoder().encode(text))).toThrow(problem));
 
-test('a name that is no text has an encoding all the same', () => expect(textOf({ ...request, key: 'a\ud800' })).toContain('key=a%EF%BF%BD '));
+test('a name that is no text has an encoding all the same', () =>
+  expect(textOf({ ...request, key: 'a\ud800' })).toContain('key=a%EF%BF%BD '));
 
 describe('Node’s own parser reads the same', () => {
   const servers: Server[] = [];
@@ -87,17 +153,33 @@ describe('Node’s own parser reads the same', () => {
     const port = await portOf(
       http.createServer((received, answer) => {
         const { method, url, headers } = received;
-        void lengthOf(received).then((length) => told({ method, url, work: headers['x-work'], id: headers['x-request-id'], via: headers.via, length }));
+        void lengthOf(received).then((length) =>
+          told({ method, url, work: headers['x-work'], id: headers['x-request-id'], via: headers.via, length }),
+        );
         answer.end();
       }),
     );
     net.connect(port, '127.0.0.1').end(encode(sent));
-    expect(await facts).toEqual({ method: bytes > 0 ? 'POST' : 'GET', url: '/?key=user-17', work: '20000000', id: 'M%C3%BCnchen%201/12', via: '1.1 balancer', length: bytes });
+    expect(await facts).toEqual({
+      method: bytes > 0 ? 'POST' : 'GET',
+      url: '/?key=user-17',
+      work: '20000000',
+      id: 'M%C3%BCnchen%201/12',
+      via: '1.1 balancer',
+      length: bytes,
+    });
   });
 
   test.each<Status>([200, 429, 500, 503, 504])('an answer with status %d', async (status) => {
     const port = await portOf(net.createServer((socket) => socket.end(encode({ ...response, status }))));
-    const received = await new Promise<http.IncomingMessage>((resolve, reject) => http.get({ port, host: '127.0.0.1' }, resolve).on('error', reject));
-    expect({ status: received.statusCode, phrase: received.statusMessage, server: received.headers.server, length: await lengthOf(received) }).toEqual({ status, phrase: http.STATUS_CODES[status], server: 'S4', length: 5 });
+    const received = await new Promise<http.IncomingMessage>((resolve, reject) =>
+      http.get({ port, host: '127.0.0.1' }, resolve).on('error', reject),
+    );
+    expect({
+      status: received.statusCode,
+      phrase: received.statusMessage,
+      server: received.headers.server,
+      length: await lengthOf(received),
+    }).toEqual({ status, phrase: http.STATUS_CODES[status], server: 'S4', length: 5 });
   });
 });

@@ -1,7 +1,7 @@
 /**
- * Messages as HTTP/1.1, in the words of `workers/wire`: requests and health checks as GET or, with a body, POST; answers with the status that
- * they have. What HTTP has no field for stands in `X-` fields, as with real proxies. Names and keys are percent-encoded,
- * so that all of it is ASCII and a character is a byte.
+ * Messages as HTTP/1.1, in the words of `workers/wire`: requests and health checks as GET or, with a body, POST;
+ * answers with the status that they have. What HTTP has no field for stands in `X-` fields, as with real proxies. Names
+ * and keys are percent-encoded, so that all of it is ASCII and a character is a byte.
  */
 import type { JsonObject } from '../../../model/json.ts';
 import { valuesOf } from '../../../wire/field.ts';
@@ -18,9 +18,19 @@ type Head = { readonly start: readonly [string, string | number, string]; readon
 const PROXY: Header = ['Via', '1.1 balancer'];
 /** RFC 9110, section 15. */
 // A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
-const phrases: { readonly [status in Status]?: string } = { 200: 'OK', 429: 'Too Many Requests', 500: 'Internal Server Error', 502: 'Bad Gateway', 503: 'Service Unavailable', 504: 'Gateway Timeout' };
+const phrases: { readonly [status in Status]?: string } = {
+  200: 'OK',
+  429: 'Too Many Requests',
+  500: 'Internal Server Error',
+  502: 'Bad Gateway',
+  503: 'Service Unavailable',
+  504: 'Gateway Timeout',
+};
 
-/** Letters, digits, `.`, `_`, `~` and `-` stand for themselves (RFC 3986, section 2.3). Half of a pair of code units has no encoding. */
+/**
+ * Letters, digits, `.`, `_`, `~` and `-` stand for themselves (RFC 3986, section 2.3). Half of a pair of code units has
+ * no encoding.
+ */
 function encoded(text: string): string {
   return /^[\w.~-]*$/.test(text) ? text : encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd'));
 }
@@ -28,7 +38,13 @@ function encoded(text: string): string {
 function requestHead({ client, request, key, demand, attempt, leg, stream, bytes, answer }: RequestMessage): Head {
   const headers: Header[] = [['Host', 'service']];
   if (leg === 2) headers.push(PROXY);
-  headers.push(['X-Request-Id', `${encoded(client)}/${request}`], ['X-Attempt', attempt], ['X-Stream', stream], ['X-Work', demand], ['X-Answer', answer]);
+  headers.push(
+    ['X-Request-Id', `${encoded(client)}/${request}`],
+    ['X-Attempt', attempt],
+    ['X-Stream', stream],
+    ['X-Work', demand],
+    ['X-Answer', answer],
+  );
   if (bytes > 0) headers.push(['Content-Length', bytes]);
   return { start: [bytes > 0 ? 'POST' : 'GET', `/?key=${encoded(key)}`, 'HTTP/1.1'], headers };
 }
@@ -36,7 +52,13 @@ function requestHead({ client, request, key, demand, attempt, leg, stream, bytes
 function responseHead({ client, request, attempt, leg, stream, status, server, queue, bytes }: ResponseMessage): Head {
   const headers: Header[] = server === '' ? [] : [['Server', encoded(server)]];
   if (leg === 4) headers.push(PROXY);
-  headers.push(['X-Request-Id', `${encoded(client)}/${request}`], ['X-Attempt', attempt], ['X-Stream', stream], ['X-Queue', queue], ['Content-Length', bytes]);
+  headers.push(
+    ['X-Request-Id', `${encoded(client)}/${request}`],
+    ['X-Attempt', attempt],
+    ['X-Stream', stream],
+    ['X-Queue', queue],
+    ['Content-Length', bytes],
+  );
   return { start: ['HTTP/1.1', status, phrases[status] ?? ''], headers };
 }
 
@@ -47,9 +69,22 @@ function headOf(message: Message): Head {
     case 'Response':
       return responseHead(message);
     case 'HealthCheck':
-      return { start: ['GET', '/health', 'HTTP/1.1'], headers: [['Host', 'service'], ['X-Check', message.number]] };
+      return {
+        start: ['GET', '/health', 'HTTP/1.1'],
+        headers: [
+          ['Host', 'service'],
+          ['X-Check', message.number],
+        ],
+      };
     case 'HealthReply':
-      return { start: ['HTTP/1.1', 200, 'OK'], headers: [['X-Check', message.number], ['X-Queue', message.queue], ['Content-Length', 0]] };
+      return {
+        start: ['HTTP/1.1', 200, 'OK'],
+        headers: [
+          ['X-Check', message.number],
+          ['X-Queue', message.queue],
+          ['Content-Length', 0],
+        ],
+      };
   }
 }
 
@@ -70,7 +105,10 @@ export function headLength(message: Message): number {
 export function fieldsOf(message: Message): JsonObject {
   const { start, headers } = headOf(message);
   const [first, second, third] = start;
-  const line: JsonObject = typeof second === 'number' ? { version: first, code: second, phrase: third } : { method: first, uri: second, version: third };
+  const line: JsonObject =
+    typeof second === 'number'
+      ? { version: first, code: second, phrase: third }
+      : { method: first, uri: second, version: third };
   return { ...line, headers: headers.map(([name, value]) => [name, String(value)]) };
 }
 
@@ -92,7 +130,9 @@ export function decode(bytes: Uint8Array): Message {
   const fields: Fields = new Map(headers.map(([name, value]) => [name.toLowerCase(), value]));
   const length = fields.has('content-length') ? numberOf(fields, 'content-length') : 0;
   const { code, uri } = said;
-  return typeof code === 'number' ? responseOf(code, fields, length) : requestOf(typeof uri === 'string' ? uri : '', fields, length);
+  return typeof code === 'number'
+    ? responseOf(code, fields, length)
+    : requestOf(typeof uri === 'string' ? uri : '', fields, length);
 }
 
 function valueOf(fields: Fields, name: string): string {
@@ -107,18 +147,36 @@ function numberOf(fields: Fields, name: string): number {
   return Number(value);
 }
 
-function identityOf(fields: Fields): { readonly client: string; readonly request: number; readonly attempt: number; readonly stream: number } {
+function identityOf(fields: Fields): {
+  readonly client: string;
+  readonly request: number;
+  readonly attempt: number;
+  readonly stream: number;
+} {
   const id = valueOf(fields, 'x-request-id');
   const [, client, request] = /^([^/]*)\/(\d+)$/.exec(id) ?? [];
   if (client === undefined || request === undefined) throw new Error(`x-request-id is "${id}"; expected CLIENT/NUMBER`);
-  return { client: decodeURIComponent(client), request: Number(request), attempt: numberOf(fields, 'x-attempt'), stream: numberOf(fields, 'x-stream') };
+  return {
+    client: decodeURIComponent(client),
+    request: Number(request),
+    attempt: numberOf(fields, 'x-attempt'),
+    stream: numberOf(fields, 'x-stream'),
+  };
 }
 
 function requestOf(uri: string, fields: Fields, bytes: number): Message {
   if (uri === '/health') return { kind: 'HealthCheck', number: numberOf(fields, 'x-check') };
   const [, key] = /^\/\?key=(.*)$/.exec(uri) ?? [];
   if (key === undefined) throw new Error(`"${uri}" is no request; expected /?key=…`);
-  return { kind: 'Request', ...identityOf(fields), leg: fields.has('via') ? 2 : 1, key: decodeURIComponent(key), demand: numberOf(fields, 'x-work'), bytes, answer: numberOf(fields, 'x-answer') };
+  return {
+    kind: 'Request',
+    ...identityOf(fields),
+    leg: fields.has('via') ? 2 : 1,
+    key: decodeURIComponent(key),
+    demand: numberOf(fields, 'x-work'),
+    bytes,
+    answer: numberOf(fields, 'x-answer'),
+  };
 }
 
 const statuses: readonly Status[] = [200, 429, 500, 502, 503, 504];
@@ -128,5 +186,13 @@ function responseOf(code: number, fields: Fields, bytes: number): Message {
   if (status === undefined) throw new Error(`${code} is no answer; expected one of ${statuses.join(', ')}`);
   const queue = numberOf(fields, 'x-queue');
   if (fields.has('x-check')) return { kind: 'HealthReply', number: numberOf(fields, 'x-check'), queue };
-  return { kind: 'Response', ...identityOf(fields), leg: fields.has('via') ? 4 : 3, status, server: decodeURIComponent(fields.get('server') ?? ''), queue, bytes };
+  return {
+    kind: 'Response',
+    ...identityOf(fields),
+    leg: fields.has('via') ? 4 : 3,
+    status,
+    server: decodeURIComponent(fields.get('server') ?? ''),
+    queue,
+    bytes,
+  };
 }

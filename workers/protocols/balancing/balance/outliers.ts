@@ -1,4 +1,7 @@
-/** Outlier ejection by what the requests themselves met (Envoy, source/common/upstream/outlier_detection_impl.cc): who only fails gets nothing for a while. */
+/**
+ * Outlier ejection by what the requests themselves met (Envoy, source/common/upstream/outlier_detection_impl.cc): who
+ * only fails gets nothing for a while.
+ */
 import type { Self } from '../../../model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../model/time.ts';
 import { isEjected, reopened } from './available.ts';
@@ -16,8 +19,9 @@ function timeFor({ ejectTime }: Config, ejections: number): Nanoseconds {
 /** @param last when the last sweep was */
 export function planSweep(self: Process, last: Nanoseconds, servers: readonly Known[]): void {
   const { ejectAfter, sweepInterval } = self.config;
-  if (ejectAfter > 0 || servers.some(isEjected)) self.setTimer('sweep', Math.max(0, last + sweepInterval - self.now), true);
-  else self.clearTimer('sweep');
+  if (ejectAfter > 0 || servers.some(isEjected)) {
+    self.setTimer('sweep', Math.max(0, last + sweepInterval - self.now), true);
+  } else self.clearTimer('sweep');
 }
 
 /** What a server answered, or that it did not: so many errors in a row, and it is an outlier. */
@@ -31,7 +35,10 @@ export function judged(self: Process, state: BalancerState, index: number, isErr
   return isOutlier ? eject(self, counted, index, errors) : counted;
 }
 
-/** Ejects it, unless more than a part of the servers would be out then: of four none, with the 10 % that are the default. */
+/**
+ * Ejects it, unless more than a part of the servers would be out then: of four none, with the 10 % that are the
+ * default.
+ */
 function eject(self: Process, state: BalancerState, index: number, errors: number): BalancerState {
   const { config, now } = self;
   const { servers, scale } = state;
@@ -43,24 +50,39 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
     return state;
   }
   // It grows until the longest time is passed, and no further.
-  const ejections = known.ejections + (config.ejectTime * known.ejections < Math.max(LONGEST, config.ejectTime) + config.ejectTime ? 1 : 0);
+  const ejections =
+    known.ejections +
+    (config.ejectTime * known.ejections < Math.max(LONGEST, config.ejectTime) + config.ejectTime ? 1 : 0);
   const time = timeFor(config, ejections);
   self.note('balance.eject', { ...said, seconds: time / SECOND, times: ejections });
-  return reopened(self, state, { ...state, servers: servers.with(index, { ...known, ejections, ejectedUntil: now + time }) });
+  return reopened(self, state, {
+    ...state,
+    servers: servers.with(index, { ...known, ejections, ejectedUntil: now + time }),
+  });
 }
 
 /** It may get something again. @param note why */
 export function returned(self: Process, known: Known, note: 'balance.return' | 'balance.readmit'): Known {
-  self.note(note, { node: self.id, server: known.index, target: known.server, times: known.ejections, next: timeFor(self.config, known.ejections + 1) / SECOND });
+  self.note(note, {
+    node: self.id,
+    server: known.index,
+    target: known.server,
+    times: known.ejections,
+    next: timeFor(self.config, known.ejections + 1) / SECOND,
+  });
   return { ...known, errors: 0, ejectedUntil: 0, returnedAt: self.now };
 }
 
-/** Every so often those come back whose time has run out, and who has been back for that long is forgiven one ejection. */
+/**
+ * Every so often those come back whose time has run out, and who has been back for that long is forgiven one ejection.
+ */
 export function sweep(self: Process, state: BalancerState): BalancerState {
   const { now, config } = self;
   const servers = state.servers.map((known) => {
     if (isEjected(known)) return known.ejectedUntil > now ? known : returned(self, known, 'balance.return');
-    return known.ejections > 0 && now - known.returnedAt >= config.sweepInterval ? { ...known, ejections: known.ejections - 1 } : known;
+    return known.ejections > 0 && now - known.returnedAt >= config.sweepInterval
+      ? { ...known, ejections: known.ejections - 1 }
+      : known;
   });
   planSweep(self, now, servers);
   return reopened(self, state, { ...state, servers, sweptAt: now });

@@ -9,13 +9,33 @@ import type { Placing } from './state.ts';
 
 const servers = Array.from({ length: 10 }, (_item, index) => `S${index + 1}`);
 const settings: PolicySettings = { choices: 1, tableSize: 1009, virtualNodes: 100, loadBound: 0, decay: 0 };
-const everybody = servers.map((server, index): Candidate => ({ index, server, weight: 1, active: 0, picked: 0, queue: 0, latency: 0, latencyAt: 0 }));
+const everybody = servers.map((server, index): Candidate => ({
+  index,
+  server,
+  weight: 1,
+  active: 0,
+  picked: 0,
+  queue: 0,
+  latency: 0,
+  latencyAt: 0,
+}));
 const withoutS3 = everybody.filter(({ server }) => server !== 'S3');
-const unplaced: Placing = { servers, keys: Array.from({ length: 500 }, (_item, number) => `user-${number + 1}`), now: { indices: [], weights: [] }, before: null };
+const unplaced: Placing = {
+  servers,
+  keys: Array.from({ length: 500 }, (_item, number) => `user-${number + 1}`),
+  now: { indices: [], weights: [] },
+  before: null,
+};
 
 function memoryOf(policy: PolicyId, candidates: readonly Candidate[]): Json {
   const by = policyOf(policy);
-  return by.pick(by.initial(servers.length), candidates, { client: 'C1', request: 1, attempt: 1, key: 'user-1', now: 0 }, () => 0, settings).state;
+  return by.pick(
+    by.initial(servers.length),
+    candidates,
+    { client: 'C1', request: 1, attempt: 1, key: 'user-1', now: 0 },
+    () => 0,
+    settings,
+  ).state;
 }
 
 function panelAfterLoss(policy: PolicyId) {
@@ -48,7 +68,13 @@ describe('when one of ten servers goes', () => {
     const panel = panelAfterLoss('source-hash');
     const moved = panel.keys.filter(({ node, was }) => was !== node);
     expect(moved.length).toBeGreaterThan(420);
-    expect(panel).toMatchObject({ kind: 'hash-table', size: 9, owners: withoutS3.map(({ server }) => server), ownersBefore: servers, aside: { key: 'balance.keys.moved', args: { moved: moved.length } } });
+    expect(panel).toMatchObject({
+      kind: 'hash-table',
+      size: 9,
+      owners: withoutS3.map(({ server }) => server),
+      ownersBefore: servers,
+      aside: { key: 'balance.keys.moved', args: { moved: moved.length } },
+    });
   });
 });
 
@@ -62,7 +88,9 @@ describe('what is drawn', () => {
     const panel = panelAfterLoss('ring-hash');
     if (panel.kind !== 'hash-ring') throw new Error('no ring');
     expect(panel.points.length).toBe(900);
-    for (const { at, node } of panel.keys) expect((panel.points.find((point) => point.at >= at) ?? panel.points[0])?.node).toBe(node);
+    for (const { at, node } of panel.keys) {
+      expect((panel.points.find((point) => point.at >= at) ?? panel.points[0])?.node).toBe(node);
+    }
   });
 
   test('a large table in at most 512 cells', () => {

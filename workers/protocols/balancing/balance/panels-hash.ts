@@ -1,4 +1,7 @@
-/** A hash ring or a lookup table as it is, where keys lie on it, and where they lay before the set of servers changed last. */
+/**
+ * A hash ring or a lookup table as it is, where keys lie on it, and where they lay before the set of servers changed
+ * last.
+ */
 import type { Json } from '../../../model/json.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { Panel, PlacedKey } from '../../../model/panel.ts';
@@ -12,7 +15,12 @@ import { isHashing } from './placing.ts';
 import type { BalancerState, Placing } from './state.ts';
 
 /** What the three policies remember, as far as it is drawn. */
-type Memory = { readonly virtualNodes?: number; readonly places?: readonly number[]; readonly owners?: readonly number[]; readonly table?: readonly number[] };
+type Memory = {
+  readonly virtualNodes?: number;
+  readonly places?: readonly number[];
+  readonly owners?: readonly number[];
+  readonly table?: readonly number[];
+};
 
 /** What a policy has made of a set of servers, and whose each key is by it. */
 type Layout = { readonly memory: Memory; readonly owners: readonly number[] };
@@ -24,7 +32,11 @@ const CELLS_MAX = 512;
 const made = new WeakMap<Placing, { readonly memory: Json; readonly panel: Panel }>();
 
 /** The panel of a balancer that chooses by a hash: the same object as long as nothing in it has changed. */
-export function hashPanels({ policy, memory, placing }: Pick<BalancerState, 'policy' | 'memory' | 'placing'>): readonly Panel[] {
+export function hashPanels({
+  policy,
+  memory,
+  placing,
+}: Pick<BalancerState, 'policy' | 'memory' | 'placing'>): readonly Panel[] {
   if (!isHashing(policy) || placing.now.indices.length === 0 || hasMadeNothing(memory)) return [];
   const before = made.get(placing);
   if (before?.memory === memory) return [before.panel];
@@ -43,7 +55,8 @@ function hashPanel(policy: PolicyId, memory: Json, placing: Placing): Panel {
   const { servers, keys: names, now, before } = placing;
   const { table = [], virtualNodes = 0 } = (memory ?? {}) as Memory;
   const settings = { choices: 1, tableSize: table.length, virtualNodes, loadBound: 0, decay: 0 };
-  const layout = (by: PolicyId, members: Members, from?: Json): Layout => layoutOf(by, members, placing, settings, from);
+  const layout = (by: PolicyId, members: Members, from?: Json): Layout =>
+    layoutOf(by, members, placing, settings, from);
   // One is made from the other: of a ring of a thousand servers only those who came or went are hashed.
   const current = layout(policy, now, memory);
   const last = before && layout(policy, before, current.memory);
@@ -55,7 +68,16 @@ function hashPanel(policy: PolicyId, memory: Json, placing: Placing): Panel {
   });
   const modulo = before && movedBetween(layout('source-hash', before).owners, layout('source-hash', now).owners);
   const aside = asideOf(policy, keys, modulo);
-  if (policy === 'ring-hash') return { kind: 'hash-ring', id: 'hash', title: { key: 'balance.panel.ring' }, aside, points: pointsOf(current.memory, servers), keys };
+  if (policy === 'ring-hash') {
+    return {
+      kind: 'hash-ring',
+      id: 'hash',
+      title: { key: 'balance.panel.ring' },
+      aside,
+      points: pointsOf(current.memory, servers),
+      keys,
+    };
+  }
   return {
     kind: 'hash-table',
     id: 'hash',
@@ -72,12 +94,33 @@ function hashPanel(policy: PolicyId, memory: Json, placing: Placing): Panel {
  * The policy itself is asked, as for a request, while nobody is busy.
  * @param from what it remembers at first
  */
-function layoutOf(by: PolicyId, { indices, weights }: Members, { servers, keys }: Placing, settings: PolicySettings, from: Json = policyOf(by).initial(servers.length)): Layout {
+function layoutOf(
+  by: PolicyId,
+  { indices, weights }: Members,
+  { servers, keys }: Placing,
+  settings: PolicySettings,
+  from: Json = policyOf(by).initial(servers.length),
+): Layout {
   const policy = policyOf(by);
-  const candidates = indices.map((index, at): Candidate => ({ index, server: servers[index]!, weight: weights[at]!, active: 0, picked: 0, queue: 0, latency: 0, latencyAt: 0 }));
+  const candidates = indices.map((index, at): Candidate => ({
+    index,
+    server: servers[index]!,
+    weight: weights[at]!,
+    active: 0,
+    picked: 0,
+    queue: 0,
+    latency: 0,
+    latencyAt: 0,
+  }));
   let memory = from;
   const owners = keys.map((key) => {
-    const choice = policy.pick(memory, candidates, { client: '', request: 0, attempt: 1, key, now: 0 }, () => 0, settings);
+    const choice = policy.pick(
+      memory,
+      candidates,
+      { client: '', request: 0, attempt: 1, key, now: 0 },
+      () => 0,
+      settings,
+    );
     memory = choice.state;
     return choice.server;
   });
@@ -89,7 +132,10 @@ function placeOfKey(policy: PolicyId, key: string, size: number): number {
 }
 
 /** The points of a ring; none where they are too many to be told apart. */
-function pointsOf({ places = [], owners = [] }: Memory, servers: readonly NodeId[]): readonly { readonly at: number; readonly node: NodeId }[] {
+function pointsOf(
+  { places = [], owners = [] }: Memory,
+  servers: readonly NodeId[],
+): readonly { readonly at: number; readonly node: NodeId }[] {
   if (places.length > POINTS_MAX) return [];
   return places.map((place, at) => ({ at: place / RING_SIZE, node: servers[owners[at]!]! }));
 }
@@ -114,5 +160,7 @@ function movedBetween(before: readonly number[], now: readonly number[]): number
 function asideOf(policy: PolicyId, keys: readonly PlacedKey[], modulo: number | null): TextRef {
   if (modulo === null) return { key: 'balance.keys', args: { keys: keys.length } };
   const moved = keys.filter(({ node, was }) => was !== node).length;
-  return policy === 'source-hash' ? { key: 'balance.keys.moved', args: { keys: keys.length, moved } } : { key: 'balance.keys.moved.modulo', args: { keys: keys.length, moved, modulo } };
+  return policy === 'source-hash'
+    ? { key: 'balance.keys.moved', args: { keys: keys.length, moved } }
+    : { key: 'balance.keys.moved.modulo', args: { keys: keys.length, moved, modulo } };
 }

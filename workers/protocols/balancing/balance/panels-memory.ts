@@ -31,7 +31,13 @@ function nextOf({ policy: id, memory, servers, open, isEased }: Told): NodeList 
   const candidates = open.map((index) => servers[index]!);
   let state = memory;
   return Array.from({ length: NEXT_MAX }, (_item, request) => {
-    const choice = policy.pick(state, candidates, { client: '', request, attempt: 1, key: '', now: 0 }, () => 0, NO_SETTINGS);
+    const choice = policy.pick(
+      state,
+      candidates,
+      { client: '', request, attempt: 1, key: '', now: 0 },
+      () => 0,
+      NO_SETTINGS,
+    );
     state = choice.state;
     return { node: servers[choice.server]!.server };
   });
@@ -45,13 +51,21 @@ export function memoryFields(state: Told): readonly Field[] {
   const next = nextOf(state);
   const { last = -1, round, current, line } = (memory ?? {}) as Memory & Json;
   const listed = (values: readonly (number | null)[]): NodeList =>
-    values.slice(0, TOLD_MAX).flatMap((value, index) => (value === null ? [] : [{ node: servers[index]!.server, value: Number(decimal(value)) }]));
+    values
+      .slice(0, TOLD_MAX)
+      .flatMap((value, index) =>
+        value === null ? [] : [{ node: servers[index]!.server, value: Number(decimal(value)) }],
+      );
   return [
     ...(servers[last] ? [{ name: 'balance.field.last', value: '', nodes: [{ node: servers[last].server }] }] : []),
     ...(round === undefined ? [] : [{ name: 'balance.field.round', value: String(round) }]),
     ...(typeof current === 'number' ? [{ name: 'balance.field.turn-weight', value: decimal(current) }] : []),
-    ...(typeof current === 'object' ? [{ name: 'balance.field.current-weights', value: '', nodes: listed(current) }] : []),
-    ...(line === undefined ? [] : [{ name: 'balance.field.deadlines', value: '', nodes: listed(line.map((due) => due && due.deadline)) }]),
+    ...(typeof current === 'object'
+      ? [{ name: 'balance.field.current-weights', value: '', nodes: listed(current) }]
+      : []),
+    ...(line === undefined
+      ? []
+      : [{ name: 'balance.field.deadlines', value: '', nodes: listed(line.map((due) => due && due.deadline)) }]),
     ...(next.length === 0 ? [] : [{ name: 'balance.field.next', value: '', nodes: next }]),
   ];
 }

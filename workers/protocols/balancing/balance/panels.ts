@@ -21,7 +21,15 @@ function serversPanel({ servers, open }: BalancerState): Panel {
     kind: 'table',
     id: 'servers',
     title: { key: 'balance.panel.servers' },
-    columns: [{ title: 'balance.column.server' }, { title: 'balance.column.state' }, { title: 'balance.column.weight', align: 'end' }, { title: 'balance.column.active', align: 'end' }, { title: 'balance.column.queue', align: 'end' }, { title: 'balance.column.latency', align: 'end' }, { title: 'balance.column.share', align: 'end' }],
+    columns: [
+      { title: 'balance.column.server' },
+      { title: 'balance.column.state' },
+      { title: 'balance.column.weight', align: 'end' },
+      { title: 'balance.column.active', align: 'end' },
+      { title: 'balance.column.queue', align: 'end' },
+      { title: 'balance.column.latency', align: 'end' },
+      { title: 'balance.column.share', align: 'end' },
+    ],
     rows: servers.slice(0, ROWS_MAX).map((known) => ({
       cells: [
         { value: known.server, node: known.server },
@@ -46,20 +54,43 @@ function underwayPanel(state: BalancerState): Panel {
       { name: 'balance.field.underway', value: String(underway.size) },
       { name: 'balance.field.again', value: String(again.length) },
       { name: 'balance.field.waiting', value: String(waiting.size) },
-      ...(scale.on ? [{ name: 'balance.field.ready', value: String(scale.ready) }, { name: 'balance.field.starting', value: String(scale.starting.length) }] : []),
+      ...(scale.on
+        ? [
+            { name: 'balance.field.ready', value: String(scale.ready) },
+            { name: 'balance.field.starting', value: String(scale.starting.length) },
+          ]
+        : []),
       ...memoryFields(state),
     ],
   };
 }
 
 function linePanel({ waiting, serving }: ServerState): Panel {
-  const row = (job: Job, place: string) => ({ cells: [{ value: place }, { value: job.client, node: job.client }, { value: job.request }, { value: job.attempt }, { value: tenths(job.demand) }], highlight: place === '▶' });
-  const jobs = [...serving.map(({ job }) => row(job, '▶')), ...tableValues(waiting).map((job, at) => row(job, String(at + 1)))];
+  const row = (job: Job, place: string) => ({
+    cells: [
+      { value: place },
+      { value: job.client, node: job.client },
+      { value: job.request },
+      { value: job.attempt },
+      { value: tenths(job.demand) },
+    ],
+    highlight: place === '▶',
+  });
+  const jobs = [
+    ...serving.map(({ job }) => row(job, '▶')),
+    ...tableValues(waiting).map((job, at) => row(job, String(at + 1))),
+  ];
   return {
     kind: 'table',
     id: 'line',
     title: { key: 'balance.panel.line' },
-    columns: [{ title: 'balance.column.place' }, { title: 'balance.column.client' }, { title: 'balance.column.request', align: 'end' }, { title: 'balance.column.attempt', align: 'end' }, { title: 'balance.column.work', align: 'end' }],
+    columns: [
+      { title: 'balance.column.place' },
+      { title: 'balance.column.client' },
+      { title: 'balance.column.request', align: 'end' },
+      { title: 'balance.column.attempt', align: 'end' },
+      { title: 'balance.column.work', align: 'end' },
+    ],
     rows: jobs.slice(0, ROWS_MAX),
   };
 }
@@ -88,7 +119,13 @@ function lineOf({ waiting, serving, workers, rate }: ServerState): Line {
     if (since.length >= WAITING_MAX) break;
     for (const { arrivedAt } of values) if (since.length < WAITING_MAX) since.push(arrivedAt);
   }
-  return { waiting: since, length: waiting.size, serving: serving.slice(0, SERVING_MAX).map(({ startedAt, until }) => ({ from: startedAt, until })), workers, rate };
+  return {
+    waiting: since,
+    length: waiting.size,
+    serving: serving.slice(0, SERVING_MAX).map(({ startedAt, until }) => ({ from: startedAt, until })),
+    workers,
+    rate,
+  };
 }
 
 export const balanceView: ProtocolView<State, Message> = {
@@ -96,11 +133,30 @@ export const balanceView: ProtocolView<State, Message> = {
   project(state) {
     switch (state.role) {
       case 'client':
-        return { glyph: 'client', numbers: { begun: state.begun, pending: state.pending.size, done: state.done, failed: state.failed } };
+        return {
+          glyph: 'client',
+          numbers: { begun: state.begun, pending: state.pending.size, done: state.done, failed: state.failed },
+        };
       case 'balancer':
-        return { glyph: 'balancer', choice: { ...state.chosen, out: state.out }, ...(state.panic && { says: { key: 'balance.says.panic' } }), numbers: { underway: state.underway.size, up: state.open.length, waiting: state.waiting.size } };
+        return {
+          glyph: 'balancer',
+          choice: { ...state.chosen, out: state.out },
+          ...(state.panic && { says: { key: 'balance.says.panic' } }),
+          numbers: { underway: state.underway.size, up: state.open.length, waiting: state.waiting.size },
+        };
       case 'server':
-        return { glyph: 'server', badge: String(lengthOf(state)), line: lineOf(state), ...(state.failing && { says: { key: 'balance.says.failing' } }), numbers: { waiting: state.waiting.size, serving: state.serving.length, served: state.served, refused: state.refused } };
+        return {
+          glyph: 'server',
+          badge: String(lengthOf(state)),
+          line: lineOf(state),
+          ...(state.failing && { says: { key: 'balance.says.failing' } }),
+          numbers: {
+            waiting: state.waiting.size,
+            serving: state.serving.length,
+            served: state.served,
+            refused: state.refused,
+          },
+        };
     }
   },
   panels(state) {

@@ -1,4 +1,7 @@
-/** Where keys lie, for a balancer that chooses by a hash: who could be chosen at its last choice, and before that set changed last. */
+/**
+ * Where keys lie, for a balancer that chooses by a hash: who could be chosen at its last choice, and before that set
+ * changed last.
+ */
 import type { Self } from '../../../model/protocol.ts';
 import { areMembers, membersOf, nobody } from '../policies/members.ts';
 import type { Candidate, PolicyId } from '../policies/policy.ts';
@@ -13,7 +16,9 @@ const KEYS_MAX = 40;
 /** The keys of the clients' requests; where each client's only key is its name, the clients. */
 function keysOf(self: Process): readonly string[] {
   const { keys } = self.config;
-  return keys > 0 ? Array.from({ length: Math.min(keys, KEYS_MAX) }, (_item, number) => `user-${number + 1}`) : clientsOf(self).slice(0, KEYS_MAX);
+  return keys > 0
+    ? Array.from({ length: Math.min(keys, KEYS_MAX) }, (_item, number) => `user-${number + 1}`)
+    : clientsOf(self).slice(0, KEYS_MAX);
 }
 
 export function startPlacing(self: Process): Placing {
@@ -28,7 +33,10 @@ export function isHashing(policy: PolicyId): boolean {
   return policy === 'ring-hash' || policy === 'maglev' || policy === 'source-hash';
 }
 
-/** After a choice among these: another set than at the last one is what it was before from now on. Another policy sees the same change. */
+/**
+ * After a choice among these: another set than at the last one is what it was before from now on. Another policy sees
+ * the same change.
+ */
 export function placingAfter(placing: Placing, policy: PolicyId, candidates: readonly Candidate[]): Placing {
   if (!isHashing(policy) || areMembers(placing.now, candidates)) return placing;
   return { ...placing, now: membersOf(candidates), before: placing.now.indices.length === 0 ? null : placing.now };

@@ -15,7 +15,9 @@ export const balance: Protocol<Config, State, Message, Timer, Request> = {
   identity: (message) => ('client' in message ? [message.client, message.request, message.attempt, message.leg] : null),
   start(self, config, disk) {
     if (config.servers.includes(self.id)) return startServer(self);
-    return config.balancers.includes(self.id) ? startBalancer(self, config) : startClient(self, config, disk as Disk | undefined);
+    return config.balancers.includes(self.id)
+      ? startBalancer(self, config)
+      : startClient(self, config, disk as Disk | undefined);
   },
   receive(self, state, from, message) {
     switch (state.role) {

@@ -8,14 +8,31 @@ const settings = ['policy', 'rate', 'arrivals', 'service', 'serviceMean'];
 export const balancePlacement: Placement = {
   name: 'balance',
   title: { en: 'Load balancing', zh: '负载均衡' },
-  roles: { en: '{first} is the balancer, {second} the client, the others servers', zh: '{first} 是均衡器，{second} 是客户端，其余是服务器' },
-  watch: { en: '{second} sends requests, and {first} chooses a server for each.', zh: '{second} 发出请求，{first} 为每个请求选择一台服务器。' },
+  roles: {
+    en: '{first} is the balancer, {second} the client, the others servers',
+    zh: '{first} 是均衡器，{second} 是客户端，其余是服务器',
+  },
+  watch: {
+    en: '{second} sends requests, and {first} chooses a server for each.',
+    zh: '{second} 发出请求，{first} 为每个请求选择一台服务器。',
+  },
   least: 3,
   put(network, balancer) {
     const [_client, ...servers] = network.nodes.flatMap(({ id }) => (id === balancer ? [] : [id]));
     return {
-      processes: [...waysIn(network), { protocol: 'balance', nodes: 'all', config: { balancers: [balancer], servers, serviceMean: 25 * MILLISECOND } }],
-      parameters: settings.map((config) => ({ sets: [{ protocol: 'balance', config }], ...(config === 'arrivals' && { choices: ['constant', 'poisson', 'bursty'] }), ...(config === 'rate' && { minimum: 0.001 }) })),
+      processes: [
+        ...waysIn(network),
+        {
+          protocol: 'balance',
+          nodes: 'all',
+          config: { balancers: [balancer], servers, serviceMean: 25 * MILLISECOND },
+        },
+      ],
+      parameters: settings.map((config) => ({
+        sets: [{ protocol: 'balance', config }],
+        ...(config === 'arrivals' && { choices: ['constant', 'poisson', 'bursty'] }),
+        ...(config === 'rate' && { minimum: 0.001 }),
+      })),
       horizon: 10 * SECOND,
       speed: 0.02,
     };

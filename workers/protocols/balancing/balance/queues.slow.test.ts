@@ -1,5 +1,6 @@
-// Queues whose answers are known. A short run is a sample: the mean of seeds 1 to 10, none of them picked, has to lie within its
-// own 99.9 % interval of theory. That interval is wide; the long runs, with their 2 %, are in `npm run bench -- balance`.
+// Queues whose answers are known. A short run is a sample: the mean of seeds 1 to 10, none of them picked, has to lie
+// within its own 99.9 % interval of theory. That interval is wide; the long runs, with their 2 %, are in
+// `npm run bench -- balance`.
 import { describe, expect, test } from 'vitest';
 import { estimate, measure, meanOfChoices, queues } from './testing/queues.ts';
 

@@ -9,19 +9,41 @@ import type { Config, Job, Message, ServerState, Serving, State, Status, Timer }
 type Process = Self<Config, Message, Timer>;
 
 export function startServer(self: Process): State {
-  return { role: 'server', bootedAt: self.now, ...abilityOf(self, self.now), arrived: 0, served: 0, refused: 0, waiting: emptyTable(), serving: [] };
+  return {
+    role: 'server',
+    bootedAt: self.now,
+    ...abilityOf(self, self.now),
+    arrived: 0,
+    served: 0,
+    refused: 0,
+    waiting: emptyTable(),
+    serving: [],
+  };
 }
 
-function abilityOf(self: Process, bootedAt: Nanoseconds): Pick<ServerState, 'index' | 'workers' | 'speed' | 'discipline' | 'rate' | 'failing'> {
+function abilityOf(
+  self: Process,
+  bootedAt: Nanoseconds,
+): Pick<ServerState, 'index' | 'workers' | 'speed' | 'discipline' | 'rate' | 'failing'> {
   const { id, config } = self;
   const { workers, discipline } = config;
   const index = config.servers.indexOf(id);
   const speed = config.speeds[index] ?? 1;
-  return { index, workers, speed, discipline, rate: rateOf(self, { workers, speed, bootedAt }), failing: config.failing.includes(id) };
+  return {
+    index,
+    workers,
+    speed,
+    discipline,
+    rate: rateOf(self, { workers, speed, bootedAt }),
+    failing: config.failing.includes(id),
+  };
 }
 
 /** As it is now: while it is cold, less. */
-function rateOf(self: Process, { workers, speed, bootedAt }: Pick<ServerState, 'workers' | 'speed' | 'bootedAt'>): number | null {
+function rateOf(
+  self: Process,
+  { workers, speed, bootedAt }: Pick<ServerState, 'workers' | 'speed' | 'bootedAt'>,
+): number | null {
   const { serviceMean } = self.config;
   return serviceMean === 0 ? null : (workers * speed * SECOND) / (serviceMean * coldOf(self, bootedAt));
 }
@@ -38,12 +60,24 @@ function warmed(self: Process, state: ServerState): ServerState {
   return rate === state.rate ? state : { ...state, rate };
 }
 
-/** Its settings have changed: what is left of the work in hand takes as long as the new speed makes it, and those who wait line up anew. */
+/**
+ * Its settings have changed: what is left of the work in hand takes as long as the new speed makes it, and those who
+ * wait line up anew.
+ */
 export function reconfigureServer(self: Process, state: ServerState): ServerState {
   const ability = abilityOf(self, state.bootedAt);
   const left = state.speed / ability.speed;
-  const serving = left === 1 ? state.serving : state.serving.map((one) => ({ ...one, until: self.now + Math.round((one.until - self.now) * left) }));
-  const waiting = ability.discipline === state.discipline ? state.waiting : tableValues(state.waiting).reduce((line, job) => tableSet(line, turnOf(ability.discipline, job), job), emptyTable<Job>());
+  const serving =
+    left === 1
+      ? state.serving
+      : state.serving.map((one) => ({ ...one, until: self.now + Math.round((one.until - self.now) * left) }));
+  const waiting =
+    ability.discipline === state.discipline
+      ? state.waiting
+      : tableValues(state.waiting).reduce(
+          (line, job) => tableSet(line, turnOf(ability.discipline, job), job),
+          emptyTable<Job>(),
+        );
   return fill(self, { ...state, ...ability, serving, waiting });
 }
 
@@ -57,7 +91,18 @@ export function receiveAtServer(self: Process, before: ServerState, from: NodeId
   if (message.kind === 'HealthCheck') return checked(self, state, from, message.number);
   if (message.kind !== 'Request') return state;
   const { client, request, attempt, stream, demand, answer } = message;
-  const job: Job = { from, client, request, attempt, stream, demand, answer, arrivedAt: self.now, place: state.arrived + 1, check: 0 };
+  const job: Job = {
+    from,
+    client,
+    request,
+    attempt,
+    stream,
+    demand,
+    answer,
+    arrivedAt: self.now,
+    place: state.arrived + 1,
+    check: 0,
+  };
   if (state.failing) {
     self.note('balance.error', { node: self.id, server: state.index, client, request });
     respond(self, state, job, 500);
@@ -67,7 +112,20 @@ export function receiveAtServer(self: Process, before: ServerState, from: NodeId
 }
 
 function checked(self: Process, state: ServerState, from: NodeId, number: number): ServerState {
-  if (self.config.checksWait) return take(self, state, { from, client: '', request: 0, attempt: 0, stream: 0, demand: 0, answer: 0, arrivedAt: self.now, place: state.arrived + 1, check: number });
+  if (self.config.checksWait) {
+    return take(self, state, {
+      from,
+      client: '',
+      request: 0,
+      attempt: 0,
+      stream: 0,
+      demand: 0,
+      answer: 0,
+      arrivedAt: self.now,
+      place: state.arrived + 1,
+      check: number,
+    });
+  }
   self.send(from, { kind: 'HealthReply', number, queue: lengthOf(state) }, undefined, true);
   return state;
 }
@@ -86,8 +144,9 @@ function take(self: Process, state: ServerState, job: Job): ServerState {
     return { ...after, refused: after.refused + 1 };
   }
   const waiting = tableSet(after.waiting, turnOf(after.discipline, job), job);
-  if (job.check === 0) self.note('balance.queue', { node: self.id, server: state.index, client, request, waiting: waiting.size });
-  else self.note('balance.check', { node: self.id, server: state.index, waiting: waiting.size });
+  if (job.check === 0) {
+    self.note('balance.queue', { node: self.id, server: state.index, client, request, waiting: waiting.size });
+  } else self.note('balance.check', { node: self.id, server: state.index, waiting: waiting.size });
   return { ...after, waiting };
 }
 
@@ -103,9 +162,22 @@ function begin(self: Process, state: ServerState, job: Job): ServerState {
   const serving: Serving = { job, startedAt: self.now, until: self.now + timeFor(self, state, job) };
   const { client, request, check } = job;
   if (check === 0) {
-    self.note('balance.serve', { node: self.id, server: state.index, client, request, waited: (self.now - job.arrivedAt) / MILLISECOND, takes: (serving.until - self.now) / MILLISECOND, waiting: state.waiting.size });
+    self.note('balance.serve', {
+      node: self.id,
+      server: state.index,
+      client,
+      request,
+      waited: (self.now - job.arrivedAt) / MILLISECOND,
+      takes: (serving.until - self.now) / MILLISECOND,
+      waiting: state.waiting.size,
+    });
   } else {
-    self.note('balance.checked', { node: self.id, server: state.index, waited: (self.now - job.arrivedAt) / MILLISECOND, waiting: state.waiting.size });
+    self.note('balance.checked', {
+      node: self.id,
+      server: state.index,
+      waited: (self.now - job.arrivedAt) / MILLISECOND,
+      waiting: state.waiting.size,
+    });
   }
   return Object.assign({ ...state }, { serving: [...state.serving, serving] });
 }
@@ -126,7 +198,10 @@ function wake(self: Process, state: ServerState): ServerState {
 export function expireAtServer(self: Process, before: ServerState): ServerState {
   const state = warmed(self, before);
   const finished = state.serving.filter(({ until }) => until <= self.now);
-  const after: ServerState = Object.assign({ ...state }, { serving: state.serving.filter(({ until }) => until > self.now), served: state.served + finished.length });
+  const after: ServerState = Object.assign(
+    { ...state },
+    { serving: state.serving.filter(({ until }) => until > self.now), served: state.served + finished.length },
+  );
   for (const { job, startedAt } of finished) finish(self, after, job, startedAt);
   return fill(self, after);
 }
@@ -147,11 +222,35 @@ function finish(self: Process, state: ServerState, job: Job, startedAt: Nanoseco
     return;
   }
   const { client, request } = job;
-  self.note('balance.served', { node: self.id, server: state.index, client, request, waited: (startedAt - job.arrivedAt) / MILLISECOND, busy: (self.now - startedAt) / MILLISECOND, workers: state.workers });
+  self.note('balance.served', {
+    node: self.id,
+    server: state.index,
+    client,
+    request,
+    waited: (startedAt - job.arrivedAt) / MILLISECOND,
+    busy: (self.now - startedAt) / MILLISECOND,
+    workers: state.workers,
+  });
   respond(self, state, job, 200);
 }
 
-function respond(self: Process, state: ServerState, { from, client, request, attempt, stream, answer }: Job, status: Status): void {
+function respond(
+  self: Process,
+  state: ServerState,
+  { from, client, request, attempt, stream, answer }: Job,
+  status: Status,
+): void {
   const bytes = status === 200 ? answer : 0;
-  self.send(from, { kind: 'Response', client, request, attempt, leg: 3, stream, status, server: self.id, queue: lengthOf(state), bytes });
+  self.send(from, {
+    kind: 'Response',
+    client,
+    request,
+    attempt,
+    leg: 3,
+    stream,
+    status,
+    server: self.id,
+    queue: lengthOf(state),
+    bytes,
+  });
 }

@@ -16,8 +16,8 @@ const clients = { at: null } as const satisfies Live;
 const withPolicy = (is: string) => ({ at: 'balancers', when: { setting: 'policy', is } }) as const satisfies Live;
 
 /**
- * What can be set of clients, servers and balancers, the most used first. Of what a real system has under that name, the
- * default is its own (Kubernetes' for scaling, Envoy's where none is named).
+ * What can be set of clients, servers and balancers, the most used first. Of what a real system has under that name,
+ * the default is its own (Kubernetes' for scaling, Envoy's where none is named).
  */
 export const balanceSettings = {
   /** On all nodes that are neither balancer nor server there are clients. */
@@ -60,26 +60,79 @@ export const balanceSettings = {
     },
   },
   /** How many servers `power-of-two` looks at. */
-  choices: { type: 'integer', default: 2, minimum: 1, maximum: 100, group: 'first', live: { ...withPolicy('power-of-two'), step: 'one', beside: true } },
+  choices: {
+    type: 'integer',
+    default: 2,
+    minimum: 1,
+    maximum: 100,
+    group: 'first',
+    live: { ...withPolicy('power-of-two'), step: 'one', beside: true },
+  },
   /** Points of each server on the ring, at weight 1. */
-  virtualNodes: { type: 'integer', default: 100, minimum: 1, maximum: 10_000, group: 'first', live: withPolicy('ring-hash') },
+  virtualNodes: {
+    type: 'integer',
+    default: 100,
+    minimum: 1,
+    maximum: 10_000,
+    group: 'first',
+    live: withPolicy('ring-hash'),
+  },
   /** Bounded loads: a server takes at most this times the mean load; 0: unbounded. */
   loadBound: { type: 'number', default: 0, minimum: 0, maximum: 100, group: 'first', live: withPolicy('ring-hash') },
   /** Entries of Maglev's table, a prime. */
-  tableSize: { type: 'integer', default: 65_537, minimum: 2, maximum: 5_000_011, prime: true, group: 'first', live: withPolicy('maglev') },
+  tableSize: {
+    type: 'integer',
+    default: 65_537,
+    minimum: 2,
+    maximum: 5_000_011,
+    prime: true,
+    group: 'first',
+    live: withPolicy('maglev'),
+  },
   /** Time in which an old latency loses all but 1/e of its weight (peak EWMA). */
   decay: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** Of each server, in their order; none given: 1 for all. A server without one, or with 0, gets nothing. */
-  weights: { type: 'number', list: true, default: [], minimum: 0, maximum: MANY, group: 'first', live: { at: 'balancers', each: 'servers', step: 'one' } },
+  weights: {
+    type: 'number',
+    list: true,
+    default: [],
+    minimum: 0,
+    maximum: MANY,
+    group: 'first',
+    live: { at: 'balancers', each: 'servers', step: 'one' },
+  },
   /** Requests a second of all clients together, 0: none; `burst` of them at once where they come in bursts. */
-  rate: { type: 'number', default: 100, minimum: 0, least: 0.001, maximum: MANY, group: 'first', live: { at: null, step: 'tenth' } },
+  rate: {
+    type: 'number',
+    default: 100,
+    minimum: 0,
+    least: 0.001,
+    maximum: MANY,
+    group: 'first',
+    live: { at: null, step: 'tenth' },
+  },
   /** Requests of all clients together; 0: without end. */
   requests: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'first', live: clients },
   /** Of each server, in their order; 1 where there is none. */
-  speeds: { type: 'number', list: true, default: [], minimum: 0.001, maximum: 1000, group: 'first', live: { at: 'servers', each: 'servers', step: 'double' } },
+  speeds: {
+    type: 'number',
+    list: true,
+    default: [],
+    minimum: 0.001,
+    maximum: 1000,
+    group: 'first',
+    live: { at: 'servers', each: 'servers', step: 'double' },
+  },
 
   /** Requests that a server works on at once. */
-  workers: { type: 'integer', default: 1, minimum: 1, maximum: 10_000, group: 'work', live: { ...servers, step: 'one' } },
+  workers: {
+    type: 'integer',
+    default: 1,
+    minimum: 1,
+    maximum: 10_000,
+    group: 'work',
+    live: { ...servers, step: 'one' },
+  },
   /** Work in a request: how long a server of speed 1 takes for it. */
   service: { type: 'text', choices: distributions, default: 'constant', group: 'work', live: clients },
   serviceMean: { type: 'duration', default: 20 * MILLISECOND, maximum: HOUR, group: 'work', live: clients },
@@ -92,24 +145,57 @@ export const balanceSettings = {
   warmUp: { type: 'duration', default: 0, maximum: HOUR, group: 'work', live: servers },
   coldFactor: { type: 'number', default: 4, minimum: 1, maximum: 1000, group: 'work', live: servers },
 
-  arrivals: { type: 'text', choices: ['constant', 'poisson', 'bursty', 'trace'], default: 'constant', group: 'clients', live: clients },
-  burst: { type: 'integer', default: 10, minimum: 1, maximum: 10_000, group: 'clients', live: { at: null, step: 'one', when: { setting: 'arrivals', is: 'bursty' } } },
+  arrivals: {
+    type: 'text',
+    choices: ['constant', 'poisson', 'bursty', 'trace'],
+    default: 'constant',
+    group: 'clients',
+    live: clients,
+  },
+  burst: {
+    type: 'integer',
+    default: 10,
+    minimum: 1,
+    maximum: 10_000,
+    group: 'clients',
+    live: { at: null, step: 'one', when: { setting: 'arrivals', is: 'bursty' } },
+  },
   /** The requests of a trace, in the order of their times: the clients take them in turn. */
   trace: { type: 'trace', default: [], group: 'clients' },
   /** Open: requests come whatever is under way. Closed: each client asks again `think` after its answer. */
   loop: { type: 'text', choices: ['open', 'closed'], default: 'open', group: 'clients' },
-  think: { type: 'duration', default: 0, maximum: DAY, group: 'clients', live: { at: null, when: { setting: 'loop', is: 'closed' } } },
+  think: {
+    type: 'duration',
+    default: 0,
+    maximum: DAY,
+    group: 'clients',
+    live: { at: null, when: { setting: 'loop', is: 'closed' } },
+  },
   start: { type: 'duration', default: 10 * MILLISECOND, maximum: DAY },
   /** How long a client waits for its answer; 0: for ever. */
   timeout: { type: 'duration', default: 0, maximum: HOUR, group: 'clients', live: clients },
   /** Bytes of the bodies: their means, and how they are spread. */
   requestBytes: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, group: 'clients', live: clients },
-  responseBytes: { type: 'integer', default: 1000, minimum: 0, maximum: 1_000_000_000, group: 'clients', live: clients },
+  responseBytes: {
+    type: 'integer',
+    default: 1000,
+    minimum: 0,
+    maximum: 1_000_000_000,
+    group: 'clients',
+    live: clients,
+  },
   sizes: { type: 'text', choices: distributions, default: 'constant', group: 'clients', live: clients },
   sizesShape: { type: 'number', default: 2, minimum: 0.01, maximum: 20, group: 'clients', live: clients },
 
   /** Times that a request is sent at most, and how long each of them may take; 0: for ever. */
-  attempts: { type: 'integer', default: 1, minimum: 1, maximum: 100, group: 'retries', live: { ...balancers, step: 'one' } },
+  attempts: {
+    type: 'integer',
+    default: 1,
+    minimum: 1,
+    maximum: 100,
+    group: 'retries',
+    live: { ...balancers, step: 'one' },
+  },
   attemptTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', live: balancers },
   /** A retry waits a drawn part of this, the next one of twice as much, and so on up to 10 times (Envoy). */
   backOff: { type: 'duration', default: 25 * MILLISECOND, maximum: HOUR, group: 'retries', live: balancers },
@@ -118,18 +204,52 @@ export const balanceSettings = {
 
   /** Active health checks; 0: none. A server is down after so many failures in a row, up after so many answers. */
   healthInterval: { type: 'duration', default: 0, least: MILLISECOND, maximum: HOUR, group: 'health', live: balancers },
-  unhealthyAfter: { type: 'integer', default: 3, minimum: 1, maximum: 1000, group: 'health', live: { ...balancers, step: 'one' } },
-  healthyAfter: { type: 'integer', default: 2, minimum: 1, maximum: 1000, group: 'health', live: { ...balancers, step: 'one' } },
+  unhealthyAfter: {
+    type: 'integer',
+    default: 3,
+    minimum: 1,
+    maximum: 1000,
+    group: 'health',
+    live: { ...balancers, step: 'one' },
+  },
+  healthyAfter: {
+    type: 'integer',
+    default: 2,
+    minimum: 1,
+    maximum: 1000,
+    group: 'health',
+    live: { ...balancers, step: 'one' },
+  },
   /** Whether health checks wait in the line like requests. */
   checksWait: { type: 'boolean', default: false, group: 'health', live: servers },
-  /** Whether what is under way at a server that is taken for down fails at once (Envoy, close_connections_on_host_health_failure). */
+  /**
+   * Whether what is under way at a server that is taken for down fails at once (Envoy,
+   * close_connections_on_host_health_failure).
+   */
   closeOnDown: { type: 'boolean', default: false, group: 'health', live: balancers },
   /** Whether answers also tell how long the server's line is; otherwise only health checks do. */
   reports: { type: 'boolean', default: true },
-  /** Outlier ejection after so many errors in a row; 0: none. For `ejectTime` × how often of late, at most `ejectMost` per cent of the servers. */
-  ejectAfter: { type: 'integer', default: 0, minimum: 0, maximum: 1000, group: 'health', live: { ...balancers, step: 'one' } },
+  /**
+   * Outlier ejection after so many errors in a row; 0: none. For `ejectTime` × how often of late, at most `ejectMost`
+   * per cent of the servers.
+   */
+  ejectAfter: {
+    type: 'integer',
+    default: 0,
+    minimum: 0,
+    maximum: 1000,
+    group: 'health',
+    live: { ...balancers, step: 'one' },
+  },
   ejectMost: { type: 'number', default: 10, minimum: 0, maximum: 100, group: 'health', live: balancers },
-  ejectTime: { type: 'duration', default: 30 * SECOND, minimum: MILLISECOND, maximum: DAY, group: 'health', live: balancers },
+  ejectTime: {
+    type: 'duration',
+    default: 30 * SECOND,
+    minimum: MILLISECOND,
+    maximum: DAY,
+    group: 'health',
+    live: balancers,
+  },
   sweepInterval: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** With fewer per cent of the servers available, all are taken for it. */
   panicThreshold: { type: 'number', default: 50, minimum: 0, maximum: 100, group: 'health', live: balancers },
@@ -140,8 +260,9 @@ export const balanceSettings = {
   /** Circuit breaker: requests under way at one server at most; 0: no limit. */
   requestsMax: { type: 'integer', default: 0, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
   /**
-   * Circuit breaker of all servers together (Envoy, max_connections and max_pending_requests; over HTTP/1.1 a connection carries one request):
-   * so many requests under way at once, 0: no limit; so many more wait at the balancer, and the others are refused.
+   * Circuit breaker of all servers together (Envoy, max_connections and max_pending_requests; over HTTP/1.1 a
+   * connection carries one request): so many requests under way at once, 0: no limit; so many more wait at the
+   * balancer, and the others are refused.
    */
   connectionsMax: { type: 'integer', default: 1024, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
   pendingMax: { type: 'integer', default: 1024, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
@@ -154,15 +275,46 @@ export const balanceSettings = {
   /** Whether a key stays with the server that it was given first. */
   sticky: { type: 'boolean', default: false, group: 'keys', live: balancers },
 
-  /** Autoscaling: requests a second that each server should get; 0: none. Every `scaleInterval`, unless within the tolerance (a part). */
-  scaleTarget: { type: 'number', default: 0, minimum: 0, maximum: MANY, group: 'scaling', live: { ...balancers, step: 'one' } },
-  scaleInterval: { type: 'duration', default: 15 * SECOND, minimum: MILLISECOND, maximum: HOUR, group: 'scaling', live: balancers },
+  /**
+   * Autoscaling: requests a second that each server should get; 0: none. Every `scaleInterval`, unless within the
+   * tolerance (a part).
+   */
+  scaleTarget: {
+    type: 'number',
+    default: 0,
+    minimum: 0,
+    maximum: MANY,
+    group: 'scaling',
+    live: { ...balancers, step: 'one' },
+  },
+  scaleInterval: {
+    type: 'duration',
+    default: 15 * SECOND,
+    minimum: MILLISECOND,
+    maximum: HOUR,
+    group: 'scaling',
+    live: balancers,
+  },
   scaleTolerance: { type: 'number', default: 0.1, minimum: 0, maximum: 1, group: 'scaling', live: balancers },
   /** Before servers are taken away, the need must have been less for this long. */
   scaleDownWindow: { type: 'duration', default: 300 * SECOND, maximum: HOUR, group: 'scaling', live: balancers },
-  scaleMin: { type: 'integer', default: 1, minimum: 1, maximum: 10_000, group: 'scaling', live: { ...balancers, step: 'one' } },
+  scaleMin: {
+    type: 'integer',
+    default: 1,
+    minimum: 1,
+    maximum: 10_000,
+    group: 'scaling',
+    live: { ...balancers, step: 'one' },
+  },
   /** 0: as many as there are. */
-  scaleMax: { type: 'integer', default: 0, minimum: 0, maximum: 10_000, group: 'scaling', live: { ...balancers, step: 'one' } },
+  scaleMax: {
+    type: 'integer',
+    default: 0,
+    minimum: 0,
+    maximum: 10_000,
+    group: 'scaling',
+    live: { ...balancers, step: 'one' },
+  },
   /** From when a server is asked for until it takes requests. */
   bootTime: { type: 'duration', default: 10 * SECOND, maximum: HOUR, group: 'scaling', live: balancers },
 } as const satisfies Settings;

@@ -21,9 +21,21 @@ export type Placing = {
 };
 
 /** What a request is, wherever it is. */
-export type Asked = { readonly client: NodeId; readonly request: number; readonly key: string; /** Work (ns at speed 1). */ readonly demand: Nanoseconds; /** Of its body, and of the body of its answer. */ readonly bytes: number; readonly answer: number };
+export type Asked = {
+  readonly client: NodeId;
+  readonly request: number;
+  readonly key: string;
+  /** Work (ns at speed 1). */
+  readonly demand: Nanoseconds;
+  /** Of its body, and of the body of its answer. */
+  readonly bytes: number;
+  readonly answer: number;
+};
 
-/** Legs: 1 client → balancer, 2 balancer → server, 3 and 4 back. `stream` is the sender's number for the exchange, as in HTTP/2. */
+/**
+ * Legs: 1 client → balancer, 2 balancer → server, 3 and 4 back. `stream` is the sender's number for the exchange, as in
+ * HTTP/2.
+ */
 export type Message =
   | (Asked & { readonly kind: 'Request'; readonly attempt: number; readonly leg: 1 | 2; readonly stream: number })
   | {
@@ -43,7 +55,10 @@ export type Message =
   | { readonly kind: 'HealthCheck'; readonly number: number }
   | { readonly kind: 'HealthReply'; readonly number: number; readonly queue: number };
 
-/** 429: too many requests; 500: the server failed; 502: its connection was closed; 503: no room, or nobody to send it to; 504: no answer in time. */
+/**
+ * 429: too many requests; 500: the server failed; 502: its connection was closed; 503: no room, or nobody to send it
+ * to; 504: no answer in time.
+ */
 export type Status = 200 | 429 | 500 | 502 | 503 | 504;
 
 export type ClientState = {
@@ -77,7 +92,14 @@ export type Known = Candidate & {
 };
 
 /** A request that this balancer has sent to a server. */
-export type Underway = Asked & { readonly attempt: number; readonly server: number; readonly at: Nanoseconds; readonly stream: number; /** The client's own number for it. */ readonly asked: number };
+export type Underway = Asked & {
+  readonly attempt: number;
+  readonly server: number;
+  readonly at: Nanoseconds;
+  readonly stream: number;
+  /** The client's own number for it. */
+  readonly asked: number;
+};
 
 /** A request that waits to be sent again. */
 export type Again = Asked & { readonly attempt: number; readonly asked: number; readonly due: Nanoseconds };
@@ -128,7 +150,10 @@ export type BalancerState = {
   readonly chosen: { readonly to: NodeId | null; readonly among: readonly NodeId[] };
   /** Whether one of them was in its slow start then. */
   readonly isEased: boolean;
-  /** Places of those that may get something now, those that get nothing, and whether only because too few are left (panic). Brought up to date when one of them changes, not with every request. */
+  /**
+   * Places of those that may get something now, those that get nothing, and whether only because too few are left
+   * (panic). Brought up to date when one of them changes, not with every request.
+   */
   readonly open: readonly number[];
   readonly out: LaneChoice['out'];
   readonly panic: boolean;

@@ -13,38 +13,53 @@ export const texts = {
   'balance.done.sentence': '<n>{client}</n> received the answer to request <b>{request}</b> from <n>{target}</n>.',
   'balance.done.why': '<v>took</v>= <b>{took}</b> ms; attempt <b>{attempt}</b>',
   'balance.fail.sentence': 'Request <b>{request}</b> from <n>{client}</n> has failed.',
-  'balance.fail.sentence_overload': 'Request <b>{request}</b> from <n>{client}</n> has failed: a queue was full, or no server was available.',
+  'balance.fail.sentence_overload':
+    'Request <b>{request}</b> from <n>{client}</n> has failed: a queue was full, or no server was available.',
   'balance.fail.sentence_error': 'Request <b>{request}</b> from <n>{client}</n> has failed with a server error.',
-  'balance.fail.sentence_rate-limit': 'Request <b>{request}</b> from <n>{client}</n> has failed: the rate limit was exceeded.',
-  'balance.fail.sentence_timeout': 'Request <b>{request}</b> from <n>{client}</n> has failed: the balancer timed out waiting for the server.',
+  'balance.fail.sentence_rate-limit':
+    'Request <b>{request}</b> from <n>{client}</n> has failed: the rate limit was exceeded.',
+  'balance.fail.sentence_timeout':
+    'Request <b>{request}</b> from <n>{client}</n> has failed: the balancer timed out waiting for the server.',
   'balance.fail.sentence_unanswered': '<n>{client}</n> gives up on request <b>{request}</b>: no answer came in time.',
   'balance.fail.why': '<v>status</v>= <b>{status}</b> after <b>{took}</b> ms',
   'balance.fail.why_unanswered': '<v>waited</v>= <b>{took}</b> ms, the timeout of the client',
   'balance.late.sentence': '<n>{node}</n> ignores a late answer to request <b>{request}</b> from <n>{client}</n>.',
   'balance.pick.sentence': '<n>{node}</n> chooses <n>{target}</n> for request <b>{request}</b> from <n>{client}</n>.',
-  'balance.pick.sentence_sticky': '<n>{node}</n> chooses <n>{target}</n> again for request <b>{request}</b> from <n>{client}</n>: its session is sticky.',
+  'balance.pick.sentence_sticky':
+    '<n>{node}</n> chooses <n>{target}</n> again for request <b>{request}</b> from <n>{client}</n>: its session is sticky.',
   'balance.pick.why': '<v>choice</v> {arithmetic}',
   'balance.pick.why_sticky': '<v>session</v>= {arithmetic}',
-  'balance.panic.sentence': '<n>{node}</n> is in panic mode: too few servers are healthy, so it uses the unhealthy ones as well.',
+  'balance.panic.sentence':
+    '<n>{node}</n> is in panic mode: too few servers are healthy, so it uses the unhealthy ones as well.',
   'balance.panic.why': '<v>healthy</v>= fewer than <b>{threshold}</b>% of the servers',
   'balance.nobody.sentence': '<n>{node}</n> has no server available for request <b>{request}</b> from <n>{client}</n>.',
-  'balance.nobody.why': '<v>unavailable</v>= <b>{out}</b> of <b>{servers}</b> servers; panic threshold <b>{threshold}</b>%',
-  'balance.wait.sentence': 'Request <b>{request}</b> from <n>{client}</n> waits at <n>{node}</n>, which has reached its concurrency limit.',
+  'balance.nobody.why':
+    '<v>unavailable</v>= <b>{out}</b> of <b>{servers}</b> servers; panic threshold <b>{threshold}</b>%',
+  'balance.wait.sentence':
+    'Request <b>{request}</b> from <n>{client}</n> waits at <n>{node}</n>, which has reached its concurrency limit.',
   'balance.wait.why': '<v>under way</v>= <b>{underway}</b>, the limit; waiting <b>{waiting}</b>',
-  'balance.overflow.sentence': '<n>{node}</n> refuses request <b>{request}</b> from <n>{client}</n>: it is at its concurrency limit and its queue is full.',
+  'balance.overflow.sentence':
+    '<n>{node}</n> refuses request <b>{request}</b> from <n>{client}</n>: it is at its concurrency limit and its queue is full.',
   'balance.overflow.why': '<v>under way</v>= <b>{underway}</b>, waiting <b>{waiting}</b>: both at their limit',
   'balance.scale.sentence': '<n>{node}</n> changes the number of servers from <b>{from}</b> to <b>{to}</b>.',
-  'balance.scale.why': '<v>needed</v>= ⌈{requests} {requests:request|requests} / {seconds} s / {target} per server⌉ = <b>{wanted}</b>; allowed now: {least} to {most}',
+  'balance.scale.why':
+    '<v>needed</v>= ⌈{requests} {requests:request|requests} / {seconds} s / {target} per server⌉ = <b>{wanted}</b>; allowed now: {least} to {most}',
   'balance.scale.why_limits': '<v>needed</v>= the current number; allowed now: {least} to {most}',
   'balance.ready.sentence': '<n>{target}</n> has started, so <n>{node}</n> sends requests to it from now on.',
   'balance.ready.why': '<v>ready</v>= <b>{ready}</b> {ready:server|servers}',
-  'balance.limit.sentence': '<n>{node}</n> refuses request <b>{request}</b> from <n>{client}</n>: the rate limit is exceeded.',
+  'balance.limit.sentence':
+    '<n>{node}</n> refuses request <b>{request}</b> from <n>{client}</n>: the rate limit is exceeded.',
   'balance.limit.why': '<v>limit</v>= <b>{limit}</b> {limit:request|requests} per second; the token bucket is empty',
-  'balance.timeout.sentence': '<n>{node}</n> stops waiting for <n>{target}</n> to answer request <b>{request}</b> from <n>{client}</n>.',
-  'balance.timeout.why': '<v>waited</v>= <b>{waited}</b> ms, attempt <b>{attempt}</b>; the server is not told, and may still work on it',
-  'balance.retry.sentence': '<n>{node}</n> will retry request <b>{request}</b> from <n>{client}</n>: it failed at <n>{target}</n>.',
-  'balance.retry.why': '<v>attempt</v>= <b>{attempt}</b> of <b>{attempts}</b>, in <b>{delay}</b> ms; retries <b>{retries}</b>, allowed <b>{allowed}</b>',
-  'balance.budget.sentence': '<n>{node}</n> does not retry request <b>{request}</b> from <n>{client}</n>: the retry budget is used up.',
+  'balance.timeout.sentence':
+    '<n>{node}</n> stops waiting for <n>{target}</n> to answer request <b>{request}</b> from <n>{client}</n>.',
+  'balance.timeout.why':
+    '<v>waited</v>= <b>{waited}</b> ms, attempt <b>{attempt}</b>; the server is not told, and may still work on it',
+  'balance.retry.sentence':
+    '<n>{node}</n> will retry request <b>{request}</b> from <n>{client}</n>: it failed at <n>{target}</n>.',
+  'balance.retry.why':
+    '<v>attempt</v>= <b>{attempt}</b> of <b>{attempts}</b>, in <b>{delay}</b> ms; retries <b>{retries}</b>, allowed <b>{allowed}</b>',
+  'balance.budget.sentence':
+    '<n>{node}</n> does not retry request <b>{request}</b> from <n>{client}</n>: the retry budget is used up.',
   'balance.budget.why': '<v>retries</v>= <b>{retries}</b> under way, <b>{allowed}</b> allowed',
   'balance.bad.sentence': 'Request <b>{request}</b> from <n>{client}</n> failed at <n>{target}</n>.',
   'balance.bad.why': '<v>status</v>= <b>{status}</b>',
@@ -55,9 +70,11 @@ export const texts = {
   'balance.down.why': '<v>failures</v>= <b>{failures}</b> in a row',
   'balance.up.sentence': '<n>{node}</n> marks <n>{target}</n> as healthy again: it answers its health checks.',
   'balance.up.why': '<v>answers</v>= <b>{answers}</b> in a row',
-  'balance.eject.sentence': '<n>{node}</n> ejects <n>{target}</n> from the pool for a while, after <b>{errors}</b> errors in a row.',
+  'balance.eject.sentence':
+    '<n>{node}</n> ejects <n>{target}</n> from the pool for a while, after <b>{errors}</b> errors in a row.',
   'balance.eject.why': '<v>ejected for</v>= at least <b>{seconds}</b> s; ejections counted <b>{times}</b>',
-  'balance.spare.sentence': '<n>{node}</n> does not eject <n>{target}</n>, although it keeps failing: that would exceed the limit on ejected servers.',
+  'balance.spare.sentence':
+    '<n>{node}</n> does not eject <n>{target}</n>, although it keeps failing: that would exceed the limit on ejected servers.',
   'balance.spare.why': '<v>out</v>= <b>{out}</b> of <b>{servers}</b>, more than the <b>{most}</b>% allowed',
   'balance.return.sentence': '<n>{node}</n> returns <n>{target}</n> to the pool: its ejection time is over.',
   'balance.return.why': '<v>next ejection</v>= at least <b>{next}</b> s, if it fails again soon',
@@ -75,7 +92,8 @@ export const texts = {
   'balance.served.why': '<v>waited</v>= <b>{waited}</b> ms, took <b>{busy}</b> ms',
   'balance.refuse.sentence': '<n>{node}</n> refuses request <b>{request}</b> from <n>{client}</n>: its queue is full.',
   'balance.refuse.why': '<v>waiting</v>= <b>{waiting}</b>, the limit',
-  'balance.error.sentence': '<n>{node}</n> answers request <b>{request}</b> from <n>{client}</n> with an error at once.',
+  'balance.error.sentence':
+    '<n>{node}</n> answers request <b>{request}</b> from <n>{client}</n> with an error at once.',
   'balance.error.why': '<v>status</v>= <b>500</b>, no work done',
   'balance.timer.next.next': '{node} sends its next request',
   'balance.timer.timeout.next': '{node} gives up on requests that are overdue',
@@ -113,15 +131,19 @@ export const texts = {
   'balance.field.done': 'answered',
   'balance.field.failed': 'failed',
   'invariant.balance.conservation': 'No request goes uncounted: arrived = done + dropped + in the system',
-  'invariant.balance.conservation.broken': 'The requests do not add up: {arrived} arrived, {done} done, {dropped} dropped, {inSystem} in the system.',
+  'invariant.balance.conservation.broken':
+    'The requests do not add up: {arrived} arrived, {done} done, {dropped} dropped, {inSystem} in the system.',
   'invariant.balance.active-counts': 'A balancer’s count of requests under way at each server is correct',
-  'invariant.balance.active-counts.broken': '<n>{node}</n> counts {active} {active:request|requests} under way at the server with index {server}, but there are {counted}.',
+  'invariant.balance.active-counts.broken':
+    '<n>{node}</n> counts {active} {active:request|requests} under way at the server with index {server}, but there are {counted}.',
   'invariant.balance.retry-budget': 'Retries stay within their budget',
   'invariant.balance.retry-budget.broken': '<n>{node}</n> has {retries} retries under way; {allowed} are allowed.',
   'invariant.balance.outlier-ejected': 'A server that keeps failing is ejected, unless too many would be out',
-  'invariant.balance.outlier-ejected.broken': '<n>{node}</n> goes on sending to <n>{target}</n> after {errors} {errors:error|errors} in a row; the limit is {limit}.',
+  'invariant.balance.outlier-ejected.broken':
+    '<n>{node}</n> goes on sending to <n>{target}</n> after {errors} {errors:error|errors} in a row; the limit is {limit}.',
   'invariant.balance.ring-monotone': 'On a ring, a key moves only away from a server that left or to one that joined',
-  'invariant.balance.ring-monotone.broken': '<n>{node}</n> moved the key {key} to <n>{target}</n> (index {server}), although its previous server (index {was}) was still available.',
+  'invariant.balance.ring-monotone.broken':
+    '<n>{node}</n> moved the key {key} to <n>{target}</n> (index {server}), although its previous server (index {was}) was still available.',
   'metric.requestsArrived': 'Requests arrived',
   'metric.requestsDone': 'Requests answered',
   'metric.requestsDropped': 'Requests dropped',
@@ -154,22 +176,30 @@ export const texts = {
   'balance.line.in-flight': 'under way',
   'balance.warning.overloaded': '<n>{node}</n> gets {gets}/s, serves {serves}/s',
   'invariant.balance.littles-law': 'Little’s law holds on every window: L = λW',
-  'invariant.balance.littles-law.broken': 'Over {requests} requests in {seconds} s, the mean number in the system was L = {inSystem}, but λW = {product}.',
+  'invariant.balance.littles-law.broken':
+    'Over {requests} requests in {seconds} s, the mean number in the system was L = {inSystem}, but λW = {product}.',
   'invariant.balance.weighted-counts': 'A weighted round-robin gives each server its exact share over a cycle',
-  'invariant.balance.weighted-counts.broken': '<n>{node}</n> chose <n>{target}</n> {counted} {counted:time|times} in a cycle of {picks}; by its weight it should be {expected}.',
+  'invariant.balance.weighted-counts.broken':
+    '<n>{node}</n> chose <n>{target}</n> {counted} {counted:time|times} in a cycle of {picks}; by its weight it should be {expected}.',
   'invariant.balance.maglev-steady': 'Maglev moves few keys beyond those that have to move',
-  'invariant.balance.maglev-steady.broken': '<n>{node}</n> has moved {moved} of {keys} keys between servers that were neither added nor removed, the last one to <n>{target}</n>.',
+  'invariant.balance.maglev-steady.broken':
+    '<n>{node}</n> has moved {moved} of {keys} keys between servers that were neither added nor removed, the last one to <n>{target}</n>.',
   'balance.pick.both': 'Request <b>{request}</b> from <n>{client}</n> has reached <n>{node}</n>.',
   'balance.pick.each.round-robin': '{run} takes <n>{target}</n>, which is next in turn.',
   'balance.pick.each.random': '{run} picks <n>{target}</n> at random.',
   'balance.pick.each.weighted-random': '{run} picks <n>{target}</n> at random, by weight.',
-  'balance.pick.each.least-connections': '{run} takes <n>{target}</n>, which has the fewest requests under way per unit of weight.',
-  'balance.pick.each.weighted-least-connections': '{run} takes <n>{target}</n>, which has the fewest connections per unit of weight.',
-  'balance.pick.each.peak-ewma': '{run} samples <n>{target}</n> and <n>{others}</n>, and takes <n>{target}</n>: it is expected to answer first.',
+  'balance.pick.each.least-connections':
+    '{run} takes <n>{target}</n>, which has the fewest requests under way per unit of weight.',
+  'balance.pick.each.weighted-least-connections':
+    '{run} takes <n>{target}</n>, which has the fewest connections per unit of weight.',
+  'balance.pick.each.peak-ewma':
+    '{run} samples <n>{target}</n> and <n>{others}</n>, and takes <n>{target}</n>: it is expected to answer first.',
   'balance.pick.each.peak-ewma.alone': '{run} has only <n>{target}</n> to choose from.',
-  'balance.pick.each.power-of-two': '{run} samples <n>{target}</n> and <n>{others}</n>, and takes <n>{target}</n>, the least loaded.',
+  'balance.pick.each.power-of-two':
+    '{run} samples <n>{target}</n> and <n>{others}</n>, and takes <n>{target}</n>, the least loaded.',
   'balance.pick.each.power-of-two.alone': '{run} samples only <n>{target}</n>.',
-  'balance.pick.each.shortest-queue': '{run} takes <n>{target}</n>, which had the shortest queue when it last reported.',
+  'balance.pick.each.shortest-queue':
+    '{run} takes <n>{target}</n>, which had the shortest queue when it last reported.',
   'balance.pick.each.source-hash': '{run} takes <n>{target}</n>, to which the hash of the request’s key maps.',
   'balance.pick.each.ring-hash': '{run} takes <n>{target}</n>, the next server after the key on the hash ring.',
   'balance.pick.each.maglev': '{run} takes <n>{target}</n>, the key’s entry in the lookup table.',

@@ -13,7 +13,8 @@ export const texts = {
   'balance.done.sentence': '<n>{client}</n> 收到 <n>{target}</n> 对第 <b>{request}</b> 个请求的应答。',
   'balance.done.why': '<v>用时</v>= <b>{took}</b> ms；第 <b>{attempt}</b> 次尝试',
   'balance.fail.sentence': '<n>{client}</n> 的第 <b>{request}</b> 个请求失败了。',
-  'balance.fail.sentence_overload': '<n>{client}</n> 的第 <b>{request}</b> 个请求失败了：队列已满，或没有可用的服务器。',
+  'balance.fail.sentence_overload':
+    '<n>{client}</n> 的第 <b>{request}</b> 个请求失败了：队列已满，或没有可用的服务器。',
   'balance.fail.sentence_error': '<n>{client}</n> 的第 <b>{request}</b> 个请求失败了：服务器出错。',
   'balance.fail.sentence_rate-limit': '<n>{client}</n> 的第 <b>{request}</b> 个请求失败了：超过了速率上限。',
   'balance.fail.sentence_timeout': '<n>{client}</n> 的第 <b>{request}</b> 个请求失败了：均衡器等待服务器应答超时。',
@@ -22,28 +23,35 @@ export const texts = {
   'balance.fail.why_unanswered': '<v>等待</v>= <b>{took}</b> ms，即客户端的超时时间',
   'balance.late.sentence': '<n>{client}</n> 第 <b>{request}</b> 个请求的应答来得太晚，<n>{node}</n> 将其忽略。',
   'balance.pick.sentence': '<n>{node}</n> 为 <n>{client}</n> 的第 <b>{request}</b> 个请求选择 <n>{target}</n>。',
-  'balance.pick.sentence_sticky': '<n>{node}</n> 仍把 <n>{client}</n> 的第 <b>{request}</b> 个请求发给 <n>{target}</n>：启用了会话保持。',
+  'balance.pick.sentence_sticky':
+    '<n>{node}</n> 仍把 <n>{client}</n> 的第 <b>{request}</b> 个请求发给 <n>{target}</n>：启用了会话保持。',
   'balance.pick.why': '<v>选择</v> {arithmetic}',
   'balance.pick.why_sticky': '<v>会话</v>= {arithmetic}',
   'balance.panic.sentence': '<n>{node}</n> 处于恐慌模式：健康的服务器太少，于是也向不健康的服务器发送请求。',
   'balance.panic.why': '<v>健康</v>= 不足服务器总数的 <b>{threshold}</b>%',
   'balance.nobody.sentence': '<n>{node}</n> 没有可用的服务器来处理 <n>{client}</n> 的第 <b>{request}</b> 个请求。',
   'balance.nobody.why': '<v>不可用</v>= <b>{servers}</b> 台服务器中的 <b>{out}</b> 台；恐慌阈值 <b>{threshold}</b>%',
-  'balance.wait.sentence': '<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{node}</n> 处等待：进行中的请求已到上限。',
+  'balance.wait.sentence':
+    '<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{node}</n> 处等待：进行中的请求已到上限。',
   'balance.wait.why': '<v>进行中</v>= <b>{underway}</b>，即上限；等待 <b>{waiting}</b>',
-  'balance.overflow.sentence': '<n>{node}</n> 拒绝 <n>{client}</n> 的第 <b>{request}</b> 个请求：并发已达上限，等待队列也满了。',
+  'balance.overflow.sentence':
+    '<n>{node}</n> 拒绝 <n>{client}</n> 的第 <b>{request}</b> 个请求：并发已达上限，等待队列也满了。',
   'balance.overflow.why': '<v>进行中</v>= <b>{underway}</b>，等待 <b>{waiting}</b>：都已到上限',
   'balance.scale.sentence': '<n>{node}</n> 把服务器从 <b>{from}</b> 台调整为 <b>{to}</b> 台。',
-  'balance.scale.why': '<v>需要</v>= ⌈{requests} 个请求 / {seconds} s / 每台 {target}⌉ = <b>{wanted}</b>；目前允许 {least} 到 {most} 台',
+  'balance.scale.why':
+    '<v>需要</v>= ⌈{requests} 个请求 / {seconds} s / 每台 {target}⌉ = <b>{wanted}</b>；目前允许 {least} 到 {most} 台',
   'balance.scale.why_limits': '<v>需要</v>= 与现有的一样多；目前允许 {least} 到 {most} 台',
   'balance.ready.sentence': '<n>{target}</n> 启动完毕，<n>{node}</n> 从现在起向它发送请求。',
   'balance.ready.why': '<v>就绪</v>= <b>{ready}</b> 台服务器',
   'balance.limit.sentence': '<n>{node}</n> 拒绝 <n>{client}</n> 的第 <b>{request}</b> 个请求：超过了速率上限。',
   'balance.limit.why': '<v>上限</v>= 每秒 <b>{limit}</b> 个请求；令牌桶已空',
-  'balance.timeout.sentence': '<n>{node}</n> 不再等待 <n>{target}</n> 对 <n>{client}</n> 第 <b>{request}</b> 个请求的应答。',
+  'balance.timeout.sentence':
+    '<n>{node}</n> 不再等待 <n>{target}</n> 对 <n>{client}</n> 第 <b>{request}</b> 个请求的应答。',
   'balance.timeout.why': '<v>等待</v>= <b>{waited}</b> ms，第 <b>{attempt}</b> 次尝试；服务器并不知情，可能还在处理',
-  'balance.retry.sentence': '<n>{node}</n> 将重发 <n>{client}</n> 的第 <b>{request}</b> 个请求：它在 <n>{target}</n> 处失败了。',
-  'balance.retry.why': '<v>尝试</v>= 第 <b>{attempt}</b> 次，最多 <b>{attempts}</b> 次，<b>{delay}</b> ms 后；重试 <b>{retries}</b> 个，允许 <b>{allowed}</b> 个',
+  'balance.retry.sentence':
+    '<n>{node}</n> 将重发 <n>{client}</n> 的第 <b>{request}</b> 个请求：它在 <n>{target}</n> 处失败了。',
+  'balance.retry.why':
+    '<v>尝试</v>= 第 <b>{attempt}</b> 次，最多 <b>{attempts}</b> 次，<b>{delay}</b> ms 后；重试 <b>{retries}</b> 个，允许 <b>{allowed}</b> 个',
   'balance.budget.sentence': '<n>{node}</n> 不再重发 <n>{client}</n> 的第 <b>{request}</b> 个请求：重试预算已用完。',
   'balance.budget.why': '<v>重试</v>= 进行中 <b>{retries}</b> 个，允许 <b>{allowed}</b> 个',
   'balance.bad.sentence': '<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{target}</n> 处失败了。',
@@ -113,15 +121,19 @@ export const texts = {
   'balance.field.done': '已应答',
   'balance.field.failed': '失败',
   'invariant.balance.conservation': '请求不会凭空消失：到达 = 完成 + 丢弃 + 系统内',
-  'invariant.balance.conservation.broken': '请求数对不上：到达 {arrived} 个，完成 {done} 个，丢弃 {dropped} 个，系统内 {inSystem} 个。',
+  'invariant.balance.conservation.broken':
+    '请求数对不上：到达 {arrived} 个，完成 {done} 个，丢弃 {dropped} 个，系统内 {inSystem} 个。',
   'invariant.balance.active-counts': '负载均衡器的计数与各服务器实际进行中的请求一致',
-  'invariant.balance.active-counts.broken': '<n>{node}</n> 认为下标为 {server} 的服务器上有 {active} 个进行中的请求，实际有 {counted} 个。',
+  'invariant.balance.active-counts.broken':
+    '<n>{node}</n> 认为下标为 {server} 的服务器上有 {active} 个进行中的请求，实际有 {counted} 个。',
   'invariant.balance.retry-budget': '重试不超出预算',
   'invariant.balance.retry-budget.broken': '<n>{node}</n> 有 {retries} 个重试在进行，只允许 {allowed} 个。',
   'invariant.balance.outlier-ejected': '一直出错的服务器会被驱逐，除非驱逐的太多',
-  'invariant.balance.outlier-ejected.broken': '<n>{target}</n> 连续出错 {errors} 次，<n>{node}</n> 仍向它发送请求；上限是 {limit} 次。',
+  'invariant.balance.outlier-ejected.broken':
+    '<n>{target}</n> 连续出错 {errors} 次，<n>{node}</n> 仍向它发送请求；上限是 {limit} 次。',
   'invariant.balance.ring-monotone': '在哈希环上，只有服务器离开或新来时，键才会移动',
-  'invariant.balance.ring-monotone.broken': '<n>{node}</n> 把键 {key} 改发给 <n>{target}</n>（下标 {server}），而它原来的服务器（下标 {was}）仍然可用。',
+  'invariant.balance.ring-monotone.broken':
+    '<n>{node}</n> 把键 {key} 改发给 <n>{target}</n>（下标 {server}），而它原来的服务器（下标 {was}）仍然可用。',
   'metric.requestsArrived': '到达的请求',
   'metric.requestsDone': '得到应答的请求',
   'metric.requestsDropped': '丢弃的请求',
@@ -154,11 +166,14 @@ export const texts = {
   'balance.line.in-flight': '进行中',
   'balance.warning.overloaded': '<n>{node}</n> 收到 {gets}/s，能处理 {serves}/s',
   'invariant.balance.littles-law': '利特尔法则在每个时间窗口上都成立：L = λW',
-  'invariant.balance.littles-law.broken': '{seconds} s 内的 {requests} 个请求：系统内的平均请求数 L = {inSystem}，但 λW = {product}。',
+  'invariant.balance.littles-law.broken':
+    '{seconds} s 内的 {requests} 个请求：系统内的平均请求数 L = {inSystem}，但 λW = {product}。',
   'invariant.balance.weighted-counts': '加权轮询在一个周期内分给每台服务器的份额，恰好符合权重',
-  'invariant.balance.weighted-counts.broken': '<n>{node}</n> 在 {picks} 次选择的一个周期里选了 <n>{target}</n> {counted} 次；按权重应为 {expected} 次。',
+  'invariant.balance.weighted-counts.broken':
+    '<n>{node}</n> 在 {picks} 次选择的一个周期里选了 <n>{target}</n> {counted} 次；按权重应为 {expected} 次。',
   'invariant.balance.maglev-steady': '除了必须移动的键，Maglev 只移动极少数键',
-  'invariant.balance.maglev-steady.broken': '{keys} 个键中有 {moved} 个被 <n>{node}</n> 在一直可用的服务器之间迁移，最后一个迁到了 <n>{target}</n>。',
+  'invariant.balance.maglev-steady.broken':
+    '{keys} 个键中有 {moved} 个被 <n>{node}</n> 在一直可用的服务器之间迁移，最后一个迁到了 <n>{target}</n>。',
   'balance.pick.both': '<n>{client}</n> 的第 <b>{request}</b> 个请求到了 <n>{node}</n>。',
   'balance.pick.each.round-robin': '{run} 按轮询顺序选 <n>{target}</n>。',
   'balance.pick.each.random': '{run} 随机选中 <n>{target}</n>。',
@@ -167,7 +182,8 @@ export const texts = {
   'balance.pick.each.weighted-least-connections': '{run} 选 <n>{target}</n>：它的连接数与权重之比最小。',
   'balance.pick.each.peak-ewma': '{run} 抽中 <n>{target}</n> 和 <n>{others}</n>，选 <n>{target}</n>：预计它最快应答。',
   'balance.pick.each.peak-ewma.alone': '{run} 只有 <n>{target}</n> 可选。',
-  'balance.pick.each.power-of-two': '{run} 抽中 <n>{target}</n> 和 <n>{others}</n>，选 <n>{target}</n>：其中它的负载最轻。',
+  'balance.pick.each.power-of-two':
+    '{run} 抽中 <n>{target}</n> 和 <n>{others}</n>，选 <n>{target}</n>：其中它的负载最轻。',
   'balance.pick.each.power-of-two.alone': '{run} 只抽到 <n>{target}</n>。',
   'balance.pick.each.shortest-queue': '{run} 选 <n>{target}</n>：服务器上次报告时，它的队列最短。',
   'balance.pick.each.source-hash': '{run} 选 <n>{target}</n>：键的哈希值指向它。',

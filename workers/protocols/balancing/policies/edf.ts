@@ -7,8 +7,16 @@ function isBefore(a: Due, b: Due): boolean {
   return a.deadline < b.deadline || (a.deadline === b.deadline && a.order < b.order);
 }
 
-/** The line, by the servers' places: to look through it once costs less than to keep it in order. `size`: how many are in it. */
-type Line = { readonly now: number; readonly joined: number; readonly size: number; readonly line: readonly (Due | null)[] };
+/**
+ * The line, by the servers' places: to look through it once costs less than to keep it in order. `size`: how many are
+ * in it.
+ */
+type Line = {
+  readonly now: number;
+  readonly joined: number;
+  readonly size: number;
+  readonly line: readonly (Due | null)[];
+};
 
 /**
  * Earliest deadline first: who is chosen is due again after 1 / weight; among equals who has waited longer.
@@ -45,7 +53,16 @@ export const edf: Policy<Line> = {
       after: `${chosen.server}: ${decimal(deadline)} + 1 / ${decimal(chosen.weight)} = ${decimal(again)}`,
     };
     line[chosen.index] = { deadline: again, order: joined++ };
-    return { server: chosen.index, state: { now: deadline, joined, size: candidates.length, line: known < state.size ? only(line, candidates) : line }, why };
+    return {
+      server: chosen.index,
+      state: {
+        now: deadline,
+        joined,
+        size: candidates.length,
+        line: known < state.size ? only(line, candidates) : line,
+      },
+      why,
+    };
   },
 };
 

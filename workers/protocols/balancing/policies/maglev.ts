@@ -12,8 +12,9 @@ function isPrime(number: number): boolean {
 }
 
 /**
- * Maglev's table (Eisenbud et al.: "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, pseudocode 1): the
- * servers take turns, each takes the first free entry that it wishes. With weights, as in Envoy, who weighs less sits out turns.
+ * Maglev's table (Eisenbud et al.: "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, pseudocode
+ * 1): the servers take turns, each takes the first free entry that it wishes. With weights, as in Envoy, who weighs
+ * less sits out turns.
  * @returns for each entry, which of the permutations has it
  * @throws Error when the size is no prime: then a permutation would not reach every entry
  */
@@ -43,15 +44,24 @@ function permutationOf(server: string, weight: number, size: number): Permutatio
 }
 
 /** The table of these servers, as indices; Envoy sorts them by their names first. */
-export function tableOf(candidates: readonly Pick<Candidate, 'index' | 'server' | 'weight'>[], size: number): readonly number[] {
+export function tableOf(
+  candidates: readonly Pick<Candidate, 'index' | 'server' | 'weight'>[],
+  size: number,
+): readonly number[] {
   const sorted = candidates.toSorted((a, b) => (a.server < b.server ? -1 : 1));
-  const table = maglevTable(sorted.map(({ server, weight }) => permutationOf(server, weight, size)), size);
+  const table = maglevTable(
+    sorted.map(({ server, weight }) => permutationOf(server, weight, size)),
+    size,
+  );
   return table.map((who) => sorted[who]!.index);
 }
 
 type Table = { readonly members: Members; readonly table: readonly number[] };
 
-/** Maglev hashing: the key's place in a table in which every server has nearly its share, and which changes little with them. */
+/**
+ * Maglev hashing: the key's place in a table in which every server has nearly its share, and which changes little with
+ * them.
+ */
 export const maglev: Policy<Table> = {
   id: 'maglev',
   source: 'Envoy MAGLEV; Eisenbud et al., NSDI 2016',

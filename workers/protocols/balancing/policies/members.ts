@@ -1,4 +1,7 @@
-/** Which servers a ring or a table was made of, with what weights: told apart without making a text of a thousand of them. */
+/**
+ * Which servers a ring or a table was made of, with what weights: told apart without making a text of a thousand of
+ * them.
+ */
 import type { Candidate } from './policy.ts';
 
 /** Places and weights, in the order of the places. */

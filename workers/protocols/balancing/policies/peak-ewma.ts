@@ -8,7 +8,12 @@ type Measured = Pick<Candidate, 'latency' | 'latencyAt'>;
 const PENALTY = 0x7fffffffffff;
 
 /** After a sample (Finagle, `Metric.observe`): a slower one counts at once, a faster one little by little. */
-export function observed({ latency, latencyAt }: Measured, sample: Nanoseconds, now: Nanoseconds, decay: Nanoseconds): Measured {
+export function observed(
+  { latency, latencyAt }: Measured,
+  sample: Nanoseconds,
+  now: Nanoseconds,
+  decay: Nanoseconds,
+): Measured {
   if (sample > latency) return { latency: sample, latencyAt: now };
   const old = exp(-Math.min(700, Math.max(0, now - latencyAt) / decay));
   return { latency: latency * old + sample * (1 - old), latencyAt: now };
@@ -27,14 +32,20 @@ function waitOf({ latency, active }: Candidate): number {
 const milliseconds = (load: number): string => (load >= PENALTY ? '∞' : decimal(load / MILLISECOND));
 
 /** Two different ones at random, or the only one. */
-function pairOf(candidates: readonly Candidate[], draw: (below: number) => number): readonly [Candidate] | readonly [Candidate, Candidate] {
+function pairOf(
+  candidates: readonly Candidate[],
+  draw: (below: number) => number,
+): readonly [Candidate] | readonly [Candidate, Candidate] {
   if (candidates.length === 1) return [candidates[0]!];
   const first = draw(candidates.length);
   const second = draw(candidates.length - 1);
   return [candidates[first]!, candidates[second < first ? second : second + 1]!];
 }
 
-/** Least response time: of two different ones drawn at random the one that promises the shorter one; the one drawn last among equals. */
+/**
+ * Least response time: of two different ones drawn at random the one that promises the shorter one; the one drawn last
+ * among equals.
+ */
 export const peakEwma: Policy<null> = {
   id: 'peak-ewma',
   source: 'Finagle, P2CPick with PeakEwma; linkerd',
@@ -46,7 +57,15 @@ export const peakEwma: Policy<null> = {
     return {
       server: least.index,
       state,
-      why: { steps: [...tellEach(drawn, (one) => `${decimal(one.latency / MILLISECOND)} · (${one.active} + 1) = ${milliseconds(waitOf(one))} ms`), `min = ${milliseconds(waitOf(least))} ms`] },
+      why: {
+        steps: [
+          ...tellEach(
+            drawn,
+            (one) => `${decimal(one.latency / MILLISECOND)} · (${one.active} + 1) = ${milliseconds(waitOf(one))} ms`,
+          ),
+          `min = ${milliseconds(waitOf(least))} ms`,
+        ],
+      },
       drawn: drawn.map(({ index }) => index),
     };
   },

@@ -27,11 +27,19 @@ export type Candidate = {
 };
 
 /** What a policy may know of a request. `key` is what hashing goes by. */
-export type Asked = { readonly client: NodeId; readonly request: number; readonly attempt: number; readonly key: string; /** When the choice is made. */ readonly now: Nanoseconds };
+export type Asked = {
+  readonly client: NodeId;
+  readonly request: number;
+  readonly attempt: number;
+  readonly key: string;
+  /** When the choice is made. */
+  readonly now: Nanoseconds;
+};
 
 /**
- * The arithmetic as the caption shows it, in the order in which it is done: each candidate's (`s2: 3 / 2 = 1.5`) and the rule with
- * its numbers (`i = (1 + 1) mod 3 = 2`), the last of which decides; and what is reckoned once it is decided.
+ * The arithmetic as the caption shows it, in the order in which it is done: each candidate's (`s2: 3 / 2 = 1.5`) and
+ * the rule with its numbers (`i = (1 + 1) mod 3 = 2`), the last of which decides; and what is reckoned once it is
+ * decided.
  */
 export type Why = { readonly steps: readonly string[]; readonly after?: string };
 
@@ -45,8 +53,8 @@ export type Choice<State extends Json> = {
 };
 
 /**
- * A policy: a pure function from what it remembers and whom it may choose to its choice. `random(below)` is keyed by the
- * request (client, request, attempt) and by how often it was drawn for it, never by an order of requests.
+ * A policy: a pure function from what it remembers and whom it may choose to its choice. `random(below)` is keyed by
+ * the request (client, request, attempt) and by how often it was drawn for it, never by an order of requests.
  */
 export interface Policy<State extends Json = Json> {
   readonly id: PolicyId;
@@ -57,7 +65,13 @@ export interface Policy<State extends Json = Json> {
   /** What is left of it when servers come or go, or weigh otherwise; without this, all. */
   anew?(state: State): State;
   /** `candidates` are those that may be chosen now, in the order of their index, at least one. */
-  pick(state: State, candidates: readonly Candidate[], asked: Asked, random: (below: number) => number, settings: PolicySettings): Choice<State>;
+  pick(
+    state: State,
+    candidates: readonly Candidate[],
+    asked: Asked,
+    random: (below: number) => number,
+    settings: PolicySettings,
+  ): Choice<State>;
 }
 
 export type PolicySettings = Pick<Config, 'choices' | 'tableSize' | 'virtualNodes' | 'loadBound' | 'decay'>;
@@ -109,7 +123,9 @@ export function greatestOf(candidates: readonly Candidate[], numberOf: (candidat
   return greatest;
 }
 
-/** Where the first candidate stands that comes after a server in the order of all; as many as there are where none does. */
+/**
+ * Where the first candidate stands that comes after a server in the order of all; as many as there are where none does.
+ */
 export function placeAfter(candidates: readonly Candidate[], last: number): number {
   // Mostly everybody may be chosen, and it stands at its own index.
   if (candidates[last + 1]?.index === last + 1) return last + 1;

@@ -2,20 +2,35 @@ import { leastOf, loadOf, tellEach, tellLoad, type Candidate, type Policy } from
 import { drawnByWeight } from './weighted-random.ts';
 
 /** `count` candidates drawn at random, with replacement: somebody may be drawn twice. */
-function drawnOf(candidates: readonly Candidate[], count: number, draw: (below: number) => number): readonly Candidate[] {
+function drawnOf(
+  candidates: readonly Candidate[],
+  count: number,
+  draw: (below: number) => number,
+): readonly Candidate[] {
   const [{ weight }] = candidates as [Candidate];
   const isEven = candidates.every((candidate) => candidate.weight === weight);
-  return Array.from({ length: count }, () => (isEven ? candidates[draw(candidates.length)]! : drawnByWeight(candidates, draw).drawn));
+  return Array.from({ length: count }, () =>
+    isEven ? candidates[draw(candidates.length)]! : drawnByWeight(candidates, draw).drawn,
+  );
 }
 
-/** Of d candidates drawn at random, the one with the fewest requests under way; the one drawn first among equals. With weights, both go by them. */
+/**
+ * Of d candidates drawn at random, the one with the fewest requests under way; the one drawn first among equals. With
+ * weights, both go by them.
+ */
 export const powerOfTwo: Policy<null> = {
   id: 'power-of-two',
-  source: 'Envoy LEAST_REQUEST (choice_count), with weights HAProxy `balance random(d)`; Mitzenmacher: "The Power of Two Choices in Randomized Load Balancing", 2001',
+  source:
+    'Envoy LEAST_REQUEST (choice_count), with weights HAProxy `balance random(d)`; Mitzenmacher: "The Power of Two Choices in Randomized Load Balancing", 2001',
   initial: () => null,
   pick(state, candidates, _asked, draw, { choices }) {
     const drawn = drawnOf(candidates, Math.max(1, choices), draw);
     const least = leastOf(drawn, loadOf);
-    return { server: least.index, state, why: { steps: [...tellEach(drawn, tellLoad), `min = ${tellLoad(least)}`] }, drawn: drawn.map(({ index }) => index) };
+    return {
+      server: least.index,
+      state,
+      why: { steps: [...tellEach(drawn, tellLoad), `min = ${tellLoad(least)}`] },
+      drawn: drawn.map(({ index }) => index),
+    };
   },
 };

@@ -6,7 +6,12 @@ import { xxhash64 } from './xxhash64.ts';
 export const RING_SIZE = 4_503_599_627_370_496;
 
 /** A ring: places in ascending order, and whose each is. */
-type Ring = { readonly virtualNodes: number; readonly members: Members; readonly places: readonly number[]; readonly owners: readonly number[] };
+type Ring = {
+  readonly virtualNodes: number;
+  readonly members: Members;
+  readonly places: readonly number[];
+  readonly owners: readonly number[];
+};
 
 type Point = { readonly place: number; readonly index: number };
 
@@ -21,10 +26,16 @@ function comesBefore(a: Point, b: Point): boolean {
 
 /** Each server has points in proportion to its weight, by the hashes of `SERVER_0`, `SERVER_1` and so on. */
 function pointsOf({ index, server, weight }: Candidate, virtualNodes: number): Point[] {
-  return Array.from({ length: Math.max(1, Math.round(virtualNodes * weight)) }, (_item, number) => ({ place: placeOf(`${server}_${number}`), index }));
+  return Array.from({ length: Math.max(1, Math.round(virtualNodes * weight)) }, (_item, number) => ({
+    place: placeOf(`${server}_${number}`),
+    index,
+  }));
 }
 
-/** Points on a ring at most (Envoy, maximum_ring_size, has 8 million): with heavy weights each server has fewer a unit of weight. */
+/**
+ * Points on a ring at most (Envoy, maximum_ring_size, has 8 million): with heavy weights each server has fewer a unit
+ * of weight.
+ */
 const POINTS_MAX = 200_000;
 
 function pointsAUnit(candidates: readonly Candidate[], virtualNodes: number): number {
@@ -33,11 +44,22 @@ function pointsAUnit(candidates: readonly Candidate[], virtualNodes: number): nu
   return Math.min(virtualNodes, POINTS_MAX / total);
 }
 
-/** The ring of these servers. Those who were on the last one keep their points: of a thousand servers, who comes or goes is hashed alone. */
+/**
+ * The ring of these servers. Those who were on the last one keep their points: of a thousand servers, who comes or goes
+ * is hashed alone.
+ */
 function ringOf(last: Ring, candidates: readonly Candidate[], virtualNodes: number): Ring {
-  const weights = new Map(last.virtualNodes === virtualNodes ? last.members.indices.map((index, at) => [index, last.members.weights[at]]) : []);
-  const kept = new Set(candidates.filter(({ index, weight }) => weights.get(index) === weight).map(({ index }) => index));
-  const fresh = candidates.filter(({ index }) => !kept.has(index)).flatMap((candidate) => pointsOf(candidate, virtualNodes));
+  const weights = new Map(
+    last.virtualNodes === virtualNodes
+      ? last.members.indices.map((index, at) => [index, last.members.weights[at]])
+      : [],
+  );
+  const kept = new Set(
+    candidates.filter(({ index, weight }) => weights.get(index) === weight).map(({ index }) => index),
+  );
+  const fresh = candidates
+    .filter(({ index }) => !kept.has(index))
+    .flatMap((candidate) => pointsOf(candidate, virtualNodes));
   fresh.sort((a, b) => a.place - b.place || a.index - b.index);
   const places: number[] = [];
   const owners: number[] = [];
@@ -69,8 +91,9 @@ function firstFrom(places: readonly number[], place: number): number {
 }
 
 /**
- * How many requests each may have under way, so that nobody has more than `loadBound` times its share: together that many times
- * all requests, this one included, dealt out by weight, and one in any case (HAProxy, chash_server_is_eligible).
+ * How many requests each may have under way, so that nobody has more than `loadBound` times its share: together that
+ * many times all requests, this one included, dealt out by weight, and one in any case (HAProxy,
+ * chash_server_is_eligible).
  */
 function boundsOf(candidates: readonly Candidate[], loadBound: number): readonly number[] {
   let requests = 1;
@@ -89,23 +112,40 @@ function boundsOf(candidates: readonly Candidate[], loadBound: number): readonly
 }
 
 /**
- * Consistent hashing on a ring with virtual nodes: the key's server is the first one clockwise. Bounded loads (Mirrokni,
- * Thorup, Zadimoghaddam: "Consistent Hashing with Bounded Loads", 2018): who has its share already is passed over.
+ * Consistent hashing on a ring with virtual nodes: the key's server is the first one clockwise. Bounded loads
+ * (Mirrokni, Thorup, Zadimoghaddam: "Consistent Hashing with Bounded Loads", 2018): who has its share already is passed
+ * over.
  */
 export const ringHash: Policy<Ring> = {
   id: 'ring-hash',
-  source: 'Envoy RING_HASH (ketama), HAProxy `hash-balance-factor`; Karger et al.: "Consistent Hashing and Random Trees", 1997',
+  source:
+    'Envoy RING_HASH (ketama), HAProxy `hash-balance-factor`; Karger et al.: "Consistent Hashing and Random Trees", 1997',
   initial: () => ({ virtualNodes: 0, members: nobody, places: [], owners: [] }),
   pick(state, candidates, { key }, _draw, { virtualNodes: wanted, loadBound }): Choice<Ring> {
     const virtualNodes = pointsAUnit(candidates, wanted);
-    const ring = state.virtualNodes === virtualNodes && areMembers(state.members, candidates) ? state : ringOf(state, candidates, virtualNodes);
+    const ring =
+      state.virtualNodes === virtualNodes && areMembers(state.members, candidates)
+        ? state
+        : ringOf(state, candidates, virtualNodes);
     const place = placeOf(key);
     const bounds = loadBound === 0 ? null : boundsOf(candidates, loadBound);
     const boundAt = (owner: number): number => bounds?.[placeAfter(candidates, owner - 1)] ?? Infinity;
-    const isFull = (owner: number): boolean => bounds !== null && candidates[placeAfter(candidates, owner - 1)]!.active >= boundAt(owner);
+    const isFull = (owner: number): boolean =>
+      bounds !== null && candidates[placeAfter(candidates, owner - 1)]!.active >= boundAt(owner);
     let at = firstFrom(ring.places, place);
-    for (let passed = 0; passed < ring.owners.length && isFull(ring.owners[at]!); passed++) at = (at + 1) % ring.owners.length;
-    const each = bounds ? tellEach(candidates, ({ active, index }) => `${active} ${active < boundAt(index) ? '<' : '≥'} ${boundAt(index)}`) : [];
-    return { server: ring.owners[at]!, state: ring, why: { steps: [`h(${key}) = ${place.toString(16)} → ${ring.places[at]!.toString(16)}`, ...each] } };
+    for (let passed = 0; passed < ring.owners.length && isFull(ring.owners[at]!); passed++) {
+      at = (at + 1) % ring.owners.length;
+    }
+    const each = bounds
+      ? tellEach(
+          candidates,
+          ({ active, index }) => `${active} ${active < boundAt(index) ? '<' : '≥'} ${boundAt(index)}`,
+        )
+      : [];
+    return {
+      server: ring.owners[at]!,
+      state: ring,
+      why: { steps: [`h(${key}) = ${place.toString(16)} → ${ring.places[at]!.toString(16)}`, ...each] },
+    };
   },
 };

@@ -9,6 +9,10 @@ export const roundRobin: Policy<{ readonly last: number }> = {
     const { index } = candidates[placeAfter(candidates, last) % candidates.length]!;
     const count = Math.max(candidates.at(-1)!.index, last) + 1;
     const next = (last + 1) % count;
-    return { server: index, state: { last: index }, why: { steps: [`i = (${last} + 1) mod ${count} = ${next}${next === index ? '' : ` ✗ → ${index}`}`] } };
+    return {
+      server: index,
+      state: { last: index },
+      why: { steps: [`i = (${last} + 1) mod ${count} = ${next}${next === index ? '' : ` ✗ → ${index}`}`] },
+    };
   },
 };

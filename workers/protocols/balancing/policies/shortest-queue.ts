@@ -9,6 +9,10 @@ export const shortestQueue: Policy<null> = {
     const { queue } = leastOf(candidates, (candidate) => candidate.queue);
     const equals = candidates.filter((candidate) => candidate.queue === queue);
     const chosen = equals[equals.length === 1 ? 0 : draw(equals.length)]!;
-    return { server: chosen.index, state, why: { steps: [...tellEach(candidates, (candidate) => String(candidate.queue)), `min = ${queue}`] } };
+    return {
+      server: chosen.index,
+      state,
+      why: { steps: [...tellEach(candidates, (candidate) => String(candidate.queue)), `min = ${queue}`] },
+    };
   },
 };

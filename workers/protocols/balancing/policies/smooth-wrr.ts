@@ -1,6 +1,9 @@
 import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
 
-/** The step of nginx: each candidate's current weight grows by its weight; the greatest (the first of equals) is chosen and pays the sum of all. */
+/**
+ * The step of nginx: each candidate's current weight grows by its weight; the greatest (the first of equals) is chosen
+ * and pays the sum of all.
+ */
 export function smoothStep(
   current: readonly number[],
   candidates: readonly Candidate[],
@@ -34,7 +37,14 @@ export const smoothWrr: Policy<{ readonly current: readonly number[] }> = {
       server: chosen.index,
       state: { current: after },
       why: {
-        steps: [...tellEach(candidates, ({ index, weight }) => `${signed(current[index]!)} + ${decimal(weight)} = ${signed(current[index]! + weight)}`), `max = ${signed(peak)}`],
+        steps: [
+          ...tellEach(
+            candidates,
+            ({ index, weight }) =>
+              `${signed(current[index]!)} + ${decimal(weight)} = ${signed(current[index]! + weight)}`,
+          ),
+          `max = ${signed(peak)}`,
+        ],
         after: `${chosen.server}: ${signed(peak)} − ${decimal(total)} = ${signed(peak - total)}`,
       },
     };

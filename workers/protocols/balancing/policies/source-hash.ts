@@ -9,12 +9,17 @@ const WEIGHT_MAX = 256;
 function entriesOf(candidates: readonly Candidate[]): readonly number[] {
   const most = greatestOf(candidates, ({ weight }) => weight);
   const isKnown = most <= WEIGHT_MAX && candidates.every(({ weight }) => Number.isInteger(weight));
-  const whole = candidates.map(({ weight }) => (isKnown ? weight : Math.max(1, Math.round((weight * WEIGHT_MAX) / most))));
+  const whole = candidates.map(({ weight }) =>
+    isKnown ? weight : Math.max(1, Math.round((weight * WEIGHT_MAX) / most)),
+  );
   const divisor = whole.reduce(commonDivisor, 0);
   return whole.map((weight) => weight / divisor);
 }
 
-/** HAProxy's map (recalc_server_map): in each entry everybody's score grows by its weight; the first of those furthest ahead gets it, and pays the sum. */
+/**
+ * HAProxy's map (recalc_server_map): in each entry everybody's score grows by its weight; the first of those furthest
+ * ahead gets it, and pays the sum.
+ */
 function mapOf(candidates: readonly Candidate[]): readonly number[] {
   const entries = entriesOf(candidates);
   const size = entries.reduce((sum, count) => sum + count, 0);
@@ -39,20 +44,32 @@ type Table = { readonly members: Members; readonly table: readonly number[] };
 /** So many entries of a server are told of. */
 const TOLD_MAX = 12;
 
-/** Hash of the key modulo the number of servers that can be chosen, each counted as its weight says: one less, and nearly every key moves. */
+/**
+ * Hash of the key modulo the number of servers that can be chosen, each counted as its weight says: one less, and
+ * nearly every key moves.
+ */
 export const sourceHash: Policy<Table> = {
   id: 'source-hash',
   source: 'HAProxy `balance source` with `hash-type map-based`',
   initial: () => ({ members: nobody, table: [] }),
   pick(state, candidates, { key }) {
-    const after = areMembers(state.members, candidates) ? state : { members: membersOf(candidates), table: mapOf(candidates) };
+    const after = areMembers(state.members, candidates)
+      ? state
+      : { members: membersOf(candidates), table: mapOf(candidates) };
     const { table } = after;
     const place = remainderOf(xxhash64(key), table.length);
     const server = table[place]!;
     // Where an entry is not its server's place among all, it is told which ones that server has.
     const own: number[] = [];
-    for (let at = table.indexOf(server); at >= 0 && own.length <= TOLD_MAX; at = table.indexOf(server, at + 1)) own.push(at);
-    const each = own.length === 1 && place === server ? [] : [`${candidates.find(({ index }) => index === server)!.server}: ${own.slice(0, TOLD_MAX).join(' ')}${own.length > TOLD_MAX ? ' …' : ''}`];
+    for (let at = table.indexOf(server); at >= 0 && own.length <= TOLD_MAX; at = table.indexOf(server, at + 1)) {
+      own.push(at);
+    }
+    const each =
+      own.length === 1 && place === server
+        ? []
+        : [
+            `${candidates.find(({ index }) => index === server)!.server}: ${own.slice(0, TOLD_MAX).join(' ')}${own.length > TOLD_MAX ? ' …' : ''}`,
+          ];
     return { server, state: after, why: { steps: [`h(${key}) mod ${table.length} = ${place}`, ...each] } };
   },
 };

@@ -21,8 +21,8 @@ function markedAt(marks: readonly Mark[], candidates: readonly Candidate[], now:
 }
 
 /**
- * The fewest connections for its weight, the first in the list among equals. One that is open counts 256 times as much as
- * one of the last two minutes that is closed: so servers that are idle share what comes.
+ * The fewest connections for its weight, the first in the list among equals. One that is open counts 256 times as much
+ * as one of the last two minutes that is closed: so servers that are idle share what comes.
  */
 export const weightedLeastConnections: Policy<{ readonly marks: readonly Mark[] }> = {
   id: 'weighted-least-connections',
@@ -31,10 +31,16 @@ export const weightedLeastConnections: Policy<{ readonly marks: readonly Mark[] 
   pick(state, candidates, { now }) {
     const marks = markedAt(state.marks, candidates, now);
     const before = marks[0] && now - marks[0].at >= KEPT ? marks[0].picked : [];
-    const closed = ({ index, picked, active }: Candidate): number => Math.max(0, picked - active - (before[index] ?? 0));
+    const closed = ({ index, picked, active }: Candidate): number =>
+      Math.max(0, picked - active - (before[index] ?? 0));
     const load = (one: Candidate): number => (256 * one.active + closed(one)) / one.weight;
-    const tell = (one: Candidate): string => `(256 · ${one.active} + ${closed(one)}) / ${decimal(one.weight)} = ${decimal(load(one))}`;
+    const tell = (one: Candidate): string =>
+      `(256 · ${one.active} + ${closed(one)}) / ${decimal(one.weight)} = ${decimal(load(one))}`;
     const least = leastOf(candidates, load);
-    return { server: least.index, state: marks === state.marks ? state : { marks }, why: { steps: [...tellEach(candidates, tell), `min = ${decimal(load(least))}`] } };
+    return {
+      server: least.index,
+      state: marks === state.marks ? state : { marks },
+      why: { steps: [...tellEach(candidates, tell), `min = ${decimal(load(least))}`] },
+    };
   },
 };

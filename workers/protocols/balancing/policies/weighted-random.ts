@@ -14,7 +14,10 @@ function ownerOf(candidates: readonly Candidate[], mark: number): Candidate {
 }
 
 /** One of them, with a probability in proportion to its weight, and the mark that was drawn of the sum of all. */
-export function drawnByWeight(candidates: readonly Candidate[], draw: (below: number) => number): { readonly drawn: Candidate; readonly mark: number; readonly total: number } {
+export function drawnByWeight(
+  candidates: readonly Candidate[],
+  draw: (below: number) => number,
+): { readonly drawn: Candidate; readonly mark: number; readonly total: number } {
   let total = 0;
   for (const { weight } of candidates) total += weight;
   const mark = (draw(PARTS) / PARTS) * total;
@@ -28,6 +31,15 @@ export const weightedRandom: Policy<null> = {
   initial: () => null,
   pick(state, candidates, _asked, draw) {
     const { drawn, mark, total } = drawnByWeight(candidates, draw);
-    return { server: drawn.index, state, why: { steps: [...tellEach(candidates, ({ weight }) => `w = ${decimal(weight)}`), `u · ${decimal(total)} = ${decimal(mark)}`] } };
+    return {
+      server: drawn.index,
+      state,
+      why: {
+        steps: [
+          ...tellEach(candidates, ({ weight }) => `w = ${decimal(weight)}`),
+          `u · ${decimal(total)} = ${decimal(mark)}`,
+        ],
+      },
+    };
   },
 };

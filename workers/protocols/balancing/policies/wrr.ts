@@ -15,15 +15,17 @@ function divisorOf(candidates: readonly Candidate[]): number {
   return divisor;
 }
 
-/** The current weight where the step has become another one: the kernel keeps the least weight that a server must have. */
+/**
+ * The current weight where the step has become another one: the kernel keeps the least weight that a server must have.
+ */
 function inSteps({ current, step }: { readonly current: number; readonly step: number }, now: number): number {
   const least = current - step + 1;
   return now === 1 ? least : (Math.floor(least / now) + 1) * now;
 }
 
 /**
- * Weighted round-robin as in Linux: it goes round among those whose weight is at least the current one, which falls by the
- * greatest common divisor with each round, from the greatest weight down. Bursty: 4,3,2 → a a b a b c a b c.
+ * Weighted round-robin as in Linux: it goes round among those whose weight is at least the current one, which falls by
+ * the greatest common divisor with each round, from the greatest weight down. Bursty: 4,3,2 → a a b a b c a b c.
  */
 export const wrr: Policy<{ readonly last: number; readonly current: number; readonly step: number }> = {
   id: 'wrr',
@@ -43,7 +45,11 @@ export const wrr: Policy<{ readonly last: number; readonly current: number; read
       const candidate = candidates[place]!;
       if (whole(candidate) < current) continue;
       const { index } = candidate;
-      return { server: index, state: { last: index, current, step }, why: { steps: [...tellEach(candidates, (one) => `w = ${whole(one)}`), `w = ${whole(candidate)} ≥ ${current}`] } };
+      return {
+        server: index,
+        state: { last: index, current, step },
+        why: { steps: [...tellEach(candidates, (one) => `w = ${whole(one)}`), `w = ${whole(candidate)} ≥ ${current}`] },
+      };
     }
   },
 };

@@ -1,7 +1,7 @@
 /**
- * xxHash64 (Collet: "xxHash fast digest algorithm", version 0.1.1, section XXH64): the hash of Envoy's ring and Maglev tables.
- * Numbers of 64 bits are two halves, which is exact everywhere and several times faster than whole numbers of any size: a ring of
- * a thousand servers takes a hundred thousand hashes.
+ * xxHash64 (Collet: "xxHash fast digest algorithm", version 0.1.1, section XXH64): the hash of Envoy's ring and Maglev
+ * tables. Numbers of 64 bits are two halves, which is exact everywhere and several times faster than whole numbers of
+ * any size: a ring of a thousand servers takes a hundred thousand hashes.
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 
@@ -25,7 +25,9 @@ function xor([aHigh, aLow]: Halves, [bHigh, bLow]: Halves): Halves {
   return [(aHigh ^ bHigh) >>> 0, (aLow ^ bLow) >>> 0];
 }
 
-/** The lower 64 bits of the product: that of the lower halves is made of 16 bits at a time, so that no sum is inexact. */
+/**
+ * The lower 64 bits of the product: that of the lower halves is made of 16 bits at a time, so that no sum is inexact.
+ */
 function multiply([aHigh, aLow]: Halves, [bHigh, bLow]: Halves): Halves {
   const a1 = aLow >>> 16;
   const b0 = bLow & 0xffff;
@@ -57,7 +59,12 @@ function eightAt(view: DataView, at: number): Halves {
 
 /** Of 32 bytes or more: four lanes take 8 bytes each in turn. */
 function lanesOf(view: DataView, seed: Halves): Halves {
-  let lanes: readonly Halves[] = [add(add(seed, PRIMES[0]), PRIMES[1]), add(seed, PRIMES[1]), seed, add(seed, [0x61c8864e, 0x7a143579])];
+  let lanes: readonly Halves[] = [
+    add(add(seed, PRIMES[0]), PRIMES[1]),
+    add(seed, PRIMES[1]),
+    seed,
+    add(seed, [0x61c8864e, 0x7a143579]),
+  ];
   for (let start = 0; start + 32 <= view.byteLength; start += 32) {
     const from = start;
     lanes = lanes.map((lane, index) => round(lane, eightAt(view, from + 8 * index)));
@@ -76,8 +83,15 @@ export function xxhash64(text: string, seed = 0): Halves {
   const { length } = bytes;
   let at = length - (length % 32);
   let hash = add(at > 0 ? lanesOf(view, [0, seed]) : add([0, seed], PRIMES[4]), [0, length]);
-  for (; at + 8 <= length; at += 8) hash = add(multiply(rotate(xor(hash, round([0, 0], eightAt(view, at))), 27), PRIMES[0]), PRIMES[3]);
-  for (; at + 4 <= length; at += 4) hash = add(multiply(rotate(xor(hash, multiply([0, view.getUint32(at, true)], PRIMES[0])), 23), PRIMES[1]), PRIMES[2]);
+  for (; at + 8 <= length; at += 8) {
+    hash = add(multiply(rotate(xor(hash, round([0, 0], eightAt(view, at))), 27), PRIMES[0]), PRIMES[3]);
+  }
+  for (; at + 4 <= length; at += 4) {
+    hash = add(
+      multiply(rotate(xor(hash, multiply([0, view.getUint32(at, true)], PRIMES[0])), 23), PRIMES[1]),
+      PRIMES[2],
+    );
+  }
   for (; at < length; at++) hash = multiply(rotate(xor(hash, multiply([0, bytes[at]!], PRIMES[4])), 11), PRIMES[0]);
   hash = multiply(xor(hash, shift(hash, 33)), PRIMES[1]);
   hash = multiply(xor(hash, shift(hash, 29)), PRIMES[2]);

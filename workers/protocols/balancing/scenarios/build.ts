@@ -1,7 +1,14 @@
 import type { JsonObject } from '../../../model/json.ts';
 import type { Parameter, ProcessSpec, Scenario, ScenarioText } from '../../../model/scenario.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
-import { DEFAULT_DETECTION, defaultDirection, type LinkDirection, type LinkSpec, type NodeId, type Topology } from '../../../model/topology.ts';
+import {
+  DEFAULT_DETECTION,
+  defaultDirection,
+  type LinkDirection,
+  type LinkSpec,
+  type NodeId,
+  type Topology,
+} from '../../../model/topology.ts';
 import { scenarioOf } from '../../scenario.ts';
 import { balanceSettings } from '../balance/settings.ts';
 
@@ -12,12 +19,20 @@ function named(letter: string, count: number): readonly NodeId[] {
   return Array.from({ length: count }, (_item, index) => `${letter}${index + 1}`);
 }
 
-/** Clients are somewhere in the country, servers in the same town: so a request is seen on its way where a run is shown slowly. */
+/**
+ * Clients are somewhere in the country, servers in the same town: so a request is seen on its way where a run is shown
+ * slowly.
+ */
 const CLIENT_LATENCY = 20 * MILLISECOND;
 const SERVER_LATENCY = 5 * MILLISECOND;
 
 /** Clients on the left, balancers in the middle, servers on the right; each balancer is linked to all others. */
-function starOf(clients: readonly NodeId[], balancers: readonly NodeId[], servers: readonly NodeId[], direction: Partial<LinkDirection> = {}): Topology {
+function starOf(
+  clients: readonly NodeId[],
+  balancers: readonly NodeId[],
+  servers: readonly NodeId[],
+  direction: Partial<LinkDirection> = {},
+): Topology {
   const link = (a: NodeId, b: NodeId, latency: Nanoseconds): LinkSpec => {
     const full = { ...defaultDirection, latency, ...direction };
     return { id: `${a}-${b}`, ends: [a, b], directions: [full, full], detection: DEFAULT_DETECTION };
@@ -63,15 +78,44 @@ type Draft = {
 } & Partial<Pick<Scenario, 'seed' | 'interventions' | 'horizon' | 'opening' | 'bugs'>>;
 
 /** A scenario of this family, with what most of them share. */
-export function balanceScenario({ id, en, zh, clients = 2, balancers = 1, servers, config, more = [], direction, ...rest }: Draft): Scenario {
+export function balanceScenario({
+  id,
+  en,
+  zh,
+  clients = 2,
+  balancers = 1,
+  servers,
+  config,
+  more = [],
+  direction,
+  ...rest
+}: Draft): Scenario {
   const clientIds = named('C', clients);
   const balancerIds = balancers === 1 ? ['LB'] : named('LB', balancers);
   const serverIds = named('S', servers);
   const settings: JsonObject = { weights: serverIds.map(() => 1), speeds: serverIds.map(() => 1), ...config };
-  const processes: readonly ProcessSpec[] = [{ protocol: 'balance', nodes: 'all', config: { balancers: balancerIds, servers: serverIds, ...settings } }];
+  const processes: readonly ProcessSpec[] = [
+    { protocol: 'balance', nodes: 'all', config: { balancers: balancerIds, servers: serverIds, ...settings } },
+  ];
   const names = [...common, ...more.filter((name) => !common.includes(name))];
-  const drafts = names.map((name) => ({ sets: [{ protocol: 'balance', config: name }], ...(name === 'arrivals' && !names.includes('trace') ? untraced : besides[name]) }));
+  const drafts = names.map((name) => ({
+    sets: [{ protocol: 'balance', config: name }],
+    ...(name === 'arrivals' && !names.includes('trace') ? untraced : besides[name]),
+  }));
   const topology = starOf(clientIds, balancerIds, serverIds, direction);
   const opening = { time: 0, speed: 0.02, select: balancerIds[0]! };
-  return scenarioOf({ id, family: 'balance', text: { en, zh }, topology, processes, parameters: drafts, horizon: 60 * SECOND, opening, ...rest }, new Map([['balance', balanceSettings]]));
+  return scenarioOf(
+    {
+      id,
+      family: 'balance',
+      text: { en, zh },
+      topology,
+      processes,
+      parameters: drafts,
+      horizon: 60 * SECOND,
+      opening,
+      ...rest,
+    },
+    new Map([['balance', balanceSettings]]),
+  );
 }

@@ -6,19 +6,34 @@ export const retryStorm = balanceScenario({
   id: 'balance-retry-storm',
   en: {
     title: 'A retry storm, and its budget',
-    watch: 'S3 is down from 1 s to 4 s, and requests that time out are retried. Run A limits retries to a fifth of the requests, so the queues clear once S3 is back. Run B has no limit, and its servers stay busy with requests that have already timed out.',
+    watch:
+      'S3 is down from 1 s to 4 s, and requests that time out are retried. Run A limits retries to a fifth of the requests, so the queues clear once S3 is back. Run B has no limit, and its servers stay busy with requests that have already timed out.',
     try: 'Go back to 1 s, click LB in B and set the retry budget to 20: B recovers as A does.',
   },
   zh: {
     title: '重试风暴与重试预算',
-    watch: 'S3 从 1 s 到 4 s 停机，超时的请求会重发。运行 A 里重试至多占请求的五分之一，所以 S3 一恢复，队列就逐渐消化。运行 B 没有这个限制：每次超时都多出一个请求，S3 恢复很久之后，服务器仍在处理早已超时的请求。',
+    watch:
+      'S3 从 1 s 到 4 s 停机，超时的请求会重发。运行 A 里重试至多占请求的五分之一，所以 S3 一恢复，队列就逐渐消化。运行 B 没有这个限制：每次超时都多出一个请求，S3 恢复很久之后，服务器仍在处理早已超时的请求。',
     try: '回到 1 s，点 B 的 LB，把重试预算设为 20：B 会像 A 一样恢复。',
   },
   clients: 3,
   servers: 3,
-  config: { policy: 'round-robin', rate: 110, requests: 0, arrivals: 'poisson', service: 'exponential', serviceMean: 20 * MILLISECOND, attempts: 4, attemptTimeout: 350 * MILLISECOND, timeout: 4 * SECOND },
+  config: {
+    policy: 'round-robin',
+    rate: 110,
+    requests: 0,
+    arrivals: 'poisson',
+    service: 'exponential',
+    serviceMean: 20 * MILLISECOND,
+    attempts: 4,
+    attemptTimeout: 350 * MILLISECOND,
+    timeout: 4 * SECOND,
+  },
   more: ['attempts', 'attemptTimeout', 'backOff', 'retryBudget', 'timeout', 'queueLimit'],
-  interventions: [happens('down', SECOND, { kind: 'crash', node: 'S3' }), happens('back', 4 * SECOND, { kind: 'restart', node: 'S3' })],
+  interventions: [
+    happens('down', SECOND, { kind: 'crash', node: 'S3' }),
+    happens('back', 4 * SECOND, { kind: 'restart', node: 'S3' }),
+  ],
   horizon: 10 * SECOND,
   // Ten times as many retries as requests: no limit.
   opening: { time: 1250 * MILLISECOND, speed: 0.05, beside: { retryBudget: 1000 } },

@@ -6,7 +6,8 @@ export const roundRobin = balanceScenario({
   id: 'balance-round-robin',
   en: {
     title: 'Round-robin',
-    watch: 'The servers take turns, counted from 0: i = (i + 1) mod 3. Servers and requests are all alike, so no request waits long.',
+    watch:
+      'The servers take turns, counted from 0: i = (i + 1) mod 3. Servers and requests are all alike, so no request waits long.',
     try: 'Click S3 and make it slower: it still gets a third of the requests, and its queue grows.',
   },
   zh: {

@@ -6,7 +6,8 @@ export const turns = balanceScenario({
   id: 'balance-turns',
   en: {
     title: 'One request at a time',
-    watch: 'Five requests a second reach the load balancer LB, which gives them to S1, S2 and S3 in turn. It also checks the health of each server every 300 ms.',
+    watch:
+      'Five requests a second reach the load balancer LB, which gives them to S1, S2 and S3 in turn. It also checks the health of each server every 300 ms.',
     try: 'Select S2 and crash it. How many requests does LB still send there before it notices?',
   },
   zh: {
@@ -16,7 +17,15 @@ export const turns = balanceScenario({
   },
   clients: 1,
   servers: 3,
-  config: { policy: 'round-robin', requests: 0, rate: 5, serviceMean: 80 * MILLISECOND, healthInterval: 300 * MILLISECOND, unhealthyAfter: 2, timeout: SECOND },
+  config: {
+    policy: 'round-robin',
+    requests: 0,
+    rate: 5,
+    serviceMean: 80 * MILLISECOND,
+    healthInterval: 300 * MILLISECOND,
+    unhealthyAfter: 2,
+    timeout: SECOND,
+  },
   more: ['healthInterval', 'unhealthyAfter', 'timeout'],
   horizon: 20 * SECOND,
   opening: { time: 190 * MILLISECOND, speed: 0.05 },

@@ -39,9 +39,18 @@ type Several = { readonly origins: boolean; readonly groups: boolean };
 function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Several): readonly TextRef[] {
   const handled = attempts.filter(({ end }) => end === 'handled');
   const last = attempts.at(-1);
-  if (handled.length > 1) return [{ key: 'broker.delivery.again', args: { times: handled.length, nodes: handled.map(({ node }) => node) } }];
+  if (handled.length > 1) {
+    return [{ key: 'broker.delivery.again', args: { times: handled.length, nodes: handled.map(({ node }) => node) } }];
+  }
   if (handled.length === 1) return [{ key: 'broker.delivery.handled', args: { node: handled[0]!.node } }];
-  if (lost) return [{ key: several.groups && group !== '' ? 'broker.delivery.lost-for' : 'broker.delivery.lost', args: { node: lost.node, group } }];
+  if (lost) {
+    return [
+      {
+        key: several.groups && group !== '' ? 'broker.delivery.lost-for' : 'broker.delivery.lost',
+        args: { node: lost.node, group },
+      },
+    ];
+  }
   if (deadAt !== null) return [{ key: 'broker.delivery.dead' }];
   if (last?.end === null) return [{ key: 'broker.delivery.at', args: { node: last.node } }];
   if (!last && keeper === null) return [{ key: 'broker.delivery.flying' }];
@@ -51,8 +60,19 @@ function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Severa
 
 function rowOf(copy: Copy, several: Several): ActivityRow {
   const { origin, number, attempts, lost } = copy;
-  const failed = attempts.flatMap(({ end, until, node }) => (until !== null && (end === 'returned' || end === 'crashed') ? [{ kind: 'lost', at: until, text: node } as const] : []));
-  return { node: joinNames([origin, copy.group]), name: several.origins ? `${origin} ${number}` : String(number), spans: spansOf(copy), marks: lost ? [...failed, { kind: 'lost', at: lost.at, text: lost.node }] : failed, line: null, says: saysOf(copy, several) };
+  const failed = attempts.flatMap(({ end, until, node }) =>
+    until !== null && (end === 'returned' || end === 'crashed')
+      ? [{ kind: 'lost', at: until, text: node } as const]
+      : [],
+  );
+  return {
+    node: joinNames([origin, copy.group]),
+    name: several.origins ? `${origin} ${number}` : String(number),
+    spans: spansOf(copy),
+    marks: lost ? [...failed, { kind: 'lost', at: lost.at, text: lost.node }] : failed,
+    line: null,
+    says: saysOf(copy, several),
+  };
 }
 
 /** When something happened to it last. */
@@ -63,7 +83,9 @@ function changedAt({ attempts, lost, deadAt, storedAt }: Copy): Nanoseconds {
 function warningsOf({ lost, again, repeaters }: Ledger): readonly TextRef[] {
   if (lost > 0 && again > 0) return [{ key: 'broker.warning.both', args: { lost, again } }];
   if (lost > 0) return [{ key: 'broker.warning.lost', args: { count: lost } }];
-  return again > 0 ? [{ key: 'broker.warning.again', args: { count: again, groups: repeaters.slice(0, NAMED_MAX) } }] : [];
+  return again > 0
+    ? [{ key: 'broker.warning.again', args: { count: again, groups: repeaters.slice(0, NAMED_MAX) } }]
+    : [];
 }
 
 export const deliveries: ChartFold = {
@@ -75,18 +97,30 @@ export const deliveries: ChartFold = {
     const { open, done } = ledger;
     // A log keeps what was handled until it is committed: that is over, too.
     const isHandled = ({ attempts }: Copy): boolean => attempts.at(-1)?.end === 'handled';
-    const over = [...tableValues(done), ...tableValues(open).filter(isHandled)].toSorted((a, b) => changedAt(b) - changedAt(a));
+    const over = [...tableValues(done), ...tableValues(open).filter(isHandled)].toSorted(
+      (a, b) => changedAt(b) - changedAt(a),
+    );
     const past = over.slice(0, DONE_MAX);
     const now = tableValues(open).filter((copy) => !isHandled(copy));
     const tried = now.filter(({ attempts }) => attempts.length > 0);
     const groups = new Set([...tried, ...past].map(({ group }) => group));
     // Where nobody reads, nothing happens.
-    const waiting = now.filter(({ attempts, group }) => attempts.length === 0 && (groups.size === 0 || groups.has(group)));
+    const waiting = now.filter(
+      ({ attempts, group }) => attempts.length === 0 && (groups.size === 0 || groups.has(group)),
+    );
     const all = [...past, ...tried, ...waiting];
     const known = [...over, ...now];
-    const several = { origins: known.some(({ origin }) => origin !== known[0]!.origin), groups: known.some(({ group }) => group !== known[0]!.group) };
-    const shown = all.slice(0, ROWS_MAX).toSorted((a, b) => a.number - b.number).map((copy) => rowOf(copy, several));
-    const others = [...over.slice(DONE_MAX, DONE_MAX + OTHERS_MAX), ...all.slice(ROWS_MAX, OTHERS_MAX)].map((copy): ActivityRow => ({ ...rowOf(copy, several), aside: true }));
+    const several = {
+      origins: known.some(({ origin }) => origin !== known[0]!.origin),
+      groups: known.some(({ group }) => group !== known[0]!.group),
+    };
+    const shown = all
+      .slice(0, ROWS_MAX)
+      .toSorted((a, b) => a.number - b.number)
+      .map((copy) => rowOf(copy, several));
+    const others = [...over.slice(DONE_MAX, DONE_MAX + OTHERS_MAX), ...all.slice(ROWS_MAX, OTHERS_MAX)].map(
+      (copy): ActivityRow => ({ ...rowOf(copy, several), aside: true }),
+    );
     return { charts: [], warnings: warningsOf(ledger), activity: [...shown, ...others] };
   },
 };

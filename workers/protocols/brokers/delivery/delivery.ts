@@ -17,7 +17,11 @@ import { isHad } from '../../messaging/patterns/had.ts';
 import { noLedger, record, recorded, type Copy, type Ledger } from './ledger.ts';
 
 /** All readers share one record, which is folded once. */
-export const fold: Pick<Metric, 'on' | 'initial' | 'step'> = { on: recorded, initial: noLedger, step: (value, event) => record(value as Ledger, event) };
+export const fold: Pick<Metric, 'on' | 'initial' | 'step'> = {
+  on: recorded,
+  initial: noLedger,
+  step: (value, event) => record(value as Ledger, event),
+};
 
 function metric(name: string, read: (ledger: Ledger) => number): Metric {
   return { name, ...fold, read: (value) => read(value as Ledger) };
@@ -31,13 +35,17 @@ export const deliveryMetrics: readonly Metric[] = [
   metric('messagesLost', ({ lost }) => lost),
 ];
 
-/** A promise that depends on a setting is judged until somebody changes that: messages of both kinds are under way from then on. */
+/**
+ * A promise that depends on a setting is judged until somebody changes that: messages of both kinds are under way from
+ * then on.
+ */
 export function untilChanged(settings: readonly string[], invariant: Invariant): Invariant {
   const changes = ({ input }: TapeEvent): boolean => {
     const action = input.kind === 'intervention' ? input.intervention.do : null;
     return action?.kind === 'configure' && settings.some((setting) => setting in action.set);
   };
-  const lapsedAt = (value: Json | undefined): number | null => (value !== undefined && isObject(value) && typeof value['lapsedAt'] === 'number' ? value['lapsedAt'] : null);
+  const lapsedAt = (value: Json | undefined): number | null =>
+    value !== undefined && isObject(value) && typeof value['lapsedAt'] === 'number' ? value['lapsedAt'] : null;
   return {
     ...invariant,
     on: [...new Set([...invariant.on, 'intervention'])],
@@ -45,7 +53,9 @@ export function untilChanged(settings: readonly string[], invariant: Invariant):
       if (lapsedAt(value) !== null) return value;
       return changes(event) ? { lapsedAt: event.event } : invariant.step(value, event, look, broken);
     },
-    ...(invariant.settled && { settled: (look, value) => (lapsedAt(value) === null ? invariant.settled!(look, value) : null) }),
+    ...(invariant.settled && {
+      settled: (look, value) => (lapsedAt(value) === null ? invariant.settled!(look, value) : null),
+    }),
     lapsedAt,
   };
 }
@@ -69,11 +79,15 @@ export function handledOnce({ source, promised }: Assurance): Invariant {
       const before = value as Ledger;
       const after = record(before, event);
       if (after.again === before.again) return after;
-      const twice = [...tableValues(after.open), ...tableValues(after.done)].filter(({ attempts }) => attempts.at(-1)?.end === 'handled' && attempts.at(-1)?.until === event.time);
+      const twice = [...tableValues(after.open), ...tableValues(after.done)].filter(
+        ({ attempts }) => attempts.at(-1)?.end === 'handled' && attempts.at(-1)?.until === event.time,
+      );
       for (const copy of twice) {
         const { origin, group, number, attempts } = copy;
         if (isHad(after.repeated, { origin, topic: '', number })) continue;
-        if (isHad(before.had, { origin, topic: group, number }) && promised(look, copy)) broken({ node: attempts.at(-1)!.node, origin, number, group });
+        if (isHad(before.had, { origin, topic: group, number }) && promised(look, copy)) {
+          broken({ node: attempts.at(-1)!.node, origin, number, group });
+        }
       }
       return after;
     },
@@ -84,8 +98,13 @@ export function handledOnce({ source, promised }: Assurance): Invariant {
  * Where it is promised, a message whose sender was told that the broker has it is not lost.
  * @param promise `keeps`: whether some broker still has this copy; asked when the run has come to rest
  */
-export function nothingLost({ source, promised, keeps }: Assurance & { readonly keeps: (look: Look, copy: Copy) => boolean }): Invariant {
-  const isConfirmed = ({ confirmed }: Ledger, { origin, number }: Copy): boolean => isHad(confirmed, { origin, topic: '', number });
+export function nothingLost({
+  source,
+  promised,
+  keeps,
+}: Assurance & { readonly keeps: (look: Look, copy: Copy) => boolean }): Invariant {
+  const isConfirmed = ({ confirmed }: Ledger, { origin, number }: Copy): boolean =>
+    isHad(confirmed, { origin, topic: '', number });
   return {
     name: 'broker.kept',
     source,
@@ -98,17 +117,33 @@ export function nothingLost({ source, promised, keeps }: Assurance & { readonly 
       if (after.lost === before.lost) return after;
       for (const copy of tableValues(after.done)) {
         const { lost, origin, number, group } = copy;
-        if (lost?.at === event.time && isConfirmed(after, copy) && promised(look, copy)) broken({ node: lost.node, origin, number, group });
+        if (lost?.at === event.time && isConfirmed(after, copy) && promised(look, copy)) {
+          broken({ node: lost.node, origin, number, group });
+        }
       }
       return after;
     },
     settled(look, value) {
       const ledger = value as Ledger | null | undefined;
       if (!ledger) return null;
-      // A power failure can undo a move to a dead-letter queue that the disk did not have yet: the message is then where it came from.
+      // A power failure can undo a move to a dead-letter queue that the disk did not have yet: the message is then
+      // where it came from.
       const isBack = ({ origin, number, keeper }: Copy): boolean =>
-        tableValues(ledger.done).some((before) => before.deadAt !== null && before.origin === origin && before.number === number && keeps(look, { ...before, keeper }));
-      const gone = tableValues(ledger.open).find((copy) => copy.keeper !== null && isConfirmed(ledger, copy) && promised(look, copy) && !keeps(look, copy) && !isBack(copy));
+        tableValues(ledger.done).some(
+          (before) =>
+            before.deadAt !== null &&
+            before.origin === origin &&
+            before.number === number &&
+            keeps(look, { ...before, keeper }),
+        );
+      const gone = tableValues(ledger.open).find(
+        (copy) =>
+          copy.keeper !== null &&
+          isConfirmed(ledger, copy) &&
+          promised(look, copy) &&
+          !keeps(look, copy) &&
+          !isBack(copy),
+      );
       return gone ? { node: gone.keeper, origin: gone.origin, number: gone.number, group: gone.group } : null;
     },
   };

@@ -2,7 +2,15 @@
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import { extended } from '../../../model/json.ts';
 import { escapedName } from '../../../model/names.ts';
-import { emptyTable, tableFirst, tableForEach, tableGet, tableRemove, tableSet, type Table } from '../../../model/table.ts';
+import {
+  emptyTable,
+  tableFirst,
+  tableForEach,
+  tableGet,
+  tableRemove,
+  tableSet,
+  type Table,
+} from '../../../model/table.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { PacketId } from '../../../model/packet.ts';
@@ -14,7 +22,13 @@ import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flyi
 import { deliveryNotes } from './notes.ts';
 
 /** One consumer's try: since when it has the message, since when it works on it, and how that ended. */
-export type Attempt = { readonly node: NodeId; readonly at: Nanoseconds; readonly workedFrom: Nanoseconds | null; readonly until: Nanoseconds | null; readonly end: 'handled' | 'returned' | 'crashed' | null };
+export type Attempt = {
+  readonly node: NodeId;
+  readonly at: Nanoseconds;
+  readonly workedFrom: Nanoseconds | null;
+  readonly until: Nanoseconds | null;
+  readonly end: 'handled' | 'returned' | 'crashed' | null;
+};
 
 /** A message for one group. */
 export type Copy = CopyName & {
@@ -36,7 +50,10 @@ export type Copy = CopyName & {
 export type Ledger = {
   readonly published: number;
   readonly confirms: number;
-  /** Copies that were handled, those of them that were handled more than once, every further time counted, and copies that were lost. */
+  /**
+   * Copies that were handled, those of them that were handled more than once, every further time counted, and copies
+   * that were lost.
+   */
   readonly handled: number;
   readonly again: number;
   readonly lost: number;
@@ -53,7 +70,20 @@ export type Ledger = {
   readonly flying: Flying;
 };
 
-export const noLedger: Ledger = { published: 0, confirms: 0, handled: 0, again: 0, lost: 0, repeaters: [], confirmed: emptyTable(), had: emptyTable(), repeated: emptyTable(), open: emptyTable(), done: emptyTable(), flying: emptyTable() };
+export const noLedger: Ledger = {
+  published: 0,
+  confirms: 0,
+  handled: 0,
+  again: 0,
+  lost: 0,
+  repeaters: [],
+  confirmed: emptyTable(),
+  had: emptyTable(),
+  repeated: emptyTable(),
+  open: emptyTable(),
+  done: emptyTable(),
+  flying: emptyTable(),
+};
 
 /** So many copies are remembered whose end is known. */
 const DONE_MAX = 64;
@@ -61,7 +91,20 @@ const DONE_MAX = 64;
 export const recorded: readonly string[] = [...Object.keys(deliveryNotes).sort(), 'intervention', 'drop'];
 
 function newCopy({ origin, number, group }: CopyName, storedAt: Nanoseconds): Copy {
-  return { origin, number, group, storedAt, keeper: null, home: null, lasting: false, attempts: [], stored: 0, returned: 0, deadAt: null, lost: null };
+  return {
+    origin,
+    number,
+    group,
+    storedAt,
+    keeper: null,
+    home: null,
+    lasting: false,
+    attempts: [],
+    stored: 0,
+    returned: 0,
+    deadAt: null,
+    lost: null,
+  };
 }
 
 function copyKey({ origin, number, group }: CopyName): string {
@@ -83,22 +126,48 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
   const node = String(args['node']);
   const number = Number(args['number']);
   if (key === 'broker.publish') return published(ledger, args, event);
-  if (key === 'broker.send') return flown(ledger, { origin: node, number, group: '' }, packetBefore(event, args), event);
+  if (key === 'broker.send') {
+    return flown(ledger, { origin: node, number, group: '' }, packetBefore(event, args), event);
+  }
   if (key === 'broker.skip') return { ...ledger, lost: ledger.lost + Number(args['messages']) };
-  if (key === 'broker.confirm') return { ...ledger, confirms: ledger.confirms + 1, confirmed: withHad(ledger.confirmed, { origin: node, topic: '', number }) };
-  if (key === 'broker.repeat') return { ...ledger, repeated: withHad(ledger.repeated, { origin: node, topic: '', number }) };
+  if (key === 'broker.confirm') {
+    return {
+      ...ledger,
+      confirms: ledger.confirms + 1,
+      confirmed: withHad(ledger.confirmed, { origin: node, topic: '', number }),
+    };
+  }
+  if (key === 'broker.repeat') {
+    return { ...ledger, repeated: withHad(ledger.repeated, { origin: node, topic: '', number }) };
+  }
   const name = { origin: String(args['origin']), number, group: String(args['group']) };
   const place = copyKey(name);
   const known = tableGet(ledger.open, place) ?? tableGet(ledger.done, place) ?? newCopy(name, time);
   // Who has given a message up has nothing more to do with it.
-  const copy = typeof args['from'] === 'string' ? withAttempt(known, args['from'], { until: time, end: 'returned' }) : known;
+  const copy =
+    typeof args['from'] === 'string' ? withAttempt(known, args['from'], { until: time, end: 'returned' }) : known;
   switch (key) {
     case 'broker.store':
       // A log keeps no copy for a group: one is known when somebody reads it.
       if (args['form'] === 'log') return landed(ledger, { ...name, group: '' });
-      return kept(landed(ledger, { ...name, group: '' }), { ...copy, keeper: node, home: node, lasting: args['lasting'] === true, stored: copy.stored + 1, deadAt: null, lost: null });
+      return kept(landed(ledger, { ...name, group: '' }), {
+        ...copy,
+        keeper: node,
+        home: node,
+        lasting: args['lasting'] === true,
+        stored: copy.stored + 1,
+        deadAt: null,
+        lost: null,
+      });
     case 'broker.deliver':
-      return kept(landed(ledger, name), withTry(args['keeper'] === undefined ? copy : { ...copy, keeper: String(args['keeper']), lasting: true }, node, time));
+      return kept(
+        landed(ledger, name),
+        withTry(
+          args['keeper'] === undefined ? copy : { ...copy, keeper: String(args['keeper']), lasting: true },
+          node,
+          time,
+        ),
+      );
     case 'broker.work':
       return kept(ledger, withAttempt(tried(copy, node, time), node, { workedFrom: time }));
     case 'broker.handle':
@@ -107,7 +176,9 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     case 'broker.forget':
       return kept(ledger, withAttempt(copy, node, { until: time, end: 'returned' }));
     case 'broker.settle':
-      return args['dead'] === true ? kept(ledger, { ...copy, keeper: null, deadAt: time }) : settled(ledger, copy, event);
+      return args['dead'] === true
+        ? kept(ledger, { ...copy, keeper: null, deadAt: time })
+        : settled(ledger, copy, event);
     case 'broker.return':
       return kept(ledger, { ...copy, keeper: node, returned: copy.returned + 1 });
     default:
@@ -119,14 +190,20 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
 function settled(ledger: Ledger, copy: Copy, event: TapeEvent): Ledger {
   const { origin, number, group, attempts } = copy;
   const last = attempts.at(-1);
-  if (!last) return kept(flown(ledger, { origin, number, group }, packetWith(event, copy), event), { ...copy, keeper: null });
-  return last.end === 'crashed' && packetWith(event, copy) === undefined ? dropped(ledger, copy, last.node, event.time, 'crash') : kept(ledger, { ...copy, keeper: null });
+  if (!last) {
+    return kept(flown(ledger, { origin, number, group }, packetWith(event, copy), event), { ...copy, keeper: null });
+  }
+  return last.end === 'crashed' && packetWith(event, copy) === undefined
+    ? dropped(ledger, copy, last.node, event.time, 'crash')
+    : kept(ledger, { ...copy, keeper: null });
 }
 
 /** What was handled is not missed, and what several replicas drop is lost once. */
 function dropped(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {
   if (copy.lost !== null) return ledger;
-  if (!isHad(ledger.had, { origin: copy.origin, topic: copy.group, number: copy.number })) return lost(ledger, copy, node, at, reason);
+  if (!isHad(ledger.had, { origin: copy.origin, topic: copy.group, number: copy.number })) {
+    return lost(ledger, copy, node, at, reason);
+  }
   return copy.attempts.length > 0 ? kept(ledger, { ...copy, keeper: null }) : ledger;
 }
 
@@ -138,7 +215,9 @@ function published(ledger: Ledger, { node, number, sure }: NoteArgs, event: Tape
 
 /** It was sent, and will not be sent again. */
 function flown(ledger: Ledger, name: CopyName, packet: PacketId | undefined, { node }: TapeEvent): Ledger {
-  return packet === undefined ? ledger : { ...ledger, flying: tableSet(ledger.flying, copyKey(name), extended(name, { packet, sender: node! })) };
+  return packet === undefined
+    ? ledger
+    : { ...ledger, flying: tableSet(ledger.flying, copyKey(name), extended(name, { packet, sender: node! })) };
 }
 
 function landed(ledger: Ledger, name: CopyName): Ledger {
@@ -159,7 +238,9 @@ function withTry(copy: Copy, node: NodeId, at: Nanoseconds): Copy {
 
 /** Who works on a message that it is done with already tries it again. */
 function tried(copy: Copy, node: NodeId, at: Nanoseconds): Copy {
-  return copy.attempts.some((attempt) => attempt.node === node && attempt.end === null) ? copy : withTry(copy, node, at);
+  return copy.attempts.some((attempt) => attempt.node === node && attempt.end === null)
+    ? copy
+    : withTry(copy, node, at);
 }
 
 /** Changes the last try of a consumer, unless that has ended. */
@@ -170,14 +251,22 @@ function withAttempt(copy: Copy, node: NodeId, change: Partial<Attempt>): Copy {
 
 /** Whether nothing more can happen to it. */
 function isOver({ keeper, attempts, deadAt, lost: isLost }: Copy): boolean {
-  return isLost !== null || deadAt !== null || (keeper === null && attempts.length > 0 && attempts.every(({ end }) => end !== null));
+  return (
+    isLost !== null ||
+    deadAt !== null ||
+    (keeper === null && attempts.length > 0 && attempts.every(({ end }) => end !== null))
+  );
 }
 
 function kept(ledger: Ledger, copy: Copy): Ledger {
   const key = copyKey(copy);
   if (!isOver(copy)) return { ...ledger, open: tableSet(ledger.open, key, copy), done: tableRemove(ledger.done, key) };
   const done = tableSet(ledger.done, key, copy);
-  return { ...ledger, open: tableRemove(ledger.open, key), done: done.size > DONE_MAX ? tableRemove(done, tableFirst(done)!.key) : done };
+  return {
+    ...ledger,
+    open: tableRemove(ledger.open, key),
+    done: done.size > DONE_MAX ? tableRemove(done, tableFirst(done)!.key) : done,
+  };
 }
 
 function handled(ledger: Ledger, copy: Copy): Ledger {
@@ -194,13 +283,23 @@ function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason:
   return { ...after, lost: after.lost + 1 };
 }
 
-/** What a node had that went down: its own tries end, copies that do not outlast a crash are gone, and others may come back. */
+/**
+ * What a node had that went down: its own tries end, copies that do not outlast a crash are gone, and others may come
+ * back.
+ */
 function crashed(before: Ledger, node: NodeId, at: Nanoseconds): Ledger {
-  const back = (copy: Copy): Copy => (copy.home === node && copy.lasting ? { ...copy, returned: copy.returned + 1 } : copy);
-  const ledger = vanished({ ...before, open: mapped(before.open, back), done: mapped(before.done, back) }, ({ sender }) => sender === node, at);
+  const back = (copy: Copy): Copy =>
+    copy.home === node && copy.lasting ? { ...copy, returned: copy.returned + 1 } : copy;
+  const ledger = vanished(
+    { ...before, open: mapped(before.open, back), done: mapped(before.done, back) },
+    ({ sender }) => sender === node,
+    at,
+  );
   const touched: Copy[] = [];
   tableForEach(ledger.open, (copy) => {
-    if (copy.keeper === node || copy.attempts.some((attempt) => attempt.node === node && attempt.end === null)) touched.push(copy);
+    if (copy.keeper === node || copy.attempts.some((attempt) => attempt.node === node && attempt.end === null)) {
+      touched.push(copy);
+    }
   });
   return touched.reduce((after, copy) => {
     const cut = withAttempt(copy, node, { until: at, end: 'crashed' });

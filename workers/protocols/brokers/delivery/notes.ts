@@ -5,38 +5,68 @@ const about = ['origin', 'number'];
 const copy = ['node', ...about, 'group'];
 
 /** Why a message will never be handled: what `form` of `broker.lose` may be. */
-const reasons = { crash: [], full: [], refused: [], expired: [], unroutable: [], rejected: [], unacknowledged: [], away: [], unconnected: [], truncated: [], abandoned: [], misdirected: [] } as const;
+const reasons = {
+  crash: [],
+  full: [],
+  refused: [],
+  expired: [],
+  unroutable: [],
+  rejected: [],
+  unacknowledged: [],
+  away: [],
+  unconnected: [],
+  truncated: [],
+  abandoned: [],
+  misdirected: [],
+} as const;
 
 /**
- * What every broker says of its messages; a protocol's `notes` begin with these. A message is the `number`-th of the program `origin`. A `group` are those
- * who share messages out among them (a queue, a consumer group, a subscriber): each group gets a copy.
+ * What every broker says of its messages; a protocol's `notes` begin with these. A message is the `number`-th of the
+ * program `origin`. A `group` are those who share messages out among them (a queue, a consumer group, a subscriber):
+ * each group gets a copy.
  *
- * - `publish`: a program sends it; `sure`: again, until it is confirmed. `confirm`: that program knows that the broker has it.
+ * - `publish`: a program sends it; `sure`: again, until it is confirmed. `confirm`: that program knows that the broker
+ *   has it.
  * - `send`: a message that had to wait leaves in the packet just sent, and nobody will confirm it.
  * - `repeat`: it sends it once more, because nobody has confirmed it; the broker may take that for another message.
  * - `store`: a broker keeps a copy for a group; `lasting`: also over a crash.
  * - `deliver`: a consumer has it, for the `attempt`-th time; `work`: and begins with it; `handle`: and is done.
  * - `reject`: it cannot handle it; `forget`: it cannot answer for it any more. In both cases others may.
  * - `from` names a consumer that had it and gave it up.
- * - `settle`: the broker lets go of it, because it was acknowledged or because nobody has to acknowledge; `dead`: because it is dead-lettered.
- * - Where messages are read from a log, `form` is `log`: nobody counts deliveries, and `keeper` is the broker that gives the message again.
- *   `skip`: a group reads on behind so many `messages` that were deleted before it read them.
+ * - `settle`: the broker lets go of it, because it was acknowledged or because nobody has to acknowledge; `dead`:
+ *   because it is dead-lettered.
+ * - Where messages are read from a log, `form` is `log`: nobody counts deliveries, and `keeper` is the broker that
+ *   gives the message again. `skip`: a group reads on behind so many `messages` that were deleted before it read them.
  * - `return`: it waits again. `lose`: nobody will get it any more; `form` says why.
  */
 export const deliveryNotes: { readonly [key: string]: NoteKind } = {
-  'broker.publish': { weight: 50, slots: ['node', 'number', 'to', 'bytes', 'sure'], about: ['node', 'number'], forms: { keyed: ['key'], subscribers: [] } },
+  'broker.publish': {
+    weight: 50,
+    slots: ['node', 'number', 'to', 'bytes', 'sure'],
+    about: ['node', 'number'],
+    forms: { keyed: ['key'], subscribers: [] },
+  },
   'broker.send': { weight: 44, slots: ['node', 'number', 'to'], about: ['node', 'number'] },
   'broker.repeat': { weight: 56, slots: ['node', 'number', 'to'], about: ['node', 'number'] },
   'broker.confirm': { weight: 32, slots: ['node', 'number', 'took'], about: ['node', 'number'] },
   'broker.store': { weight: 40, slots: [...copy, 'lasting', 'waiting'], about, forms: { log: ['offset'] } },
-  'broker.deliver': { weight: 45, slots: [...copy, 'attempt', 'waiting'], about, forms: { log: ['partition', 'offset'] } },
+  'broker.deliver': {
+    weight: 45,
+    slots: [...copy, 'attempt', 'waiting'],
+    about,
+    forms: { log: ['partition', 'offset'] },
+  },
   'broker.work': { weight: 54, slots: [...copy, 'attempt', 'takes'], about, forms: { log: [] } },
   'broker.handle': { weight: 58, slots: [...copy, 'attempt', 'waiting'], about, forms: { log: ['uncommitted'] } },
   'broker.reject': { weight: 82, slots: [...copy, 'attempt'], about, forms: { requeue: [] } },
   'broker.forget': { weight: 42, slots: copy, about },
   'broker.settle': { weight: 30, slots: [...copy, 'waiting'], about, forms: { log: ['offset'] } },
   'broker.return': { weight: 80, slots: [...copy, 'from', 'attempt'], about },
-  'broker.skip': { weight: 85, slots: ['node', 'group', 'partition', 'messages', 'offset'], about: ['group', 'partition'] },
+  'broker.skip': {
+    weight: 85,
+    slots: ['node', 'group', 'partition', 'messages', 'offset'],
+    about: ['group', 'partition'],
+  },
   'broker.lose': { weight: 84, slots: copy, about, forms: reasons },
 };
 

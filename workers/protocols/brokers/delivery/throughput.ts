@@ -17,7 +17,14 @@ function upTo(rates: Rates, time: Nanoseconds): Rates {
     curves = withPoint(curves, node, [until, tableGet(counts, node)!]);
     if (time >= until + SECOND) curves = withPoint(curves, node, [until + SECOND, 0]);
   }
-  return { until: time - (time % SECOND) + SECOND, counts: tableFrom(nodes, nodes.map(() => 0)), curves };
+  return {
+    until: time - (time % SECOND) + SECOND,
+    counts: tableFrom(
+      nodes,
+      nodes.map(() => 0),
+    ),
+    curves,
+  };
 }
 
 function rateOf(note: string, id: string): ChartFold {
@@ -30,7 +37,18 @@ function rateOf(note: string, id: string): ChartFold {
       const more = effects.filter((effect) => effect.kind === 'note' && effect.key === note).length;
       return { ...rates, counts: tableSet(rates.counts, node!, (tableGet(rates.counts, node!) ?? 0) + more) };
     },
-    read: (value, time) => ({ charts: [{ kind: 'lines', id, title: { key: `broker.chart.${id}` }, unit: 'count', lines: upTo(value as Rates, time).curves }], warnings: [] }),
+    read: (value, time) => ({
+      charts: [
+        {
+          kind: 'lines',
+          id,
+          title: { key: `broker.chart.${id}` },
+          unit: 'count',
+          lines: upTo(value as Rates, time).curves,
+        },
+      ],
+      warnings: [],
+    }),
   };
 }
 

@@ -2,10 +2,20 @@
 import { expect, test } from 'vitest';
 import { assign } from './assigning.ts';
 
-const [first, second] = [['t1-0', 't1-1', 't1-2'], ['t2-0', 't2-1', 't2-2']];
+const [first, second] = [
+  ['t1-0', 't1-1', 't1-2'],
+  ['t2-0', 't2-1', 't2-2'],
+];
 
-function assigned(strategy: Parameters<typeof assign>[0], ...owners: readonly (readonly string[])[]): readonly string[] {
-  return assign(strategy, [...first, ...second], owners.map((owned, at) => ({ id: `C${at + 1}`, owned }))).map(({ partitions }) => partitions.join(' '));
+function assigned(
+  strategy: Parameters<typeof assign>[0],
+  ...owners: readonly (readonly string[])[]
+): readonly string[] {
+  return assign(
+    strategy,
+    [...first, ...second],
+    owners.map((owned, at) => ({ id: `C${at + 1}`, owned })),
+  ).map(({ partitions }) => partitions.join(' '));
 }
 
 test('range: the first member gets one more of each topic', () => {

@@ -6,14 +6,44 @@ import type { NodeId } from '../../../model/topology.ts';
 import type { Told } from '../../consensus/raft/state.ts';
 import type { News } from '../../messaging/tcp/socket.ts';
 import { clean } from './cleaning.ts';
-import { commitOffsets, dropSilent, endWaiting, fetchOffsets, heartbeat, join, leave, load, sync } from './coordinator.ts';
+import {
+  commitOffsets,
+  dropSilent,
+  endWaiting,
+  fetchOffsets,
+  heartbeat,
+  join,
+  leave,
+  load,
+  sync,
+} from './coordinator.ts';
 import { answeredByRaft, beat, decide, hear, isMetadataRecord } from './controller.ts';
 import { answerFetches, giveRecords, heardOf } from './fetching.ts';
 import { listen, lostBy, turnAway } from './connections.ts';
-import { applyRecord, coordinatorPartition, firstMetadata, isInternal, isOf, OFFSETS, leads, registrationOf, topicPartitions } from './metadata.ts';
+import {
+  applyRecord,
+  coordinatorPartition,
+  firstMetadata,
+  isInternal,
+  isOf,
+  OFFSETS,
+  leads,
+  registrationOf,
+  topicPartitions,
+} from './metadata.ts';
 import { produce, progressed, settle } from './producing.ts';
 import { emptyReplica } from './replica.ts';
-import { abortLate, addPartitions, endTransaction, initTransactions, LATE, loadTransactions, marked, nextProducerId, writeMarkers } from './transactions.ts';
+import {
+  abortLate,
+  addPartitions,
+  endTransaction,
+  initTransactions,
+  LATE,
+  loadTransactions,
+  marked,
+  nextProducerId,
+  writeMarkers,
+} from './transactions.ts';
 import { follow, replicate, watch } from './replicating.ts';
 import type { Asked, LeaderOf, Message } from './messages.ts';
 import type { BrokerDisk, BrokerState, Config, MetadataRecord, Partition, Process, Replica } from './state.ts';
@@ -27,8 +57,22 @@ export function startBroker(self: Process, config: Config, disk: BrokerDisk | un
   const incarnation = isFirst ? 0 : 1 + self.random(INCARNATIONS);
   const replicas = disk?.replicas ?? emptyTable<Replica>();
   const state: BrokerState = {
-    role: 'broker', id: self.id, incarnation, metadata, controller: null, replicas, produces: [], fetches: [], fetchers: [], lines: [],
-    groups: emptyTable(), offsets: emptyTable(), producers: 0, transactions: emptyTable(), sessions: [], proposed: 0,
+    role: 'broker',
+    id: self.id,
+    incarnation,
+    metadata,
+    controller: null,
+    replicas,
+    produces: [],
+    fetches: [],
+    fetchers: [],
+    lines: [],
+    groups: emptyTable(),
+    offsets: emptyTable(),
+    producers: 0,
+    transactions: emptyTable(),
+    sessions: [],
+    proposed: 0,
   };
   self.persist({ incarnation, replicas });
   listen(self);
@@ -48,17 +92,28 @@ function settled(self: Process, state: BrokerState, metadata: BrokerState['metad
     if (!is?.replicas.includes(self.id)) return;
     const replica = tableGet(replicas, partition) ?? emptyReplica;
     if (is.leader === self.id) led.push(partition);
-    replicas = tableSet(replicas, partition, is.leader === self.id && is.epoch !== was?.epoch ? asLeader(self, replica, is) : { ...replica, asked: null });
+    replicas = tableSet(
+      replicas,
+      partition,
+      is.leader === self.id && is.epoch !== was?.epoch ? asLeader(self, replica, is) : { ...replica, asked: null },
+    );
   });
-  const taken = led.filter((partition) => isInternal(partition) && tableGet(state.metadata.partitions, partition)?.leader !== self.id);
-  const after = taken.reduce((before, partition) => (isOf(OFFSETS, partition) ? load : loadTransactions)(self, before, partition), { ...state, metadata, replicas });
+  const taken = led.filter(
+    (partition) => isInternal(partition) && tableGet(state.metadata.partitions, partition)?.leader !== self.id,
+  );
+  const after = taken.reduce(
+    (before, partition) => (isOf(OFFSETS, partition) ? load : loadTransactions)(self, before, partition),
+    { ...state, metadata, replicas },
+  );
   return led.length > 0 ? progressed(self, after, led) : answerFetches(self, settle(self, after));
 }
 
 /** What its followers have is not known until they ask. */
 function asLeader(self: Process, replica: Replica, { replicas }: Partition): Replica {
   const now = self.monotonic;
-  const followers = replicas.filter((node) => node !== self.id).map((node) => ({ node, end: 0, askedAt: -1, endThen: Number.MAX_SAFE_INTEGER, caughtUpAt: now }));
+  const followers = replicas
+    .filter((node) => node !== self.id)
+    .map((node) => ({ node, end: 0, askedAt: -1, endThen: Number.MAX_SAFE_INTEGER, caughtUpAt: now }));
   return { ...replica, followers, epochStart: replica.log.end, asked: null };
 }
 
@@ -84,7 +139,17 @@ function serve(self: Process, state: BrokerState, from: NodeId, message: Message
   const { id } = message;
   switch (message.kind) {
     case 'Metadata':
-      self.send(from, { kind: 'MetadataResponse', id, brokers: state.metadata.brokers.length, leaders: leadersIn(self, state, message.topics) }, undefined, true);
+      self.send(
+        from,
+        {
+          kind: 'MetadataResponse',
+          id,
+          brokers: state.metadata.brokers.length,
+          leaders: leadersIn(self, state, message.topics),
+        },
+        undefined,
+        true,
+      );
       return state;
     case 'Produce':
       return produce(self, state, from, message);
@@ -109,7 +174,9 @@ function serve(self: Process, state: BrokerState, from: NodeId, message: Message
     case 'OffsetFetch':
       return fetchOffsets(self, state, from, id, message);
     case 'InitProducerId':
-      return message.transactional === '' ? giveProducerId(self, state, from, id) : initTransactions(self, state, from, id, message);
+      return message.transactional === ''
+        ? giveProducerId(self, state, from, id)
+        : initTransactions(self, state, from, id, message);
     case 'AddPartitionsToTxn':
       return addPartitions(self, state, from, id, message);
     case 'TxnOffsetCommit':
@@ -129,34 +196,91 @@ function leadersIn({ config }: Process, { metadata }: BrokerState, topics: reado
   const asked = topics.flatMap((topic) => topicPartitions(config, topic));
   return asked.flatMap((partition) => {
     const known = tableGet(metadata.partitions, partition);
-    return known ? [{ partition, leader: known.leader, epoch: known.epoch, replicas: known.replicas.length, inSync: known.isr.length }] : [];
+    return known
+      ? [
+          {
+            partition,
+            leader: known.leader,
+            epoch: known.epoch,
+            replicas: known.replicas.length,
+            inSync: known.isr.length,
+          },
+        ]
+      : [];
   });
 }
 
-function fetchHere(self: Process, state: BrokerState, from: NodeId, id: number, request: Extract<Asked, { kind: 'Fetch' }>): BrokerState {
+function fetchHere(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  request: Extract<Asked, { kind: 'Fetch' }>,
+): BrokerState {
   const { replica, partitions } = request;
   if (replica === null) return giveRecords(self, state, from, id, request);
   const heard = partitions.reduce((before, asked) => heardOf(before, replica, asked, self.monotonic), state);
-  return giveRecords(self, watch(self, progressed(self, heard, partitions.map(({ partition }) => partition)), false), from, id, request);
+  return giveRecords(
+    self,
+    watch(
+      self,
+      progressed(
+        self,
+        heard,
+        partitions.map(({ partition }) => partition),
+      ),
+      false,
+    ),
+    from,
+    id,
+    request,
+  );
 }
 
-function listOffsets(self: Process, state: BrokerState, from: NodeId, id: number, { at, partitions }: Extract<Asked, { kind: 'ListOffsets' }>): BrokerState {
+function listOffsets(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { at, partitions }: Extract<Asked, { kind: 'ListOffsets' }>,
+): BrokerState {
   const offsets = partitions.map((partition) => {
     const replica = tableGet(state.replicas, partition) ?? emptyReplica;
-    return { partition, offset: at === 'earliest' ? replica.log.start : replica.highWatermark, error: leads(state, partition) ? ('NONE' as const) : ('NOT_LEADER_OR_FOLLOWER' as const) };
+    return {
+      partition,
+      offset: at === 'earliest' ? replica.log.start : replica.highWatermark,
+      error: leads(state, partition) ? ('NONE' as const) : ('NOT_LEADER_OR_FOLLOWER' as const),
+    };
   });
   self.send(from, { kind: 'ListOffsetsResponse', id, offsets }, undefined, true);
   return state;
 }
 
-function findCoordinator(self: Process, state: BrokerState, from: NodeId, id: number, { key, of }: Extract<Asked, { kind: 'FindCoordinator' }>): BrokerState {
+function findCoordinator(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { key, of }: Extract<Asked, { kind: 'FindCoordinator' }>,
+): BrokerState {
   const node = tableGet(state.metadata.partitions, coordinatorPartition(of, key, self.config))?.leader ?? null;
-  self.send(from, { kind: 'FindCoordinatorResponse', id, error: node === null ? 'NOT_COORDINATOR' : 'NONE', node, of }, undefined, true);
+  self.send(
+    from,
+    { kind: 'FindCoordinatorResponse', id, error: node === null ? 'NOT_COORDINATOR' : 'NONE', node, of },
+    undefined,
+    true,
+  );
   return state;
 }
 
 function giveProducerId(self: Process, state: BrokerState, from: NodeId, id: number): BrokerState {
-  self.send(from, { kind: 'InitProducerIdResponse', id, error: 'NONE', producer: nextProducerId(self, state), epoch: 0 });
+  self.send(from, {
+    kind: 'InitProducerIdResponse',
+    id,
+    error: 'NONE',
+    producer: nextProducerId(self, state),
+    epoch: 0,
+  });
   return { ...state, producers: state.producers + 1 };
 }
 
@@ -209,7 +333,13 @@ function hungUp(self: Process, state: BrokerState, news: News): BrokerState {
   const lost = lostBy(state.lines, news);
   if (lost === null) return state;
   self.setTimer('follow', BACKOFF, true);
-  return { ...state, lines: state.lines.filter(({ to }) => to !== lost), fetchers: state.fetchers.map((fetcher) => (fetcher.leader === lost ? { ...fetcher, until: self.monotonic } : fetcher)) };
+  return {
+    ...state,
+    lines: state.lines.filter(({ to }) => to !== lost),
+    fetchers: state.fetchers.map((fetcher) =>
+      fetcher.leader === lost ? { ...fetcher, until: self.monotonic } : fetcher,
+    ),
+  };
 }
 
 /** Raft has something to say: a record of the metadata log is committed, or who leads. */
@@ -226,10 +356,22 @@ function applied(self: Process, state: BrokerState, record: MetadataRecord): Bro
 }
 
 /** One broker speaks of what all of them read: the one that it is about. */
-function say(self: Process, { metadata: was }: BrokerState, metadata: BrokerState['metadata'], isUnclean: boolean): void {
+function say(
+  self: Process,
+  { metadata: was }: BrokerState,
+  metadata: BrokerState['metadata'],
+  isUnclean: boolean,
+): void {
   tableDifferences(was.partitions, metadata.partitions, (partition, before, is) => {
     if (is?.leader !== self.id || is.epoch === before?.epoch) return;
-    self.note('kafka.lead', { node: self.id, partition, was: before?.leader ?? null, epoch: is.epoch, inSync: is.isr.length, ...(isUnclean && { form: 'unclean' }) });
+    self.note('kafka.lead', {
+      node: self.id,
+      partition,
+      was: before?.leader ?? null,
+      epoch: is.epoch,
+      inSync: is.isr.length,
+      ...(isUnclean && { form: 'unclean' }),
+    });
   });
 }
 

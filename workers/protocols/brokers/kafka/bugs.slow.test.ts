@@ -10,17 +10,35 @@ import { exactlyOnce } from '../scenarios/exactly-once.ts';
 import { kafkaBugs } from './bugs.ts';
 import { clusterOf } from './testing/cluster.ts';
 
-const usual = { publishRate: 20, 'num.partitions': 1, handling: [5 * MILLISECOND], 'group.initial.rebalance.delay.ms': 100, 'request.timeout.ms': 3000 };
+const usual = {
+  publishRate: 20,
+  'num.partitions': 1,
+  handling: [5 * MILLISECOND],
+  'group.initial.rebalance.delay.ms': 100,
+  'request.timeout.ms': 3000,
+};
 const away: Intervention = { kind: 'partition', cuts: [{ link: 'b1-b2' }, { link: 'b1-b3' }] };
 const back: Intervention = { kind: 'heal', links: ['b1-b2', 'b1-b3'] };
 
 type Actions = readonly (readonly [seconds: number, action: Intervention])[];
 /** The leader goes on alone for a second, and dies. */
-const alone: Actions = [[3, away], [4, { kind: 'crash', node: 'b1' }], [4, back], [20, { kind: 'restart', node: 'b1' }]];
+const alone: Actions = [
+  [3, away],
+  [4, { kind: 'crash', node: 'b1' }],
+  [4, back],
+  [20, { kind: 'restart', node: 'b1' }],
+];
 /** b3 falls behind, and the others die one after the other. */
-const behind: Actions = [[3, { kind: 'crash', node: 'b3' }], [16, { kind: 'restart', node: 'b3' }], [16.05, { kind: 'crash', node: 'b1' }]];
+const behind: Actions = [
+  [3, { kind: 'crash', node: 'b3' }],
+  [16, { kind: 'restart', node: 'b3' }],
+  [16.05, { kind: 'crash', node: 'b1' }],
+];
 /** Answers are lost, so batches are sent again. */
-const repeated: Actions = [[3, { kind: 'set-link', link: 'shop-b1', from: 'b1', set: { loss: 1 } }], [7, { kind: 'set-link', link: 'shop-b1', from: 'b1', set: { loss: 0 } }]];
+const repeated: Actions = [
+  [3, { kind: 'set-link', link: 'shop-b1', from: 'b1', set: { loss: 1 } }],
+  [7, { kind: 'set-link', link: 'shop-b1', from: 'b1', set: { loss: 0 } }],
+];
 
 const inCluster: readonly (readonly [bug: string, check: string, actions: Actions, config: JsonObject])[] = [
   ['acknowledged-early', 'kafka.confirmed', alone, {}],
@@ -32,7 +50,11 @@ const inCluster: readonly (readonly [bug: string, check: string, actions: Action
 
 test.each(inCluster)('%s: %s', (bug, check, actions, config) => {
   const broken = (bugs: readonly string[]) => {
-    const done = run(clusterOf({ ...usual, ...config }, { bugs }), 30 * SECOND, actions.map(([time, action], order) => at(time * SECOND, action, order)));
+    const done = run(
+      clusterOf({ ...usual, ...config }, { bugs }),
+      30 * SECOND,
+      actions.map(([time, action], order) => at(time * SECOND, action, order)),
+    );
     return [...new Set(done.kernel.world.violations.map(({ invariant }) => invariant))];
   };
   expect(broken([])).toEqual([]);
@@ -42,9 +64,14 @@ test.each(inCluster)('%s: %s', (bug, check, actions, config) => {
 test('aborted-read: kafka.once', () => {
   // The program dies within a transaction: what it had written in it is aborted, and written again.
   const scenario = applySettings(exactlyOnce, { set: { 'transactional.id': 'billing' } }, registry);
-  const broken = (bugs: readonly string[]) => [...new Set(run({ ...scenario, bugs }, scenario.horizon).kernel.world.violations.map(({ invariant }) => invariant))];
+  const broken = (bugs: readonly string[]) => [
+    ...new Set(run({ ...scenario, bugs }, scenario.horizon).kernel.world.violations.map(({ invariant }) => invariant)),
+  ];
   expect(broken([])).toEqual([]);
   expect(broken(['aborted-read'])).toContain('kafka.once');
 });
 
-test('every rule has its case', () => expect([...inCluster.map(([bug]) => bug), 'aborted-read'].toSorted()).toEqual(kafkaBugs.map(({ name }) => name).toSorted()));
+test('every rule has its case', () =>
+  expect([...inCluster.map(([bug]) => bug), 'aborted-read'].toSorted()).toEqual(
+    kafkaBugs.map(({ name }) => name).toSorted(),
+  ));

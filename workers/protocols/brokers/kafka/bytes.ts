@@ -1,4 +1,7 @@
-/** Messages as clients and brokers write them (kafka.apache.org/protocol), in the versions whose lengths `size.ts` counts. */
+/**
+ * Messages as clients and brokers write them (kafka.apache.org/protocol), in the versions whose lengths `size.ts`
+ * counts.
+ */
 import type { MessageBytes } from '../../../model/bytes.ts';
 import type { Json, JsonObject } from '../../../model/json.ts';
 import { tableGet } from '../../../model/table.ts';
@@ -67,17 +70,29 @@ const textOrNull = (text: string): string => (text === '' ? NULL : text);
 const numberOf = (partition: string): number => Number(partition.slice(partition.lastIndexOf('-') + 1));
 
 /** Partitions under the names of their topics. */
-function byTopic<Item>(items: readonly Item[], nameOf: (item: Item) => string): readonly (readonly [topic: string, items: readonly Item[]])[] {
+function byTopic<Item>(
+  items: readonly Item[],
+  nameOf: (item: Item) => string,
+): readonly (readonly [topic: string, items: readonly Item[]])[] {
   const topicOf = (item: Item): string => nameOf(item).slice(0, nameOf(item).lastIndexOf('-'));
   return [...new Set(items.map(topicOf))].map((topic) => [topic, items.filter((item) => topicOf(item) === topic)]);
 }
 
-function topics<Item extends { readonly partition: string }>(items: readonly Item[], body: (item: Item) => JsonObject): readonly JsonObject[] {
-  return byTopic(items, ({ partition }) => partition).map(([topic_name, of]) => ({ topic_name, Partition: of.map((item) => ({ partition_id: numberOf(item.partition), ...body(item) })) }));
+function topics<Item extends { readonly partition: string }>(
+  items: readonly Item[],
+  body: (item: Item) => JsonObject,
+): readonly JsonObject[] {
+  return byTopic(items, ({ partition }) => partition).map(([topic_name, of]) => ({
+    topic_name,
+    Partition: of.map((item) => ({ partition_id: numberOf(item.partition), ...body(item) })),
+  }));
 }
 
 function numbersByTopic(partitions: readonly string[]): readonly JsonObject[] {
-  return byTopic(partitions, (name) => name).map(([topic_name, of]) => ({ topic_name, partition_id: of.map(numberOf) }));
+  return byTopic(partitions, (name) => name).map(([topic_name, of]) => ({
+    topic_name,
+    partition_id: of.map(numberOf),
+  }));
 }
 
 // ── Records ──
@@ -94,7 +109,9 @@ function valueOf({ number, data }: Entry, length: number): Json {
 function recordOf(entry: Entry, { base, at, control }: Batch): JsonObject {
   const head = { record_attributes: 0, message_timestamp: Math.floor(at / MILLISECOND), offset: base + entry.delta };
   // A marker says in its key how the transaction ended, and in its value the epoch of the coordinator.
-  if (control) return { ...head, message_key: { hex: hexOf(markers[control], 4) }, message_value: { hex: hexOf(0, 6) } };
+  if (control) {
+    return { ...head, message_key: { hex: hexOf(markers[control], 4) }, message_value: { hex: hexOf(0, 6) } };
+  }
   const { key, value } = valueBytesOf(entry);
   return { ...head, message_key: padded(entry.key, key), message_value: valueOf(entry, value) };
 }
@@ -102,36 +119,75 @@ function recordOf(entry: Entry, { base, at, control }: Batch): JsonObject {
 function batchOf(batch: Batch): JsonObject {
   const time = Math.floor(batch.at / MILLISECOND);
   return {
-    offset: batch.base, leader_epoch: batch.epoch, message_magic: 2,
-    batch_codec: 0, batch_timestamp_type: 0, batch_transactional: batch.transactional ? 1 : 0, batch_control_batch: batch.control ? 1 : 0,
-    batch_last_offset_delta: batch.span - 1, batch_first_timestamp: time, batch_last_timestamp: time,
-    producer_id: batch.producer, producer_epoch: batch.producerEpoch, batch_base_sequence: batch.sequence, batch_size: batch.entries.length,
+    offset: batch.base,
+    leader_epoch: batch.epoch,
+    message_magic: 2,
+    batch_codec: 0,
+    batch_timestamp_type: 0,
+    batch_transactional: batch.transactional ? 1 : 0,
+    batch_control_batch: batch.control ? 1 : 0,
+    batch_last_offset_delta: batch.span - 1,
+    batch_first_timestamp: time,
+    batch_last_timestamp: time,
+    producer_id: batch.producer,
+    producer_epoch: batch.producerEpoch,
+    batch_base_sequence: batch.sequence,
+    batch_size: batch.entries.length,
     Record: batch.entries.map((entry) => recordOf(entry, batch)),
   };
 }
 
-const recordsOf = (batches: readonly Batch[]): JsonObject => (batches.length === 0 ? {} : { 'Message Set': { 'Record Batch': batches.map(batchOf) } });
+const recordsOf = (batches: readonly Batch[]): JsonObject =>
+  batches.length === 0 ? {} : { 'Message Set': { 'Record Batch': batches.map(batchOf) } };
 
 // ── Members of a group ──
 
-const hexOfText = (text: string): string => hexOf(lengthOf(text), 2) + Array.from(bytesOf(text), (byte) => hexOf(byte, 1)).join('');
+const hexOfText = (text: string): string =>
+  hexOf(lengthOf(text), 2) + Array.from(bytesOf(text), (byte) => hexOf(byte, 1)).join('');
 
 /** What a member wants to read, and behind it what it has. */
 function subscription(topic: string, owned: readonly string[]): JsonObject {
   const had = byTopic(owned, (name) => name);
-  const rest = hexOf(had.length, 4) + had.map(([name, of]) => hexOfText(name) + hexOf(of.length, 4) + of.map((each) => hexOf(numberOf(each), 4)).join('')).join('');
+  const rest =
+    hexOf(had.length, 4) +
+    had
+      .map(([name, of]) => hexOfText(name) + hexOf(of.length, 4) + of.map((each) => hexOf(numberOf(each), 4)).join(''))
+      .join('');
   return { version: 1, topics: [topic], user_data: '', rest: { hex: rest } };
 }
 
 function assignment(partitions: readonly string[]): JsonObject {
-  return { version: 0, assigned_partitions: byTopic(partitions, (name) => name).map(([topic, of]) => ({ topic, partitions: of.map(numberOf) })), user_data: '' };
+  return {
+    version: 0,
+    assigned_partitions: byTopic(partitions, (name) => name).map(([topic, of]) => ({
+      topic,
+      partitions: of.map(numberOf),
+    })),
+    user_data: '',
+  };
 }
 
-function member({ group, generation, member: id }: { readonly group: string; readonly generation: number; readonly member: string }): JsonObject {
+function member({
+  group,
+  generation,
+  member: id,
+}: {
+  readonly group: string;
+  readonly generation: number;
+  readonly member: string;
+}): JsonObject {
   return { consumer_group: group, generation_id: generation, member_id: id };
 }
 
-function producer({ transactional, producer: id, epoch }: { readonly transactional: string; readonly producer: number; readonly epoch: number }): JsonObject {
+function producer({
+  transactional,
+  producer: id,
+  epoch,
+}: {
+  readonly transactional: string;
+  readonly producer: number;
+  readonly epoch: number;
+}): JsonObject {
   return { transactional_id: transactional, producer_id: id, producer_epoch: epoch };
 }
 
@@ -142,24 +198,71 @@ const milliseconds = (time: number): number => Math.min(2_147_483_647, Math.floo
 function asked(message: Asked, config: Config, bytes: number): JsonObject {
   switch (message.kind) {
     case 'Produce':
-      return { transactional_id: textOrNull(message.transactional), required_acks: message.acks === 'all' ? -1 : Number(message.acks), timeout: config['request.timeout.ms'], Topic: topics(message.batches, ({ batch }) => recordsOf([batch])) };
+      return {
+        transactional_id: textOrNull(message.transactional),
+        required_acks: message.acks === 'all' ? -1 : Number(message.acks),
+        timeout: config['request.timeout.ms'],
+        Topic: topics(message.batches, ({ batch }) => recordsOf([batch])),
+      };
     case 'Fetch': {
       const each = config['max.partition.fetch.bytes'];
-      const Topic = topics(message.partitions, ({ epoch, offset }) => ({ leader_epoch: epoch, offset, log_start_offset: -1, max_bytes: each }));
-      return { replica_id: message.replica === null ? -1 : brokerNumber(message.replica, config), max_wait_time: milliseconds(message.wait), min_bytes: message.minBytes, max_bytes: message.maxBytes, isolation_level: message.committed ? 1 : 0, fetch_session_id: 0, fetch_session_epoch: -1, Topic, rack: '' };
+      const Topic = topics(message.partitions, ({ epoch, offset }) => ({
+        leader_epoch: epoch,
+        offset,
+        log_start_offset: -1,
+        max_bytes: each,
+      }));
+      return {
+        replica_id: message.replica === null ? -1 : brokerNumber(message.replica, config),
+        max_wait_time: milliseconds(message.wait),
+        min_bytes: message.minBytes,
+        max_bytes: message.maxBytes,
+        isolation_level: message.committed ? 1 : 0,
+        fetch_session_id: 0,
+        fetch_session_epoch: -1,
+        Topic,
+        rack: '',
+      };
     }
     case 'ListOffsets':
-      return { replica_id: -1, isolation_level: 0, Topic: topics(message.partitions.map((partition) => ({ partition })), () => ({ offset_time: message.at === 'latest' ? -1 : -2 })) };
+      return {
+        replica_id: -1,
+        isolation_level: 0,
+        Topic: topics(
+          message.partitions.map((partition) => ({ partition })),
+          () => ({ offset_time: message.at === 'latest' ? -1 : -2 }),
+        ),
+      };
     case 'Metadata':
       return { Topic: message.topics.map((topic) => ({ topic_name: topic })), allow_auto_topic_creation: true };
     case 'FindCoordinator':
       return { coordinator_key: message.key, coordinator_type: message.of === 'group' ? 0 : 1 };
     case 'JoinGroup': {
-      const protocol = { protocol_name: message.strategy, 'protocol_metadata (own decoder)': subscription(message.topic, message.owned) };
-      return { consumer_group: message.group, session_timeout: milliseconds(message.session), rebalance_timeout: milliseconds(message.patience), member_id: message.member, consumer_group_instance: NULL, protocol_type: 'consumer', 'Group Protocols': { 'Group Protocol': [protocol] } };
+      const protocol = {
+        protocol_name: message.strategy,
+        'protocol_metadata (own decoder)': subscription(message.topic, message.owned),
+      };
+      return {
+        consumer_group: message.group,
+        session_timeout: milliseconds(message.session),
+        rebalance_timeout: milliseconds(message.patience),
+        member_id: message.member,
+        consumer_group_instance: NULL,
+        protocol_type: 'consumer',
+        'Group Protocols': { 'Group Protocol': [protocol] },
+      };
     }
     case 'SyncGroup':
-      return { ...member(message), consumer_group_instance: NULL, 'Group Assignments': { 'Group Assignment': message.assignments.map(({ member: id, partitions }) => ({ member_id: id, 'member_assignment (own decoder)': assignment(partitions) })) } };
+      return {
+        ...member(message),
+        consumer_group_instance: NULL,
+        'Group Assignments': {
+          'Group Assignment': message.assignments.map(({ member: id, partitions }) => ({
+            member_id: id,
+            'member_assignment (own decoder)': assignment(partitions),
+          })),
+        },
+      };
     case 'Heartbeat':
       return { ...member(message), consumer_group_instance: NULL };
     case 'LeaveGroup':
@@ -169,15 +272,32 @@ function asked(message: Asked, config: Config, bytes: number): JsonObject {
     case 'OffsetFetch':
       return { consumer_group: message.group, Topics: { Topic: numbersByTopic(message.partitions) } };
     case 'InitProducerId':
-      return { transactional_id: textOrNull(message.transactional), transaction_timeout: milliseconds(message.timeout) };
+      return {
+        transactional_id: textOrNull(message.transactional),
+        transaction_timeout: milliseconds(message.timeout),
+      };
     case 'AddPartitionsToTxn':
       return { ...producer(message), Topics: { Topic: numbersByTopic(message.partitions) } };
     case 'TxnOffsetCommit':
-      return { ...producer(message), consumer_group: message.group, Topics: { Topic: topics(message.offsets, ({ offset }) => ({ offset, leader_epoch: -1, metadata: NULL })) } };
+      return {
+        ...producer(message),
+        consumer_group: message.group,
+        Topics: { Topic: topics(message.offsets, ({ offset }) => ({ offset, leader_epoch: -1, metadata: NULL })) },
+      };
     case 'EndTxn':
       return { ...producer(message), transaction_result: message.commit };
     case 'WriteTxnMarkers':
-      return { Marker: [{ producer_id: message.producer, producer_epoch: message.epoch, transaction_result: message.commit, Topic: numbersByTopic(message.partitions), coordinator_epoch: 0 }] };
+      return {
+        Marker: [
+          {
+            producer_id: message.producer,
+            producer_epoch: message.epoch,
+            transaction_result: message.commit,
+            Topic: numbersByTopic(message.partitions),
+            coordinator_epoch: 0,
+          },
+        ],
+      };
     // What brokers tell their controller is not described byte by byte.
     default:
       return { data: { hex: hexOf(0, bytes) } };
@@ -188,17 +308,37 @@ function brokerNumber(node: NodeId, { brokers }: Config): number {
   return brokers.indexOf(node) + 1;
 }
 
-function metadata({ brokers: count, leaders }: Extract<Answered, { kind: 'MetadataResponse' }>, config: Config, state: State): JsonObject {
+function metadata(
+  { brokers: count, leaders }: Extract<Answered, { kind: 'MetadataResponse' }>,
+  config: Config,
+  state: State,
+): JsonObject {
   const known = state.role === 'broker' ? state.metadata.partitions : null;
   const topicsOf = topics(leaders, ({ partition, leader, epoch, replicas, inSync }) => {
     const at = known && tableGet(known, partition);
-    const numbers = (nodes: readonly NodeId[] = []): readonly number[] => nodes.map((node) => brokerNumber(node, config));
-    return { error: 0, leader_id: leader === null ? -1 : brokerNumber(leader, config), leader_epoch: epoch, Replicas: { replica_id: numbers(at?.replicas).slice(0, replicas) }, 'Caught-Up Replicas': { isr_id: numbers(at?.isr).slice(0, inSync) }, 'Offline Replicas': { offline_id: [] } };
+    const numbers = (nodes: readonly NodeId[] = []): readonly number[] =>
+      nodes.map((node) => brokerNumber(node, config));
+    return {
+      error: 0,
+      leader_id: leader === null ? -1 : brokerNumber(leader, config),
+      leader_epoch: epoch,
+      Replicas: { replica_id: numbers(at?.replicas).slice(0, replicas) },
+      'Caught-Up Replicas': { isr_id: numbers(at?.isr).slice(0, inSync) },
+      'Offline Replicas': { offline_id: [] },
+    };
   });
   return {
     throttle_time: 0,
-    'Broker Metadata': { Broker: Array.from({ length: count }, (_item, at) => ({ node_id: at + 1, host: hostOf(at + 1), port: PORT, rack: NULL })) },
-    cluster_id: 'x'.repeat(22), node_id: 1,
+    'Broker Metadata': {
+      Broker: Array.from({ length: count }, (_item, at) => ({
+        node_id: at + 1,
+        host: hostOf(at + 1),
+        port: PORT,
+        rack: NULL,
+      })),
+    },
+    cluster_id: 'x'.repeat(22),
+    node_id: 1,
     'Topic Metadata': { Topic: topicsOf.map((topic) => ({ error: 0, is_internal: false, ...topic })) },
   };
 }
@@ -210,37 +350,99 @@ function answered(message: Answered, config: Config, state: State): JsonObject {
     case 'MetadataResponse':
       return metadata(message, config, state);
     case 'ProduceResponse':
-      return { Topic: topics(message.results, ({ error: why, offset }) => ({ error: errors[why], offset, offset_time: -1, log_start_offset: 0 })), throttle_time: 0 };
+      return {
+        Topic: topics(message.results, ({ error: why, offset }) => ({
+          error: errors[why],
+          offset,
+          offset_time: -1,
+          log_start_offset: 0,
+        })),
+        throttle_time: 0,
+      };
     case 'FetchResponse': {
-      const Topic = topics(message.partitions, ({ error: why, highWatermark, lastStable, start, aborted, batches }) => ({
-        error: errors[why], offset: highWatermark, last_stable_offset: lastStable, log_start_offset: start,
-        Transaction: aborted.map(({ producer: id, first }) => ({ producer_id: id, first_offset: first })), replica_id: -1, ...recordsOf(batches),
-      }));
+      const Topic = topics(
+        message.partitions,
+        ({ error: why, highWatermark, lastStable, start, aborted, batches }) => ({
+          error: errors[why],
+          offset: highWatermark,
+          last_stable_offset: lastStable,
+          log_start_offset: start,
+          Transaction: aborted.map(({ producer: id, first }) => ({ producer_id: id, first_offset: first })),
+          replica_id: -1,
+          ...recordsOf(batches),
+        }),
+      );
       return { ...head, fetch_session_id: 0, Topic };
     }
     case 'ListOffsetsResponse':
-      return { throttle_time: 0, Topic: topics(message.offsets, ({ error: why, offset }) => ({ error: errors[why], offset_time: -1, offset })) };
+      return {
+        throttle_time: 0,
+        Topic: topics(message.offsets, ({ error: why, offset }) => ({ error: errors[why], offset_time: -1, offset })),
+      };
     case 'FindCoordinatorResponse': {
       const number = message.node === null ? -1 : brokerNumber(message.node, config);
-      return { ...head, error_message: NULL, Coordinator: { node_id: number, host: number < 0 ? '' : hostOf(number), port: number < 0 ? -1 : PORT } };
+      return {
+        ...head,
+        error_message: NULL,
+        Coordinator: { node_id: number, host: number < 0 ? '' : hostOf(number), port: number < 0 ? -1 : PORT },
+      };
     }
     case 'JoinGroupResponse': {
-      const Member = message.members.map(({ id, owned }) => ({ member_id: id, consumer_group_instance: NULL, 'member_metadata (own decoder)': subscription(message.topic, owned) }));
-      return { ...head, generation_id: message.generation, protocol_name: message.strategy, group_leader_id: message.leader, member_id: message.member, Members: { Member } };
+      const Member = message.members.map(({ id, owned }) => ({
+        member_id: id,
+        consumer_group_instance: NULL,
+        'member_metadata (own decoder)': subscription(message.topic, owned),
+      }));
+      return {
+        ...head,
+        generation_id: message.generation,
+        protocol_name: message.strategy,
+        group_leader_id: message.leader,
+        member_id: message.member,
+        Members: { Member },
+      };
     }
     case 'SyncGroupResponse':
       return { ...head, 'member_assignment (own decoder)': assignment(message.partitions) };
     case 'OffsetFetchResponse':
-      return { throttle_time: 0, Topics: { Topic: topics(message.offsets, ({ offset }) => ({ offset, metadata: '', error: 0 })) }, error };
+      return {
+        throttle_time: 0,
+        Topics: { Topic: topics(message.offsets, ({ offset }) => ({ offset, metadata: '', error: 0 })) },
+        error,
+      };
     case 'InitProducerIdResponse':
       return { ...head, producer_id: message.producer, producer_epoch: message.epoch };
     case 'OffsetCommitResponse':
-      return { throttle_time: 0, Topic: topics(message.partitions.map((partition) => ({ partition })), () => ({ error })) };
+      return {
+        throttle_time: 0,
+        Topic: topics(
+          message.partitions.map((partition) => ({ partition })),
+          () => ({ error }),
+        ),
+      };
     case 'AddPartitionsToTxnResponse':
     case 'TxnOffsetCommitResponse':
-      return { throttle_time: 0, Topics: { Topic: topics(message.partitions.map((partition) => ({ partition })), () => ({ error })) } };
+      return {
+        throttle_time: 0,
+        Topics: {
+          Topic: topics(
+            message.partitions.map((partition) => ({ partition })),
+            () => ({ error }),
+          ),
+        },
+      };
     case 'WriteTxnMarkersResponse':
-      return { Marker: [{ producer_id: message.producer, Topic: topics(message.partitions.map((partition) => ({ partition })), () => ({ error })) }] };
+      return {
+        Marker: [
+          {
+            producer_id: message.producer,
+            Topic: topics(
+              message.partitions.map((partition) => ({ partition })),
+              () => ({ error }),
+            ),
+          },
+        ],
+      };
     default:
       return head;
   }
@@ -261,6 +463,12 @@ export const kafkaBytes: MessageBytes<Message, State, Config> = {
       return { correlation_id, api_key, version, ...answered(message, config, state) };
     }
     const [api_key, api_version] = apis[message.kind];
-    return { api_key, api_version, correlation_id, client_id: CLIENT, ...asked(message, config, bytes - 12 - 2 - CLIENT.length) };
+    return {
+      api_key,
+      api_version,
+      correlation_id,
+      client_id: CLIENT,
+      ...asked(message, config, bytes - 12 - 2 - CLIENT.length),
+    };
   },
 };

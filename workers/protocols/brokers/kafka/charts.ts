@@ -11,36 +11,60 @@ import { isInternal } from './metadata.ts';
 import type { Partition } from './state.ts';
 
 /** `ends` and `groups` by partition, `committed` by line. */
-type Behind = { readonly ends: Table<number>; readonly committed: Table<number>; readonly groups: Table<readonly string[]>; readonly curves: readonly Curve[] };
+type Behind = {
+  readonly ends: Table<number>;
+  readonly committed: Table<number>;
+  readonly groups: Table<readonly string[]>;
+  readonly curves: readonly Curve[];
+};
 
 function listOf(args: NoteArgs, slot: string): readonly string[] {
   const value = args[slot];
   return Array.isArray(value) ? value.map(String) : [];
 }
 
-/** The log of each partition as its leader has it (without one, as another replica does), and the offsets that groups have committed. */
+/**
+ * The log of each partition as its leader has it (without one, as another replica does), and the offsets that groups
+ * have committed.
+ */
 function offsetsOf(look: Look): Chart {
   const brokers = look.nodes.flatMap((node) => brokerAt(look, node) ?? []);
   const readers = [...new Set(brokers.flatMap(({ groups }) => tableKeys(groups)))].toSorted();
   const names = new Set(brokers.flatMap(({ replicas }) => tableKeys(replicas)).filter((name) => !isInternal(name)));
   const leading = [...names].map((name) => {
     const holders = brokers.filter(({ replicas }) => tableGet(replicas, name));
-    const holder = holders.find(({ id, metadata }) => tableGet(metadata.partitions, name)?.leader === id) ?? holders[0]!;
+    const holder =
+      holders.find(({ id, metadata }) => tableGet(metadata.partitions, name)?.leader === id) ?? holders[0]!;
     return { name, log: tableGet(holder.replicas, name)!.log };
   });
   const committed = (reader: string, name: string): number | null => {
     const known = brokers.flatMap(({ offsets }) => tableGet(offsets, offsetKey(reader, name)) ?? []);
     return known.length === 0 ? null : Math.max(...known);
   };
-  const logs = leading.map(({ name, log: { start, end } }) => ({ name, start, end, read: readers.map((reader) => committed(reader, name)) }));
-  return { kind: 'readers', id: 'offsets', title: { key: 'kafka.chart.offsets' }, readers, logs: logs.toSorted((a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1)) };
+  const logs = leading.map(({ name, log: { start, end } }) => ({
+    name,
+    start,
+    end,
+    read: readers.map((reader) => committed(reader, name)),
+  }));
+  return {
+    kind: 'readers',
+    id: 'offsets',
+    title: { key: 'kafka.chart.offsets' },
+    readers,
+    logs: logs.toSorted((a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1)),
+  };
 }
 
 /** The topics' partitions, by the newest metadata of the brokers that run. */
 function partitionsOf(look: Look): readonly Partition[] {
   const brokers = look.nodes.flatMap((node) => brokerAt(look, node) ?? []);
   const names = brokers[0] ? tableKeys(brokers[0].metadata.partitions).filter((name) => !isInternal(name)) : [];
-  return names.map((name) => brokers.map(({ metadata }) => tableGet(metadata.partitions, name)!).reduce((a, b) => (b.version > a.version ? b : a)));
+  return names.map((name) =>
+    brokers
+      .map(({ metadata }) => tableGet(metadata.partitions, name)!)
+      .reduce((a, b) => (b.version > a.version ? b : a)),
+  );
 }
 
 /** A warning that counts partitions. Each is a fold of its own, so that the list of charts can say which is worse. */
@@ -57,8 +81,14 @@ function warningOf(key: string, concerns: (partition: Partition, look: Look) => 
   };
 }
 
-export const leaderless = warningOf('kafka.warning.leaderless', ({ leader }, look) => leader === null || !brokerAt(look, leader));
-export const underReplicated = warningOf('kafka.warning.under-replicated', ({ isr, replicas }) => isr.length < replicas.length);
+export const leaderless = warningOf(
+  'kafka.warning.leaderless',
+  ({ leader }, look) => leader === null || !brokerAt(look, leader),
+);
+export const underReplicated = warningOf(
+  'kafka.warning.under-replicated',
+  ({ isr, replicas }) => isr.length < replicas.length,
+);
 
 /** The first group that commits in a partition has the line that bears its name alone. */
 function lineOf(groups: readonly string[], group: string, partition: string): string {
@@ -69,21 +99,45 @@ function appended({ ends, committed, groups, curves }: Behind, args: NoteArgs, t
   const partition = String(args['partition']);
   const end = Number(args['offset']) + Number(args['records']);
   const lines = tableGet(groups, partition)?.map((group, _at, all) => lineOf(all, group, partition)) ?? [partition];
-  return { ends: tableSet(ends, partition, end), committed, groups, curves: lines.reduce((all, line) => withPoint(all, line, [time, Math.max(0, end - (tableGet(committed, line) ?? 0))]), curves) };
+  return {
+    ends: tableSet(ends, partition, end),
+    committed,
+    groups,
+    curves: lines.reduce(
+      (all, line) => withPoint(all, line, [time, Math.max(0, end - (tableGet(committed, line) ?? 0))]),
+      curves,
+    ),
+  };
 }
 
-function committedBy({ ends, committed, groups, curves }: Behind, group: string, partition: string, offset: number, time: Nanoseconds): Behind {
+function committedBy(
+  { ends, committed, groups, curves }: Behind,
+  group: string,
+  partition: string,
+  offset: number,
+  time: Nanoseconds,
+): Behind {
   const known = tableGet(groups, partition) ?? [];
   const all = known.includes(group) ? known : [...known, group];
   const line = lineOf(all, group, partition);
-  return { ends, committed: tableSet(committed, line, offset), groups: tableSet(groups, partition, all), curves: withPoint(curves, line, [time, Math.max(0, (tableGet(ends, partition) ?? 0) - offset)]) };
+  return {
+    ends,
+    committed: tableSet(committed, line, offset),
+    groups: tableSet(groups, partition, all),
+    curves: withPoint(curves, line, [time, Math.max(0, (tableGet(ends, partition) ?? 0) - offset)]),
+  };
 }
 
 /** Log end less committed offset, by what brokers append and consumers commit: a line for each partition and group. */
 export const kafkaLag: ChartFold = {
   name: 'kafka.lag-over-time',
   on: ['kafka.append', 'kafka.commit'],
-  initial: { ends: emptyTable<number>(), committed: emptyTable<number>(), groups: emptyTable<readonly string[]>(), curves: [] },
+  initial: {
+    ends: emptyTable<number>(),
+    committed: emptyTable<number>(),
+    groups: emptyTable<readonly string[]>(),
+    curves: [],
+  },
   step(value, { effects, time }) {
     let behind = value as Behind;
     for (const effect of effects) {
@@ -92,7 +146,9 @@ export const kafkaLag: ChartFold = {
       if (key === 'kafka.append') behind = appended(behind, args, time);
       if (key !== 'kafka.commit') continue;
       const offsets = listOf(args, 'offsets');
-      for (const [at, partition] of listOf(args, 'partitions').entries()) behind = committedBy(behind, String(args['group']), partition, Number(offsets[at]), time);
+      for (const [at, partition] of listOf(args, 'partitions').entries()) {
+        behind = committedBy(behind, String(args['group']), partition, Number(offsets[at]), time);
+      }
     }
     return behind;
   },
@@ -102,6 +158,9 @@ export const kafkaLag: ChartFold = {
       const [first, second] = tableGet(groups, name) ?? [];
       return { name: first !== undefined && second !== undefined ? offsetKey(first, name) : name, points };
     });
-    return { charts: [offsetsOf(look), { kind: 'lines', id: 'lag', title: { key: 'kafka.chart.lag' }, unit: 'count', lines }], warnings: [] };
+    return {
+      charts: [offsetsOf(look), { kind: 'lines', id: 'lag', title: { key: 'kafka.chart.lag' }, unit: 'count', lines }],
+      warnings: [],
+    };
   },
 };

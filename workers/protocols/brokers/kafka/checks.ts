@@ -42,12 +42,18 @@ function messageOf({ process, input }: TapeEvent): Message | null {
 
 function later(marks: Table<Mark>, partition: string, mark: Mark): Table<Mark> {
   const known = tableGet(marks, partition);
-  return known && (known.epoch > mark.epoch || (known.epoch === mark.epoch && known.offset >= mark.offset)) ? marks : tableSet(marks, partition, mark);
+  return known && (known.epoch > mark.epoch || (known.epoch === mark.epoch && known.offset >= mark.offset))
+    ? marks
+    : tableSet(marks, partition, mark);
 }
 
 /** Kafka does not flush what it confirms: a power failure may take it along, and an unclean election does. */
 function isVoid({ input }: TapeEvent): boolean {
-  return input.kind === 'intervention' && input.intervention.do.kind === 'crash' && (input.intervention.do.disk ?? 'kept') !== 'kept';
+  return (
+    input.kind === 'intervention' &&
+    input.intervention.do.kind === 'crash' &&
+    (input.intervention.do.disk ?? 'kept') !== 'kept'
+  );
 }
 
 /** Who leads next has to have all that somebody knows of. */
@@ -57,13 +63,19 @@ function missingAt(marks: Table<Mark>, { node, effects }: TapeEvent, look: Look)
     const partition = String(effect.args['partition']);
     const mark = tableGet(marks, partition);
     const log = logAt(look, node, partition);
-    if (mark && log && mark.offset >= log.start && batchAt(log, mark.offset)?.epoch !== mark.epoch) return { node, partition, offset: mark.offset };
+    if (mark && log && mark.offset >= log.start && batchAt(log, mark.offset)?.epoch !== mark.epoch) {
+      return { node, partition, offset: mark.offset };
+    }
   }
   return null;
 }
 
 /** @param told what a message tells its receiver to be written for good */
-function staysWritten(name: string, source: string, told: (marks: Table<Mark>, message: Message, event: TapeEvent, look: Look) => Table<Mark>): Invariant {
+function staysWritten(
+  name: string,
+  source: string,
+  told: (marks: Table<Mark>, message: Message, event: TapeEvent, look: Look) => Table<Mark>,
+): Invariant {
   return {
     name,
     source,
@@ -86,7 +98,14 @@ const confirmedStays = staysWritten(
   'kafka.confirmed',
   'Kafka documentation, Design, "Replicated Logs": a committed message is not lost as long as one in-sync replica is alive',
   (marks, message, { node, input }, look) => {
-    if (message.kind !== 'ProduceResponse' || input.kind !== 'receive' || node === null || configOf(look, node)?.acks !== 'all') return marks;
+    if (
+      message.kind !== 'ProduceResponse' ||
+      input.kind !== 'receive' ||
+      node === null ||
+      configOf(look, node)?.acks !== 'all'
+    ) {
+      return marks;
+    }
     return message.results.reduce((after, { partition, error, offset }) => {
       const log = error === 'NONE' ? logAt(look, input.from, partition) : undefined;
       const batch = log && batchAt(log, offset);
@@ -115,7 +134,8 @@ const BEFORE = 64;
 /** A producer's messages stand in a partition in the order in which it sent them, each once. */
 const inOrder: Invariant = {
   name: 'kafka.order',
-  source: 'KIP-98, "Idempotent Producer Guarantees": every message is persisted exactly once, in the order in which the producer sent it',
+  source:
+    'KIP-98, "Idempotent Producer Guarantees": every message is persisted exactly once, in the order in which the producer sent it',
   sense: 'always',
   on: ['kafka.append'],
   initial: null,
@@ -127,9 +147,14 @@ const inOrder: Invariant = {
       const log = logAt(look, node, partition);
       const [added] = log ? read(log, offset, log.end, 0) : [];
       if (!log || !added || added.producer < 0) continue;
-      const before = read(log, Math.max(log.start, offset - BEFORE), offset, Infinity).findLast((batch) => batch.control === null && batch.producer === added.producer && batch.producerEpoch === added.producerEpoch);
+      const before = read(log, Math.max(log.start, offset - BEFORE), offset, Infinity).findLast(
+        (batch) =>
+          batch.control === null && batch.producer === added.producer && batch.producerEpoch === added.producerEpoch,
+      );
       const [first, last] = [added.entries[0], before?.entries.at(-1)];
-      if (first && last && before!.sequence + before!.span > added.sequence) broken({ node, partition, offset, origin: first.origin!, number: first.number!, before: last.number! });
+      if (first && last && before!.sequence + before!.span > added.sequence) {
+        broken({ node, partition, offset, origin: first.origin!, number: first.number!, before: last.number! });
+      }
     }
     return value;
   },
@@ -145,7 +170,9 @@ const sameLogs: Invariant = {
   step(value, event, look, broken) {
     const message = messageOf(event);
     const { node, input } = event;
-    if (message?.kind !== 'FetchResponse' || !message.replica || input.kind !== 'receive' || node === null) return value;
+    if (message?.kind !== 'FetchResponse' || !message.replica || input.kind !== 'receive' || node === null) {
+      return value;
+    }
     for (const { partition, batches } of message.partitions) {
       const own = batches.length > 0 ? logAt(look, node, partition) : undefined;
       const leader = batches.length > 0 ? logAt(look, input.from, partition) : undefined;
@@ -172,7 +199,15 @@ const once: Invariant = {
     let places = value as Table<string>;
     const reader = node === null ? undefined : configOf(look, node);
     const writer = reader?.brokers[0] === undefined ? undefined : configOf(look, reader.brokers[0]);
-    if (!reader || !writer || writer['transactional.id'] === '' || writer.output !== reader.topic || reader['isolation.level'] !== 'read_committed') return value;
+    if (
+      !reader ||
+      !writer ||
+      writer['transactional.id'] === '' ||
+      writer.output !== reader.topic ||
+      reader['isolation.level'] !== 'read_committed'
+    ) {
+      return value;
+    }
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'broker.deliver') continue;
       const { origin, number, partition, offset } = effect.args;
@@ -187,11 +222,20 @@ const once: Invariant = {
   },
 };
 
-export const kafkaInvariants: readonly Invariant[] = [untilChanged(['acks'], confirmedStays), readStays, inOrder, sameLogs, once];
+export const kafkaInvariants: readonly Invariant[] = [
+  untilChanged(['acks'], confirmedStays),
+  readStays,
+  inOrder,
+  sameLogs,
+  once,
+];
 
 // ── Numbers ──
 
-/** Messages that are committed in the log and not yet by the group: the log end less the committed offset, over all partitions. */
+/**
+ * Messages that are committed in the log and not yet by the group: the log end less the committed offset, over all
+ * partitions.
+ */
 const lag: Metric = {
   name: 'consumerLag',
   on: [],
@@ -209,9 +253,11 @@ const lag: Metric = {
 function lagOf(brokers: readonly BrokerState[], config: Config, partition: string): number {
   const leading = brokers.findLast(({ metadata, id }) => tableGet(metadata.partitions, partition)?.leader === id);
   const replica = leading && tableGet(leading.replicas, partition);
-  const committed = Math.max(0, ...brokers.map(({ offsets }) => tableGet(offsets, `${config['group.id']} ${partition}`) ?? 0));
+  const committed = Math.max(
+    0,
+    ...brokers.map(({ offsets }) => tableGet(offsets, `${config['group.id']} ${partition}`) ?? 0),
+  );
   return replica ? Math.max(0, replica.highWatermark - Math.max(committed, replica.log.start)) : 0;
 }
 
 export const kafkaMetrics: readonly Metric[] = [...deliveryMetrics, lag];
-

@@ -7,7 +7,11 @@ import type { BrokerState, Process, Replica } from './state.ts';
 
 /** Every broker cleans its own copies, without asking anybody. */
 export function clean(self: Process, state: BrokerState, what: 'retention' | 'compact'): BrokerState {
-  self.setTimer(what, self.config[what === 'retention' ? 'log.retention.check.interval.ms' : 'log.cleaner.backoff.ms'] * MILLISECOND, true);
+  self.setTimer(
+    what,
+    self.config[what === 'retention' ? 'log.retention.check.interval.ms' : 'log.cleaner.backoff.ms'] * MILLISECOND,
+    true,
+  );
   let { replicas } = state;
   tableForEach(state.replicas, (replica, partition) => {
     const isCompacted = isInternal(partition) || self.config['log.cleanup.policy'] === 'compact';
@@ -27,16 +31,29 @@ function countIn(log: Log): number {
 }
 
 function noteCleaned(self: Process, partition: string, was: Log, is: Log, what: 'retention' | 'compact'): void {
-  self.note(what === 'retention' ? 'kafka.retention' : 'kafka.compact', { node: self.id, partition, records: countIn(was) - countIn(is), start: is.start, left: countIn(is), bytes: was.bytes - is.bytes });
+  self.note(what === 'retention' ? 'kafka.retention' : 'kafka.compact', {
+    node: self.id,
+    partition,
+    records: countIn(was) - countIn(is),
+    start: is.start,
+    left: countIn(is),
+    bytes: was.bytes - is.bytes,
+  });
 }
 
-/** Deletes whole segments: those whose newest record is too old, and the oldest while the rest is too large. Nothing that is not committed goes. */
+/**
+ * Deletes whole segments: those whose newest record is too old, and the oldest while the rest is too large. Nothing
+ * that is not committed goes.
+ */
 function retained({ config, now }: Process, { log: before, highWatermark }: Replica): Log {
   const { 'log.retention.bytes': bytesMax, 'log.retention.ms': ageMax } = config;
   const isOld = ({ newest }: Segment): boolean => ageMax >= 0 && now - newest > ageMax * MILLISECOND;
   // An active segment that is too old is closed, so that it can go as well.
   const active = before.segments.at(-1)!;
-  const log = active.bytes > 0 && isOld(active) ? { ...before, segments: [...before.segments, { base: before.end, bytes: 0, newest: now }] } : before;
+  const log =
+    active.bytes > 0 && isOld(active)
+      ? { ...before, segments: [...before.segments, { base: before.end, bytes: 0, newest: now }] }
+      : before;
   const closed = log.segments.slice(0, -1);
   let { bytes } = log;
   let count = 0;
@@ -60,19 +77,28 @@ function compacted({ config, now }: Process, { log, highWatermark }: Replica): L
   const newest = new Map<string, number>();
   for (const { base, entries } of batches) for (const { key, delta } of entries) newest.set(key, base + delta);
   const horizon = now + config['log.cleaner.delete.retention.ms'] * MILLISECOND;
-  return replaceCleaned(log, batches.flatMap((batch) => kept(batch, newest, now)).map((batch) => withHorizon(batch, horizon)), end);
+  return replaceCleaned(
+    log,
+    batches.flatMap((batch) => kept(batch, newest, now)).map((batch) => withHorizon(batch, horizon)),
+    end,
+  );
 }
 
 /** A tombstone stays for a while, so that a consumer that has read the key's old value learns of its end. */
 function withHorizon(batch: Batch, deleteHorizon: Nanoseconds): Batch {
-  return batch.deleteHorizon === undefined && batch.entries.some(({ tombstone }) => tombstone) ? { ...batch, deleteHorizon } : batch;
+  return batch.deleteHorizon === undefined && batch.entries.some(({ tombstone }) => tombstone)
+    ? { ...batch, deleteHorizon }
+    : batch;
 }
 
 /** A batch without the records that have a newer one and the tombstones whose time is over, or nothing. */
 function kept(batch: Batch, newest: ReadonlyMap<string, number>, now: Nanoseconds): readonly Batch[] {
   const isOver = now >= (batch.deleteHorizon ?? Infinity);
-  const entries = batch.entries.filter(({ key, delta, tombstone }) => key === '' || (newest.get(key) === batch.base + delta && !(tombstone && isOver)));
+  const entries = batch.entries.filter(
+    ({ key, delta, tombstone }) => key === '' || (newest.get(key) === batch.base + delta && !(tombstone && isOver)),
+  );
   if (entries.length === batch.entries.length) return [batch];
-  const bytes = batch.bytes - batch.entries.reduce((sum, entry) => sum + (entries.includes(entry) ? 0 : entry.bytes), 0);
+  const bytes =
+    batch.bytes - batch.entries.reduce((sum, entry) => sum + (entries.includes(entry) ? 0 : entry.bytes), 0);
   return entries.length === 0 ? [] : [{ ...batch, entries, bytes }];
 }

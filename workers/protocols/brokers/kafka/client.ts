@@ -15,7 +15,13 @@ type Manner = {
 };
 
 /** Sends a request over the connection to that broker. */
-export function ask(self: Process, state: ClientState, to: NodeId, request: Asked, { patience = 0, foreground = false, silent = false }: Manner = {}): ClientState {
+export function ask(
+  self: Process,
+  state: ClientState,
+  to: NodeId,
+  request: Asked,
+  { patience = 0, foreground = false, silent = false }: Manner = {},
+): ClientState {
   const [lines, id] = nextRequest(self, state.lines, to);
   self.send(to, extended(request, { id }), undefined, !foreground);
   if (silent) return { ...state, lines };
@@ -29,7 +35,14 @@ export function ask(self: Process, state: ClientState, to: NodeId, request: Aske
 export function answeredBy(state: ClientState, id: number): readonly [ClientState, Pending | undefined] {
   const asked = state.pending.find((pending) => pending.id === id);
   if (!asked) return [state, undefined];
-  return [{ ...state, pending: state.pending.filter((pending) => pending !== asked), silent: state.silent.includes(asked.to) ? state.silent.filter((node) => node !== asked.to) : state.silent }, asked];
+  return [
+    {
+      ...state,
+      pending: state.pending.filter((pending) => pending !== asked),
+      silent: state.silent.includes(asked.to) ? state.silent.filter((node) => node !== asked.to) : state.silent,
+    },
+    asked,
+  ];
 }
 
 /** Brokers that have not answered in time: the connections to them are given up, with all that is under way there. */
@@ -40,11 +53,19 @@ export function overdue(self: Process, before: ClientState): readonly [ClientSta
   for (const to of new Set(late.map((each) => each.to))) {
     const first = late.find((each) => each.to === to)!;
     const [after, gone] = disconnected({ ...state, lines: hangUp(self, state.lines, to) }, to);
-    self.note('kafka.timeout', { node: self.id, broker: to, request: first.request.kind, requests: gone.length, waited: Math.round((self.monotonic - first.at) / MILLISECOND) });
+    self.note('kafka.timeout', {
+      node: self.id,
+      broker: to,
+      request: first.request.kind,
+      requests: gone.length,
+      waited: Math.round((self.monotonic - first.at) / MILLISECOND),
+    });
     state = after;
     lost.push(...gone);
   }
-  if (state.pending.length > 0) self.setTimer('patience', Math.min(...state.pending.map(({ until }) => until)) - self.monotonic, true);
+  if (state.pending.length > 0) {
+    self.setTimer('patience', Math.min(...state.pending.map(({ until }) => until)) - self.monotonic, true);
+  }
   return [state, lost];
 }
 
@@ -52,7 +73,15 @@ export function overdue(self: Process, before: ClientState): readonly [ClientSta
 export function disconnected(state: ClientState, from: NodeId): readonly [ClientState, readonly Pending[]] {
   const lost = state.pending.filter(({ to }) => to === from);
   const silent = state.silent.includes(from) ? state.silent : [...state.silent, from];
-  return [{ ...state, silent, lines: state.lines.filter(({ to }) => to !== from), pending: state.pending.filter(({ to }) => to !== from) }, lost];
+  return [
+    {
+      ...state,
+      silent,
+      lines: state.lines.filter(({ to }) => to !== from),
+      pending: state.pending.filter(({ to }) => to !== from),
+    },
+    lost,
+  ];
 }
 
 /** Of any broker, best of one that it is not waiting for. */
@@ -60,7 +89,8 @@ export function anyBroker(self: Process, { pending, silent }: ClientState): Node
   const { brokers } = self.config;
   const first = brokers.length > 0 ? self.random(brokers.length) : 0;
   const order = brokers.map((_node, at) => brokers[(at + first) % brokers.length]!);
-  const burden = (node: NodeId): number => pending.filter(({ to }) => to === node).length + (silent.includes(node) ? brokers.length * pending.length + 1 : 0);
+  const burden = (node: NodeId): number =>
+    pending.filter(({ to }) => to === node).length + (silent.includes(node) ? brokers.length * pending.length + 1 : 0);
   return order.toSorted((a, b) => burden(a) - burden(b))[0];
 }
 
@@ -71,7 +101,12 @@ function topicsOf({ config: { topic, output } }: Process): readonly string[] {
 /** Asks who leads, unless it has asked already. */
 export function refresh(self: Process, state: ClientState): ClientState {
   const node = anyBroker(self, state);
-  if (node === undefined || state.pending.some(({ request, to }) => request.kind === 'Metadata' && !state.silent.includes(to))) return state;
+  if (
+    node === undefined ||
+    state.pending.some(({ request, to }) => request.kind === 'Metadata' && !state.silent.includes(to))
+  ) {
+    return state;
+  }
   return ask(self, state, node, { kind: 'Metadata', topics: topicsOf(self) });
 }
 
@@ -82,10 +117,16 @@ export function refreshLater(self: Process): void {
   self.setTimer('refresh', RECONNECT, true);
 }
 
-/** Asks once more who leads, and whether the brokers that were lost are back: a connection serves for nothing else until somebody has answered over it. */
+/**
+ * Asks once more who leads, and whether the brokers that were lost are back: a connection serves for nothing else until
+ * somebody has answered over it.
+ */
 export function look(self: Process, before: ClientState): ClientState {
   const lost = before.silent.filter((node) => !before.pending.some(({ to }) => to === node));
-  const state = lost.reduce((after, node) => ask(self, after, node, { kind: 'Metadata', topics: topicsOf(self) }), before);
+  const state = lost.reduce(
+    (after, node) => ask(self, after, node, { kind: 'Metadata', topics: topicsOf(self) }),
+    before,
+  );
   if (state.silent.length > 0) refreshLater(self);
   return refresh(self, state);
 }

@@ -23,7 +23,12 @@ export function listen(self: Process): void {
 /** The id of the next request to a node; a connection is opened where there is none. */
 export function nextRequest(self: Process, lines: readonly Line[], to: NodeId): readonly [readonly Line[], number] {
   const known = lines.find((line) => line.to === to);
-  if (known) return [lines.map((line) => (line === known ? { ...known, asked: known.asked + 1 } : line)), known.connection * CORRELATIONS + known.asked + 1];
+  if (known) {
+    return [
+      lines.map((line) => (line === known ? { ...known, asked: known.asked + 1 } : line)),
+      known.connection * CORRELATIONS + known.asked + 1,
+    ];
+  }
   const connection = to === self.id ? 0 : 1 + self.random(CONNECTIONS);
   if (connection > 0) wish(self, { kind: 'open', peer: to, connection });
   return [[...lines, { to, connection, asked: 1 }], connection * CORRELATIONS + 1];

@@ -1,4 +1,7 @@
-/** A consumer: it fetches records ahead, its program takes some with each `poll` and works on them, and now and then it commits how far it has got. */
+/**
+ * A consumer: it fetches records ahead, its program takes some with each `poll` and works on them, and now and then it
+ * commits how far it has got.
+ */
 import { MILLISECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { timeFor } from '../workload.ts';
@@ -9,7 +12,18 @@ import type { Answered, Asked, Fetched, FetchOf, OffsetOf } from './messages.ts'
 import type { ClientState, ConsumerState, Process, Reading, Taken } from './state.ts';
 
 export const newConsumer: ConsumerState = {
-  phase: 'unjoined', coordinator: null, member: '', generation: -1, reading: [], fetched: [], polled: [], uncommitted: [], handled: 0, polledAt: 0, committedAt: 0, rejoins: false,
+  phase: 'unjoined',
+  coordinator: null,
+  member: '',
+  generation: -1,
+  reading: [],
+  fetched: [],
+  polled: [],
+  uncommitted: [],
+  handled: 0,
+  polledAt: 0,
+  committedAt: 0,
+  rejoins: false,
 };
 
 /** The most that one answer brings (`fetch.max.bytes`). */
@@ -30,18 +44,43 @@ export function fetchMore(self: Process, before: ClientState): ClientState {
     if (next === null || fetched.some((taken) => taken.partition === partition)) continue;
     const leader = reachableLeader(state, partition);
     if (leader === null) state = seekLeader(self, state, partition);
-    else byLeader.set(leader, [...(byLeader.get(leader) ?? []), { partition, epoch: leaderOf(state, partition)!.epoch, offset: next, lastEpoch: -1 }]);
+    else {
+      byLeader.set(leader, [
+        ...(byLeader.get(leader) ?? []),
+        { partition, epoch: leaderOf(state, partition)!.epoch, offset: next, lastEpoch: -1 },
+      ]);
+    }
   }
-  const { 'fetch.max.wait.ms': wait, 'fetch.min.bytes': minBytes, 'max.partition.fetch.bytes': partitionBytes, 'isolation.level': isolation } = self.config;
+  const {
+    'fetch.max.wait.ms': wait,
+    'fetch.min.bytes': minBytes,
+    'max.partition.fetch.bytes': partitionBytes,
+    'isolation.level': isolation,
+  } = self.config;
   for (const [leader, partitions] of byLeader) {
     if (state.pending.some(({ to, request }) => to === leader && request.kind === 'Fetch')) continue;
-    const request: Asked = { kind: 'Fetch', replica: null, wait: wait * MILLISECOND, minBytes, maxBytes: RESPONSE_MAX, partitionBytes, committed: isolation === 'read_committed', partitions };
+    const request: Asked = {
+      kind: 'Fetch',
+      replica: null,
+      wait: wait * MILLISECOND,
+      minBytes,
+      maxBytes: RESPONSE_MAX,
+      partitionBytes,
+      committed: isolation === 'read_committed',
+      partitions,
+    };
     state = ask(self, state, leader, request);
   }
   return state;
 }
 
-export function fetchedFrom(self: Process, before: ClientState, from: NodeId, asked: Extract<Asked, { kind: 'Fetch' }>, { partitions }: Extract<Answered, { kind: 'FetchResponse' }>): ClientState {
+export function fetchedFrom(
+  self: Process,
+  before: ClientState,
+  from: NodeId,
+  asked: Extract<Asked, { kind: 'Fetch' }>,
+  { partitions }: Extract<Answered, { kind: 'FetchResponse' }>,
+): ClientState {
   let state = before;
   const arrived: Taken[] = [];
   const lost: string[] = [];
@@ -49,7 +88,9 @@ export function fetchedFrom(self: Process, before: ClientState, from: NodeId, as
   const reading = state.consumes!.reading.map((was) => {
     const answer = partitions.find(({ partition }) => partition === was.partition);
     // Meanwhile it may have been told to read from somewhere else.
-    if (!answer || asked.partitions.find(({ partition }) => partition === was.partition)?.offset !== was.next) return was;
+    if (!answer || asked.partitions.find(({ partition }) => partition === was.partition)?.offset !== was.next) {
+      return was;
+    }
     if (answer.error === 'OFFSET_OUT_OF_RANGE') {
       noteSkipped(self, answer, was.next);
       lost.push(was.partition);
@@ -63,7 +104,18 @@ export function fetchedFrom(self: Process, before: ClientState, from: NodeId, as
     return { ...was, next: last ? endOf(last) : was.next, end: Math.max(was.end, answer.highWatermark) };
   });
   for (const { partition, offset, entry } of arrived) {
-    if (entry.origin !== undefined) self.note('broker.deliver', { node: self.id, origin: entry.origin, number: entry.number!, group: self.config['group.id'], keeper: from, partition, offset, form: 'log' });
+    if (entry.origin !== undefined) {
+      self.note('broker.deliver', {
+        node: self.id,
+        origin: entry.origin,
+        number: entry.number!,
+        group: self.config['group.id'],
+        keeper: from,
+        partition,
+        offset,
+        form: 'log',
+      });
+    }
   }
   state = withConsumer(state, { reading, fetched: [...state.consumes!.fetched, ...arrived] });
   if (isStale) state = refresh(self, state);
@@ -76,20 +128,28 @@ function noteSkipped(self: Process, { partition, start, highWatermark, markers }
   const reset = self.config['auto.offset.reset'];
   const offset = reset === 'earliest' ? start : highWatermark;
   const messages = offset - wanted - (markers?.[reset] ?? 0);
-  if (wanted < start && messages > 0) self.note('broker.skip', { node: self.id, group: self.config['group.id'], partition, messages, offset });
+  if (wanted < start && messages > 0) {
+    self.note('broker.skip', { node: self.id, group: self.config['group.id'], partition, messages, offset });
+  }
 }
 
-/** What the program gets to see of an answer: records from the wanted offset on, without those of aborted transactions. */
+/**
+ * What the program gets to see of an answer: records from the wanted offset on, without those of aborted transactions.
+ */
 function recordsIn({ partition, batches, aborted }: Fetched, from: number, ignored: boolean): readonly Taken[] {
   const bad = new Set<number>();
   return batches.flatMap((batch) => {
-    for (const { producer, first } of ignored ? [] : aborted) if (producer === batch.producer && first >= batch.base && first < endOf(batch)) bad.add(producer);
+    for (const { producer, first } of ignored ? [] : aborted) {
+      if (producer === batch.producer && first >= batch.base && first < endOf(batch)) bad.add(producer);
+    }
     if (batch.control) {
       bad.delete(batch.producer);
       return [];
     }
     if (batch.transactional && bad.has(batch.producer)) return [];
-    return batch.entries.flatMap((entry) => (batch.base + entry.delta >= from ? [{ partition, offset: batch.base + entry.delta, entry }] : []));
+    return batch.entries.flatMap((entry) =>
+      batch.base + entry.delta >= from ? [{ partition, offset: batch.base + entry.delta, entry }] : [],
+    );
   });
 }
 
@@ -99,22 +159,37 @@ export function askWhereToBegin(self: Process, before: ClientState, partitions: 
   const leaders = new Set(partitions.map((partition) => leaderOf(state, partition)?.leader ?? null));
   for (const leader of leaders) {
     if (leader === null) state = refresh(self, state);
-    else state = ask(self, state, leader, { kind: 'ListOffsets', at: self.config['auto.offset.reset'], partitions: partitions.filter((partition) => leaderOf(state, partition)?.leader === leader) });
+    else {
+      state = ask(self, state, leader, {
+        kind: 'ListOffsets',
+        at: self.config['auto.offset.reset'],
+        partitions: partitions.filter((partition) => leaderOf(state, partition)?.leader === leader),
+      });
+    }
   }
   return state;
 }
 
-export function beginAt(self: Process, state: ClientState, offsets: readonly { readonly partition: string; readonly offset: number }[]): ClientState {
+export function beginAt(
+  self: Process,
+  state: ClientState,
+  offsets: readonly { readonly partition: string; readonly offset: number }[],
+): ClientState {
   const reading = state.consumes!.reading.map((was): Reading => {
     const told = offsets.find(({ partition }) => partition === was.partition);
-    return told && was.next === null ? { ...was, next: told.offset, position: told.offset, end: Math.max(was.end, told.offset) } : was;
+    return told && was.next === null
+      ? { ...was, next: told.offset, position: told.offset, end: Math.max(was.end, told.offset) }
+      : was;
   });
   return fetchMore(self, withConsumer(state, { reading }));
 }
 
 // ── Working ──
 
-/** The program takes what is there, up to `max.poll.records`. With the same call it commits what it is done with, when it is time for that. */
+/**
+ * The program takes what is there, up to `max.poll.records`. With the same call it commits what it is done with, when
+ * it is time for that.
+ */
 export function poll(self: Process, before: ClientState): ClientState {
   const { config } = self;
   const { polled: taken, phase, uncommitted } = before.consumes!;
@@ -135,7 +210,14 @@ export function work(self: Process, before: ClientState): ClientState {
     if (!next) return state.consumes!.phase === 'stable' ? poll(self, fetchMore(self, state)) : state;
     const takes = next.entry.origin === undefined ? 0 : timeFor(self, next.entry.origin, next.entry.number!);
     if (takes > 0) {
-      self.note('broker.work', { node: self.id, origin: next.entry.origin!, number: next.entry.number!, group: self.config['group.id'], takes: takes / MILLISECOND, form: 'log' });
+      self.note('broker.work', {
+        node: self.id,
+        origin: next.entry.origin!,
+        number: next.entry.number!,
+        group: self.config['group.id'],
+        takes: takes / MILLISECOND,
+        form: 'log',
+      });
       self.setTimer('handled', takes);
       return state;
     }
@@ -146,9 +228,22 @@ export function work(self: Process, before: ClientState): ClientState {
 function done(self: Process, state: ClientState, taken: Taken): ClientState {
   const { partition, offset, entry } = taken;
   const { polled, reading, uncommitted, handled } = state.consumes!;
-  if (entry.origin !== undefined) self.note('broker.handle', { node: self.id, origin: entry.origin, number: entry.number!, group: self.config['group.id'], waiting: polled.length - 1 + state.consumes!.fetched.length, uncommitted: uncommitted.length + 1, form: 'log' });
+  if (entry.origin !== undefined) {
+    self.note('broker.handle', {
+      node: self.id,
+      origin: entry.origin,
+      number: entry.number!,
+      group: self.config['group.id'],
+      waiting: polled.length - 1 + state.consumes!.fetched.length,
+      uncommitted: uncommitted.length + 1,
+      form: 'log',
+    });
+  }
   const { output } = self.config;
-  const written = output === '' || entry.origin === undefined ? state : drain(self, enqueue(self, state, output, { key: entry.key, origin: entry.origin, number: entry.number! }));
+  const written =
+    output === '' || entry.origin === undefined
+      ? state
+      : drain(self, enqueue(self, state, output, { key: entry.key, origin: entry.origin, number: entry.number! }));
   return withConsumer(written, {
     polled: polled.slice(1),
     handled: handled + 1,
@@ -172,7 +267,9 @@ function commitIfDue(self: Process, state: ClientState): ClientState {
 
 /** From where somebody else would have to go on, where that has changed. */
 export function offsetsDone({ reading }: ConsumerState): readonly OffsetOf[] {
-  return reading.flatMap(({ partition, position, committed, next }) => (next !== null && position > committed ? [{ partition, offset: position }] : []));
+  return reading.flatMap(({ partition, position, committed, next }) =>
+    next !== null && position > committed ? [{ partition, offset: position }] : [],
+  );
 }
 
 /** Tells the coordinator from where somebody else would have to go on. */
@@ -183,18 +280,43 @@ export function commit(self: Process, state: ClientState): ClientState {
   const after = withConsumer(state, { committedAt: self.monotonic });
   if (offsets.length === 0) return after;
   noteCommit(self, state, offsets);
-  return ask(self, after, coordinator, { kind: 'OffsetCommit', group: self.config['group.id'], generation, member, offsets }, { foreground: true });
+  return ask(
+    self,
+    after,
+    coordinator,
+    { kind: 'OffsetCommit', group: self.config['group.id'], generation, member, offsets },
+    { foreground: true },
+  );
 }
 
 export function noteCommit(self: Process, state: ClientState, offsets: readonly OffsetOf[]): void {
-  self.note('kafka.commit', { node: self.id, group: self.config['group.id'], partitions: offsets.map(({ partition }) => partition), offsets: offsets.map(({ offset }) => String(offset)), records: state.consumes!.uncommitted.length });
+  self.note('kafka.commit', {
+    node: self.id,
+    group: self.config['group.id'],
+    partitions: offsets.map(({ partition }) => partition),
+    offsets: offsets.map(({ offset }) => String(offset)),
+    records: state.consumes!.uncommitted.length,
+  });
 }
 
-export function noteCommitted(self: Process, state: ClientState, { offsets }: { readonly offsets: readonly OffsetOf[] }): ClientState {
+export function noteCommitted(
+  self: Process,
+  state: ClientState,
+  { offsets }: { readonly offsets: readonly OffsetOf[] },
+): ClientState {
   const told = (partition: string): number => offsets.find((each) => each.partition === partition)?.offset ?? -1;
   const { reading, uncommitted } = state.consumes!;
   for (const { partition, offset, entry } of uncommitted) {
-    if (offset < told(partition) && entry.origin !== undefined) self.note('broker.settle', { node: self.id, form: 'log', origin: entry.origin, number: entry.number!, group: self.config['group.id'], offset });
+    if (offset < told(partition) && entry.origin !== undefined) {
+      self.note('broker.settle', {
+        node: self.id,
+        form: 'log',
+        origin: entry.origin,
+        number: entry.number!,
+        group: self.config['group.id'],
+        offset,
+      });
+    }
   }
   return withConsumer(state, {
     reading: reading.map((was) => ({ ...was, committed: Math.max(was.committed, told(was.partition)) })),
@@ -207,7 +329,14 @@ export function seek(self: Process, state: ClientState, offset: number): ClientS
   const { reading } = state.consumes!;
   self.note('kafka.seek', { node: self.id, group: self.config['group.id'], offset, partitions: reading.length });
   self.clearTimer('handled');
-  const next = reading.map((was) => (was.next === null ? was : { ...was, next: Math.min(offset, was.end), position: Math.min(offset, was.end), committed: -1 }));
+  const next = reading.map((was) =>
+    was.next === null
+      ? was
+      : { ...was, next: Math.min(offset, was.end), position: Math.min(offset, was.end), committed: -1 },
+  );
   const pending = state.pending.filter(({ request }) => request.kind !== 'Fetch');
-  return fetchMore(self, withConsumer({ ...state, pending }, { reading: next, fetched: [], polled: [], uncommitted: [] }));
+  return fetchMore(
+    self,
+    withConsumer({ ...state, pending }, { reading: next, fetched: [], polled: [], uncommitted: [] }),
+  );
 }

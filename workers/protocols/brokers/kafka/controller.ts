@@ -1,6 +1,7 @@
 /**
- * The active controller: the broker whose Raft leads. It hears from all brokers, takes leadership from those that are silent, and decides
- * who is in sync. Whatever it decides is a record of the metadata log, and holds once Raft has committed it (KIP-595, KIP-631).
+ * The active controller: the broker whose Raft leads. It hears from all brokers, takes leadership from those that are
+ * silent, and decides who is in sync. Whatever it decides is a record of the metadata log, and holds once Raft has
+ * committed it (KIP-595, KIP-631).
  */
 import type { Json } from '../../../model/json.ts';
 import { tableGet } from '../../../model/table.ts';
@@ -57,7 +58,12 @@ function resigned(state: BrokerState): BrokerState {
 /** A new controller gives every broker its whole session anew. */
 function begin(self: Process, state: BrokerState): BrokerState {
   self.note('kafka.controller', { node: self.id, brokers: self.config.brokers.length });
-  return { ...state, controller: self.id, proposed: 0, sessions: self.config.brokers.map((node) => ({ node, at: self.monotonic })) };
+  return {
+    ...state,
+    controller: self.id,
+    proposed: 0,
+    sessions: self.config.brokers.map((node) => ({ node, at: self.monotonic })),
+  };
 }
 
 /** Tells the controller that this broker lives; one that has started again registers first. */
@@ -71,22 +77,43 @@ function speak(self: Process, state: BrokerState): BrokerState {
   return { ...state, lines };
 }
 
-/** What a broker wants of the controller. Who is none stays silent, and is asked no more once Raft has told who leads. */
+/**
+ * What a broker wants of the controller. Who is none stays silent, and is asked no more once Raft has told who leads.
+ */
 export function hear(self: Process, state: BrokerState, from: NodeId, asked: Asked): BrokerState {
   if (!isActive(state)) return state;
   switch (asked.kind) {
     case 'BrokerRegistration':
-      return propose(self, heard(self, state, from), registrationOf(state.metadata, from)?.incarnation === asked.incarnation ? [] : [{ kind: 'register', node: from, incarnation: asked.incarnation }]);
+      return propose(
+        self,
+        heard(self, state, from),
+        registrationOf(state.metadata, from)?.incarnation === asked.incarnation
+          ? []
+          : [{ kind: 'register', node: from, incarnation: asked.incarnation }],
+      );
     case 'BrokerHeartbeat': {
       const known = registrationOf(state.metadata, from);
       if (known?.incarnation !== asked.incarnation) return state;
-      return propose(self, heard(self, state, from), known.fenced ? [{ kind: 'unfence', node: from, incarnation: asked.incarnation }] : []);
+      return propose(
+        self,
+        heard(self, state, from),
+        known.fenced ? [{ kind: 'unfence', node: from, incarnation: asked.incarnation }] : [],
+      );
     }
     case 'AlterPartition': {
       const was = tableGet(state.metadata.partitions, asked.partition);
       const isLive = (node: NodeId): boolean => registrationOf(state.metadata, node)?.fenced === false;
       if (!was || was.leader !== from || was.version !== asked.version || !asked.isr.every(isLive)) return state;
-      return propose(self, state, [{ kind: 'partition', partition: asked.partition, version: was.version, leader: was.leader, isr: asked.isr, unclean: false }]);
+      return propose(self, state, [
+        {
+          kind: 'partition',
+          partition: asked.partition,
+          version: was.version,
+          leader: was.leader,
+          isr: asked.isr,
+          unclean: false,
+        },
+      ]);
     }
     default:
       return state;
@@ -94,7 +121,10 @@ export function hear(self: Process, state: BrokerState, from: NodeId, asked: Ask
 }
 
 function heard(self: Process, state: BrokerState, from: NodeId): BrokerState {
-  return { ...state, sessions: state.sessions.map((session) => (session.node === from ? { node: from, at: self.monotonic } : session)) };
+  return {
+    ...state,
+    sessions: state.sessions.map((session) => (session.node === from ? { node: from, at: self.monotonic } : session)),
+  };
 }
 
 /** Brokers that were silent for a whole session are fenced. */
@@ -112,9 +142,22 @@ function dropSilent(self: Process, state: BrokerState): BrokerState {
 /** Proposes what has to change in the partitions, once nothing else is under way. */
 export function decide(self: Process, state: BrokerState): BrokerState {
   if (!isActive(state) || state.proposed > 0) return state;
-  return propose(self, state, changes(state.metadata, { unclean: self.config['unclean.leader.election.enable'], anybody: self.bug('leader-out-of-sync') }));
+  return propose(
+    self,
+    state,
+    changes(state.metadata, {
+      unclean: self.config['unclean.leader.election.enable'],
+      anybody: self.bug('leader-out-of-sync'),
+    }),
+  );
 }
 
 export function isMetadataRecord(data: Json): data is MetadataRecord {
-  return typeof data === 'object' && data !== null && 'kind' in data && typeof data.kind === 'string' && ['register', 'fence', 'unfence', 'partition'].includes(data.kind);
+  return (
+    typeof data === 'object' &&
+    data !== null &&
+    'kind' in data &&
+    typeof data.kind === 'string' &&
+    ['register', 'fence', 'unfence', 'partition'].includes(data.kind)
+  );
 }

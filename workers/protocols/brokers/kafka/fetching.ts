@@ -1,4 +1,7 @@
-/** Records on their way out of a partition: to followers, which copy the log, and to consumers, which get what is committed. */
+/**
+ * Records on their way out of a partition: to followers, which copy the log, and to consumers, which get what is
+ * committed.
+ */
 import { tableGet, tableSet } from '../../../model/table.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -18,17 +21,40 @@ export function giveRecords(self: Process, state: BrokerState, from: NodeId, id:
   return { ...state, fetches: [...state.fetches.filter((other) => other.from !== from), waiting] };
 }
 
-/** A follower that asks for an offset has everything before it. It is in sync as long as it asks for the log end again and again (`replica.lag.time.max.ms`). */
-export function heardOf(state: BrokerState, node: NodeId, { partition, offset, epoch }: FetchOf, now: Nanoseconds): BrokerState {
+/**
+ * A follower that asks for an offset has everything before it. It is in sync as long as it asks for the log end again
+ * and again (`replica.lag.time.max.ms`).
+ */
+export function heardOf(
+  state: BrokerState,
+  node: NodeId,
+  { partition, offset, epoch }: FetchOf,
+  now: Nanoseconds,
+): BrokerState {
   const replica = tableGet(state.replicas, partition);
-  if (!replica || !leads(state, partition) || tableGet(state.metadata.partitions, partition)!.epoch !== epoch) return state;
-  const followers = replica.followers.map((follower) => (follower.node === node ? seen(follower, offset, replica.log.end, now) : follower));
+  if (!replica || !leads(state, partition) || tableGet(state.metadata.partitions, partition)!.epoch !== epoch) {
+    return state;
+  }
+  const followers = replica.followers.map((follower) =>
+    follower.node === node ? seen(follower, offset, replica.log.end, now) : follower,
+  );
   return { ...state, replicas: tableSet(state.replicas, partition, { ...replica, followers }) };
 }
 
 /** With what the log held at its last request, it had caught up then. */
-function seen({ node, endThen, askedAt, caughtUpAt }: Follower, offset: number, end: number, now: Nanoseconds): Follower {
-  return { node, end: offset, askedAt: now, endThen: end, caughtUpAt: offset >= end ? now : offset >= endThen ? Math.max(caughtUpAt, askedAt) : caughtUpAt };
+function seen(
+  { node, endThen, askedAt, caughtUpAt }: Follower,
+  offset: number,
+  end: number,
+  now: Nanoseconds,
+): Follower {
+  return {
+    node,
+    end: offset,
+    askedAt: now,
+    endThen: end,
+    caughtUpAt: offset >= end ? now : offset >= endThen ? Math.max(caughtUpAt, askedAt) : caughtUpAt,
+  };
 }
 
 /** Answers all who wait and for whom there is enough now. */
@@ -56,20 +82,47 @@ function answered(self: Process, state: BrokerState, { from, id, until, request 
   return true;
 }
 
-function fetchFrom(self: Process, state: BrokerState, { replica: follower, committed }: Fetch, { partition, offset, epoch, lastEpoch }: FetchOf, bytesMax: number): Fetched {
+function fetchFrom(
+  self: Process,
+  state: BrokerState,
+  { replica: follower, committed }: Fetch,
+  { partition, offset, epoch, lastEpoch }: FetchOf,
+  bytesMax: number,
+): Fetched {
   const replica = tableGet(state.replicas, partition);
   const known = tableGet(state.metadata.partitions, partition);
-  const nothing = { partition, highWatermark: replica?.highWatermark ?? 0, lastStable: 0, start: replica?.log.start ?? 0, diverging: null, batches: [], aborted: [] };
+  const nothing = {
+    partition,
+    highWatermark: replica?.highWatermark ?? 0,
+    lastStable: 0,
+    start: replica?.log.start ?? 0,
+    diverging: null,
+    batches: [],
+    aborted: [],
+  };
   const error = refusal(state, partition, epoch, known?.epoch ?? 0);
   if (!replica || error !== 'NONE') return { ...nothing, error };
   if (follower !== null) {
     const { epoch: last, end } = endOfEpoch(replica.log, lastEpoch);
-    if (lastEpoch >= 0 && (last < lastEpoch || end < offset) && !self.bug('epoch-ignored')) return { ...nothing, error, diverging: { epoch: last, end } };
+    if (lastEpoch >= 0 && (last < lastEpoch || end < offset) && !self.bug('epoch-ignored')) {
+      return { ...nothing, error, diverging: { epoch: last, end } };
+    }
   }
-  if (offset < replica.log.start || offset > replica.log.end) return { ...nothing, error: 'OFFSET_OUT_OF_RANGE', ...markersAfter(replica, offset) };
+  if (offset < replica.log.start || offset > replica.log.end) {
+    return { ...nothing, error: 'OFFSET_OUT_OF_RANGE', ...markersAfter(replica, offset) };
+  }
   const { lastStable: stable, batches, aborted } = contents(self, replica, { follower, committed, offset }, bytesMax);
   // Key by key: this runs for every partition of every fetch, and spreading costs more than all the rest.
-  return { partition, highWatermark: replica.highWatermark, lastStable: stable, start: replica.log.start, diverging: null, batches, aborted, error };
+  return {
+    partition,
+    highWatermark: replica.highWatermark,
+    lastStable: stable,
+    start: replica.log.start,
+    diverging: null,
+    batches,
+    aborted,
+    error,
+  };
 }
 
 function markersAfter({ log, highWatermark }: Replica, offset: number): Pick<Fetched, 'markers'> {
@@ -84,10 +137,20 @@ function refusal(state: BrokerState, partition: string, epoch: number, own: numb
 
 type Reader = { readonly follower: NodeId | null; readonly committed: boolean; readonly offset: number };
 
-function contents(self: Process, replica: Replica, { follower, committed, offset }: Reader, bytesMax: number): Pick<Fetched, 'lastStable' | 'batches' | 'aborted'> {
+function contents(
+  self: Process,
+  replica: Replica,
+  { follower, committed, offset }: Reader,
+  bytesMax: number,
+): Pick<Fetched, 'lastStable' | 'batches' | 'aborted'> {
   const stable = lastStable(replica);
-  const end = follower !== null || self.bug('uncommitted-read') ? replica.log.end : committed ? stable : replica.highWatermark;
+  const end =
+    follower !== null || self.bug('uncommitted-read') ? replica.log.end : committed ? stable : replica.highWatermark;
   const batches = bytesMax > 0 ? read(replica.log, offset, end, bytesMax) : [];
-  const aborted = committed ? replica.aborted.filter(({ last, first }) => last >= offset && first < end).map(({ producer, first }) => ({ producer, first })) : [];
+  const aborted = committed
+    ? replica.aborted
+        .filter(({ last, first }) => last >= offset && first < end)
+        .map(({ producer, first }) => ({ producer, first }))
+    : [];
   return { lastStable: stable, batches, aborted };
 }

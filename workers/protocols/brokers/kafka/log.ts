@@ -1,4 +1,7 @@
-/** A partition's log as a value: batches in chunks that are shared by all states that hold them, so that appending one copies a chunk and not the log. */
+/**
+ * A partition's log as a value: batches in chunks that are shared by all states that hold them, so that appending one
+ * copies a chunk and not the log.
+ */
 import type { Json } from '../../../model/json.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -44,13 +47,19 @@ export type Log = {
   readonly end: number;
   readonly bytes: number;
   readonly chunks: readonly (readonly Batch[])[];
-  /** Files of the log, oldest first. Retention deletes whole ones, and only closed ones are compacted; the last is the active one. */
+  /**
+   * Files of the log, oldest first. Retention deletes whole ones, and only closed ones are compacted; the last is the
+   * active one.
+   */
   readonly segments: readonly Segment[];
   /** Where each leader's batches begin (the leader epoch checkpoint, KIP-101). */
   readonly epochs: readonly { readonly epoch: number; readonly start: number }[];
   /** Up to here it is compacted. */
   readonly cleaned: number;
-  /** Offsets of the newest transaction markers that retention has deleted. Kafka forgets them; the tape needs them to count the messages that nobody read. */
+  /**
+   * Offsets of the newest transaction markers that retention has deleted. Kafka forgets them; the tape needs them to
+   * count the messages that nobody read.
+   */
   readonly deletedMarkers?: readonly number[];
 };
 
@@ -59,7 +68,15 @@ export type Segment = { readonly base: number; readonly bytes: number; readonly 
 const CHUNK = 32;
 const DELETED_MARKERS_MAX = 4096;
 
-export const emptyLog: Log = { start: 0, end: 0, bytes: 0, chunks: [], segments: [{ base: 0, bytes: 0, newest: 0 }], epochs: [], cleaned: 0 };
+export const emptyLog: Log = {
+  start: 0,
+  end: 0,
+  bytes: 0,
+  chunks: [],
+  segments: [{ base: 0, bytes: 0, newest: 0 }],
+  epochs: [],
+  cleaned: 0,
+};
 
 export function endOf({ base, span }: Batch): number {
   return base + span;
@@ -68,17 +85,23 @@ export function endOf({ base, span }: Batch): number {
 /** The log with a batch at its end; a new segment begins where it does not fit into the active one. */
 export function append(log: Log, batch: Batch, segmentBytes: number): Log {
   const last = log.chunks.at(-1);
-  const chunks = last && last.length < CHUNK ? [...log.chunks.slice(0, -1), [...last, batch]] : [...log.chunks, [batch]];
+  const chunks =
+    last && last.length < CHUNK ? [...log.chunks.slice(0, -1), [...last, batch]] : [...log.chunks, [batch]];
   const active = log.segments.at(-1)!;
   const fits = active.bytes === 0 || active.bytes + batch.bytes <= segmentBytes;
-  const segment = fits ? { base: active.base, bytes: active.bytes + batch.bytes, newest: batch.at } : { base: batch.base, bytes: batch.bytes, newest: batch.at };
+  const segment = fits
+    ? { base: active.base, bytes: active.bytes + batch.bytes, newest: batch.at }
+    : { base: batch.base, bytes: batch.bytes, newest: batch.at };
   return {
     start: log.start,
     end: endOf(batch),
     bytes: log.bytes + batch.bytes,
     chunks,
     segments: fits ? [...log.segments.slice(0, -1), segment] : [...log.segments, segment],
-    epochs: batch.epoch === log.epochs.at(-1)?.epoch ? log.epochs : [...log.epochs, { epoch: batch.epoch, start: batch.base }],
+    epochs:
+      batch.epoch === log.epochs.at(-1)?.epoch
+        ? log.epochs
+        : [...log.epochs, { epoch: batch.epoch, start: batch.base }],
     cleaned: log.cleaned,
     ...(log.deletedMarkers && { deletedMarkers: log.deletedMarkers }),
   };
@@ -96,7 +119,9 @@ function placeOf<Item>(items: readonly Item[], offset: number, base: (item: Item
   return low;
 }
 
-/** Batches from the one with this offset on, up to `end`; the first one however large it is, the others while they fit. */
+/**
+ * Batches from the one with this offset on, up to `end`; the first one however large it is, the others while they fit.
+ */
 export function read(log: Log, offset: number, end: number, bytesMax: number): readonly Batch[] {
   const batches: Batch[] = [];
   let bytes = 0;
@@ -137,7 +162,10 @@ export function truncate(log: Log, end: number): Log {
     end: edge,
     bytes: bytesIn(kept),
     chunks: chunked(kept),
-    segments: segmentsOf(kept, [{ ...first!, base: Math.min(first!.base, edge) }, ...more.filter(({ base }) => base < edge)]),
+    segments: segmentsOf(kept, [
+      { ...first!, base: Math.min(first!.base, edge) },
+      ...more.filter(({ base }) => base < edge),
+    ]),
     epochs: log.epochs.filter(({ start }) => start < edge),
     cleaned: Math.min(log.cleaned, edge),
   };
@@ -165,10 +193,21 @@ export function dropSegments(log: Log, count: number): Log {
     if (endOf(chunk.at(-1)!) <= start) return [];
     return chunk[0]!.base >= start ? [chunk] : [chunk.filter(({ base }) => base >= start)];
   });
-  const dropped = log.segments.slice(0, log.segments.length - segments.length).reduce((sum, { bytes }) => sum + bytes, 0);
+  const dropped = log.segments
+    .slice(0, log.segments.length - segments.length)
+    .reduce((sum, { bytes }) => sum + bytes, 0);
   const epochs = log.epochs.filter((_entry, at) => (log.epochs[at + 1]?.start ?? Infinity) > start);
   const deletedMarkers = markersIn(log, 0, start).slice(-DELETED_MARKERS_MAX);
-  return { start, end: log.end, bytes: log.bytes - dropped, chunks, segments, epochs, cleaned: Math.max(log.cleaned, start), ...(deletedMarkers.length > 0 && { deletedMarkers }) };
+  return {
+    start,
+    end: log.end,
+    bytes: log.bytes - dropped,
+    chunks,
+    segments,
+    epochs,
+    cleaned: Math.max(log.cleaned, start),
+    ...(deletedMarkers.length > 0 && { deletedMarkers }),
+  };
 }
 
 /** The offsets from `from` up to `end` that are no messages, but say how a transaction ended. */

@@ -28,8 +28,21 @@ export type ErrorName =
   | 'UNKNOWN_LEADER_EPOCH'
   | 'MEMBER_ID_REQUIRED';
 
-export type LeaderOf = { readonly partition: string; readonly leader: NodeId | null; readonly epoch: number; /** How many have a copy, and how many are in sync. */ readonly replicas: number; readonly inSync: number };
-export type FetchOf = { readonly partition: string; readonly epoch: number; readonly offset: number; /** Epoch of the last batch that a follower has. */ readonly lastEpoch: number };
+export type LeaderOf = {
+  readonly partition: string;
+  readonly leader: NodeId | null;
+  readonly epoch: number;
+  /** How many have a copy, and how many are in sync. */
+  readonly replicas: number;
+  readonly inSync: number;
+};
+export type FetchOf = {
+  readonly partition: string;
+  readonly epoch: number;
+  readonly offset: number;
+  /** Epoch of the last batch that a follower has. */
+  readonly lastEpoch: number;
+};
 export type Fetched = {
   readonly partition: string;
   readonly error: ErrorName;
@@ -41,7 +54,10 @@ export type Fetched = {
   readonly batches: readonly Batch[];
   /** Transactions that were aborted, so that the reader leaves them out: whose, and from which offset on. */
   readonly aborted: readonly { readonly producer: number; readonly first: number }[];
-  /** Not on the wire: where the wanted offset was deleted, how many transaction markers lie before each offset to which the reader may go. */
+  /**
+   * Not on the wire: where the wanted offset was deleted, how many transaction markers lie before each offset to which
+   * the reader may go.
+   */
   readonly markers?: { readonly earliest: number; readonly latest: number };
 };
 export type Member = { readonly id: string; readonly owned: readonly string[] };
@@ -54,11 +70,34 @@ type ByProducer = { readonly transactional: string; readonly producer: number; r
 /** What is asked. `id` is the correlation id: the answer has the same. */
 export type Asked =
   | { readonly kind: 'Metadata'; readonly topics: readonly string[] }
-  | { readonly kind: 'Produce'; readonly transactional: string; readonly acks: Config['acks']; readonly batches: readonly { readonly partition: string; readonly batch: Batch }[] }
-  | { readonly kind: 'Fetch'; readonly replica: NodeId | null; readonly wait: Nanoseconds; readonly minBytes: number; readonly maxBytes: number; readonly partitionBytes?: number; readonly committed: boolean; readonly partitions: readonly FetchOf[] }
+  | {
+      readonly kind: 'Produce';
+      readonly transactional: string;
+      readonly acks: Config['acks'];
+      readonly batches: readonly { readonly partition: string; readonly batch: Batch }[];
+    }
+  | {
+      readonly kind: 'Fetch';
+      readonly replica: NodeId | null;
+      readonly wait: Nanoseconds;
+      readonly minBytes: number;
+      readonly maxBytes: number;
+      readonly partitionBytes?: number;
+      readonly committed: boolean;
+      readonly partitions: readonly FetchOf[];
+    }
   | { readonly kind: 'ListOffsets'; readonly at: 'earliest' | 'latest'; readonly partitions: readonly string[] }
   | { readonly kind: 'FindCoordinator'; readonly key: string; readonly of: 'group' | 'transaction' }
-  | { readonly kind: 'JoinGroup'; readonly group: string; readonly member: string; readonly topic: string; readonly strategy: Config['partition.assignment.strategy']; readonly owned: readonly string[]; readonly session: Nanoseconds; readonly patience: Nanoseconds }
+  | {
+      readonly kind: 'JoinGroup';
+      readonly group: string;
+      readonly member: string;
+      readonly topic: string;
+      readonly strategy: Config['partition.assignment.strategy'];
+      readonly owned: readonly string[];
+      readonly session: Nanoseconds;
+      readonly patience: Nanoseconds;
+    }
   | ({ readonly kind: 'SyncGroup'; readonly assignments: readonly Assignment[] } & GroupMember)
   | ({ readonly kind: 'Heartbeat' } & GroupMember)
   | { readonly kind: 'LeaveGroup'; readonly group: string; readonly member: string }
@@ -68,24 +107,66 @@ export type Asked =
   | ({ readonly kind: 'AddPartitionsToTxn'; readonly partitions: readonly string[] } & ByProducer)
   | ({ readonly kind: 'TxnOffsetCommit'; readonly offsets: readonly OffsetOf[] } & GroupMember & ByProducer)
   | ({ readonly kind: 'EndTxn'; readonly commit: boolean } & ByProducer)
-  | { readonly kind: 'WriteTxnMarkers'; readonly producer: number; readonly epoch: number; readonly commit: boolean; readonly partitions: readonly string[] }
+  | {
+      readonly kind: 'WriteTxnMarkers';
+      readonly producer: number;
+      readonly epoch: number;
+      readonly commit: boolean;
+      readonly partitions: readonly string[];
+    }
   // Between brokers and their controller
   | { readonly kind: 'BrokerRegistration'; readonly incarnation: number }
   | { readonly kind: 'BrokerHeartbeat'; readonly incarnation: number }
-  | { readonly kind: 'AlterPartition'; readonly partition: string; readonly version: number; readonly isr: readonly NodeId[] };
+  | {
+      readonly kind: 'AlterPartition';
+      readonly partition: string;
+      readonly version: number;
+      readonly isr: readonly NodeId[];
+    };
 
 export type Answered =
   | { readonly kind: 'MetadataResponse'; readonly brokers: number; readonly leaders: readonly LeaderOf[] }
-  | { readonly kind: 'ProduceResponse'; readonly results: readonly { readonly partition: string; readonly error: ErrorName; readonly offset: number }[] }
+  | {
+      readonly kind: 'ProduceResponse';
+      readonly results: readonly { readonly partition: string; readonly error: ErrorName; readonly offset: number }[];
+    }
   | { readonly kind: 'FetchResponse'; readonly replica: boolean; readonly partitions: readonly Fetched[] }
   | { readonly kind: 'ListOffsetsResponse'; readonly offsets: readonly (OffsetOf & { readonly error: ErrorName })[] }
-  | { readonly kind: 'FindCoordinatorResponse'; readonly error: ErrorName; readonly node: NodeId | null; readonly of: 'group' | 'transaction' }
-  | { readonly kind: 'JoinGroupResponse'; readonly error: ErrorName; readonly generation: number; readonly member: string; readonly leader: string; readonly topic: string; readonly strategy: Config['partition.assignment.strategy']; readonly members: readonly Member[] }
+  | {
+      readonly kind: 'FindCoordinatorResponse';
+      readonly error: ErrorName;
+      readonly node: NodeId | null;
+      readonly of: 'group' | 'transaction';
+    }
+  | {
+      readonly kind: 'JoinGroupResponse';
+      readonly error: ErrorName;
+      readonly generation: number;
+      readonly member: string;
+      readonly leader: string;
+      readonly topic: string;
+      readonly strategy: Config['partition.assignment.strategy'];
+      readonly members: readonly Member[];
+    }
   | { readonly kind: 'SyncGroupResponse'; readonly error: ErrorName; readonly partitions: readonly string[] }
   | { readonly kind: 'HeartbeatResponse' | 'LeaveGroupResponse' | 'EndTxnResponse'; readonly error: ErrorName }
-  | { readonly kind: 'OffsetCommitResponse' | 'TxnOffsetCommitResponse' | 'AddPartitionsToTxnResponse'; readonly error: ErrorName; readonly partitions: readonly string[] }
-  | { readonly kind: 'WriteTxnMarkersResponse'; readonly error: ErrorName; readonly partitions: readonly string[]; readonly producer: number }
+  | {
+      readonly kind: 'OffsetCommitResponse' | 'TxnOffsetCommitResponse' | 'AddPartitionsToTxnResponse';
+      readonly error: ErrorName;
+      readonly partitions: readonly string[];
+    }
+  | {
+      readonly kind: 'WriteTxnMarkersResponse';
+      readonly error: ErrorName;
+      readonly partitions: readonly string[];
+      readonly producer: number;
+    }
   | { readonly kind: 'OffsetFetchResponse'; readonly error: ErrorName; readonly offsets: readonly OffsetOf[] }
-  | { readonly kind: 'InitProducerIdResponse'; readonly error: ErrorName; readonly producer: number; readonly epoch: number };
+  | {
+      readonly kind: 'InitProducerIdResponse';
+      readonly error: ErrorName;
+      readonly producer: number;
+      readonly epoch: number;
+    };
 
 export type Message = (Asked | Answered) & { readonly id: number };

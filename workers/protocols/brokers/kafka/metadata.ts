@@ -1,4 +1,7 @@
-/** The cluster's metadata: what follows from the records of its log, which all brokers read in the same order (KIP-500, KIP-631). */
+/**
+ * The cluster's metadata: what follows from the records of its log, which all brokers read in the same order (KIP-500,
+ * KIP-631).
+ */
 import { emptyTable, tableForEach, tableGet, tableSet } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { partitionOfGroup } from './murmur2.ts';
@@ -20,9 +23,15 @@ export function topicPartitions({ topic: own, 'num.partitions': count }: Config,
   return Array.from({ length: count }, (_item, number) => partitionName(topic, number));
 }
 
-/** Kafka keeps what it says about groups and transactions in partitions of its own; whoever leads one coordinates those that fall into it. */
+/**
+ * Kafka keeps what it says about groups and transactions in partitions of its own; whoever leads one coordinates those
+ * that fall into it.
+ */
 export function coordinatorPartition(of: 'group' | 'transaction', key: string, config: Config): string {
-  return partitionName(of === 'group' ? OFFSETS : TRANSACTIONS, partitionOfGroup(key, config['offsets.topic.num.partitions']));
+  return partitionName(
+    of === 'group' ? OFFSETS : TRANSACTIONS,
+    partitionOfGroup(key, config['offsets.topic.num.partitions']),
+  );
 }
 
 /** Whether Kafka's own records are in it, which are compacted whatever the topics' policy is. */
@@ -41,8 +50,15 @@ export function firstMetadata(config: Config): Metadata {
     });
   const own = config['offsets.topic.num.partitions'];
   const topics = config.output === '' ? [config.topic] : [config.topic, config.output];
-  const all = [...topics.flatMap((topic) => spread(config['num.partitions'], topic, copies)), ...spread(own, OFFSETS, copies), ...(config['transactional.id'] === '' ? [] : spread(own, TRANSACTIONS, copies))];
-  const partitions = all.reduce((table, [name, partition]) => tableSet(table, name, partition), emptyTable<Partition>());
+  const all = [
+    ...topics.flatMap((topic) => spread(config['num.partitions'], topic, copies)),
+    ...spread(own, OFFSETS, copies),
+    ...(config['transactional.id'] === '' ? [] : spread(own, TRANSACTIONS, copies)),
+  ];
+  const partitions = all.reduce(
+    (table, [name, partition]) => tableSet(table, name, partition),
+    emptyTable<Partition>(),
+  );
   return { brokers: brokers.map((node) => ({ node, incarnation: 0, fenced: false })), partitions };
 }
 
@@ -51,13 +67,17 @@ export function registrationOf({ brokers }: Metadata, node: NodeId): Registratio
 }
 
 function withRegistration(metadata: Metadata, node: NodeId, change: Partial<Registration>): Metadata {
-  return { ...metadata, brokers: metadata.brokers.map((broker) => (broker.node === node ? { ...broker, ...change } : broker)) };
+  return {
+    ...metadata,
+    brokers: metadata.brokers.map((broker) => (broker.node === node ? { ...broker, ...change } : broker)),
+  };
 }
 
 export function applyRecord(metadata: Metadata, record: MetadataRecord): Metadata {
   switch (record.kind) {
     case 'register': {
-      // Its log may be shorter than it was. So it leads nothing any more, from the moment at which it is known to be back (KIP-966).
+      // Its log may be shorter than it was. So it leads nothing any more, from the moment at which it is known to be
+      // back (KIP-966).
       const known = withRegistration(metadata, record.node, { incarnation: record.incarnation, fenced: true });
       return changes(known, { unclean: false, anybody: false }).reduce(applyRecord, known);
     }
@@ -71,16 +91,29 @@ export function applyRecord(metadata: Metadata, record: MetadataRecord): Metadat
       if (!was || was.version !== record.version) return metadata;
       const { leader, isr } = record;
       const epoch = leader === was.leader ? was.epoch : was.epoch + 1;
-      return { ...metadata, partitions: tableSet(metadata.partitions, record.partition, { replicas: was.replicas, isr, leader, epoch, version: was.version + 1 }) };
+      return {
+        ...metadata,
+        partitions: tableSet(metadata.partitions, record.partition, {
+          replicas: was.replicas,
+          isr,
+          leader,
+          epoch,
+          version: was.version + 1,
+        }),
+      };
     }
   }
 }
 
 /**
- * The changes that fenced brokers make necessary. They leave the in-sync replicas, all but the last one, and lead nothing; the next in-sync replica in
- * the order of the assignment leads. Where none lives, one that is out of sync may, if that is allowed: what it lacks is lost.
+ * The changes that fenced brokers make necessary. They leave the in-sync replicas, all but the last one, and lead
+ * nothing; the next in-sync replica in the order of the assignment leads. Where none lives, one that is out of sync
+ * may, if that is allowed: what it lacks is lost.
  */
-export function changes({ brokers, partitions }: Metadata, { unclean, anybody }: { readonly unclean: boolean; readonly anybody: boolean }): readonly MetadataRecord[] {
+export function changes(
+  { brokers, partitions }: Metadata,
+  { unclean, anybody }: { readonly unclean: boolean; readonly anybody: boolean },
+): readonly MetadataRecord[] {
   const live = new Set(brokers.filter(({ fenced }) => !fenced).map(({ node }) => node));
   const records: MetadataRecord[] = [];
   tableForEach(partitions, (was, partition) => {
@@ -91,7 +124,14 @@ export function changes({ brokers, partitions }: Metadata, { unclean, anybody }:
     const leader = isLed ? was.leader : (clean ?? (unclean ? able[0] : undefined) ?? null);
     const isUnclean = leader !== null && !isr.includes(leader);
     if (leader === was.leader && isr.length === was.isr.length) return;
-    records.push({ kind: 'partition', partition, version: was.version, leader, isr: isUnclean ? [leader] : isr, unclean: isUnclean });
+    records.push({
+      kind: 'partition',
+      partition,
+      version: was.version,
+      leader,
+      isr: isUnclean ? [leader] : isr,
+      unclean: isUnclean,
+    });
   });
   return records;
 }
@@ -102,6 +142,9 @@ function remaining({ isr, leader }: Partition, live: ReadonlySet<NodeId>): reado
   return left.length > 0 ? left : isr.length > 1 ? [leader !== null && isr.includes(leader) ? leader : isr[0]!] : isr;
 }
 
-export function leads({ metadata, id }: { readonly metadata: Metadata; readonly id: NodeId }, partition: string): boolean {
+export function leads(
+  { metadata, id }: { readonly metadata: Metadata; readonly id: NodeId },
+  partition: string,
+): boolean {
   return tableGet(metadata.partitions, partition)?.leader === id;
 }

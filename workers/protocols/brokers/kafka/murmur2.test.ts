@@ -17,6 +17,9 @@ test('the partition of a key is the hash without its sign, modulo the number of 
 
 test('a group finds its partition by the hash code of Java', () => {
   // "billing".hashCode() by the formula of java.lang.String.
-  const hash = Array.from('billing').reduce((sum, letter) => BigInt.asIntN(32, sum * 31n + BigInt(letter.charCodeAt(0))), 0n);
+  const hash = Array.from('billing').reduce(
+    (sum, letter) => BigInt.asIntN(32, sum * 31n + BigInt(letter.charCodeAt(0))),
+    0n,
+  );
   expect(partitionOfGroup('billing', 50)).toBe(Number(hash & 0x7fffffffn) % 50);
 });

@@ -1,4 +1,7 @@
-/** MurmurHash2 with the seed by which Kafka's clients choose the partition of a key (Austin Appleby; `Utils.murmur2` of Kafka). */
+/**
+ * MurmurHash2 with the seed by which Kafka's clients choose the partition of a key (Austin Appleby; `Utils.murmur2` of
+ * Kafka).
+ */
 
 const SEED = 0x9747b28c | 0;
 const MULTIPLIER = 0x5bd1e995;
@@ -22,7 +25,10 @@ export function murmur2(text: string): number {
   const whole = bytes.length & ~3;
   let hash = SEED ^ bytes.length;
   for (let at = 0; at < whole; at += 4) {
-    let part = Math.imul(bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24), MULTIPLIER);
+    let part = Math.imul(
+      bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24),
+      MULTIPLIER,
+    );
     part = Math.imul(part ^ (part >>> 24), MULTIPLIER);
     hash = Math.imul(hash, MULTIPLIER) ^ part;
   }

@@ -35,25 +35,45 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
     rows.push({ name, cells: [], length: replica.log.end, look: looks[how], says: { key: `kafka.says.${how}` } });
   });
   // Partitions of several topics need their whole names.
-  return new Set(rows.map(({ name }) => shortName(name))).size < rows.length ? rows : rows.map((row) => ({ ...row, name: shortName(row.name) }));
+  return new Set(rows.map(({ name }) => shortName(name))).size < rows.length
+    ? rows
+    : rows.map((row) => ({ ...row, name: shortName(row.name) }));
 }
 
 /** Who has each partition, and how far this broker's copy goes: two tables, as one would be too wide. */
 function brokerPanels(state: BrokerState): readonly Panel[] {
-  const own = tableKeys(state.replicas).filter((name) => !isInternal(name)).slice(0, ROWS_MAX).map((name) => ({ name, ...tableGet(state.metadata.partitions, name)!, ...tableGet(state.replicas, name)! }));
+  const own = tableKeys(state.replicas)
+    .filter((name) => !isInternal(name))
+    .slice(0, ROWS_MAX)
+    .map((name) => ({ name, ...tableGet(state.metadata.partitions, name)!, ...tableGet(state.replicas, name)! }));
   const partitions: Panel = {
     kind: 'table',
     id: 'partitions',
     title: { key: 'kafka.panel.partitions' },
-    columns: [{ title: 'kafka.column.partition' }, { title: 'kafka.column.leader' }, { title: 'kafka.column.in-sync' }, { title: 'kafka.column.epoch', align: 'end' }],
-    rows: own.map(({ name, leader, isr, epoch }) => ({ cells: [{ value: name }, { value: leader ?? '–' }, { value: isr.join(' ') }, { value: epoch }], highlight: leader === state.id })),
+    columns: [
+      { title: 'kafka.column.partition' },
+      { title: 'kafka.column.leader' },
+      { title: 'kafka.column.in-sync' },
+      { title: 'kafka.column.epoch', align: 'end' },
+    ],
+    rows: own.map(({ name, leader, isr, epoch }) => ({
+      cells: [{ value: name }, { value: leader ?? '–' }, { value: isr.join(' ') }, { value: epoch }],
+      highlight: leader === state.id,
+    })),
   };
   const offsets: Panel = {
     kind: 'table',
     id: 'offsets',
     title: { key: 'kafka.panel.offsets' },
-    columns: [{ title: 'kafka.column.partition' }, { title: 'kafka.column.start', align: 'end' }, { title: 'kafka.column.committed', align: 'end' }, { title: 'kafka.column.end', align: 'end' }],
-    rows: own.map(({ name, log, highWatermark }) => ({ cells: [{ value: name }, { value: log.start }, { value: highWatermark }, { value: log.end }] })),
+    columns: [
+      { title: 'kafka.column.partition' },
+      { title: 'kafka.column.start', align: 'end' },
+      { title: 'kafka.column.committed', align: 'end' },
+      { title: 'kafka.column.end', align: 'end' },
+    ],
+    rows: own.map(({ name, log, highWatermark }) => ({
+      cells: [{ value: name }, { value: log.start }, { value: highWatermark }, { value: log.end }],
+    })),
   };
   return [...(own.length > 0 ? [partitions, offsets] : []), ...groupPanels(state)];
 }
@@ -67,7 +87,9 @@ function groupPanels({ groups }: BrokerState): readonly Panel[] {
       id: `group ${group}`,
       title: { key: 'kafka.panel.group', args: { group, phase, generation } },
       columns: [{ title: 'kafka.column.member' }, { title: 'kafka.column.reads' }],
-      rows: members.slice(0, ROWS_MAX).map(({ node, partitions }) => ({ cells: [{ value: node, node }, { value: partitions.join(' ') }] })),
+      rows: members
+        .slice(0, ROWS_MAX)
+        .map(({ node, partitions }) => ({ cells: [{ value: node, node }, { value: partitions.join(' ') }] })),
     });
   });
   return panels;
@@ -90,7 +112,13 @@ function consumerPanel({ reading, fetched, polled, uncommitted }: ConsumerState)
       { title: 'kafka.column.lag', align: 'end' },
     ],
     rows: reading.map(({ partition, committed, end }) => ({
-      cells: [{ value: shortName(partition) }, { value: committed < 0 ? '–' : committed }, { value: countOf(uncommitted, partition) }, { value: countOf([...polled, ...fetched], partition) }, { value: Math.max(0, end - Math.max(0, committed)) }],
+      cells: [
+        { value: shortName(partition) },
+        { value: committed < 0 ? '–' : committed },
+        { value: countOf(uncommitted, partition) },
+        { value: countOf([...polled, ...fetched], partition) },
+        { value: Math.max(0, end - Math.max(0, committed)) },
+      ],
     })),
   };
 }
@@ -101,34 +129,75 @@ function producerPanel({ produces }: ClientState): Panel | null {
     kind: 'table',
     id: 'batches',
     title: { key: 'kafka.panel.batches' },
-    columns: [{ title: 'kafka.column.partition' }, { title: 'kafka.column.messages', align: 'end' }, { title: 'kafka.column.sequence', align: 'end' }, { title: 'kafka.column.attempt', align: 'end' }],
-    rows: produces.queue.slice(0, ROWS_MAX).map(({ partition, entries, sequence, attempts, flying }) => ({ cells: [{ value: partition }, { value: entries.length }, { value: sequence ?? '–' }, { value: attempts }], highlight: flying !== null })),
+    columns: [
+      { title: 'kafka.column.partition' },
+      { title: 'kafka.column.messages', align: 'end' },
+      { title: 'kafka.column.sequence', align: 'end' },
+      { title: 'kafka.column.attempt', align: 'end' },
+    ],
+    rows: produces.queue.slice(0, ROWS_MAX).map(({ partition, entries, sequence, attempts, flying }) => ({
+      cells: [{ value: partition }, { value: entries.length }, { value: sequence ?? '–' }, { value: attempts }],
+      highlight: flying !== null,
+    })),
   };
 }
 
 /** What a consumer has of each partition: records that it is done with and has not committed, and those that wait. */
 function readingOf({ reading, uncommitted, polled, fetched }: ConsumerState): readonly Queue[] {
   return reading.map(({ partition }) => {
-    const of = (records: readonly Taken[], state: QueueCell['state']): readonly QueueCell[] => records.flatMap((record) => (record.partition === partition ? [{ text: String(record.entry.number ?? record.offset), state }] : []));
+    const of = (records: readonly Taken[], state: QueueCell['state']): readonly QueueCell[] =>
+      records.flatMap((record) =>
+        record.partition === partition ? [{ text: String(record.entry.number ?? record.offset), state }] : [],
+      );
     const done = of(uncommitted, 'over');
     const open = [...of(polled.slice(0, 1), 'works'), ...of([...polled.slice(1), ...fetched], 'waits')];
-    const says = { key: 'kafka.says.reading', args: { partition: shortName(partition), uncommitted: countOf(uncommitted, partition), fetched: countOf([...polled, ...fetched], partition) } };
-    return { name: shortName(partition), cells: [...done, ...open.slice(0, OPEN_MAX)].slice(-CELLS_MAX), length: done.length + open.length, says };
+    const says = {
+      key: 'kafka.says.reading',
+      args: {
+        partition: shortName(partition),
+        uncommitted: countOf(uncommitted, partition),
+        fetched: countOf([...polled, ...fetched], partition),
+      },
+    };
+    return {
+      name: shortName(partition),
+      cells: [...done, ...open.slice(0, OPEN_MAX)].slice(-CELLS_MAX),
+      length: done.length + open.length,
+      says,
+    };
   });
 }
 
 function projectClient(state: ClientState): View {
   const { produces, consumes } = state;
-  if (!consumes) return { glyph: 'producer', numbers: { sent: produces?.sent ?? 0, waiting: produces?.queue.reduce((sum, { entries }) => sum + entries.length, 0) ?? 0 } };
-  const numbers = { handled: consumes.handled, uncommitted: consumes.uncommitted.length, waiting: consumes.fetched.length, left: consumes.phase === 'left' ? 1 : 0 };
+  if (!consumes) {
+    return {
+      glyph: 'producer',
+      numbers: {
+        sent: produces?.sent ?? 0,
+        waiting: produces?.queue.reduce((sum, { entries }) => sum + entries.length, 0) ?? 0,
+      },
+    };
+  }
+  const numbers = {
+    handled: consumes.handled,
+    uncommitted: consumes.uncommitted.length,
+    waiting: consumes.fetched.length,
+    left: consumes.phase === 'left' ? 1 : 0,
+  };
   // In a cooperative rebalance it keeps its partitions.
-  if (consumes.phase !== 'stable' && consumes.reading.length === 0) return { glyph: 'consumer', numbers, says: { key: `kafka.says.${consumes.phase}` } };
+  if (consumes.phase !== 'stable' && consumes.reading.length === 0) {
+    return { glyph: 'consumer', numbers, says: { key: `kafka.says.${consumes.phase}` } };
+  }
   return { glyph: 'consumer', numbers, queues: readingOf(consumes) };
 }
 
 export const kafkaView: ProtocolView<State, Message> = {
   ...kafkaLooks,
-  project: (state) => (state.role === 'broker' ? { glyph: 'broker', queues: partitionsOf(state), numbers: { controller: state.sessions.length > 0 ? 1 : 0 } } : projectClient(state)),
+  project: (state) =>
+    state.role === 'broker'
+      ? { glyph: 'broker', queues: partitionsOf(state), numbers: { controller: state.sessions.length > 0 ? 1 : 0 } }
+      : projectClient(state),
   ring: (state) => (state.role !== 'broker' && state.consumes && state.consumes.polled.length > 0 ? 'handled' : null),
   panels(state) {
     if (state.role === 'broker') return brokerPanels(state);

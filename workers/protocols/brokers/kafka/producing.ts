@@ -1,4 +1,7 @@
-/** Records on their way into a partition: the leader appends them, and answers when as many replicas have them as the producer wants. */
+/**
+ * Records on their way into a partition: the leader appends them, and answers when as many replicas have them as the
+ * producer wants.
+ */
 import { tableGet, tableSet } from '../../../model/table.ts';
 import { MILLISECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -24,7 +27,13 @@ function neededOf({ config }: Process, { replicas }: Partition): number {
 }
 
 /** Appends a batch where this broker leads. */
-export function appendTo(self: Process, state: BrokerState, partition: string, batch: Batch, isForAll: boolean): readonly [BrokerState, Result] {
+export function appendTo(
+  self: Process,
+  state: BrokerState,
+  partition: string,
+  batch: Batch,
+  isForAll: boolean,
+): readonly [BrokerState, Result] {
   const replica = tableGet(state.replicas, partition);
   const known = tableGet(state.metadata.partitions, partition);
   if (!replica || !known || !leads(state, partition)) return [state, refused(partition, 'NOT_LEADER_OR_FOLLOWER')];
@@ -33,8 +42,14 @@ export function appendTo(self: Process, state: BrokerState, partition: string, b
     return [state, refused(partition, 'NOT_ENOUGH_REPLICAS')];
   }
   // A compacted topic takes no message without a key.
-  if (self.config['log.cleanup.policy'] === 'compact' && batch.entries.some(({ key, origin }) => key === '' && origin !== undefined)) return [state, refused(partition, 'INVALID_RECORD')];
-  const judged = batch.control || self.bug('sequence-unchecked') ? ({ is: 'next' } as const) : judge(replica.written, batch);
+  if (
+    self.config['log.cleanup.policy'] === 'compact' &&
+    batch.entries.some(({ key, origin }) => key === '' && origin !== undefined)
+  ) {
+    return [state, refused(partition, 'INVALID_RECORD')];
+  }
+  const judged =
+    batch.control || self.bug('sequence-unchecked') ? ({ is: 'next' } as const) : judge(replica.written, batch);
   const end = replica.log.end + batch.span;
   switch (judged.is) {
     case 'gap':
@@ -43,16 +58,27 @@ export function appendTo(self: Process, state: BrokerState, partition: string, b
       return [state, refused(partition, 'INVALID_PRODUCER_EPOCH')];
     case 'known':
       self.note('kafka.known', { node: self.id, partition, offset: judged.base, sequence: batch.sequence });
-      return [state, { partition, error: 'NONE', offset: judged.base, end: judged.base + batch.span, epoch: known.epoch }];
+      return [
+        state,
+        { partition, error: 'NONE', offset: judged.base, end: judged.base + batch.span, epoch: known.epoch },
+      ];
     case 'next': {
       const own: Batch = { ...batch, base: replica.log.end, epoch: known.epoch };
       const replicas = tableSet(state.replicas, partition, withBatch(replica, own, self.config['log.segment.bytes']));
-      return [{ ...state, replicas }, { partition, error: 'NONE', offset: own.base, end, epoch: known.epoch }];
+      return [
+        { ...state, replicas },
+        { partition, error: 'NONE', offset: own.base, end, epoch: known.epoch },
+      ];
     }
   }
 }
 
-export function produce(self: Process, state: BrokerState, from: NodeId, request: Extract<Message, { kind: 'Produce' }>): BrokerState {
+export function produce(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  request: Extract<Message, { kind: 'Produce' }>,
+): BrokerState {
   const { id, acks, batches } = request;
   let after = state;
   const results = batches.map(({ partition, batch }) => {
@@ -62,10 +88,18 @@ export function produce(self: Process, state: BrokerState, from: NodeId, request
     after = next;
     return result;
   });
-  const waiting: WaitingProduce = { from, id, until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND, results, instead: null };
+  const waiting: WaitingProduce = {
+    from,
+    id,
+    until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND,
+    results,
+    instead: null,
+  };
   const partitions = batches.map(({ partition }) => partition);
   if (acks === 'all') {
-    if (self.config['request.timeout.ms'] > 0) self.setTimer('patience', self.config['request.timeout.ms'] * MILLISECOND, true);
+    if (self.config['request.timeout.ms'] > 0) {
+      self.setTimer('patience', self.config['request.timeout.ms'] * MILLISECOND, true);
+    }
     return wrote(self, after, partitions, waiting);
   }
   if (acks === '1') answer(self, waiting, results);
@@ -83,16 +117,29 @@ function noteUnconfirmed(self: Process, from: NodeId, { entries }: Batch, { erro
   }
 }
 
-function noteAppended(self: Process, state: BrokerState, from: NodeId, partition: string, { entries }: Batch, offset: number): void {
+function noteAppended(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  partition: string,
+  { entries }: Batch,
+  offset: number,
+): void {
   const inSync = tableGet(state.metadata.partitions, partition)?.isr.length ?? 0;
   self.note('kafka.append', { node: self.id, producer: from, partition, offset, records: entries.length, inSync });
 }
 
 /**
- * Something was appended to these partitions: it is written to the disk, which nobody flushes (Kafka trusts in its replicas), and all who wait for it hear of it.
+ * Something was appended to these partitions: it is written to the disk, which nobody flushes (Kafka trusts in its
+ * replicas), and all who wait for it hear of it.
  * @param waiting who is answered when it is committed
  */
-export function wrote(self: Process, state: BrokerState, partitions: readonly string[], waiting: WaitingProduce | null): BrokerState {
+export function wrote(
+  self: Process,
+  state: BrokerState,
+  partitions: readonly string[],
+  waiting: WaitingProduce | null,
+): BrokerState {
   self.persist({ incarnation: state.incarnation, replicas: state.replicas }, false);
   return progressed(self, waiting ? { ...state, produces: [...state.produces, waiting] } : state, partitions);
 }
@@ -114,7 +161,9 @@ function advance(self: Process, state: BrokerState, partitions: readonly string[
     // Whoever is about to be in sync counts already: the controller may have decided so.
     const isr = new Set([...known.isr, ...(replica.asked?.isr ?? [])]);
     let least = replica.log.end;
-    if (!self.bug('acknowledged-early')) for (const { node, end } of replica.followers) if (isr.has(node) && end < least) least = end;
+    if (!self.bug('acknowledged-early')) {
+      for (const { node, end } of replica.followers) if (isr.has(node) && end < least) least = end;
+    }
     if (least > replica.highWatermark) replicas = tableSet(replicas, partition, { ...replica, highWatermark: least });
   }
   return replicas === state.replicas ? state : { ...state, replicas };
@@ -126,7 +175,11 @@ export function settle(self: Process, state: BrokerState): BrokerState {
   const left = state.produces.filter((waiting) => {
     const results = waiting.results.map((result) => outcome(self, state, waiting, result));
     if (results.includes(null)) return true;
-    answer(self, waiting, results.filter((result) => result !== null));
+    answer(
+      self,
+      waiting,
+      results.filter((result) => result !== null),
+    );
     return false;
   });
   return left.length === state.produces.length ? state : { ...state, produces: left };
@@ -144,6 +197,18 @@ function outcome(self: Process, state: BrokerState, { until }: WaitingProduce, r
 }
 
 function answer(self: Process, { from, id, instead }: WaitingProduce, results: readonly Result[]): void {
-  if (instead) self.send(from, { ...instead, id, error: results.find(({ error }) => error !== 'NONE')?.error ?? 'NONE' }, undefined, true);
-  else self.send(from, { kind: 'ProduceResponse', id, results: results.map(({ partition, error, offset }) => ({ partition, error, offset })) });
+  if (instead) {
+    self.send(
+      from,
+      { ...instead, id, error: results.find(({ error }) => error !== 'NONE')?.error ?? 'NONE' },
+      undefined,
+      true,
+    );
+  } else {
+    self.send(from, {
+      kind: 'ProduceResponse',
+      id,
+      results: results.map(({ partition, error, offset }) => ({ partition, error, offset })),
+    });
+  }
 }

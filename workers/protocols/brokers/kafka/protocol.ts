@@ -7,7 +7,17 @@ import { answeredBy, disconnected, learn, look, overdue, refresh, refreshLater }
 import { beginAt, fetchedFrom, fetchMore, newConsumer, noteCommitted, seek, workedOn } from './consumer.ts';
 import { connectionOf, lostBy } from './connections.ts';
 import { found, goOn, heartbeat, joined, leaveGroup, offsetsKnown, refused, synced } from './membership.ts';
-import { beginProducing, confirm, drain, isTransactional, newProducer, produceNext, publish, unanswered, withProducer } from './producer.ts';
+import {
+  beginProducing,
+  confirm,
+  drain,
+  isTransactional,
+  newProducer,
+  produceNext,
+  publish,
+  unanswered,
+  withProducer,
+} from './producer.ts';
 import { foundForTransactions, interrupted, transact, transacted } from './transacting.ts';
 import { LOWER_HEADERS, sizeOf } from './size.ts';
 import type { Message } from './messages.ts';
@@ -16,8 +26,17 @@ import type { BrokerDisk, ClientState, Config, Pending, Process, Request, State 
 function startClient(self: Process, { producers, consumers }: Config, disk: Json | undefined): ClientState {
   const consumes = consumers.includes(self.id) ? newConsumer : null;
   const writes = consumes !== null && self.config.output !== '';
-  const produces = writes || producers.includes(self.id) ? { ...newProducer, sent: typeof disk === 'number' ? disk : 0 } : null;
-  const state: ClientState = { role: consumes ? 'consumer' : 'producer', leaders: [], lines: [], pending: [], silent: [], produces, consumes };
+  const produces =
+    writes || producers.includes(self.id) ? { ...newProducer, sent: typeof disk === 'number' ? disk : 0 } : null;
+  const state: ClientState = {
+    role: consumes ? 'consumer' : 'producer',
+    leaders: [],
+    lines: [],
+    pending: [],
+    silent: [],
+    produces,
+    consumes,
+  };
   const known = refresh(self, state);
   const producing = produces && !writes ? beginProducing(self, known) : known;
   return consumes ? goOn(self, producing) : producing;
@@ -41,9 +60,13 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
     case 'FetchResponse':
       return request.kind === 'Fetch' ? fetchedFrom(self, state, asked.to, request, message) : state;
     case 'ListOffsetsResponse':
-      return message.offsets.some(({ error }) => error !== 'NONE') ? refresh(self, state) : beginAt(self, state, message.offsets);
+      return message.offsets.some(({ error }) => error !== 'NONE')
+        ? refresh(self, state)
+        : beginAt(self, state, message.offsets);
     case 'FindCoordinatorResponse':
-      return message.of === 'group' ? found(self, state, message.node) : foundForTransactions(self, state, message.node);
+      return message.of === 'group'
+        ? found(self, state, message.node)
+        : foundForTransactions(self, state, message.node);
     case 'AddPartitionsToTxnResponse':
     case 'TxnOffsetCommitResponse':
     case 'EndTxnResponse':
@@ -69,9 +92,17 @@ function lose(self: Process, rest: ClientState, lost: readonly Pending[]): Clien
   refreshLater(self);
   let state = refresh(self, rest);
   if (state.produces && isTransactional(self)) state = interrupted(self, state, lost);
-  if (state.produces) state = unanswered(self, state, lost.filter(({ request }) => request.kind === 'Produce').map(({ id }) => id));
+  if (state.produces) {
+    state = unanswered(
+      self,
+      state,
+      lost.filter(({ request }) => request.kind === 'Produce').map(({ id }) => id),
+    );
+  }
   if (!state.consumes) return state;
-  if (lost.some(({ request, to }) => to === state.consumes!.coordinator || request.kind === 'FindCoordinator')) state = refused(self, state, 'NOT_COORDINATOR');
+  if (lost.some(({ request, to }) => to === state.consumes!.coordinator || request.kind === 'FindCoordinator')) {
+    state = refused(self, state, 'NOT_COORDINATOR');
+  }
   return fetchMore(self, state);
 }
 
@@ -122,9 +153,16 @@ export const kafka: Protocol<Config, State, Message, string, Request> = {
   // So long nobody may notice that somebody is gone.
   settling: (config) => Math.max(config['session.timeout.ms'], config['broker.session.timeout.ms']) * MILLISECOND,
   size: sizeOf,
-  start: (self, config, disk) => (config.brokers.includes(self.id) ? startBroker(self, config, disk as BrokerDisk | undefined) : startClient(self, config, disk)),
-  receive: (self, state, from, message) => (state.role === 'broker' ? receiveAtBroker(self, state, from, message) : transact(self, receiveAtClient(self, state, message))),
-  expire: (self, state, timer) => (state.role === 'broker' ? expireAtBroker(self, state, timer) : transact(self, expireAtClient(self, state, timer))),
+  start: (self, config, disk) =>
+    config.brokers.includes(self.id)
+      ? startBroker(self, config, disk as BrokerDisk | undefined)
+      : startClient(self, config, disk),
+  receive: (self, state, from, message) =>
+    state.role === 'broker'
+      ? receiveAtBroker(self, state, from, message)
+      : transact(self, receiveAtClient(self, state, message)),
+  expire: (self, state, timer) =>
+    state.role === 'broker' ? expireAtBroker(self, state, timer) : transact(self, expireAtClient(self, state, timer)),
   request: (self, state, request) => (state.role === 'broker' ? state : requestAtClient(self, state, request)),
   connection: connectionOf,
   told(self, state, layer, data) {
@@ -132,4 +170,3 @@ export const kafka: Protocol<Config, State, Message, string, Request> = {
     return layer === 'tcp' ? toldAtClient(self, state, data as News) : state;
   },
 };
-

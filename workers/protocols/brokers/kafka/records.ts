@@ -18,10 +18,20 @@ function varintBytes(number: number): number {
   return bytes;
 }
 
-/** Bytes of a record: attributes, time and place in its batch, key, value, and the number of its headers. Nothing is there where there is no key. */
+/**
+ * Bytes of a record: attributes, time and place in its batch, key, value, and the number of its headers. Nothing is
+ * there where there is no key.
+ */
 export function recordBytes(delta: number, later: Nanoseconds, keyBytes: number, valueBytes: number): number {
   const key = keyBytes === 0 ? varintBytes(NOBODY) : varintBytes(keyBytes) + keyBytes;
-  const body = 1 + varintBytes(Math.floor(later / MILLISECOND)) + varintBytes(delta) + key + varintBytes(valueBytes) + valueBytes + 1;
+  const body =
+    1 +
+    varintBytes(Math.floor(later / MILLISECOND)) +
+    varintBytes(delta) +
+    key +
+    varintBytes(valueBytes) +
+    valueBytes +
+    1;
   return varintBytes(body) + body;
 }
 
@@ -39,15 +49,35 @@ function sum(entries: readonly Entry[]): number {
 
 /** A batch that nobody numbers. */
 export function batchOf(at: Nanoseconds, entries: readonly Entry[], more: Partial<Batch> = {}): Batch {
-  return { base: 0, span: entries.length, epoch: 0, at, bytes: sum(entries), producer: NOBODY, producerEpoch: NOBODY, sequence: NOBODY, transactional: false, control: null, entries, ...more };
+  return {
+    base: 0,
+    span: entries.length,
+    epoch: 0,
+    at,
+    bytes: sum(entries),
+    producer: NOBODY,
+    producerEpoch: NOBODY,
+    sequence: NOBODY,
+    transactional: false,
+    control: null,
+    entries,
+    ...more,
+  };
 }
 
-/** An offset as it is committed: two versions, the offset, the epoch, no metadata, the time (OffsetCommitValue 3), and a key of group, topic and partition. */
+/**
+ * An offset as it is committed: two versions, the offset, the epoch, no metadata, the time (OffsetCommitValue 3), and a
+ * key of group, topic and partition.
+ */
 const OFFSET_VALUE = 24;
 const OFFSET_KEY = 10;
 
 /** What a coordinator writes down. */
-export function ownBatch(self: Process, items: readonly { readonly key: string; readonly data: Json }[], more: Partial<Batch> = {}): Batch {
+export function ownBatch(
+  self: Process,
+  items: readonly { readonly key: string; readonly data: Json }[],
+  more: Partial<Batch> = {},
+): Batch {
   const entries = items.map(({ key, data }, delta): Entry => {
     const valueBytes = typeof data === 'number' ? OFFSET_VALUE : lengthOf(JSON.stringify(data));
     return { delta, key, data, bytes: recordBytes(delta, 0, OFFSET_KEY + lengthOf(key), valueBytes) };
@@ -56,7 +86,16 @@ export function ownBatch(self: Process, items: readonly { readonly key: string; 
 }
 
 /** A message of the workload; without a value it is a tombstone, whose length of −1 takes one byte as 0 does. */
-export function messageEntry(delta: number, later: Nanoseconds, key: string, origin: NodeId, number: number, valueBytes: number | null): Entry {
-  if (valueBytes === null) return { delta, key, origin, number, tombstone: true, bytes: recordBytes(delta, later, lengthOf(key), 0) };
+export function messageEntry(
+  delta: number,
+  later: Nanoseconds,
+  key: string,
+  origin: NodeId,
+  number: number,
+  valueBytes: number | null,
+): Entry {
+  if (valueBytes === null) {
+    return { delta, key, origin, number, tombstone: true, bytes: recordBytes(delta, later, lengthOf(key), 0) };
+  }
   return { delta, key, origin, number, bytes: recordBytes(delta, later, lengthOf(key), valueBytes) };
 }

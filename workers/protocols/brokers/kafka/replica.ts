@@ -1,9 +1,19 @@
-/** What a broker does with its copy of a partition, whoever leads it: what it appends, and what it remembers of that. */
+/**
+ * What a broker does with its copy of a partition, whoever leads it: what it appends, and what it remembers of that.
+ */
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../model/table.ts';
 import { allBatches, append, emptyLog, truncate, type Batch } from './log.ts';
 import type { Aborted, Replica, Written } from './state.ts';
 
-export const emptyReplica: Replica = { log: emptyLog, highWatermark: 0, written: emptyTable(), aborted: [], followers: [], epochStart: 0, asked: null };
+export const emptyReplica: Replica = {
+  log: emptyLog,
+  highWatermark: 0,
+  written: emptyTable(),
+  aborted: [],
+  followers: [],
+  epochStart: 0,
+  asked: null,
+};
 
 /** Batches of each producer that are remembered: as many as it may have under way (KIP-98). */
 const REMEMBERED = 5;
@@ -13,9 +23,15 @@ function after(was: Written | undefined, batch: Batch): Written {
   const same = was?.epoch === batch.producerEpoch ? was : undefined;
   if (batch.control) return { epoch: batch.producerEpoch, batches: same?.batches ?? [], first: null };
   // Coordinators write in transactions without counting.
-  if (batch.sequence < 0) return { epoch: batch.producerEpoch, batches: same?.batches ?? [], first: was?.first ?? batch.base };
+  if (batch.sequence < 0) {
+    return { epoch: batch.producerEpoch, batches: same?.batches ?? [], first: was?.first ?? batch.base };
+  }
   const entry = { sequence: batch.sequence, last: batch.sequence + batch.entries.length - 1, base: batch.base };
-  return { epoch: batch.producerEpoch, batches: [...(same?.batches ?? []), entry].slice(-REMEMBERED), first: batch.transactional ? (was?.first ?? batch.base) : null };
+  return {
+    epoch: batch.producerEpoch,
+    batches: [...(same?.batches ?? []), entry].slice(-REMEMBERED),
+    first: batch.transactional ? (was?.first ?? batch.base) : null,
+  };
 }
 
 export function withBatch(replica: Replica, batch: Batch, segmentBytes: number): Replica {
@@ -23,7 +39,10 @@ export function withBatch(replica: Replica, batch: Batch, segmentBytes: number):
   if (batch.producer < 0) return { ...replica, log };
   const key = String(batch.producer);
   const was = tableGet(replica.written, key);
-  const aborted: readonly Aborted[] = batch.control === 'abort' && was && was.first !== null ? [...replica.aborted, { producer: batch.producer, first: was.first, last: batch.base }] : replica.aborted;
+  const aborted: readonly Aborted[] =
+    batch.control === 'abort' && was && was.first !== null
+      ? [...replica.aborted, { producer: batch.producer, first: was.first, last: batch.base }]
+      : replica.aborted;
   return { ...replica, log, aborted, written: tableSet(replica.written, key, after(was, batch)) };
 }
 
@@ -32,7 +51,10 @@ export function truncated(replica: Replica, end: number): Replica {
   if (end >= replica.log.end) return replica;
   const log = truncate(replica.log, end);
   const rest: Replica = { ...replica, written: emptyTable(), aborted: [] };
-  const { written, aborted } = allBatches(log).reduce((before, batch) => withBatch(before, batch, Infinity), { ...rest, log: emptyLog });
+  const { written, aborted } = allBatches(log).reduce((before, batch) => withBatch(before, batch, Infinity), {
+    ...rest,
+    log: emptyLog,
+  });
   return { ...replica, log, written, aborted, highWatermark: Math.min(replica.highWatermark, log.end) };
 }
 
@@ -46,15 +68,19 @@ export function lastStable({ written, highWatermark }: Replica): number {
 }
 
 /** What becomes of a batch of a producer that counts: it is the next one, was appended before, or does not fit. */
-export function judge(written: Table<Written>, batch: Batch): { readonly is: 'next' } | { readonly is: 'known'; readonly base: number } | { readonly is: 'gap' | 'fenced' } {
+export function judge(
+  written: Table<Written>,
+  batch: Batch,
+): { readonly is: 'next' } | { readonly is: 'known'; readonly base: number } | { readonly is: 'gap' | 'fenced' } {
   if (batch.producer < 0) return { is: 'next' };
   const was = tableGet(written, String(batch.producer));
   if (!was) return { is: 'next' };
   if (batch.producerEpoch < was.epoch) return { is: 'fenced' };
   if (batch.sequence < 0) return { is: 'next' };
   if (batch.producerEpoch > was.epoch) return { is: batch.sequence === 0 ? 'next' : 'gap' };
-  const known = was.batches.find(({ sequence, last }) => sequence === batch.sequence && last === batch.sequence + batch.entries.length - 1);
+  const known = was.batches.find(
+    ({ sequence, last }) => sequence === batch.sequence && last === batch.sequence + batch.entries.length - 1,
+  );
   if (known) return { is: 'known', base: known.base };
   return { is: batch.sequence === (was.batches.at(-1)?.last ?? -1) + 1 ? 'next' : 'gap' };
 }
-

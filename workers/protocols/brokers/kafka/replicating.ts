@@ -38,14 +38,25 @@ export function follow(self: Process, state: BrokerState): BrokerState {
     if (fetchers.some((fetcher) => fetcher.leader === leader)) continue;
     const [next, id] = nextRequest(self, lines, leader);
     lines = next;
-    self.send(leader, { kind: 'Fetch', id, replica: self.id, wait, minBytes: 1, maxBytes: RESPONSE_MAX, committed: false, partitions }, undefined, true);
+    self.send(
+      leader,
+      { kind: 'Fetch', id, replica: self.id, wait, minBytes: 1, maxBytes: RESPONSE_MAX, committed: false, partitions },
+      undefined,
+      true,
+    );
     fetchers.push({ leader, id, until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND });
   }
   return lines === state.lines && fetchers.length === state.fetchers.length ? state : { ...state, lines, fetchers };
 }
 
 /** The leader's answer: its records are appended as they are, offsets and all. */
-export function replicate(self: Process, state: BrokerState, from: NodeId, id: number, { partitions }: Extract<Answered, { kind: 'FetchResponse' }>): BrokerState {
+export function replicate(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { partitions }: Extract<Answered, { kind: 'FetchResponse' }>,
+): BrokerState {
   if (!state.fetchers.some((fetcher) => fetcher.leader === from && fetcher.id === id)) return state;
   let { replicas } = state;
   let isChanged = false;
@@ -61,20 +72,50 @@ export function replicate(self: Process, state: BrokerState, from: NodeId, id: n
   return follow(self, { ...state, replicas, fetchers: state.fetchers.filter(({ leader }) => leader !== from) });
 }
 
-function copied(self: Process, was: Replica, { partition, error, diverging, batches, highWatermark, start }: Fetched): Replica {
+function copied(
+  self: Process,
+  was: Replica,
+  { partition, error, diverging, batches, highWatermark, start }: Fetched,
+): Replica {
   if (diverging) {
     const end = Math.min(diverging.end, endOfOwn(was, diverging.epoch));
-    self.note('kafka.truncate', { node: self.id, partition, from: end, records: was.log.end - end, highWatermark: was.highWatermark });
-    // A producer that numbers its batches sends them again until they are committed; others have long been told that all is well.
+    self.note('kafka.truncate', {
+      node: self.id,
+      partition,
+      from: end,
+      records: was.log.end - end,
+      highWatermark: was.highWatermark,
+    });
+    // A producer that numbers its batches sends them again until they are committed; others have long been told that
+    // all is well.
     for (const { entries, producer, base } of read(was.log, end, was.log.end, Infinity)) {
-      for (const { origin, number } of producer < 0 || base < was.highWatermark ? entries : []) if (origin !== undefined) self.note('broker.lose', { node: self.id, origin, number: number!, group: self.config['group.id'], form: 'truncated' });
+      for (const { origin, number } of producer < 0 || base < was.highWatermark ? entries : []) {
+        if (origin !== undefined) {
+          self.note('broker.lose', {
+            node: self.id,
+            origin,
+            number: number!,
+            group: self.config['group.id'],
+            form: 'truncated',
+          });
+        }
+      }
     }
     return truncated(was, end);
   }
   // What it would have to begin with is deleted at the leader: it begins where that does.
-  if (error === 'OFFSET_OUT_OF_RANGE') return { ...emptyReplica, log: { ...emptyLog, start, end: start, segments: [{ base: start, bytes: 0, newest: 0 }] } };
+  if (error === 'OFFSET_OUT_OF_RANGE') {
+    return {
+      ...emptyReplica,
+      log: { ...emptyLog, start, end: start, segments: [{ base: start, bytes: 0, newest: 0 }] },
+    };
+  }
   if (error !== 'NONE') return was;
-  const next = batches.reduce((replica, batch) => (batch.base >= replica.log.end ? withBatch(replica, batch, self.config['log.segment.bytes']) : replica), was);
+  const next = batches.reduce(
+    (replica, batch) =>
+      batch.base >= replica.log.end ? withBatch(replica, batch, self.config['log.segment.bytes']) : replica,
+    was,
+  );
   const committed = Math.min(highWatermark, next.log.end);
   return committed === next.highWatermark ? next : { ...next, highWatermark: committed };
 }
@@ -84,18 +125,40 @@ function endOfOwn({ log: { epochs, end } }: Replica, epoch: number): number {
   return epochs.find((entry) => entry.epoch > epoch)?.start ?? end;
 }
 
-/** A leader looks for followers that are too slow, and for others that have caught up (KIP-497: the controller decides). */
+/**
+ * A leader looks for followers that are too slow, and for others that have caught up (KIP-497: the controller decides).
+ */
 export function watch(self: Process, state: BrokerState, isSlowOut: boolean): BrokerState {
   const limit = self.config['replica.lag.time.max.ms'] * MILLISECOND;
   let { replicas, lines } = state;
   tableForEach(state.metadata.partitions, ({ leader, isr, version }, partition) => {
     const replica = leader === self.id ? tableGet(replicas, partition) : undefined;
-    if (!replica || (replica.asked && self.monotonic - replica.asked.at < self.config['broker.heartbeat.interval.ms'] * MILLISECOND)) return;
-    const out = isSlowOut ? replica.followers.filter(({ node, caughtUpAt, end }) => isr.includes(node) && end < replica.log.end && self.monotonic - caughtUpAt > limit).map(({ node }) => node) : [];
-    const back = replica.followers.filter((follower) => !isr.includes(follower.node) && isBack(state, replica, follower)).map(({ node }) => node);
+    if (
+      !replica ||
+      (replica.asked && self.monotonic - replica.asked.at < self.config['broker.heartbeat.interval.ms'] * MILLISECOND)
+    ) {
+      return;
+    }
+    const out = isSlowOut
+      ? replica.followers
+          .filter(
+            ({ node, caughtUpAt, end }) =>
+              isr.includes(node) && end < replica.log.end && self.monotonic - caughtUpAt > limit,
+          )
+          .map(({ node }) => node)
+      : [];
+    const back = replica.followers
+      .filter((follower) => !isr.includes(follower.node) && isBack(state, replica, follower))
+      .map(({ node }) => node);
     if (out.length + back.length === 0 || state.controller === null) return;
     const next = [...isr.filter((node) => !out.includes(node)), ...back];
-    self.note(out.length > 0 ? 'kafka.slow' : 'kafka.back', { node: self.id, partition, followers: out.length > 0 ? out : back, inSync: next.length, limit: limit / MILLISECOND });
+    self.note(out.length > 0 ? 'kafka.slow' : 'kafka.back', {
+      node: self.id,
+      partition,
+      followers: out.length > 0 ? out : back,
+      inSync: next.length,
+      limit: limit / MILLISECOND,
+    });
     const [more, id] = nextRequest(self, lines, state.controller);
     lines = more;
     self.send(state.controller, { kind: 'AlterPartition', id, partition, version, isr: next }, undefined, true);
@@ -105,7 +168,10 @@ export function watch(self: Process, state: BrokerState, isSlowOut: boolean): Br
 }
 
 /** It has everything that is committed, and everything that was there when this leader began. */
-function isBack({ metadata }: BrokerState, { highWatermark, epochStart }: Replica, { node, end, askedAt }: Replica['followers'][number]): boolean {
+function isBack(
+  { metadata }: BrokerState,
+  { highWatermark, epochStart }: Replica,
+  { node, end, askedAt }: Replica['followers'][number],
+): boolean {
   return askedAt >= 0 && end >= highWatermark && end >= epochStart && registrationOf(metadata, node)?.fenced === false;
 }
-

@@ -15,8 +15,8 @@ const consuming = { group: 'consumer' } as const;
 const keeping = { group: 'broker' } as const;
 
 /**
- * Names, units and defaults of Kafka 4.0 (kafka.apache.org/40/documentation, "Configuration"): what ends in `.ms` is a number of milliseconds.
- * All partitions are those of one topic, which exists before a run begins.
+ * Names, units and defaults of Kafka 4.0 (kafka.apache.org/40/documentation, "Configuration"): what ends in `.ms` is a
+ * number of milliseconds. All partitions are those of one topic, which exists before a run begins.
  */
 export const kafkaSettings = {
   ...workloadSettings,
@@ -28,7 +28,14 @@ export const kafkaSettings = {
   // Brokers and topics
   'num.partitions': { type: 'integer', default: 1, minimum: 1, maximum: 64, fixed: true, ...keeping },
   'default.replication.factor': { type: 'integer', default: 1, minimum: 1, maximum: 64, fixed: true, ...keeping },
-  'min.insync.replicas': { type: 'integer', default: 1, minimum: 1, maximum: 64, ...keeping, live: { at: 'brokers', step: 'one' } },
+  'min.insync.replicas': {
+    type: 'integer',
+    default: 1,
+    minimum: 1,
+    maximum: 64,
+    ...keeping,
+    live: { at: 'brokers', step: 'one' },
+  },
   'unclean.leader.election.enable': { type: 'boolean', default: false, ...keeping, live: { at: 'brokers' } },
   'replica.lag.time.max.ms': { ...interval, default: 30_000, ...keeping },
   'replica.fetch.wait.max.ms': { ...interval, default: 500, ...keeping },
@@ -55,7 +62,14 @@ export const kafkaSettings = {
   'transactional.id': { type: 'text', default: '', fixed: true, ...producing },
   'transaction.timeout.ms': { ...interval, default: 60_000, ...producing },
   'linger.ms': { ...time, default: 5, ...producing, live: { at: 'producers', step: 'double' } },
-  'batch.size': { type: 'integer', default: 16_384, minimum: 0, maximum: INT_MAX, ...producing, live: { at: 'producers', step: 'double' } },
+  'batch.size': {
+    type: 'integer',
+    default: 16_384,
+    minimum: 0,
+    maximum: INT_MAX,
+    ...producing,
+    live: { at: 'producers', step: 'double' },
+  },
   'max.in.flight.requests.per.connection': { type: 'integer', default: 5, minimum: 1, maximum: 1_000, ...producing },
   retries: { type: 'integer', default: INT_MAX, minimum: 0, maximum: INT_MAX, ...producing },
   'retry.backoff.ms': { ...interval, default: 100, ...producing },
@@ -65,21 +79,42 @@ export const kafkaSettings = {
 
   // Consumers
   'group.id': { type: 'text', default: 'billing', fixed: true, ...consuming },
-  'partition.assignment.strategy': { type: 'text', choices: ['range', 'roundrobin', 'sticky', 'cooperative-sticky'], default: 'range', fixed: true, ...consuming },
+  'partition.assignment.strategy': {
+    type: 'text',
+    choices: ['range', 'roundrobin', 'sticky', 'cooperative-sticky'],
+    default: 'range',
+    fixed: true,
+    ...consuming,
+  },
   'auto.offset.reset': { type: 'text', choices: ['earliest', 'latest'], default: 'latest', ...consuming },
   'enable.auto.commit': { type: 'boolean', default: true, ...consuming },
   'auto.commit.interval.ms': { ...interval, default: 5_000, ...consuming, live: { at: 'consumers', step: 'double' } },
-  'max.poll.records': { type: 'integer', default: 500, minimum: 1, maximum: INT_MAX, ...consuming, live: { at: 'consumers', step: 'double' } },
+  'max.poll.records': {
+    type: 'integer',
+    default: 500,
+    minimum: 1,
+    maximum: INT_MAX,
+    ...consuming,
+    live: { at: 'consumers', step: 'double' },
+  },
   'max.poll.interval.ms': { ...interval, default: 300_000, ...consuming },
   'session.timeout.ms': { ...interval, default: 45_000, fixed: true, ...consuming },
   'heartbeat.interval.ms': { ...interval, default: 3_000, ...consuming },
   'fetch.min.bytes': { type: 'integer', default: 1, minimum: 1, maximum: INT_MAX, ...consuming },
   'fetch.max.wait.ms': { ...interval, default: 500, ...consuming },
   'max.partition.fetch.bytes': { type: 'integer', default: 1_048_576, minimum: 1, maximum: INT_MAX, ...consuming },
-  'isolation.level': { type: 'text', choices: ['read_uncommitted', 'read_committed'], default: 'read_uncommitted', ...consuming },
+  'isolation.level': {
+    type: 'text',
+    choices: ['read_uncommitted', 'read_committed'],
+    default: 'read_uncommitted',
+    ...consuming,
+  },
 } as const satisfies Settings;
 
-/** What a person may ask of a client: a message now, a tombstone for a key, to read on from another offset, or to leave its group. */
+/**
+ * What a person may ask of a client: a message now, a tombstone for a key, to read on from another offset, or to leave
+ * its group.
+ */
 export const kafkaRequests = {
   send: { key: { type: 'text', optional: true } },
   delete: { key: { type: 'text' } },

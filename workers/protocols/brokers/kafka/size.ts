@@ -1,6 +1,7 @@
 /**
- * Exact lengths of the messages, field by field (kafka.apache.org/protocol), in the newest versions that are not flexible: what clients such
- * as kafkajs speak. A test holds them against what `workers/wire` makes of the same messages.
+ * Exact lengths of the messages, field by field (kafka.apache.org/protocol), in the newest versions that are not
+ * flexible: what clients such as kafkajs speak. A test holds them against what `workers/wire` makes of the same
+ * messages.
  */
 import { lengthOf } from '../../../wire/kinds/utf8.ts';
 import type { Batch } from './log.ts';
@@ -35,7 +36,10 @@ function topics(partitions: readonly string[], each: number): number {
 }
 
 function named(items: readonly { readonly partition: string }[], each: number): number {
-  return topics(items.map(({ partition }) => partition), each);
+  return topics(
+    items.map(({ partition }) => partition),
+    each,
+  );
 }
 
 function batches(carried: readonly Batch[]): number {
@@ -63,18 +67,43 @@ function bodyOf(message: Message): number {
     case 'Metadata':
       return message.topics.reduce((bytes, topic) => bytes + text(topic), 4) + 1;
     case 'MetadataResponse': {
-      // Brokers with host and port, the cluster's id, the controller, and for each partition its leader and who has a copy.
+      // Brokers with host and port, the cluster's id, the controller, and for each partition its leader and who has a
+      // copy.
       const copies = message.leaders.reduce((bytes, { replicas, inSync }) => bytes + 4 * (replicas + inSync), 0);
-      return 4 + 4 + message.brokers * (4 + text(hostOf(1)) + 4 + 2) + text('x'.repeat(22)) + 4 + named(message.leaders, 2 + 4 + 4 + 4 + 4 + 4 + 4) + new Set(message.leaders.map(({ partition }) => topicOf(partition))).size * 3 + copies;
+      return (
+        4 +
+        4 +
+        message.brokers * (4 + text(hostOf(1)) + 4 + 2) +
+        text('x'.repeat(22)) +
+        4 +
+        named(message.leaders, 2 + 4 + 4 + 4 + 4 + 4 + 4) +
+        new Set(message.leaders.map(({ partition }) => topicOf(partition))).size * 3 +
+        copies
+      );
     }
     case 'Produce':
-      return text(message.transactional) + 2 + 4 + named(message.batches, 4 + 4) + batches(message.batches.map(({ batch }) => batch));
+      return (
+        text(message.transactional) +
+        2 +
+        4 +
+        named(message.batches, 4 + 4) +
+        batches(message.batches.map(({ batch }) => batch))
+      );
     case 'ProduceResponse':
       return named(message.results, 4 + 2 + 8 + 8 + 8) + 4;
     case 'Fetch':
       return 4 + 4 + 4 + 4 + 1 + 4 + 4 + named(message.partitions, 4 + 4 + 8 + 8 + 4) + 4 + 2;
     case 'FetchResponse':
-      return 4 + 2 + 4 + named(message.partitions, 4 + 2 + 8 + 8 + 8 + 4 + 4 + 4) + message.partitions.reduce((bytes, { batches: carried, aborted }) => bytes + 16 * aborted.length + batches(carried), 0);
+      return (
+        4 +
+        2 +
+        4 +
+        named(message.partitions, 4 + 2 + 8 + 8 + 8 + 4 + 4 + 4) +
+        message.partitions.reduce(
+          (bytes, { batches: carried, aborted }) => bytes + 16 * aborted.length + batches(carried),
+          0,
+        )
+      );
     case 'ListOffsets':
       return 4 + 1 + topics(message.partitions, 4 + 8);
     case 'ListOffsetsResponse':
@@ -84,11 +113,36 @@ function bodyOf(message: Message): number {
     case 'FindCoordinatorResponse':
       return THROTTLE_AND_ERROR + 2 + 4 + text(message.node === null ? '' : hostOf(1)) + 4;
     case 'JoinGroup':
-      return text(message.group) + 4 + 4 + text(message.member) + 2 + text('consumer') + 4 + text(message.strategy) + subscription(message.topic, message.owned);
+      return (
+        text(message.group) +
+        4 +
+        4 +
+        text(message.member) +
+        2 +
+        text('consumer') +
+        4 +
+        text(message.strategy) +
+        subscription(message.topic, message.owned)
+      );
     case 'JoinGroupResponse':
-      return THROTTLE_AND_ERROR + 4 + text(message.strategy) + text(message.leader) + text(message.member) + 4 + message.members.reduce((bytes, { id, owned }) => bytes + text(id) + 2 + subscription(message.topic, owned), 0);
+      return (
+        THROTTLE_AND_ERROR +
+        4 +
+        text(message.strategy) +
+        text(message.leader) +
+        text(message.member) +
+        4 +
+        message.members.reduce((bytes, { id, owned }) => bytes + text(id) + 2 + subscription(message.topic, owned), 0)
+      );
     case 'SyncGroup':
-      return text(message.group) + 4 + text(message.member) + 2 + 4 + message.assignments.reduce((bytes, { member, partitions }) => bytes + text(member) + assignment(partitions), 0);
+      return (
+        text(message.group) +
+        4 +
+        text(message.member) +
+        2 +
+        4 +
+        message.assignments.reduce((bytes, { member, partitions }) => bytes + text(member) + assignment(partitions), 0)
+      );
     case 'SyncGroupResponse':
       return THROTTLE_AND_ERROR + assignment(message.partitions);
     case 'Heartbeat':

@@ -1,7 +1,8 @@
 /**
  * Kafka: brokers that keep partitions of a log, and clients that write and read them. Names are those of the protocol
  * (kafka.apache.org/protocol) and of the design (kafka.apache.org/documentation, "Design").
- * To read in this order: `protocol.ts`, `broker.ts`, `producing.ts`, `fetching.ts`, `controller.ts`, `coordinator.ts`, `client.ts`.
+ * To read in this order: `protocol.ts`, `broker.ts`, `producing.ts`, `fetching.ts`, `controller.ts`, `coordinator.ts`,
+ * `client.ts`.
  */
 import type { Self } from '../../../model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
@@ -40,7 +41,14 @@ export type MetadataRecord =
   | { readonly kind: 'register'; readonly node: NodeId; readonly incarnation: number }
   | { readonly kind: 'fence' | 'unfence'; readonly node: NodeId; readonly incarnation: number }
   /** It holds only for the `version` of the partition from which it was made. */
-  | { readonly kind: 'partition'; readonly partition: string; readonly version: number; readonly leader: NodeId | null; readonly isr: readonly NodeId[]; readonly unclean: boolean };
+  | {
+      readonly kind: 'partition';
+      readonly partition: string;
+      readonly version: number;
+      readonly leader: NodeId | null;
+      readonly isr: readonly NodeId[];
+      readonly unclean: boolean;
+    };
 
 // ── Brokers ──
 
@@ -53,7 +61,13 @@ export type Written = {
 };
 
 /** What the leader knows of a follower: its log end by its last request, and when it last had everything. */
-export type Follower = { readonly node: NodeId; readonly end: number; readonly askedAt: Nanoseconds; readonly endThen: number; readonly caughtUpAt: Nanoseconds };
+export type Follower = {
+  readonly node: NodeId;
+  readonly end: number;
+  readonly askedAt: Nanoseconds;
+  readonly endThen: number;
+  readonly caughtUpAt: Nanoseconds;
+};
 
 export type Aborted = { readonly producer: number; readonly first: number; readonly last: number };
 
@@ -75,7 +89,13 @@ export type WaitingProduce = {
   readonly from: NodeId;
   readonly id: number;
   readonly until: Nanoseconds;
-  readonly results: readonly { readonly partition: string; readonly error: ErrorName; readonly offset: number; readonly end: number; readonly epoch: number }[];
+  readonly results: readonly {
+    readonly partition: string;
+    readonly error: ErrorName;
+    readonly offset: number;
+    readonly end: number;
+    readonly epoch: number;
+  }[];
   /** What is answered, and about which partitions, where that is not a `ProduceResponse`. */
   readonly instead:
     | { readonly kind: 'OffsetCommitResponse' | 'TxnOffsetCommitResponse'; readonly partitions: readonly string[] }
@@ -83,7 +103,12 @@ export type WaitingProduce = {
     | null;
 };
 
-export type WaitingFetch = { readonly from: NodeId; readonly id: number; readonly until: Nanoseconds; readonly request: Extract<Asked, { kind: 'Fetch' }> };
+export type WaitingFetch = {
+  readonly from: NodeId;
+  readonly id: number;
+  readonly until: Nanoseconds;
+  readonly request: Extract<Asked, { kind: 'Fetch' }>;
+};
 
 export type GroupPhase = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable';
 
@@ -159,7 +184,13 @@ export type BrokerDisk = { readonly incarnation: number; readonly replicas: Tabl
 // ── Clients ──
 
 /** A request under way. */
-export type Pending = { readonly id: number; readonly to: NodeId; readonly at: Nanoseconds; readonly until: Nanoseconds; readonly request: Asked };
+export type Pending = {
+  readonly id: number;
+  readonly to: NodeId;
+  readonly at: Nanoseconds;
+  readonly until: Nanoseconds;
+  readonly request: Asked;
+};
 
 /** A batch that its producer still has. */
 export type Queued = {
@@ -200,7 +231,9 @@ export type Reading = {
   readonly partition: string;
   /** The next offset to ask for; null until it is known where to begin. */
   readonly next: number | null;
-  /** The next offset after what the program has taken and is done with, and what is committed of that; −1: nothing yet. */
+  /**
+   * The next offset after what the program has taken and is done with, and what is committed of that; −1: nothing yet.
+   */
   readonly position: number;
   readonly committed: number;
   /** The high watermark by the last answer. */
@@ -217,7 +250,10 @@ export type ConsumerState = {
   readonly member: string;
   readonly generation: number;
   readonly reading: readonly Reading[];
-  /** Records that were fetched and wait; those that the program has taken with its last `poll`; and those that it is done with and nobody has committed. */
+  /**
+   * Records that were fetched and wait; those that the program has taken with its last `poll`; and those that it is
+   * done with and nobody has committed.
+   */
   readonly fetched: readonly Taken[];
   readonly polled: readonly Taken[];
   readonly uncommitted: readonly Taken[];

@@ -1,43 +1,60 @@
 /** What is said of Kafka: brokers, partitions, and the programs that write and read them. */
 export const texts = {
-  'kafka.send.sentence': '<n>{node}</n> sends a batch for <b>{partition}</b> to <n>{broker}</n>, the leader according to its metadata.',
+  'kafka.send.sentence':
+    '<n>{node}</n> sends a batch for <b>{partition}</b> to <n>{broker}</n>, the leader according to its metadata.',
   'kafka.send.why': '<v>messages in the batch</v>= <b>{records}</b>',
-  'kafka.send-again.sentence': '<n>{node}</n> resends a batch for <b>{partition}</b> to <n>{broker}</n>: it has not been confirmed.',
+  'kafka.send-again.sentence':
+    '<n>{node}</n> resends a batch for <b>{partition}</b> to <n>{broker}</n>: it has not been confirmed.',
   'kafka.send-again.why': '<v>attempt</v>= <b>{attempt}</b>; messages in the batch <b>{records}</b>',
   'kafka.give-up.sentence': '<n>{node}</n> gives up on messages for <b>{partition}</b>: no broker has confirmed them.',
   'kafka.give-up.why': '<v>messages</v>= <b>{records}</b>; attempts <b>{attempts}</b>; last error {error}',
-  'kafka.append.sentence': '<n>{node}</n> appends messages from <n>{producer}</n> to <b>{partition}</b> at offset <b>{offset}</b>.',
+  'kafka.append.sentence':
+    '<n>{node}</n> appends messages from <n>{producer}</n> to <b>{partition}</b> at offset <b>{offset}</b>.',
   'kafka.append.why': '<v>messages</v>= <b>{records}</b>; in-sync replicas <b>{inSync}</b>',
-  'kafka.known.sentence': '<n>{node}</n> already has this batch for <b>{partition}</b>, and confirms it without appending it again.',
+  'kafka.known.sentence':
+    '<n>{node}</n> already has this batch for <b>{partition}</b>, and confirms it without appending it again.',
   'kafka.known.why': '<v>sequence number</v>= <b>{sequence}</b>, already at offset <b>{offset}</b>',
   'kafka.too-few.sentence': '<n>{node}</n> refuses to write to <b>{partition}</b>: too few replicas are in sync.',
   'kafka.too-few.why': '<v>in sync</v>= <b>{inSync}</b> &lt; min.insync.replicas = <b>{needed}</b>',
-  'kafka.truncate.sentence': '<n>{node}</n> truncates <b>{partition}</b> at offset <b>{from}</b>: the leader does not have the records from there on.',
+  'kafka.truncate.sentence':
+    '<n>{node}</n> truncates <b>{partition}</b> at offset <b>{from}</b>: the leader does not have the records from there on.',
   'kafka.truncate.why': '<v>offsets deleted</v>= <b>{records}</b>; high watermark <b>{highWatermark}</b>',
   'kafka.lead.sentence': '<n>{node}</n> is now the leader of <b>{partition}</b>.',
   'kafka.lead.why': '<v>leader epoch</v>= <b>{epoch}</b>; in-sync replicas <b>{inSync}</b>; led before by <n>{was}</n>',
-  'kafka.lead.sentence_unclean': '<n>{node}</n> becomes the leader of <b>{partition}</b> although it was out of sync: any messages that it lacks are lost.',
-  'kafka.slow.sentence': '<n>{node}</n> asks the controller to remove lagging followers from the in-sync replicas of <b>{partition}</b>: <n>{followers}</n>.',
+  'kafka.lead.sentence_unclean':
+    '<n>{node}</n> becomes the leader of <b>{partition}</b> although it was out of sync: any messages that it lacks are lost.',
+  'kafka.slow.sentence':
+    '<n>{node}</n> asks the controller to remove lagging followers from the in-sync replicas of <b>{partition}</b>: <n>{followers}</n>.',
   'kafka.slow.why': '<v>not caught up for</v> <b>{limit}</b> ms; left in sync <b>{inSync}</b>',
-  'kafka.back.sentence': 'Having caught up, <n>{followers}</n> can rejoin the in-sync replicas of <b>{partition}</b> if the controller agrees.',
+  'kafka.back.sentence':
+    'Having caught up, <n>{followers}</n> can rejoin the in-sync replicas of <b>{partition}</b> if the controller agrees.',
   'kafka.back.why': '<v>in-sync replicas</v>= <b>{inSync}</b>',
   'kafka.controller.sentence': '<n>{node}</n> is the controller: it chooses the leader of each partition.',
   'kafka.controller.why': '<v>brokers</v>= <b>{brokers}</b>; it leads their Raft quorum',
-  'kafka.fence.sentence': 'The controller <n>{controller}</n> gets no heartbeats from <n>{node}</n> and fences it: it may not lead any partition.',
+  'kafka.fence.sentence':
+    'The controller <n>{controller}</n> gets no heartbeats from <n>{node}</n> and fences it: it may not lead any partition.',
   'kafka.fence.why': '<v>silent for</v> <b>{silent}</b> ms',
-  'kafka.retention.sentence': '<n>{node}</n> deletes the oldest segments of <b>{partition}</b>, whether they were read or not.',
-  'kafka.retention.why': '<v>messages deleted</v>= <b>{records}</b>; it begins at offset <b>{start}</b> now; <b>{left}</b> are left',
-  'kafka.tombstone.sentence': '<n>{node}</n> sends a tombstone for the key <b>{key}</b> to <b>{partition}</b>: message <b>{number}</b> has no value.',
+  'kafka.retention.sentence':
+    '<n>{node}</n> deletes the oldest segments of <b>{partition}</b>, whether they were read or not.',
+  'kafka.retention.why':
+    '<v>messages deleted</v>= <b>{records}</b>; it begins at offset <b>{start}</b> now; <b>{left}</b> are left',
+  'kafka.tombstone.sentence':
+    '<n>{node}</n> sends a tombstone for the key <b>{key}</b> to <b>{partition}</b>: message <b>{number}</b> has no value.',
   'kafka.tombstone.why': 'compaction deletes the older messages of this key, and later the tombstone',
-  'kafka.compact.sentence': '<n>{node}</n> compacts <b>{partition}</b>: its closed segments keep only the newest message of each key.',
+  'kafka.compact.sentence':
+    '<n>{node}</n> compacts <b>{partition}</b>: its closed segments keep only the newest message of each key.',
   'kafka.compact.why': '<v>messages deleted</v>= <b>{records}</b>; <b>{left}</b> are left, at their old offsets',
   'kafka.rebalance.sentence': 'The group <b>{group}</b> starts a rebalance.',
   'kafka.rebalance.why': '<v>members</v>= <b>{members}</b>; caused by the member <b>{member}</b>',
-  'kafka.rebalance.sentence_new': 'A new member joins <b>{group}</b> and starts a rebalance: all members have to rejoin.',
+  'kafka.rebalance.sentence_new':
+    'A new member joins <b>{group}</b> and starts a rebalance: all members have to rejoin.',
   'kafka.rebalance.sentence_again': 'A member rejoins <b>{group}</b> and starts a rebalance.',
-  'kafka.rebalance.sentence_left': 'A member has left <b>{group}</b>: a rebalance assigns its partitions to the others.',
-  'kafka.rebalance.sentence_silent': 'The session of a member of <b>{group}</b> has timed out: a rebalance assigns its partitions to the others.',
-  'kafka.generation.sentence': 'Generation <b>{generation}</b> of <b>{group}</b> begins: the group leader now assigns the partitions.',
+  'kafka.rebalance.sentence_left':
+    'A member has left <b>{group}</b>: a rebalance assigns its partitions to the others.',
+  'kafka.rebalance.sentence_silent':
+    'The session of a member of <b>{group}</b> has timed out: a rebalance assigns its partitions to the others.',
+  'kafka.generation.sentence':
+    'Generation <b>{generation}</b> of <b>{group}</b> begins: the group leader now assigns the partitions.',
   'kafka.generation.why': '<v>members</v>= <b>{members}</b>',
   'kafka.assign.sentence': 'As group leader, <n>{node}</n> assigns <b>{partitions}</b> to <n>{member}</n>.',
   'kafka.assign.sentence_none': '<n>{node}</n> assigns no partition to <n>{member}</n> in this round.',
@@ -45,14 +62,17 @@ export const texts = {
   'kafka.assigned.sentence': 'As a member of <b>{group}</b>, <n>{node}</n> now reads <b>{partitions}</b>.',
   'kafka.assigned.sentence_none': '<n>{node}</n> is a member of <b>{group}</b>, but has no partition to read.',
   'kafka.assigned.why': '<v>new to it</v>= <b>{added}</b>; generation <b>{generation}</b>',
-  'kafka.revoke.sentence': '<n>{node}</n> gives up <b>{partitions}</b>: nobody in <b>{group}</b> reads {partitions:it|them} until the next assignment.',
+  'kafka.revoke.sentence':
+    '<n>{node}</n> gives up <b>{partitions}</b>: nobody in <b>{group}</b> reads {partitions:it|them} until the next assignment.',
   'kafka.revoke.why': '<v>fetched messages discarded</v>= <b>{fetched}</b>',
-  'kafka.resume.sentence': '<n>{node}</n> resumes reading <b>{partition}</b> at offset <b>{offset}</b>, which <b>{group}</b> has committed.',
+  'kafka.resume.sentence':
+    '<n>{node}</n> resumes reading <b>{partition}</b> at offset <b>{offset}</b>, which <b>{group}</b> has committed.',
   'kafka.commit.sentence': '<n>{node}</n> commits the offsets of <b>{group}</b> for <b>{partitions}</b>.',
   'kafka.commit.why': '<v>next offset</v>= <b>{offsets}</b>; messages done since the last commit <b>{records}</b>',
   'kafka.seek.sentence': '<n>{node}</n> reads its partitions again from offset <b>{offset}</b> on.',
   'kafka.seek.why': '<v>partitions</v>= <b>{partitions}</b>; nothing changes for other groups',
-  'kafka.fenced.sentence': '<n>{node}</n> is no longer a member of <b>{group}</b>: its partitions may belong to others by now.',
+  'kafka.fenced.sentence':
+    '<n>{node}</n> is no longer a member of <b>{group}</b>: its partitions may belong to others by now.',
   'kafka.fenced.why': '<v>done but not committed</v>= <b>{uncommitted}</b>: the others handle these again',
   'kafka.too-slow.sentence': '<n>{node}</n> has not polled within max.poll.interval.ms, and leaves <b>{group}</b>.',
   'kafka.too-slow.why': '<v>since the last poll</v> <b>{waited}</b> ms; messages it still has <b>{records}</b>',
@@ -135,11 +155,15 @@ export const texts = {
   'setting.request.timeout.ms': 'milliseconds that a client waits for an answer (request.timeout.ms)',
   'setting.batch.size': 'bytes of a full batch (batch.size)',
 
-  'kafka.decide.sentence': '<n>{node}</n> ends the transaction (id <b>{transaction}</b>), and writes a marker to each of its partitions.',
+  'kafka.decide.sentence':
+    '<n>{node}</n> ends the transaction (id <b>{transaction}</b>), and writes a marker to each of its partitions.',
   'kafka.decide.why': '<v>partitions</v>= <b>{partitions}</b>',
-  'kafka.decide.sentence_commit': '<n>{node}</n> commits the transaction (id <b>{transaction}</b>): read_committed consumers will see its messages.',
-  'kafka.decide.sentence_abort': '<n>{node}</n> aborts the transaction (id <b>{transaction}</b>): read_committed consumers will skip its messages.',
-  'kafka.shut-out.sentence': '<n>{node}</n> is fenced and may not write: the transactional.id <b>{transaction}</b> has a newer epoch.',
+  'kafka.decide.sentence_commit':
+    '<n>{node}</n> commits the transaction (id <b>{transaction}</b>): read_committed consumers will see its messages.',
+  'kafka.decide.sentence_abort':
+    '<n>{node}</n> aborts the transaction (id <b>{transaction}</b>): read_committed consumers will skip its messages.',
+  'kafka.shut-out.sentence':
+    '<n>{node}</n> is fenced and may not write: the transactional.id <b>{transaction}</b> has a newer epoch.',
   'kafka.warning.leaderless_one': '{count} partition has no leader',
   'kafka.warning.leaderless_other': '{count} partitions have no leader',
   'kafka.warning.under-replicated_one': '{count} partition is under-replicated',
@@ -151,32 +175,42 @@ export const texts = {
   'invariant.kafka.confirmed': 'What all in-sync replicas have confirmed is not lost when a leader dies',
   'invariant.kafka.confirmed.broken': '<n>{node}</n> leads {partition} and lacks offset {offset}, which was confirmed.',
   'invariant.kafka.high-watermark': 'What a consumer has read stays in the log',
-  'invariant.kafka.high-watermark.broken': '<n>{node}</n> leads {partition} and lacks offset {offset}, which a consumer has read.',
+  'invariant.kafka.high-watermark.broken':
+    '<n>{node}</n> leads {partition} and lacks offset {offset}, which a consumer has read.',
   'invariant.kafka.order': 'A producer’s messages appear in a partition in order, each once',
-  'invariant.kafka.order.broken': 'Message {number} from <n>{origin}</n> is a duplicate or out of order: it follows message {before}, at offset {offset} of {partition}.',
+  'invariant.kafka.order.broken':
+    'Message {number} from <n>{origin}</n> is a duplicate or out of order: it follows message {before}, at offset {offset} of {partition}.',
   'invariant.kafka.same-log': 'Replicas of a partition hold the same messages at the same offsets',
-  'invariant.kafka.same-log.broken': '<n>{node}</n> and its leader <n>{leader}</n> hold different messages at offset {offset} of {partition}.',
+  'invariant.kafka.same-log.broken':
+    '<n>{node}</n> and its leader <n>{leader}</n> hold different messages at offset {offset} of {partition}.',
   'invariant.kafka.once': 'With transactions, each input message produces its output once',
   'invariant.kafka.once.broken': '<n>{node}</n> has read the output for message {number} from <n>{origin}</n> twice.',
   'setting.auto.offset.reset': 'where a group without an offset begins (auto.offset.reset)',
   'setting.enable.auto.commit': 'automatic commits; otherwise after each poll (enable.auto.commit)',
   'setting.transactional.id': 'transactional id (transactional.id)',
   'setting.log.retention.bytes': 'bytes that a partition keeps (log.retention.bytes; −1: no limit)',
-  'setting.log.retention.check.interval.ms': 'milliseconds between two retention checks (log.retention.check.interval.ms)',
+  'setting.log.retention.check.interval.ms':
+    'milliseconds between two retention checks (log.retention.check.interval.ms)',
   'setting.log.segment.bytes': 'bytes of a segment (log.segment.bytes)',
   'setting.log.cleanup.policy': 'what happens to old messages (log.cleanup.policy)',
-  'setting.log.cleaner.min.cleanable.ratio': 'uncompacted share at which compaction begins (log.cleaner.min.cleanable.ratio)',
-  'setting.log.cleaner.delete.retention.ms': 'milliseconds that a tombstone outlasts compaction (log.cleaner.delete.retention.ms)',
+  'setting.log.cleaner.min.cleanable.ratio':
+    'uncompacted share at which compaction begins (log.cleaner.min.cleanable.ratio)',
+  'setting.log.cleaner.delete.retention.ms':
+    'milliseconds that a tombstone outlasts compaction (log.cleaner.delete.retention.ms)',
   'setting.log.cleaner.backoff.ms': 'milliseconds between two runs of the log cleaner (log.cleaner.backoff.ms)',
   'setting.replica.lag.time.max.ms': 'milliseconds that a follower may lag and stay in sync (replica.lag.time.max.ms)',
-  'setting.replica.fetch.wait.max.ms': 'milliseconds that a follower’s fetch waits for records (replica.fetch.wait.max.ms)',
+  'setting.replica.fetch.wait.max.ms':
+    'milliseconds that a follower’s fetch waits for records (replica.fetch.wait.max.ms)',
   'setting.broker.heartbeat.interval.ms': 'milliseconds between a broker’s heartbeats (broker.heartbeat.interval.ms)',
-  'setting.broker.session.timeout.ms': 'milliseconds of silence after which a broker is fenced (broker.session.timeout.ms)',
+  'setting.broker.session.timeout.ms':
+    'milliseconds of silence after which a broker is fenced (broker.session.timeout.ms)',
   'setting.offsets.topic.num.partitions': 'partitions of __consumer_offsets (offsets.topic.num.partitions)',
-  'setting.group.initial.rebalance.delay.ms': 'milliseconds that a new group waits for more members (group.initial.rebalance.delay.ms)',
+  'setting.group.initial.rebalance.delay.ms':
+    'milliseconds that a new group waits for more members (group.initial.rebalance.delay.ms)',
   'setting.log.retention.ms': 'milliseconds that messages are kept (log.retention.ms)',
   'setting.transaction.timeout.ms': 'milliseconds after which an open transaction is aborted (transaction.timeout.ms)',
-  'setting.max.in.flight.requests.per.connection': 'unanswered requests on one connection (max.in.flight.requests.per.connection)',
+  'setting.max.in.flight.requests.per.connection':
+    'unanswered requests on one connection (max.in.flight.requests.per.connection)',
   'setting.retries': 'how often a batch is sent again (retries)',
   'setting.retry.backoff.ms': 'milliseconds before a retry (retry.backoff.ms)',
   'setting.delivery.timeout.ms': 'milliseconds after which a producer gives up (delivery.timeout.ms)',

@@ -1,12 +1,14 @@
 /** 对 Kafka 的说明：broker、分区，以及读写它们的程序。 */
 export const texts = {
-  'kafka.send.sentence': '<n>{node}</n> 根据元数据，把 <b>{partition}</b> 的一个批次发给该分区的领导者 <n>{broker}</n>。',
+  'kafka.send.sentence':
+    '<n>{node}</n> 根据元数据，把 <b>{partition}</b> 的一个批次发给该分区的领导者 <n>{broker}</n>。',
   'kafka.send.why': '<v>批次里的消息</v>= <b>{records}</b> 条',
   'kafka.send-again.sentence': '<b>{partition}</b> 的一个批次没有得到确认，<n>{node}</n> 重新发给 <n>{broker}</n>。',
   'kafka.send-again.why': '<v>尝试</v>= 第 <b>{attempt}</b> 次；批次里有 <b>{records}</b> 条消息',
   'kafka.give-up.sentence': '<n>{node}</n> 放弃发往 <b>{partition}</b> 的消息：一直没有收到确认。',
   'kafka.give-up.why': '<v>消息</v>= <b>{records}</b> 条；试过 <b>{attempts}</b> 次；最后的错误 {error}',
-  'kafka.append.sentence': '<n>{node}</n> 把 <n>{producer}</n> 的消息追加到 <b>{partition}</b>，偏移量 <b>{offset}</b>。',
+  'kafka.append.sentence':
+    '<n>{node}</n> 把 <n>{producer}</n> 的消息追加到 <b>{partition}</b>，偏移量 <b>{offset}</b>。',
   'kafka.append.why': '<v>消息</v>= <b>{records}</b> 条；同步副本 <b>{inSync}</b> 个',
   'kafka.known.sentence': '<n>{node}</n> 的 <b>{partition}</b> 中已有这个批次，因此只确认，不再追加。',
   'kafka.known.why': '<v>序号</v>= <b>{sequence}</b>，已在偏移量 <b>{offset}</b> 处',
@@ -16,18 +18,23 @@ export const texts = {
   'kafka.truncate.why': '<v>删去的偏移量</v>= <b>{records}</b> 个；高水位 <b>{highWatermark}</b>',
   'kafka.lead.sentence': '<n>{node}</n> 现在是 <b>{partition}</b> 的领导者。',
   'kafka.lead.why': '<v>领导者纪元</v>= <b>{epoch}</b>；同步副本 <b>{inSync}</b> 个；原来的领导者是 <n>{was}</n>',
-  'kafka.lead.sentence_unclean': '<n>{node}</n> 不是同步副本，却成了 <b>{partition}</b> 的领导者：它没有的消息都会丢失。',
-  'kafka.slow.sentence': '<n>{followers}</n> 落后太多，<n>{node}</n> 请求控制器将其移出 <b>{partition}</b> 的同步副本。',
+  'kafka.lead.sentence_unclean':
+    '<n>{node}</n> 不是同步副本，却成了 <b>{partition}</b> 的领导者：它没有的消息都会丢失。',
+  'kafka.slow.sentence':
+    '<n>{followers}</n> 落后太多，<n>{node}</n> 请求控制器将其移出 <b>{partition}</b> 的同步副本。',
   'kafka.slow.why': '<v>未追上进度</v>已有 <b>{limit}</b> ms；剩余同步副本 <b>{inSync}</b> 个',
   'kafka.back.sentence': '<n>{followers}</n> 已追上进度，经控制器同意后将重新成为 <b>{partition}</b> 的同步副本。',
   'kafka.back.why': '<v>同步副本</v>= <b>{inSync}</b> 个',
   'kafka.controller.sentence': '<n>{node}</n> 是控制器：由它决定每个分区的领导者。',
   'kafka.controller.why': '<v>broker</v> 共 <b>{brokers}</b> 个；控制器由 Raft 选出',
-  'kafka.fence.sentence': '控制器 <n>{controller}</n> 收不到 <n>{node}</n> 的心跳，将其隔离：它不能再担任任何分区的领导者。',
+  'kafka.fence.sentence':
+    '控制器 <n>{controller}</n> 收不到 <n>{node}</n> 的心跳，将其隔离：它不能再担任任何分区的领导者。',
   'kafka.fence.why': '<v>没有心跳</v>已有 <b>{silent}</b> ms',
   'kafka.retention.sentence': '<n>{node}</n> 删除 <b>{partition}</b> 最旧的日志段，不管有没有人读过。',
-  'kafka.retention.why': '<v>删去的消息</v>= <b>{records}</b> 条；现在从偏移量 <b>{start}</b> 开始；还剩 <b>{left}</b> 条',
-  'kafka.tombstone.sentence': '<n>{node}</n> 向 <b>{partition}</b> 发送键 <b>{key}</b> 的墓碑消息：消息 <b>{number}</b> 的值为空。',
+  'kafka.retention.why':
+    '<v>删去的消息</v>= <b>{records}</b> 条；现在从偏移量 <b>{start}</b> 开始；还剩 <b>{left}</b> 条',
+  'kafka.tombstone.sentence':
+    '<n>{node}</n> 向 <b>{partition}</b> 发送键 <b>{key}</b> 的墓碑消息：消息 <b>{number}</b> 的值为空。',
   'kafka.tombstone.why': '压实时先删除这个键的旧消息，过后再删除墓碑',
   'kafka.compact.sentence': '<n>{node}</n> 压实 <b>{partition}</b>：已关闭的日志段里，每个键只留最新的一条消息。',
   'kafka.compact.why': '<v>删去的消息</v>= <b>{records}</b> 条；还剩 <b>{left}</b> 条，偏移量不变',
@@ -45,9 +52,11 @@ export const texts = {
   'kafka.assigned.sentence': '<n>{node}</n> 作为 <b>{group}</b> 的成员，负责读取以下分区：<b>{partitions}</b>',
   'kafka.assigned.sentence_none': '<n>{node}</n> 是 <b>{group}</b> 的成员，但没有分到分区。',
   'kafka.assigned.why': '<v>新分到的</v>= <b>{added}</b> 个；第 <b>{generation}</b> 代',
-  'kafka.revoke.sentence': '<n>{node}</n> 交出 <b>{partitions}</b>：重新分配之前，<b>{group}</b> 中没有成员读取交出的分区。',
+  'kafka.revoke.sentence':
+    '<n>{node}</n> 交出 <b>{partitions}</b>：重新分配之前，<b>{group}</b> 中没有成员读取交出的分区。',
   'kafka.revoke.why': '<v>已拉取但作废的消息</v>= <b>{fetched}</b> 条',
-  'kafka.resume.sentence': '<n>{node}</n> 从 <b>{group}</b> 已提交的偏移量 <b>{offset}</b> 起继续读取 <b>{partition}</b>。',
+  'kafka.resume.sentence':
+    '<n>{node}</n> 从 <b>{group}</b> 已提交的偏移量 <b>{offset}</b> 起继续读取 <b>{partition}</b>。',
   'kafka.commit.sentence': '<n>{node}</n> 提交 <b>{group}</b> 在 <b>{partitions}</b> 上的偏移量。',
   'kafka.commit.why': '<v>下一个偏移量</v>= <b>{offsets}</b>；上次提交以来处理了 <b>{records}</b> 条消息',
   'kafka.seek.sentence': '<n>{node}</n> 从偏移量 <b>{offset}</b> 起重读它的分区。',
@@ -137,8 +146,10 @@ export const texts = {
 
   'kafka.decide.sentence': '<n>{node}</n> 结束事务（ID 为 <b>{transaction}</b>），向各分区写入事务标记。',
   'kafka.decide.why': '<v>分区</v>= <b>{partitions}</b>',
-  'kafka.decide.sentence_commit': '<n>{node}</n> 提交事务（ID 为 <b>{transaction}</b>）：其中的消息将对 read_committed 消费者可见。',
-  'kafka.decide.sentence_abort': '<n>{node}</n> 中止事务（ID 为 <b>{transaction}</b>）：read_committed 消费者会跳过其中的消息。',
+  'kafka.decide.sentence_commit':
+    '<n>{node}</n> 提交事务（ID 为 <b>{transaction}</b>）：其中的消息将对 read_committed 消费者可见。',
+  'kafka.decide.sentence_abort':
+    '<n>{node}</n> 中止事务（ID 为 <b>{transaction}</b>）：read_committed 消费者会跳过其中的消息。',
   'kafka.shut-out.sentence': '<n>{node}</n> 被隔离，不能再写入：事务 ID <b>{transaction}</b> 已有较新的纪元。',
   'kafka.warning.leaderless_one': '{count} 个分区没有领导者',
   'kafka.warning.leaderless_other': '{count} 个分区没有领导者',
@@ -153,9 +164,11 @@ export const texts = {
   'invariant.kafka.high-watermark': '消费者读过的消息一直留在日志里',
   'invariant.kafka.high-watermark.broken': '<n>{node}</n> 是 {partition} 的领导者，却缺少消费者读过的偏移量 {offset}。',
   'invariant.kafka.order': '一个生产者的消息在分区里按顺序排列，每条只有一份',
-  'invariant.kafka.order.broken': '<n>{origin}</n> 的消息 {number} 写入 {partition} 的偏移量 {offset}，排在它的消息 {before} 之后，属于重复或乱序。',
+  'invariant.kafka.order.broken':
+    '<n>{origin}</n> 的消息 {number} 写入 {partition} 的偏移量 {offset}，排在它的消息 {before} 之后，属于重复或乱序。',
   'invariant.kafka.same-log': '一个分区的各个副本在相同的偏移量上有相同的消息',
-  'invariant.kafka.same-log.broken': '在 {partition} 的偏移量 {offset} 处，<n>{node}</n> 与领导者 <n>{leader}</n> 的消息不同。',
+  'invariant.kafka.same-log.broken':
+    '在 {partition} 的偏移量 {offset} 处，<n>{node}</n> 与领导者 <n>{leader}</n> 的消息不同。',
   'invariant.kafka.once': '用了事务，程序对每条消息的处理结果只出现一次',
   'invariant.kafka.once.broken': '<n>{node}</n> 两次读到 <n>{origin}</n> 的消息 {number} 的处理结果。',
   'setting.auto.offset.reset': '没有偏移量的消费者组从哪里开始（auto.offset.reset）',

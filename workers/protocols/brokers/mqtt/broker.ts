@@ -1,4 +1,6 @@
-/** The broker: what it does with each packet of a client (MQTT 3), as mosquitto does it where the standard leaves room. */
+/**
+ * The broker: what it does with each packet of a client (MQTT 3), as mosquitto does it where the standard leaves room.
+ */
 import { joinNames } from '../../../model/names.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
 import { SECOND } from '../../../model/time.ts';
@@ -19,14 +21,22 @@ export function startBroker(self: Process, disk: BrokerState | undefined): Broke
   self.tell('tcp', wish);
   self.setTimer('sweep', SWEEP, true);
   if (self.config.persistence) self.setTimer('save', self.config.autosave_interval, true);
-  const state: BrokerState = disk ?? { role: 'broker', since: 0, sessions: emptyTable(), retained: emptyTable(), turns: emptyTable() };
+  const state: BrokerState = disk ?? {
+    role: 'broker',
+    since: 0,
+    sessions: emptyTable(),
+    retained: emptyTable(),
+    turns: emptyTable(),
+  };
   return { ...state, since: self.monotonic };
 }
 
 /** Whose connection it is. Most clients are called like their nodes. */
 function sessionAt({ sessions }: BrokerState, node: NodeId, connection: number): Session | undefined {
   const own = tableGet(sessions, node);
-  return own?.connection === connection ? own : tableValues(sessions).find((session) => session.node === node && session.connection === connection);
+  return own?.connection === connection
+    ? own
+    : tableValues(sessions).find((session) => session.node === node && session.connection === connection);
 }
 
 function withSession(state: BrokerState, session: Session): BrokerState {
@@ -62,7 +72,12 @@ export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId,
       return withSession(state, session);
     case 'DISCONNECT':
       // Whoever takes leave has no last will (MQTT-3.14.4-3).
-      return endConnection(self, withSession(state, self.bug('mqtt-will-after-leave') ? session : { ...session, will: null }), session.client, 'left');
+      return endConnection(
+        self,
+        withSession(state, self.bug('mqtt-will-after-leave') ? session : { ...session, will: null }),
+        session.client,
+        'left',
+      );
     default:
       return state;
   }
@@ -71,18 +86,32 @@ export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId,
 function published(self: Process, state: BrokerState, session: Session, message: Publish): BrokerState {
   const { id, qos, topic } = message;
   if (!isTopic(topic)) return refuse(self, state, session, topic);
-  if (qos === 2) return withSession(state, { ...session, receiving: keep(self, wayOf(session), session.receiving, message) });
+  if (qos === 2) {
+    return withSession(state, { ...session, receiving: keep(self, wayOf(session), session.receiving, message) });
+  }
   const after = route(self, withSession(state, session), message);
   if (qos === 1) say(self, wayOf(session), { kind: 'PUBACK', id });
   return after;
 }
 
 /** Something is finished: there is room for what waits. */
-function acknowledge(self: Process, session: Session, packet: { readonly kind: 'PUBACK' | 'PUBREC' | 'PUBCOMP'; readonly id: number }): Session {
+function acknowledge(
+  self: Process,
+  session: Session,
+  packet: { readonly kind: 'PUBACK' | 'PUBREC' | 'PUBCOMP'; readonly id: number },
+): Session {
   const { sending, done } = acknowledged(self, wayOf(session), session.sending, packet);
   if (!done) return { ...session, sending };
   const { content, group, retain } = done;
-  if (content.number > 0 && !retain) self.note('broker.settle', { node: self.id, origin: content.origin, number: content.number, group, waiting: session.queue.size });
+  if (content.number > 0 && !retain) {
+    self.note('broker.settle', {
+      node: self.id,
+      origin: content.origin,
+      number: content.number,
+      group,
+      waiting: session.queue.size,
+    });
+  }
   return fill(self, { ...session, sending });
 }
 
@@ -92,7 +121,12 @@ function refuse(self: Process, state: BrokerState, session: Session, text: strin
   return endConnection(self, withSession(state, session), session.client, 'refused');
 }
 
-function subscribe(self: Process, state: BrokerState, session: Session, { id, filter: text, qos }: Extract<Message, { kind: 'SUBSCRIBE' }>): BrokerState {
+function subscribe(
+  self: Process,
+  state: BrokerState,
+  session: Session,
+  { id, filter: text, qos }: Extract<Message, { kind: 'SUBSCRIBE' }>,
+): BrokerState {
   const subscription = subscriptionOf(text, qos);
   if (!subscription) return refuse(self, state, session, text);
   const { filter, group } = subscription;
@@ -100,21 +134,43 @@ function subscribe(self: Process, state: BrokerState, session: Session, { id, fi
   self.note('mqtt.subscribed', { node: self.id, client: session.node, filter: text, qos });
   say(self, wayOf(session), { kind: 'SUBACK', id, qos });
   const after = retainedFor(self, state, { ...session, subscriptions: [...others, subscription] }, subscription);
-  return { ...withSession(state, after), turns: others.length < session.subscriptions.length ? state.turns : joined(state, session.client, subscription) };
+  return {
+    ...withSession(state, after),
+    turns: others.length < session.subscriptions.length ? state.turns : joined(state, session.client, subscription),
+  };
 }
 
-function joined({ turns }: BrokerState, client: string, { filter, group }: { readonly filter: string; readonly group: string }): BrokerState['turns'] {
+function joined(
+  { turns }: BrokerState,
+  client: string,
+  { filter, group }: { readonly filter: string; readonly group: string },
+): BrokerState['turns'] {
   const key = joinNames([group, filter]);
   return group === '' ? turns : tableSet(turns, key, [...(tableGet(turns, key) ?? []), client]);
 }
 
-function unsubscribe(self: Process, state: BrokerState, session: Session, { id, filter: text }: Extract<Message, { kind: 'UNSUBSCRIBE' }>): BrokerState {
+function unsubscribe(
+  self: Process,
+  state: BrokerState,
+  session: Session,
+  { id, filter: text }: Extract<Message, { kind: 'UNSUBSCRIBE' }>,
+): BrokerState {
   const gone = subscriptionOf(text, 0);
-  const subscriptions = session.subscriptions.filter(({ filter, group }) => filter !== gone?.filter || group !== gone.group);
+  const subscriptions = session.subscriptions.filter(
+    ({ filter, group }) => filter !== gone?.filter || group !== gone.group,
+  );
   say(self, wayOf(session), { kind: 'UNSUBACK', id });
   const key = joinNames([gone?.group ?? '', gone?.filter ?? '']);
   const turn = tableGet(state.turns, key)?.filter((client) => client !== session.client);
-  return { ...withSession(state, { ...session, subscriptions }), turns: turn === undefined ? state.turns : turn.length > 0 ? tableSet(state.turns, key, turn) : tableRemove(state.turns, key) };
+  return {
+    ...withSession(state, { ...session, subscriptions }),
+    turns:
+      turn === undefined
+        ? state.turns
+        : turn.length > 0
+          ? tableSet(state.turns, key, turn)
+          : tableRemove(state.turns, key),
+  };
 }
 
 /** TCP says that a connection has ended. */
@@ -136,7 +192,10 @@ export function expireAtBroker(self: Process, state: BrokerState, timer: string)
   return endSession(self, state, client);
 }
 
-/** Writes everything that is to outlast a crash of the broker: sessions that outlive their connection, and what topics retain. */
+/**
+ * Writes everything that is to outlast a crash of the broker: sessions that outlive their connection, and what topics
+ * retain.
+ */
 function save(self: Process, state: BrokerState): BrokerState {
   self.setTimer('save', self.config.autosave_interval, true);
   let sessions = emptyTable<Session>();
@@ -146,7 +205,9 @@ function save(self: Process, state: BrokerState): BrokerState {
     sessions = tableSet(sessions, client, { ...session, connection: null });
     const count = (copy: Copy): void => {
       messages++;
-      if (isCounted(copy)) self.note('broker.store', { ...aboutOf(self, copy), lasting: true, waiting: session.queue.size });
+      if (isCounted(copy)) {
+        self.note('broker.store', { ...aboutOf(self, copy), lasting: true, waiting: session.queue.size });
+      }
     };
     tableForEach(session.sending.flight, count);
     tableForEach(session.queue, count);

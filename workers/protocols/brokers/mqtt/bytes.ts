@@ -27,22 +27,50 @@ function propertiesOf(properties: readonly (readonly [name: string, value: numbe
   return { property: properties.map(([ID, value]) => ({ ID, value })) };
 }
 
-function connectFields({ client, clean, keepalive, expiry, receiveMaximum, will, version }: Extract<Message, { kind: 'CONNECT' }>): JsonObject {
-  const asked = [...(expiry > 0 ? [['Session Expiry Interval', Math.floor(expiry / SECOND)] as const] : []), ...(receiveMaximum < 65_535 ? [['Receive Maximum', receiveMaximum] as const] : [])];
+function connectFields({
+  client,
+  clean,
+  keepalive,
+  expiry,
+  receiveMaximum,
+  will,
+  version,
+}: Extract<Message, { kind: 'CONNECT' }>): JsonObject {
+  const asked = [
+    ...(expiry > 0 ? [['Session Expiry Interval', Math.floor(expiry / SECOND)] as const] : []),
+    ...(receiveMaximum < 65_535 ? [['Receive Maximum', receiveMaximum] as const] : []),
+  ];
   return {
     protoname: 'MQTT',
     ver: version,
-    conflags: { uname: false, passwd: false, retain: will?.retain ?? false, qos: will?.qos ?? 0, willflag: will !== null, cleansess: clean, reserved: false },
+    conflags: {
+      uname: false,
+      passwd: false,
+      retain: will?.retain ?? false,
+      qos: will?.qos ?? 0,
+      willflag: will !== null,
+      cleansess: clean,
+      reserved: false,
+    },
     kalive: Math.floor(keepalive / SECOND),
     properties: propertiesOf(asked),
     clientid: client,
-    ...(will && { will_properties: propertiesOf(will.delay > 0 ? [['Will Delay Interval', Math.floor(will.delay / SECOND)]] : []), willtopic: will.content.topic, willmsg: will.content.text ?? '' }),
+    ...(will && {
+      will_properties: propertiesOf(will.delay > 0 ? [['Will Delay Interval', Math.floor(will.delay / SECOND)]] : []),
+      willtopic: will.content.topic,
+      willmsg: will.content.text ?? '',
+    }),
   };
 }
 
 /** Of most messages only the length matters: they are zeros. */
 function publishFields({ id, attempt, qos, retain, topic, bytes, text }: Publish): JsonObject {
-  return { hdrflags: { msgtype: PUBLISH, dupflag: attempt > 1, qos, retain }, topic, msgid: id, msg: text ?? '\0'.repeat(bytes) };
+  return {
+    hdrflags: { msgtype: PUBLISH, dupflag: attempt > 1, qos, retain },
+    topic,
+    msgid: id,
+    msg: text ?? '\0'.repeat(bytes),
+  };
 }
 
 function bodyOf(message: Exclude<Message, Publish>): JsonObject {
@@ -51,9 +79,27 @@ function bodyOf(message: Exclude<Message, Publish>): JsonObject {
     case 'CONNECT':
       return connectFields(message);
     case 'CONNACK':
-      return { flags: { reserved: false, sp: message.present }, ...(version < 5 ? { val: 0 } : { reason_code: 0, properties: propertiesOf([['Receive Maximum', message.receiveMaximum]]) }) };
+      return {
+        flags: { reserved: false, sp: message.present },
+        ...(version < 5
+          ? { val: 0 }
+          : { reason_code: 0, properties: propertiesOf([['Receive Maximum', message.receiveMaximum]]) }),
+      };
     case 'SUBSCRIBE':
-      return { msgid: message.id, topic: message.filter, ...(version < 5 ? { qos: message.qos } : { subscription_options: { subscription_options_retain: 0, subscription_options_rap: false, subscription_options_nl: false, subscription_options_qos: message.qos } }) };
+      return {
+        msgid: message.id,
+        topic: message.filter,
+        ...(version < 5
+          ? { qos: message.qos }
+          : {
+              subscription_options: {
+                subscription_options_retain: 0,
+                subscription_options_rap: false,
+                subscription_options_nl: false,
+                subscription_options_qos: message.qos,
+              },
+            }),
+      };
     case 'SUBACK':
       return { msgid: message.id, ...(version < 5 ? { qos: message.qos } : { reason_code: message.qos }) };
     case 'UNSUBSCRIBE':

@@ -15,7 +15,10 @@ function brokerOf(look: Look, broker: NodeId): BrokerState | null {
   return state?.role === 'broker' ? state : null;
 }
 
-/** Whether sessions go on after a disconnection, at both ends, and messages have at least this quality of service all the way. */
+/**
+ * Whether sessions go on after a disconnection, at both ends, and messages have at least this quality of service all
+ * the way.
+ */
 function isSafe(look: Look, consumer: NodeId, least: 1 | 2): boolean {
   const config = look.config(consumer, 'mqtt') as Config | undefined;
   if (!config || Math.min(config.qos, config.subscriptionQos) < least) return false;
@@ -24,22 +27,32 @@ function isSafe(look: Look, consumer: NodeId, least: 1 | 2): boolean {
   return lasts && config.acknowledges === 'handled' && brokerOf(look, config.broker)?.since === 0;
 }
 
-function isOf({ origin, number }: Pick<Content, 'origin' | 'number'>, copy: Pick<Content, 'origin' | 'number'>): boolean {
+function isOf(
+  { origin, number }: Pick<Content, 'origin' | 'number'>,
+  copy: Pick<Content, 'origin' | 'number'>,
+): boolean {
   return origin === copy.origin && number === copy.number;
 }
 
 /** First deliveries keep the order in which a program has published. */
 const inOrder: Invariant = {
   name: 'mqtt.order',
-  source: 'MQTT 3.1.1, section 4.6, [MQTT-4.6.0-6]: to each subscriber a topic’s messages are sent in the order in which they were received',
+  source:
+    'MQTT 3.1.1, section 4.6, [MQTT-4.6.0-6]: to each subscriber a topic’s messages are sent in the order in which they were received',
   sense: 'always',
   on: ['broker.deliver'],
   initial: emptyTable<Had>(),
   step(value, { effects }, _look, broken) {
     let had = value as Table<Had>;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'broker.deliver' || effect.args['node'] !== effect.args['group']) continue;
-      const [origin, group, number] = [String(effect.args['origin']), String(effect.args['group']), Number(effect.args['number'])];
+      if (effect.kind !== 'note' || effect.key !== 'broker.deliver' || effect.args['node'] !== effect.args['group']) {
+        continue;
+      }
+      const [origin, group, number] = [
+        String(effect.args['origin']),
+        String(effect.args['group']),
+        Number(effect.args['number']),
+      ];
       const name = { origin, topic: group, number };
       if (isHad(had, name)) continue;
       const before = tableGet(had, streamKey(origin, group));
@@ -54,7 +67,8 @@ const inOrder: Invariant = {
 /** Who has taken leave is not mourned. */
 const noWillAfterLeave: Invariant = {
   name: 'mqtt.leave',
-  source: 'MQTT 3.1.1, section 3.14.4, [MQTT-3.14.4-3]: on DISCONNECT the server discards the last will without publishing it',
+  source:
+    'MQTT 3.1.1, section 3.14.4, [MQTT-3.14.4-3]: on DISCONNECT the server discards the last will without publishing it',
   sense: 'always',
   on: ['mqtt.gone', 'mqtt.session', 'mqtt.will'],
   initial: [],
@@ -73,33 +87,60 @@ const noWillAfterLeave: Invariant = {
 
 const ofQuality: readonly Invariant[] = [
   handledOnce({
-    source: 'MQTT 3.1.1, section 4.3.3, [MQTT-4.3.3-2]: a message with QoS 2 is handed on once, while both ends remember the session',
-    promised: (look, { attempts }) => attempts.every(({ node }) => isSafe(look, node, 2) && (look.config(node, 'mqtt') as Config).store === 'disk'),
+    source:
+      'MQTT 3.1.1, section 4.3.3, [MQTT-4.3.3-2]: a message with QoS 2 is handed on once, while both ends remember the session',
+    promised: (look, { attempts }) =>
+      attempts.every(({ node }) => isSafe(look, node, 2) && (look.config(node, 'mqtt') as Config).store === 'disk'),
   }),
   nothingLost({
-    source: 'MQTT 3.1.1, section 4.4, [MQTT-4.4.0-1]: what is not acknowledged is sent again on the next connection of the session',
+    source:
+      'MQTT 3.1.1, section 4.4, [MQTT-4.4.0-1]: what is not acknowledged is sent again on the next connection of the session',
     promised(look, { group, lost }) {
       // What is dropped because a queue is full, or with a session, is lost by the rules.
       if (lost !== null && lost.reason !== 'crash') return false;
       const config = look.config(group, 'mqtt') as Config | undefined;
-      return config !== undefined && isSafe(look, group, 1) && (config.store === 'disk' || Math.min(config.qos, config.subscriptionQos) === 1);
+      return (
+        config !== undefined &&
+        isSafe(look, group, 1) &&
+        (config.store === 'disk' || Math.min(config.qos, config.subscriptionQos) === 1)
+      );
     },
     keeps(look, copy) {
       const consumer = look.state(copy.group, 'mqtt') as State | undefined;
-      if (consumer && consumer.role !== 'broker' && tableValues(consumer.receiving).some((message) => isOf(message, copy))) return true;
+      if (
+        consumer &&
+        consumer.role !== 'broker' &&
+        tableValues(consumer.receiving).some((message) => isOf(message, copy))
+      ) {
+        return true;
+      }
       const broker = copy.keeper === null ? null : brokerOf(look, copy.keeper);
       const session = broker ? tableGet(broker.sessions, copy.group) : undefined;
-      return session !== undefined && [...tableValues(session.sending.flight), ...tableValues(session.queue)].some(({ content }) => isOf(content, copy));
+      return (
+        session !== undefined &&
+        [...tableValues(session.sending.flight), ...tableValues(session.queue)].some(({ content }) =>
+          isOf(content, copy),
+        )
+      );
     },
   }),
   inOrder,
 ];
 
-export const mqttInvariants: readonly Invariant[] = [...ofQuality.map((invariant) => untilChanged(['qos', 'subscriptionQos'], invariant)), noWillAfterLeave];
+export const mqttInvariants: readonly Invariant[] = [
+  ...ofQuality.map((invariant) => untilChanged(['qos', 'subscriptionQos'], invariant)),
+  noWillAfterLeave,
+];
 
 export const mqttBugs: readonly BugSwitch[] = [
-  { name: 'mqtt-no-redelivery', rule: 'MQTT-4.4.0-1: on a new connection of the session, what was not acknowledged is sent again' },
-  { name: 'mqtt-identifier-kept', rule: 'MQTT-4.3.3-2: a message with QoS 2 that was handed on is forgotten, so that it is not handed on again' },
+  {
+    name: 'mqtt-no-redelivery',
+    rule: 'MQTT-4.4.0-1: on a new connection of the session, what was not acknowledged is sent again',
+  },
+  {
+    name: 'mqtt-identifier-kept',
+    rule: 'MQTT-4.3.3-2: a message with QoS 2 that was handed on is forgotten, so that it is not handed on again',
+  },
   { name: 'mqtt-newest-first', rule: 'MQTT-4.6.0-6: what waits for a client is sent in the order in which it came' },
   { name: 'mqtt-will-after-leave', rule: 'MQTT-3.14.4-3: who takes leave has no last will' },
 ];

@@ -1,4 +1,7 @@
-/** A client's connection and session: it connects, connects again, and says that it is there (MQTT 3.1 to 3.4, 3.12, 4.4). */
+/**
+ * A client's connection and session: it connects, connects again, and says that it is there (MQTT 3.1 to 3.4, 3.12,
+ * 4.4).
+ */
 import { emptyTable, tableForEach } from '../../../model/table.ts';
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
@@ -14,7 +17,8 @@ import type { ClientState, Config, Message, Process, Will } from './state.ts';
 const CONNECTIONS = 2_000_000_000;
 
 /** What survives a crash of a client: how many messages it has made, and, where its store is a disk, its session. */
-export type Disk = Pick<ClientState, 'published' | 'made'> & Partial<Pick<ClientState, 'sending' | 'receiving' | 'waiting'>>;
+export type Disk = Pick<ClientState, 'published' | 'made'> &
+  Partial<Pick<ClientState, 'sending' | 'receiving' | 'waiting'>>;
 
 /** What a consumer subscribes to from the start. */
 function filterOf({ id, config: { consumers, subscriptions } }: Process): string | null {
@@ -54,7 +58,14 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
 export function remember(self: Process, before: ClientState, after: ClientState): ClientState {
   const { published, made, sending, receiving, waiting } = after;
   if (self.config.store === 'disk') {
-    if (sending !== before.sending || receiving !== before.receiving || waiting !== before.waiting || published !== before.published) self.persist({ published, made, sending, receiving, waiting });
+    if (
+      sending !== before.sending ||
+      receiving !== before.receiving ||
+      waiting !== before.waiting ||
+      published !== before.published
+    ) {
+      self.persist({ published, made, sending, receiving, waiting });
+    }
   } else if (published !== before.published) self.persist({ published, made });
   return after;
 }
@@ -68,39 +79,95 @@ function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', connection: nu
 function willOf({ id, config }: Process): Will | null {
   const { willTopic, willPayload, willQos, willRetain, willDelayInterval, producers } = config;
   if (willTopic === '' || !producers.includes(id)) return null;
-  return { content: { topic: topicFor(willTopic, id), origin: id, number: 0, bytes: bytesOf(willPayload).length, text: willPayload }, qos: willQos, retain: willRetain, delay: willDelayInterval };
+  return {
+    content: {
+      topic: topicFor(willTopic, id),
+      origin: id,
+      number: 0,
+      bytes: bytesOf(willPayload).length,
+      text: willPayload,
+    },
+    qos: willQos,
+    retain: willRetain,
+    delay: willDelayInterval,
+  };
 }
 
 export function connect(self: Process, before: ClientState): ClientState {
-  const state: ClientState = { ...before, phase: 'connecting', connection: 1 + self.random(CONNECTIONS), sentAt: self.monotonic };
+  const state: ClientState = {
+    ...before,
+    phase: 'connecting',
+    connection: 1 + self.random(CONNECTIONS),
+    sentAt: self.monotonic,
+  };
   const { keepalive, connectTimeout, sessionExpiryInterval: expiry, receiveMaximum, broker } = self.config;
   tellTcp(self, 'open', state.connection);
-  say(self, wayOf(self, state), { kind: 'CONNECT', client: self.config.clientId || self.id, clean: state.clean, keepalive, expiry, receiveMaximum, will: willOf(self) });
-  self.note('mqtt.connect', { node: self.id, broker, keepalive: keepalive / SECOND, form: state.clean ? 'clean' : null });
+  say(self, wayOf(self, state), {
+    kind: 'CONNECT',
+    client: self.config.clientId || self.id,
+    clean: state.clean,
+    keepalive,
+    expiry,
+    receiveMaximum,
+    will: willOf(self),
+  });
+  self.note('mqtt.connect', {
+    node: self.id,
+    broker,
+    keepalive: keepalive / SECOND,
+    form: state.clean ? 'clean' : null,
+  });
   self.setTimer('patience', connectTimeout);
   return state;
 }
 
 /** The broker has taken it in, and says whether it knows the session. */
-function connected(self: Process, { untold = [], ...before }: ClientState, { present, receiveMaximum }: Extract<Message, { kind: 'CONNACK' }>): ClientState {
+function connected(
+  self: Process,
+  { untold = [], ...before }: ClientState,
+  { present, receiveMaximum }: Extract<Message, { kind: 'CONNACK' }>,
+): ClientState {
   const { sending, receiving, subscriptions } = before;
   const { keepalive } = self.config;
   const way = wayOf(self, before);
   self.clearTimer('patience');
   if (keepalive > 0) self.setTimer('ping', keepalive, true);
-  self.note('mqtt.connected', { node: self.id, broker: way.peer, unfinished: sending.flight.size, form: present ? 'resumed' : null });
+  self.note('mqtt.connected', {
+    node: self.id,
+    broker: way.peer,
+    unfinished: sending.flight.size,
+    form: present ? 'resumed' : null,
+  });
   const state: ClientState = { ...before, phase: 'connected', room: receiveMaximum, sentAt: self.monotonic };
-  if (present) return sendWaiting(self, way, untold.reduce((after, { filter, qos }) => subscribe(self, after, filter, qos), { ...state, sending: repeat(self, way, sending) }));
+  if (present) {
+    return sendWaiting(
+      self,
+      way,
+      untold.reduce((after, { filter, qos }) => subscribe(self, after, filter, qos), {
+        ...state,
+        sending: repeat(self, way, sending),
+      }),
+    );
+  }
   // Its session is gone. What the broker has not confirmed is published anew, as messages of the new session.
   let fresh = nothingSent;
   for (const { filter, group, qos } of subscriptions) {
     fresh = { ...fresh, last: fresh.last + 1 };
-    say(self, way, { kind: 'SUBSCRIBE', id: fresh.last, filter: group === '' ? filter : `$share/${group}/${filter}`, qos });
+    say(self, way, {
+      kind: 'SUBSCRIBE',
+      id: fresh.last,
+      filter: group === '' ? filter : `$share/${group}/${filter}`,
+      qos,
+    });
   }
   tableForEach(sending.flight, (sent) => {
     if (sent.phase === 'published') fresh = publish(self, way, fresh, sent);
   });
-  return sendWaiting(self, way, { ...state, sending: fresh, receiving: receiving.size === 0 ? receiving : emptyTable() });
+  return sendWaiting(self, way, {
+    ...state,
+    sending: fresh,
+    receiving: receiving.size === 0 ? receiving : emptyTable(),
+  });
 }
 
 /** The connection has ended, or is given up: another one is tried soon. */
@@ -148,7 +215,11 @@ export function subscribe(self: Process, state: ClientState, filter: string, qos
   if (state.phase !== 'connected') return { ...after, untold: [...(state.untold ?? []), { filter, qos }] };
   const last = state.sending.last + 1;
   const id = identifierOf(last);
-  say(self, wayOf(self, state), qos === null ? { kind: 'UNSUBSCRIBE', id, filter } : { kind: 'SUBSCRIBE', id, filter, qos });
+  say(
+    self,
+    wayOf(self, state),
+    qos === null ? { kind: 'UNSUBSCRIBE', id, filter } : { kind: 'SUBSCRIBE', id, filter, qos },
+  );
   return { ...after, sending: { ...state.sending, last }, sentAt: self.monotonic };
 }
 
@@ -157,7 +228,9 @@ export function followQuality(self: Process, state: ClientState): ClientState {
   const filter = filterOf(self);
   const wanted = filter === null ? null : subscriptionOf(filter, self.config.subscriptionQos);
   const known = state.subscriptions.find((other) => other.filter === wanted?.filter && other.group === wanted.group);
-  return filter !== null && known && known.qos !== self.config.subscriptionQos ? subscribe(self, state, filter, self.config.subscriptionQos) : state;
+  return filter !== null && known && known.qos !== self.config.subscriptionQos
+    ? subscribe(self, state, filter, self.config.subscriptionQos)
+    : state;
 }
 
 export function expireAtClient(self: Process, state: ClientState, timer: string): ClientState {
@@ -197,4 +270,3 @@ export function receiveAtClient(self: Process, state: ClientState, message: Mess
       return state;
   }
 }
-

@@ -44,7 +44,9 @@ export function offer(self: Process, session: Session, copy: Copy): Session {
     return session;
   }
   const queued = session.queued + 1;
-  if (isCounted(copy)) self.note('broker.store', extended(aboutOf(self, copy), { lasting: false, waiting: queue.size + 1 }));
+  if (isCounted(copy)) {
+    self.note('broker.store', extended(aboutOf(self, copy), { lasting: false, waiting: queue.size + 1 }));
+  }
   return fill(self, { ...session, queued, queue: tableSet(queue, keyOf(queued), copy) });
 }
 

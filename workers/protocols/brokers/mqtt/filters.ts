@@ -14,7 +14,10 @@ export function subscriptionOf(text: string, qos: number): Subscription | null {
 /** A wildcard is a whole level, and `#` the last one. */
 function isFilter(filter: string): boolean {
   const levels = filter.split('/');
-  return filter !== '' && levels.every((level, at) => !/[+#]/.test(level) || level === '+' || (level === '#' && at === levels.length - 1));
+  return (
+    filter !== '' &&
+    levels.every((level, at) => !/[+#]/.test(level) || level === '+' || (level === '#' && at === levels.length - 1))
+  );
 }
 
 export function isTopic(topic: string): boolean {

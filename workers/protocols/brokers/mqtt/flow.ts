@@ -1,6 +1,6 @@
 /**
- * How a message with QoS 1 or 2 gets from one end of a connection to the other, over as many connections as it takes (MQTT 4.3, 4.4).
- * It is the same between a producer and the broker, and between the broker and a consumer.
+ * How a message with QoS 1 or 2 gets from one end of a connection to the other, over as many connections as it takes
+ * (MQTT 4.3, 4.4). It is the same between a producer and the broker, and between the broker and a consumer.
  */
 import { extended } from '../../../model/json.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
@@ -29,9 +29,28 @@ export function say(self: Process, { peer, connection, version }: Way, packet: P
   self.send(peer, extended(packet, { connection, version }), undefined, isBackground);
 }
 
-function sayPublish(self: Process, { peer, connection, version }: Way, { content, qos, retain }: Copy, id: number, attempt: number): void {
+function sayPublish(
+  self: Process,
+  { peer, connection, version }: Way,
+  { content, qos, retain }: Copy,
+  id: number,
+  attempt: number,
+): void {
   const { topic, origin, number, bytes, text, parcel } = content;
-  const packet: Publish = { kind: 'PUBLISH', id, qos, retain, attempt, topic, origin, number, bytes, connection, version, ...(parcel && { parcel }) };
+  const packet: Publish = {
+    kind: 'PUBLISH',
+    id,
+    qos,
+    retain,
+    attempt,
+    topic,
+    origin,
+    number,
+    bytes,
+    connection,
+    version,
+    ...(parcel && { parcel }),
+  };
   self.send(peer, text === undefined ? packet : { ...packet, text });
 }
 
@@ -44,7 +63,18 @@ export function publish(self: Process, way: Way, sending: Sending, copy: Copy): 
   const last = sending.last + 1;
   sayPublish(self, way, copy, identifierOf(last), 1);
   const { content, group, qos, retain } = copy;
-  return { last, flight: tableSet(sending.flight, keyOf(last), { content, group, qos, retain, phase: 'published', attempts: 1, at: self.monotonic }) };
+  return {
+    last,
+    flight: tableSet(sending.flight, keyOf(last), {
+      content,
+      group,
+      qos,
+      retain,
+      phase: 'published',
+      attempts: 1,
+      at: self.monotonic,
+    }),
+  };
 }
 
 /** On a new connection of the same session, whatever is not finished is said again, in its order (MQTT-4.4.0-1). */
@@ -65,15 +95,27 @@ export function repeat(self: Process, way: Way, sending: Sending): Sending {
  * What the sender makes of an acknowledgement.
  * @returns `done`: the message that is finished by it
  */
-export function acknowledged(self: Process, way: Way, sending: Sending, { kind, id }: { readonly kind: 'PUBACK' | 'PUBREC' | 'PUBCOMP'; readonly id: number }): { readonly sending: Sending; readonly done: Sent | null } {
+export function acknowledged(
+  self: Process,
+  way: Way,
+  sending: Sending,
+  { kind, id }: { readonly kind: 'PUBACK' | 'PUBREC' | 'PUBCOMP'; readonly id: number },
+): { readonly sending: Sending; readonly done: Sent | null } {
   const key = keyFor(sending, id);
   const sent = tableGet(sending.flight, key);
   if (kind === 'PUBREC') {
     say(self, way, { kind: 'PUBREL', id });
-    return { sending: sent ? { last: sending.last, flight: tableSet(sending.flight, key, { ...sent, phase: 'released' }) } : sending, done: null };
+    return {
+      sending: sent
+        ? { last: sending.last, flight: tableSet(sending.flight, key, { ...sent, phase: 'released' }) }
+        : sending,
+      done: null,
+    };
   }
   const isAwaited = sent && (kind === 'PUBACK' ? sent.qos === 1 : sent.phase === 'released');
-  return isAwaited ? { sending: { last: sending.last, flight: tableRemove(sending.flight, key) }, done: sent } : { sending, done: null };
+  return isAwaited
+    ? { sending: { last: sending.last, flight: tableRemove(sending.flight, key) }, done: sent }
+    : { sending, done: null };
 }
 
 function known(id: number): string {

@@ -34,17 +34,28 @@ describe('last will', () => {
   });
 
   test('socket closed without DISCONNECT: it is published at once', () => {
-    const done = converse({ w: {}, c: will }, [watch], { interventions: [at(SECOND, { kind: 'request', node: 'c', process: 'tcp', request: { kind: 'abort', to: 'broker' } })], until: 1.5 * SECOND });
+    const done = converse({ w: {}, c: will }, [watch], {
+      interventions: [
+        at(SECOND, { kind: 'request', node: 'c', process: 'tcp', request: { kind: 'abort', to: 'broker' } }),
+      ],
+      until: 1.5 * SECOND,
+    });
     expect(got(done, 'w')).toEqual([{ topic: 'will/c', payload: 'gone', qos: 1, retain: false, dup: false }]);
   });
 
   test('another client takes over the same client id: it is published as well', () => {
-    const done = converse({ w: {}, c: will, twin: { clientId: 'c', connectFrom: [SECOND], consumers: ['twin'] } }, [watch], { until: 1.5 * SECOND });
+    const done = converse(
+      { w: {}, c: will, twin: { clientId: 'c', connectFrom: [SECOND], consumers: ['twin'] } },
+      [watch],
+      { until: 1.5 * SECOND },
+    );
     expect(payloads(done, 'w')).toEqual(['gone']);
   });
 
   test('a client is silent, keep-alive 2 s: that is noticed much later than after 1.5 times the keep-alive', () => {
-    const done = converse({ w: {}, c: { ...will, keepalive: 2 * SECOND } }, [watch], { interventions: [at(SECOND, { kind: 'crash', node: 'c', disk: 'synced' })] });
+    const done = converse({ w: {}, c: { ...will, keepalive: 2 * SECOND } }, [watch], {
+      interventions: [at(SECOND, { kind: 'crash', node: 'c', disk: 'synced' })],
+    });
     const [published] = notes(done, 'mqtt.will');
     // mosquitto looks every 5 s; it took 6.7 s there.
     expect(published!.time / SECOND).toBeGreaterThan(1 + 3);
@@ -54,7 +65,16 @@ describe('last will', () => {
 
   test('MQTT 5, delay of 2 s: it comes that much later', () => {
     const five = { protocolVersion: '5', sessionExpiryInterval: 60 * SECOND };
-    const done = converse({ w: five, c: { ...will, ...five, willDelayInterval: 2 * SECOND, reconnectPeriod: 10 * SECOND } }, [watch], { interventions: [at(SECOND, { kind: 'request', node: 'c', process: 'tcp', request: { kind: 'abort', to: 'broker' } })], until: 6 * SECOND });
+    const done = converse(
+      { w: five, c: { ...will, ...five, willDelayInterval: 2 * SECOND, reconnectPeriod: 10 * SECOND } },
+      [watch],
+      {
+        interventions: [
+          at(SECOND, { kind: 'request', node: 'c', process: 'tcp', request: { kind: 'abort', to: 'broker' } }),
+        ],
+        until: 6 * SECOND,
+      },
+    );
     expect(notes(done, 'mqtt.will').map(({ time }) => Math.round(time / SECOND))).toEqual([3]);
     expect(payloads(done, 'w')).toEqual(['gone']);
   });
@@ -63,7 +83,8 @@ describe('last will', () => {
 describe('QoS 1 redelivery to a persistent session', () => {
   // The subscriber takes an hour for a message, so it acknowledges none.
   const idle = { clean: false, subscriptionQos: 1, handling: [3600 * SECOND] };
-  const publish = (time: number, text: string, qos = 1) => [time, 'p', { kind: 'publish', topic: 'q', text, qos }] as const;
+  const publish = (time: number, text: string, qos = 1) =>
+    [time, 'p', { kind: 'publish', topic: 'q', text, qos }] as const;
   const done = converse(
     { p: {}, s: idle },
     [
@@ -84,7 +105,9 @@ describe('QoS 1 redelivery to a persistent session', () => {
   );
 
   test('messages keep their identifiers and have the flag DUP; those with QoS 0 were not queued', () => {
-    const ids = received(done, 'PUBLISH').flatMap(({ node, time, input }) => (node === 's' && time > SECOND && time < 2 * SECOND ? [(input.message as { readonly id: number }).id] : []));
+    const ids = received(done, 'PUBLISH').flatMap(({ node, time, input }) =>
+      node === 's' && time > SECOND && time < 2 * SECOND ? [(input.message as { readonly id: number }).id] : [],
+    );
     expect(got(done, 's', 1000).slice(0, 3)).toEqual([
       { topic: 'q', payload: 'a', qos: 1, retain: false, dup: true },
       { topic: 'q', payload: 'b', qos: 1, retain: false, dup: true },
@@ -96,11 +119,18 @@ describe('QoS 1 redelivery to a persistent session', () => {
 
   test('max_queued_messages 5: a full queue drops the newest', () => {
     expect(payloads(done, 's', 3000).filter((text) => text.startsWith('n'))).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
-    expect(notes(done, 'broker.lose').flatMap(({ time, args }) => (time < 3 * SECOND ? [args['form']] : []))).toEqual(['away', 'full', 'full', 'full']);
+    expect(notes(done, 'broker.lose').flatMap(({ time, args }) => (time < 3 * SECOND ? [args['form']] : []))).toEqual([
+      'away',
+      'full',
+      'full',
+      'full',
+    ]);
   });
 
   test('the broker says whether it has the session', () => {
-    const present = received(done, 'CONNACK').flatMap(({ node, input }) => (node === 's' ? [(input.message as { readonly present: boolean }).present] : []));
+    const present = received(done, 'CONNACK').flatMap(({ node, input }) =>
+      node === 's' ? [(input.message as { readonly present: boolean }).present] : [],
+    );
     expect(present).toEqual([false, true, true, false]);
   });
 });
@@ -140,32 +170,59 @@ describe('topic filters', () => {
   });
 
   test('an invalid one costs the connection', () => {
-    expect(['a/#/b', 'a#', 'a+/b', '+foo', ''].map((filter) => subscriptionOf(filter, 0))).toEqual([null, null, null, null, null]);
+    expect(['a/#/b', 'a#', 'a+/b', '+foo', ''].map((filter) => subscriptionOf(filter, 0))).toEqual([
+      null,
+      null,
+      null,
+      null,
+      null,
+    ]);
     const done = converse({ c: {} }, [[100, 'c', { kind: 'subscribe', filter: 'a#' }]], { until: SECOND });
     expect(notes(done, 'mqtt.gone').map(({ args }) => args['form'])).toEqual(['refused']);
     expect(received(done, 'SUBACK')).toEqual([]);
   });
 
   test('three overlapping subscriptions bring one copy', () => {
-    const done = converse({ p: {}, s: {} }, [...['a/#', 'a/+', 'a/b'].map((filter, index) => [50 + index, 's', { kind: 'subscribe', filter }] as const), [100, 'p', { kind: 'publish', topic: 'a/b', text: 'x' }]]);
+    const done = converse({ p: {}, s: {} }, [
+      ...['a/#', 'a/+', 'a/b'].map((filter, index) => [50 + index, 's', { kind: 'subscribe', filter }] as const),
+      [100, 'p', { kind: 'publish', topic: 'a/b', text: 'x' }],
+    ]);
     expect(payloads(done, 's')).toEqual(['x']);
   });
 });
 
 test('a small message right after SUBACK waits for the delayed ACK, some 40 ms; one after a pause does not', () => {
   const times = [8, 300];
-  const done = converse({ p: {}, s: {} }, [[6, 's', { kind: 'subscribe', filter: 'x' }], ...times.map((time) => [time, 'p', { kind: 'publish', topic: 'x', text: 'x' }] as const)], { tcp: { nagle: true } });
-  const took = received(done, 'PUBLISH').flatMap(({ node, time }) => (node === 's' ? [time / MILLISECOND] : [])).map((time, index) => Math.round(time - times[index]!));
+  const done = converse(
+    { p: {}, s: {} },
+    [
+      [6, 's', { kind: 'subscribe', filter: 'x' }],
+      ...times.map((time) => [time, 'p', { kind: 'publish', topic: 'x', text: 'x' }] as const),
+    ],
+    { tcp: { nagle: true } },
+  );
+  const took = received(done, 'PUBLISH')
+    .flatMap(({ node, time }) => (node === 's' ? [time / MILLISECOND] : []))
+    .map((time, index) => Math.round(time - times[index]!));
   expect(took).toEqual([42, 2]);
 });
 
 test('shared subscriptions: each group gets each message once, in turn, and each new member what was retained', () => {
-  const members = { w1: '$share/g/job/#', w2: '$share/g/job/#', w3: '$share/g/job/#', other: '$share/h/job/#', plain: 'job/#' };
+  const members = {
+    w1: '$share/g/job/#',
+    w2: '$share/g/job/#',
+    w3: '$share/g/job/#',
+    other: '$share/h/job/#',
+    plain: 'job/#',
+  };
   const names = Object.keys(members) as (keyof typeof members)[];
   const done = converse({ p: {}, w1: {}, w2: {}, w3: {}, other: {}, plain: {} }, [
     [50, 'p', { kind: 'publish', topic: 'job/r', text: 'kept', retain: true }],
     ...names.map((name, index) => [100 + 10 * index, name, { kind: 'subscribe', filter: members[name] }] as const),
-    ...Array.from({ length: 9 }, (_item, index) => [200 + 10 * index, 'p', { kind: 'publish', topic: 'job/x', text: `j${index + 1}` }] as const),
+    ...Array.from(
+      { length: 9 },
+      (_item, index) => [200 + 10 * index, 'p', { kind: 'publish', topic: 'job/x', text: `j${index + 1}` }] as const,
+    ),
   ]);
   const all = ['j1', 'j2', 'j3', 'j4', 'j5', 'j6', 'j7', 'j8', 'j9'];
   expect(Object.fromEntries(names.map((name) => [name, payloads(done, name)]))).toEqual({
@@ -178,8 +235,19 @@ test('shared subscriptions: each group gets each message once, in turn, and each
 });
 
 test('client id takeover and QoS of a delivery: the first client is closed, and a delivery has the lower quality of service', () => {
-  const twins = converse({ one: { clientId: 'same', reconnectPeriod: 60 * SECOND }, two: { clientId: 'same', consumers: ['two'], connectFrom: [SECOND] } }, [], { until: 5 * SECOND });
+  const twins = converse(
+    {
+      one: { clientId: 'same', reconnectPeriod: 60 * SECOND },
+      two: { clientId: 'same', consumers: ['two'], connectFrom: [SECOND] },
+    },
+    [],
+    { until: 5 * SECOND },
+  );
   expect(notes(twins, 'mqtt.lost').map(({ node }) => node)).toEqual(['one']);
-  const done = converse({ p: {}, low: {}, high: {} }, [[50, 'low', { kind: 'subscribe', filter: 'x', qos: 0 }], [50, 'high', { kind: 'subscribe', filter: 'x', qos: 2 }], [100, 'p', { kind: 'publish', topic: 'x', text: '1', qos: 1 }]]);
+  const done = converse({ p: {}, low: {}, high: {} }, [
+    [50, 'low', { kind: 'subscribe', filter: 'x', qos: 0 }],
+    [50, 'high', { kind: 'subscribe', filter: 'x', qos: 2 }],
+    [100, 'p', { kind: 'publish', topic: 'x', text: '1', qos: 1 }],
+  ]);
   expect([got(done, 'low')[0]!.qos, got(done, 'high')[0]!.qos]).toEqual([0, 1]);
 });

@@ -17,28 +17,69 @@ function cellOf({ content, retain }: Copy, state: QueueCell['state'], attempt = 
 
 /** The first entries of a table that may be long. */
 function firstOf(table: Table<Copy>): readonly Copy[] {
-  return table.chunks.slice(0, CELLS_MAX).flatMap(({ values }) => values).slice(0, CELLS_MAX);
+  return table.chunks
+    .slice(0, CELLS_MAX)
+    .flatMap(({ values }) => values)
+    .slice(0, CELLS_MAX);
 }
 
 /** The next message is at the right. */
 function rowOf(name: string, sending: Sending, waiting: Table<Copy>): Queue {
-  const cells = [...tableValues(sending.flight).map((sent) => cellOf(sent, 'held', sent.attempts)), ...firstOf(waiting).map((copy) => cellOf(copy, 'waits'))];
+  const cells = [
+    ...tableValues(sending.flight).map((sent) => cellOf(sent, 'held', sent.attempts)),
+    ...firstOf(waiting).map((copy) => cellOf(copy, 'waits')),
+  ];
   return { name, cells: cells.slice(0, CELLS_MAX).toReversed(), length: sending.flight.size + waiting.size };
 }
 
 function projectClient({ role, phase, line, sending, waiting, published, receiving }: ClientState): View {
   const unfinished = sending.flight.size + waiting.size;
-  const numbers = { published, underway: sending.flight.size, waiting: role === 'producer' ? waiting.size : line.length, held: receiving.size };
-  const places = line.slice(0, CELLS_MAX).map((message, at) => cellOf({ content: message, group: '', qos: message.qos, retain: message.retain }, at === 0 ? 'works' : 'waits', message.attempt));
-  const queues = role === 'consumer' ? [{ name: '', cells: places, length: line.length }] : unfinished > 0 ? [rowOf('', sending, waiting)] : [];
+  const numbers = {
+    published,
+    underway: sending.flight.size,
+    waiting: role === 'producer' ? waiting.size : line.length,
+    held: receiving.size,
+  };
+  const places = line
+    .slice(0, CELLS_MAX)
+    .map((message, at) =>
+      cellOf(
+        { content: message, group: '', qos: message.qos, retain: message.retain },
+        at === 0 ? 'works' : 'waits',
+        message.attempt,
+      ),
+    );
+  const queues =
+    role === 'consumer'
+      ? [{ name: '', cells: places, length: line.length }]
+      : unfinished > 0
+        ? [rowOf('', sending, waiting)]
+        : [];
   return { glyph: role, ...(phase !== 'connected' && { role: 'away' }), ...(queues.length > 0 && { queues }), numbers };
 }
 
 function projectBroker({ sessions, retained }: BrokerState): View {
   const readers = tableValues(sessions).filter(({ subscriptions }) => subscriptions.length > 0);
-  const sum = (count: (session: Session) => number): number => readers.reduce((total, session) => total + count(session), 0);
-  const queues = readers.slice(0, QUEUES_MAX).map(({ node, connection, sending, queue, subscriptions }): Queue => ({ ...rowOf(node, sending, queue), takes: subscriptions.map(({ filter }) => filter).join(', '), says: connection === null ? { key: 'mqtt.says.away', args: { waiting: sending.flight.size + queue.size } } : { key: 'mqtt.says.session', args: { waiting: queue.size, held: sending.flight.size } } }));
-  return { glyph: 'broker', queues, numbers: { sessions: sessions.size, waiting: sum(({ queue }) => queue.size), underway: sum(({ sending }) => sending.flight.size), retained: retained.size } };
+  const sum = (count: (session: Session) => number): number =>
+    readers.reduce((total, session) => total + count(session), 0);
+  const queues = readers.slice(0, QUEUES_MAX).map(({ node, connection, sending, queue, subscriptions }): Queue => ({
+    ...rowOf(node, sending, queue),
+    takes: subscriptions.map(({ filter }) => filter).join(', '),
+    says:
+      connection === null
+        ? { key: 'mqtt.says.away', args: { waiting: sending.flight.size + queue.size } }
+        : { key: 'mqtt.says.session', args: { waiting: queue.size, held: sending.flight.size } },
+  }));
+  return {
+    glyph: 'broker',
+    queues,
+    numbers: {
+      sessions: sessions.size,
+      waiting: sum(({ queue }) => queue.size),
+      underway: sum(({ sending }) => sending.flight.size),
+      retained: retained.size,
+    },
+  };
 }
 
 function sessionsPanel({ sessions }: BrokerState): Panel {
@@ -46,14 +87,25 @@ function sessionsPanel({ sessions }: BrokerState): Panel {
     kind: 'table',
     id: 'sessions',
     title: { key: 'mqtt.panel.sessions' },
-    columns: [{ title: 'mqtt.column.client' }, { title: 'mqtt.column.connected' }, { title: 'mqtt.column.subscriptions' }, { title: 'mqtt.column.underway', align: 'end' }, { title: 'mqtt.column.waiting', align: 'end' }],
+    columns: [
+      { title: 'mqtt.column.client' },
+      { title: 'mqtt.column.connected' },
+      { title: 'mqtt.column.subscriptions' },
+      { title: 'mqtt.column.underway', align: 'end' },
+      { title: 'mqtt.column.waiting', align: 'end' },
+    ],
     rows: tableValues(sessions)
       .slice(0, ROWS_MAX)
       .map(({ client, node, connection, subscriptions, sending, queue }) => ({
         cells: [
           { value: client, node },
           { value: connection === null ? '–' : '✓' },
-          { value: subscriptions.map(({ filter, group, qos }) => `${group === '' ? filter : `$share/${group}/${filter}`} (${qos})`).join(', '), style: 'code' },
+          {
+            value: subscriptions
+              .map(({ filter, group, qos }) => `${group === '' ? filter : `$share/${group}/${filter}`} (${qos})`)
+              .join(', '),
+            style: 'code',
+          },
           { value: sending.flight.size },
           { value: queue.size },
         ],
@@ -69,7 +121,9 @@ function retainedPanel({ retained }: BrokerState): Panel {
     columns: [{ title: 'mqtt.column.topic' }, { title: 'mqtt.column.message' }],
     rows: tableValues(retained)
       .slice(0, ROWS_MAX)
-      .map(({ topic, text, origin, number }) => ({ cells: [{ value: topic, style: 'code' }, { value: text ?? `${origin} ${number}` }] })),
+      .map(({ topic, text, origin, number }) => ({
+        cells: [{ value: topic, style: 'code' }, { value: text ?? `${origin} ${number}` }],
+      })),
   };
 }
 
@@ -80,10 +134,22 @@ function flightPanel({ sending, waiting }: ClientState): Panel {
     id: 'sending',
     title: { key: 'mqtt.panel.sending' },
     aside: { key: 'mqtt.panel.sending-waiting', args: { waiting: waiting.size } },
-    columns: [{ title: 'mqtt.column.message', align: 'end' }, { title: 'mqtt.column.topic' }, { title: 'mqtt.column.phase' }, { title: 'mqtt.column.attempts', align: 'end' }],
+    columns: [
+      { title: 'mqtt.column.message', align: 'end' },
+      { title: 'mqtt.column.topic' },
+      { title: 'mqtt.column.phase' },
+      { title: 'mqtt.column.attempts', align: 'end' },
+    ],
     rows: tableValues(sending.flight)
       .slice(0, ROWS_MAX)
-      .map(({ content, qos, phase, attempts }) => ({ cells: [{ value: content.number }, { value: content.topic, style: 'code' }, { value: phase === 'released' ? 'PUBCOMP' : qos === 2 ? 'PUBREC' : 'PUBACK', style: 'code' }, { value: attempts }] })),
+      .map(({ content, qos, phase, attempts }) => ({
+        cells: [
+          { value: content.number },
+          { value: content.topic, style: 'code' },
+          { value: phase === 'released' ? 'PUBCOMP' : qos === 2 ? 'PUBREC' : 'PUBACK', style: 'code' },
+          { value: attempts },
+        ],
+      })),
   };
 }
 
@@ -93,10 +159,30 @@ function linePanel({ line, receiving }: ClientState): Panel {
     kind: 'table',
     id: 'line',
     title: { key: 'mqtt.panel.line' },
-    columns: [{ title: 'mqtt.column.origin' }, { title: 'mqtt.column.message', align: 'end' }, { title: 'mqtt.column.topic' }, { title: 'mqtt.column.phase' }],
+    columns: [
+      { title: 'mqtt.column.origin' },
+      { title: 'mqtt.column.message', align: 'end' },
+      { title: 'mqtt.column.topic' },
+      { title: 'mqtt.column.phase' },
+    ],
     rows: [
-      ...line.map(({ origin, number, topic }, at) => ({ cells: [{ value: origin, node: origin }, { value: number }, { value: topic, style: 'code' as const }, { value: null }], highlight: at === 0 })),
-      ...waiting.map(({ origin, number, topic }) => ({ cells: [{ value: origin, node: origin }, { value: number }, { value: topic, style: 'code' as const }, { value: 'PUBREL', style: 'code' as const }] })),
+      ...line.map(({ origin, number, topic }, at) => ({
+        cells: [
+          { value: origin, node: origin },
+          { value: number },
+          { value: topic, style: 'code' as const },
+          { value: null },
+        ],
+        highlight: at === 0,
+      })),
+      ...waiting.map(({ origin, number, topic }) => ({
+        cells: [
+          { value: origin, node: origin },
+          { value: number },
+          { value: topic, style: 'code' as const },
+          { value: 'PUBREL', style: 'code' as const },
+        ],
+      })),
     ].slice(0, ROWS_MAX),
   };
 }
@@ -106,7 +192,12 @@ export const mqttView: ProtocolView<State, Message> = {
   project: (state) => (state.role === 'broker' ? projectBroker(state) : projectClient(state)),
   ring: (state) => (state.role === 'consumer' && state.line.length > 0 ? 'handled' : null),
   panels(state) {
-    if (state.role === 'broker') return [sessionsPanel(state), ...(state.retained.size > 0 ? [retainedPanel(state)] : [])];
-    return [...(state.role === 'producer' || state.sending.flight.size > 0 ? [flightPanel(state)] : []), ...(state.role === 'consumer' ? [linePanel(state)] : [])];
+    if (state.role === 'broker') {
+      return [sessionsPanel(state), ...(state.retained.size > 0 ? [retainedPanel(state)] : [])];
+    }
+    return [
+      ...(state.role === 'producer' || state.sending.flight.size > 0 ? [flightPanel(state)] : []),
+      ...(state.role === 'consumer' ? [linePanel(state)] : []),
+    ];
   },
 };

@@ -4,7 +4,18 @@ import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { News } from '../../messaging/tcp/socket.ts';
 import { expireAtBroker, hear, receiveAtBroker, startBroker, SWEEP } from './broker.ts';
-import { connect, expireAtClient, followQuality, leave, lose, receiveAtClient, remember, startClient, subscribe, type Disk } from './client.ts';
+import {
+  connect,
+  expireAtClient,
+  followQuality,
+  leave,
+  lose,
+  receiveAtClient,
+  remember,
+  startClient,
+  subscribe,
+  type Disk,
+} from './client.ts';
 import { publishAt, publishParcel } from './publishing.ts';
 import { sizeOf } from './size.ts';
 import type { BrokerState, ClientState, Config, Message, Process, Request, State } from './state.ts';
@@ -36,16 +47,30 @@ export const mqtt: Protocol<Config, State, Message, string, Request> = {
   size: sizeOf,
   connection: ({ connection }) => connection,
   carries: ({ carries }) => carries,
-  start: (self, config, disk) => (self.id === config.broker ? startBroker(self, disk as BrokerState | undefined) : startClient(self, config, disk as Disk | undefined)),
-  receive: (self, state, from, message) => (state.role === 'broker' ? receiveAtBroker(self, state, from, message) : remember(self, state, receiveAtClient(self, state, message))),
-  expire: (self, state, timer) => (state.role === 'broker' ? expireAtBroker(self, state, timer) : remember(self, state, expireAtClient(self, state, timer))),
-  request: (self, state, request) => (state.role === 'broker' ? state : remember(self, state, requested(self, state, request))),
+  start: (self, config, disk) =>
+    self.id === config.broker
+      ? startBroker(self, disk as BrokerState | undefined)
+      : startClient(self, config, disk as Disk | undefined),
+  receive: (self, state, from, message) =>
+    state.role === 'broker'
+      ? receiveAtBroker(self, state, from, message)
+      : remember(self, state, receiveAtClient(self, state, message)),
+  expire: (self, state, timer) =>
+    state.role === 'broker'
+      ? expireAtBroker(self, state, timer)
+      : remember(self, state, expireAtClient(self, state, timer)),
+  request: (self, state, request) =>
+    state.role === 'broker' ? state : remember(self, state, requested(self, state, request)),
   told(self, state, layer, data) {
-    if (self.config.carries.includes(layer) && state.role !== 'broker') return remember(self, state, publishParcel(self, state, data as Parcel));
+    if (self.config.carries.includes(layer) && state.role !== 'broker') {
+      return remember(self, state, publishParcel(self, state, data as Parcel));
+    }
     if (layer === 'config' && state.role !== 'broker') return remember(self, state, followQuality(self, state));
     if (layer !== 'tcp') return state;
     const news = data as News;
     if (state.role === 'broker') return hear(self, state, news);
-    return news.connection === state.connection && state.phase !== 'away' ? lose(self, state, state.phase === 'connecting' && !news.closed ? 'refused' : null) : state;
+    return news.connection === state.connection && state.phase !== 'away'
+      ? lose(self, state, state.phase === 'connecting' && !news.closed ? 'refused' : null)
+      : state;
   },
 };

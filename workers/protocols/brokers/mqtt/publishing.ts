@@ -28,7 +28,14 @@ export function publishNext(self: Process, state: ClientState): ClientState {
 }
 
 /** Publishes a message, or keeps it until there is a connection, and room. */
-export function publishAt(self: Process, state: ClientState, pattern: string, { qos, retain }: Manner, bytes: number, says: Pick<Content, 'text' | 'parcel'> = {}): ClientState {
+export function publishAt(
+  self: Process,
+  state: ClientState,
+  pattern: string,
+  { qos, retain }: Manner,
+  bytes: number,
+  says: Pick<Content, 'text' | 'parcel'> = {},
+): ClientState {
   const { id, config } = self;
   const published = state.published + 1;
   const topic = topicFor(pattern, id);
@@ -61,11 +68,21 @@ export function sendWaiting(self: Process, way: Way, state: ClientState): Client
 }
 
 /** The broker has acknowledged something. */
-export function settle(self: Process, state: ClientState, message: Extract<Message, { kind: 'PUBACK' | 'PUBREC' | 'PUBREL' | 'PUBCOMP' | 'UNSUBACK' }>): ClientState {
+export function settle(
+  self: Process,
+  state: ClientState,
+  message: Extract<Message, { kind: 'PUBACK' | 'PUBREC' | 'PUBREL' | 'PUBCOMP' | 'UNSUBACK' }>,
+): ClientState {
   const { kind } = message;
   if (kind !== 'PUBACK' && kind !== 'PUBREC' && kind !== 'PUBCOMP') return state;
   const way = wayOf(self, state);
   const { sending, done } = acknowledged(self, way, state.sending, { kind, id: message.id });
-  if (done) self.note('broker.confirm', { node: self.id, number: done.content.number, took: (self.monotonic - done.at) / MILLISECOND });
+  if (done) {
+    self.note('broker.confirm', {
+      node: self.id,
+      number: done.content.number,
+      took: (self.monotonic - done.at) / MILLISECOND,
+    });
+  }
   return sendWaiting(self, way, { ...state, sending });
 }

@@ -41,8 +41,18 @@ export function takeMessage(self: Process, state: ClientState, message: Publish)
 
 function tell(self: Process, state: ClientState, message: Publish): void {
   const { topic, text, origin, retain } = message;
-  if (isCounted(message)) self.note('broker.deliver', extended(aboutOf(self, message, state), { waiting: state.line.length }));
-  else self.note('mqtt.learn', { node: self.id, topic, text: text ?? null, origin, number: message.number, form: retain ? 'retained' : null });
+  if (isCounted(message)) {
+    self.note('broker.deliver', extended(aboutOf(self, message, state), { waiting: state.line.length }));
+  } else {
+    self.note('mqtt.learn', {
+      node: self.id,
+      topic,
+      text: text ?? null,
+      origin,
+      number: message.number,
+      form: retain ? 'retained' : null,
+    });
+  }
 }
 
 /** The broker will not send this message again: now the program may have it (MQTT-4.3.3-2). */
@@ -61,7 +71,9 @@ function enqueue(self: Process, state: ClientState, message: Publish): ClientSta
 
 function begin(self: Process, state: ClientState, message: Publish): void {
   const takes = isCounted(message) ? timeFor(self, message.origin, message.number) : 0;
-  if (isCounted(message)) self.note('broker.work', extended(aboutOf(self, message, state), { takes: takes / MILLISECOND }));
+  if (isCounted(message)) {
+    self.note('broker.work', extended(aboutOf(self, message, state), { takes: takes / MILLISECOND }));
+  }
   self.setTimer('handled', takes);
 }
 
@@ -75,7 +87,10 @@ export function finish(self: Process, state: ClientState): ClientState {
   return acknowledge(self, { ...state, line }, done);
 }
 
-/** Says that it is done, where it has not done so before. A message with QoS 1 that came over an older connection comes again. */
+/**
+ * Says that it is done, where it has not done so before. A message with QoS 1 that came over an older connection comes
+ * again.
+ */
 function acknowledge(self: Process, state: ClientState, done: Publish): ClientState {
   const { id, qos, connection } = done;
   if (qos === 0 || self.config.acknowledges === 'received') return state;

@@ -9,7 +9,10 @@ function contentOf({ topic, origin, number, bytes, text, parcel }: Content): Con
   return { topic, origin, number, bytes, ...(text !== undefined && { text }), ...(parcel && { parcel }) };
 }
 
-/** Gives a message to all who want it: a copy each, with the lower one of both qualities of service, and one to those who share a subscription. */
+/**
+ * Gives a message to all who want it: a copy each, with the lower one of both qualities of service, and one to those
+ * who share a subscription.
+ */
 export function route(self: Process, state: BrokerState, message: Content & Manner): BrokerState {
   const content = contentOf(message);
   const { topic, origin, number } = content;
@@ -17,7 +20,13 @@ export function route(self: Process, state: BrokerState, message: Content & Mann
   let { sessions, turns } = kept;
   const give = (client: string, group: string, granted: number): void => {
     const session = tableGet(sessions, client);
-    if (session) sessions = tableSet(sessions, client, offer(self, session, { content, group, qos: Math.min(message.qos, granted), retain: false }));
+    if (session) {
+      sessions = tableSet(
+        sessions,
+        client,
+        offer(self, session, { content, group, qos: Math.min(message.qos, granted), retain: false }),
+      );
+    }
   };
   let found = false;
   tableForEach(kept.sessions, ({ client, node, subscriptions }) => {
@@ -32,16 +41,24 @@ export function route(self: Process, state: BrokerState, message: Content & Mann
     found = true;
     const [next, ...others] = turn as readonly [string, ...string[]];
     turns = tableSet(turns, key, [...others, next]);
-    give(next, group, tableGet(sessions, next)?.subscriptions.find((one) => one.filter === filter && one.group === group)?.qos ?? 0);
+    give(
+      next,
+      group,
+      tableGet(sessions, next)?.subscriptions.find((one) => one.filter === filter && one.group === group)?.qos ?? 0,
+    );
   });
-  if (!found && number > 0) self.note('broker.lose', { node: self.id, origin, number, group: topic, form: 'unroutable' });
+  if (!found && number > 0) {
+    self.note('broker.lose', { node: self.id, origin, number, group: topic, form: 'unroutable' });
+  }
   return { ...kept, sessions, turns };
 }
 
 /** The highest quality of service with which these subscriptions want the topic (MQTT-3.3.5-1); −1 where none does. */
 function highest(subscriptions: readonly Subscription[], topic: string): number {
   let granted = -1;
-  for (const { filter, group, qos } of subscriptions) if (group === '' && qos > granted && isMatch(filter, topic)) granted = qos;
+  for (const { filter, group, qos } of subscriptions) {
+    if (group === '' && qos > granted && isMatch(filter, topic)) granted = qos;
+  }
   return granted;
 }
 
@@ -50,14 +67,35 @@ function retain(self: Process, state: BrokerState, content: Content, qos: number
   const { topic, origin, bytes, text } = content;
   const form = bytes === 0 ? 'cleared' : null;
   self.note('mqtt.retain', { node: self.id, topic, origin, text: text ?? null, form });
-  return { ...state, retained: bytes === 0 ? tableRemove(state.retained, topic) : tableSet(state.retained, topic, { ...content, qos, retain: true }) };
+  return {
+    ...state,
+    retained:
+      bytes === 0
+        ? tableRemove(state.retained, topic)
+        : tableSet(state.retained, topic, { ...content, qos, retain: true }),
+  };
 }
 
-/** What was retained for the topics of a new subscription. Who joins a shared one gets it, too: the standard says no (MQTT 5, 4.8.2), mosquitto 2.0 does it. */
-export function retainedFor(self: Process, { retained }: BrokerState, before: Session, { filter, qos }: Subscription): Session {
+/**
+ * What was retained for the topics of a new subscription. Who joins a shared one gets it, too: the standard says no
+ * (MQTT 5, 4.8.2), mosquitto 2.0 does it.
+ */
+export function retainedFor(
+  self: Process,
+  { retained }: BrokerState,
+  before: Session,
+  { filter, qos }: Subscription,
+): Session {
   let session = before;
   tableForEach(retained, (message, topic) => {
-    if (isMatch(filter, topic)) session = offer(self, session, { content: contentOf(message), group: session.node, qos: Math.min(qos, message.qos), retain: true });
+    if (isMatch(filter, topic)) {
+      session = offer(self, session, {
+        content: contentOf(message),
+        group: session.node,
+        qos: Math.min(qos, message.qos),
+        retain: true,
+      });
+    }
   });
   return session;
 }

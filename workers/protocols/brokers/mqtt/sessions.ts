@@ -8,7 +8,10 @@ import { nothingSent, repeat, say } from './flow.ts';
 import { route } from './routing.ts';
 import type { BrokerState, Message, Process, Session } from './state.ts';
 
-/** Why a connection has ended: the client took leave, it broke, the client said nothing, broke a rule, or has another one. */
+/**
+ * Why a connection has ended: the client took leave, it broke, the client said nothing, broke a rule, or has another
+ * one.
+ */
 export type Ending = 'left' | 'lost' | 'silent' | 'refused' | 'replaced';
 
 /** How long a session outlives its connection; null: for good. */
@@ -24,19 +27,58 @@ function roomFor({ config }: Process, { version, receiveMaximum }: Extract<Messa
 }
 
 /** A client has a new connection. Its session goes on, or a new one begins (MQTT-3.1.2-4 to 3.1.2-6, 3.1.4-2). */
-export function connect(self: Process, state: BrokerState, node: NodeId, message: Extract<Message, { kind: 'CONNECT' }>): BrokerState {
+export function connect(
+  self: Process,
+  state: BrokerState,
+  node: NodeId,
+  message: Extract<Message, { kind: 'CONNECT' }>,
+): BrokerState {
   const { client, connection, version, clean, keepalive, will } = message;
   const isKept = (session: Session | undefined): boolean => !clean && session !== undefined && session.expiry !== 0;
   const known = tableGet(state.sessions, client);
-  const before = known && known.connection !== null ? endConnection(self, state, client, 'replaced', isKept(known)) : state;
+  const before =
+    known && known.connection !== null ? endConnection(self, state, client, 'replaced', isKept(known)) : state;
   const old = tableGet(before.sessions, client);
   const present = old !== undefined && isKept(old);
   const fresh = present || !old ? before : endSession(self, before, client);
   for (const timer of ['will', 'expiry']) self.clearTimer(`${timer}:${client}`);
-  const base: Session = present ? old : { client, node, connection, version, expiry: 0, keepalive, heardAt: 0, room: 0, subscriptions: [], sending: nothingSent, queue: emptyTable(), queued: 0, receiving: emptyTable(), will };
-  const session: Session = { ...base, node, connection, version, expiry: expiryOf(message), keepalive, heardAt: self.monotonic, room: roomFor(self, message), will };
+  const base: Session = present
+    ? old
+    : {
+        client,
+        node,
+        connection,
+        version,
+        expiry: 0,
+        keepalive,
+        heardAt: 0,
+        room: 0,
+        subscriptions: [],
+        sending: nothingSent,
+        queue: emptyTable(),
+        queued: 0,
+        receiving: emptyTable(),
+        will,
+      };
+  const session: Session = {
+    ...base,
+    node,
+    connection,
+    version,
+    expiry: expiryOf(message),
+    keepalive,
+    heardAt: self.monotonic,
+    room: roomFor(self, message),
+    will,
+  };
   const { sending, queue } = session;
-  self.note('mqtt.session', { node: self.id, client: node, unfinished: sending.flight.size, waiting: queue.size, form: present ? 'resumed' : null });
+  self.note('mqtt.session', {
+    node: self.id,
+    client: node,
+    unfinished: sending.flight.size,
+    waiting: queue.size,
+    form: present ? 'resumed' : null,
+  });
   say(self, wayOf(session), { kind: 'CONNACK', present, receiveMaximum: self.config.max_inflight_messages || 65_535 });
   const after = present ? fill(self, { ...session, sending: repeat(self, wayOf(session), sending) }) : session;
   return { ...fresh, sessions: tableSet(fresh.sessions, client, after) };
@@ -46,7 +88,13 @@ export function connect(self: Process, state: BrokerState, node: NodeId, message
  * A connection has ended: the client's last will is due, and its session goes on without it, or ends as well.
  * @param isKept whether a new connection goes on with the session at once
  */
-export function endConnection(self: Process, before: BrokerState, client: string, ending: Ending, isKept = false): BrokerState {
+export function endConnection(
+  self: Process,
+  before: BrokerState,
+  client: string,
+  ending: Ending,
+  isKept = false,
+): BrokerState {
   const session = tableGet(before.sessions, client)!;
   const { node, connection, expiry, will, sending } = session;
   if (ending !== 'lost' && ending !== 'left' && connection !== null) {
@@ -54,7 +102,10 @@ export function endConnection(self: Process, before: BrokerState, client: string
     self.tell('tcp', wish);
   }
   self.note('mqtt.gone', { node: self.id, client: node, unfinished: sending.flight.size, form: ending });
-  const state: BrokerState = { ...before, sessions: tableSet(before.sessions, client, { ...session, connection: null }) };
+  const state: BrokerState = {
+    ...before,
+    sessions: tableSet(before.sessions, client, { ...session, connection: null }),
+  };
   if (expiry === 0) return endSession(self, state, client);
   tableForEach(sending.flight, (sent) => {
     if (isCounted(sent)) self.note('broker.return', { ...aboutOf(self, sent), from: node, attempt: sent.attempts });
@@ -73,7 +124,11 @@ export function publishWill(self: Process, state: BrokerState, client: string): 
   if (!will) return state;
   const { content } = will;
   self.note('mqtt.will', { node: self.id, client: session.node, topic: content.topic, text: content.text ?? '' });
-  return route(self, { ...state, sessions: tableSet(state.sessions, client, { ...session, will: null }) }, { ...content, qos: will.qos, retain: will.retain });
+  return route(
+    self,
+    { ...state, sessions: tableSet(state.sessions, client, { ...session, will: null }) },
+    { ...content, qos: will.qos, retain: will.retain },
+  );
 }
 
 /** A session ends, and with it its subscriptions and whatever waited. A last will that is still due comes first. */
@@ -90,9 +145,15 @@ export function endSession(self: Process, before: BrokerState, client: string): 
   return { ...state, sessions: tableRemove(state.sessions, client), turns };
 }
 
-/** Ends the connections of those who have said nothing for more than one and a half times their keep-alive (MQTT-3.1.2-24). In whole seconds, as mosquitto counts. */
+/**
+ * Ends the connections of those who have said nothing for more than one and a half times their keep-alive
+ * (MQTT-3.1.2-24). In whole seconds, as mosquitto counts.
+ */
 export function sweep(self: Process, state: BrokerState): BrokerState {
   const seconds = (time: Nanoseconds): number => Math.floor(time / SECOND);
-  const silent = tableValues(state.sessions).filter(({ connection, keepalive, heardAt }) => connection !== null && keepalive > 0 && seconds(self.monotonic) - seconds(heardAt) > seconds((keepalive * 3) / 2));
+  const silent = tableValues(state.sessions).filter(
+    ({ connection, keepalive, heardAt }) =>
+      connection !== null && keepalive > 0 && seconds(self.monotonic) - seconds(heardAt) > seconds((keepalive * 3) / 2),
+  );
   return silent.reduce((after, { client }) => endConnection(self, after, client, 'silent'), state);
 }

@@ -7,19 +7,31 @@ const SHORT = 65_535 * SECOND;
 const LONG = 4 * DAY;
 
 /**
- * What can be set of MQTT and of the programs that use it. Options of clients have the names and defaults of MQTT.js, those of the broker
- * the names and defaults of `mosquitto.conf`. `%c` in a topic is the client's own name.
+ * What can be set of MQTT and of the programs that use it. Options of clients have the names and defaults of MQTT.js,
+ * those of the broker the names and defaults of `mosquitto.conf`. `%c` in a topic is the client's own name.
  */
 export const mqttSettings = {
   ...workloadSettings,
   broker: { type: 'node', default: '', fixed: true },
-  /** Protocols on the same nodes whose messages travel through the broker, each on the topic `to/NODE` of whom it is for. */
+  /**
+   * Protocols on the same nodes whose messages travel through the broker, each on the topic `to/NODE` of whom it is
+   * for.
+   */
   carries: { type: 'text', list: true, default: [], fixed: true },
   protocolVersion: { type: 'text', choices: ['3.1.1', '5'], default: '3.1.1', fixed: true, group: 'mqtt' },
 
-  /** How surely messages are published, and how surely they are wanted: 0 at most once, 1 at least once, 2 exactly once. */
+  /**
+   * How surely messages are published, and how surely they are wanted: 0 at most once, 1 at least once, 2 exactly once.
+   */
   qos: { type: 'integer', default: 0, minimum: 0, maximum: 2, group: 'mqtt', live: { at: 'producers', step: 'one' } },
-  subscriptionQos: { type: 'integer', default: 0, minimum: 0, maximum: 2, group: 'mqtt', live: { at: 'consumers', step: 'one' } },
+  subscriptionQos: {
+    type: 'integer',
+    default: 0,
+    minimum: 0,
+    maximum: 2,
+    group: 'mqtt',
+    live: { at: 'consumers', step: 'one' },
+  },
   /** The broker keeps the last message of each topic for those who subscribe later. */
   retain: { type: 'boolean', default: false, group: 'mqtt', live: { at: 'producers' } },
   /** What each consumer subscribes to, in their order; the last one also holds for all after it. */
@@ -56,11 +68,25 @@ export const mqttSettings = {
   willDelayInterval: { type: 'duration', default: 0, maximum: LONG, fixed: true },
 
   max_inflight_messages: { type: 'integer', default: 20, minimum: 0, maximum: 65_535, group: 'mosquitto' },
-  max_queued_messages: { type: 'integer', default: 1000, minimum: 0, maximum: 1_000_000_000, group: 'mosquitto', live: { at: 'broker', step: 'double' } },
+  max_queued_messages: {
+    type: 'integer',
+    default: 1000,
+    minimum: 0,
+    maximum: 1_000_000_000,
+    group: 'mosquitto',
+    live: { at: 'broker', step: 'double' },
+  },
   queue_qos0_messages: { type: 'boolean', default: false, group: 'mosquitto' },
   /** The broker writes sessions and retained messages to its disk, every `autosave_interval`. */
   persistence: { type: 'boolean', default: false, fixed: true, group: 'mosquitto' },
-  autosave_interval: { type: 'duration', default: 1800 * SECOND, minimum: MILLISECOND, maximum: DAY, fixed: true, group: 'mosquitto' },
+  autosave_interval: {
+    type: 'duration',
+    default: 1800 * SECOND,
+    minimum: MILLISECOND,
+    maximum: DAY,
+    fixed: true,
+    group: 'mosquitto',
+  },
 } as const satisfies Settings;
 
 const topic = { type: 'text' } as const;

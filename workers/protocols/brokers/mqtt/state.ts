@@ -25,7 +25,10 @@ export type Content = {
   readonly parcel?: Parcel;
 };
 
-/** How a message is handed over: its quality of service, and whether it is, or is to become, the one that its topic retains. */
+/**
+ * How a message is handed over: its quality of service, and whether it is, or is to become, the one that its topic
+ * retains.
+ */
 export type Manner = { readonly qos: number; readonly retain: boolean };
 
 export type Will = { readonly content: Content; readonly delay: Nanoseconds } & Manner;
@@ -35,9 +38,23 @@ export type Line = { readonly connection: number; readonly version: number };
 
 /** Packets as the standard names them (2.2.1). `id` is the packet identifier. */
 export type Packet =
-  | { readonly kind: 'CONNECT'; readonly client: string; readonly clean: boolean; readonly keepalive: Nanoseconds; readonly expiry: Nanoseconds; readonly receiveMaximum: number; readonly will: Will | null }
+  | {
+      readonly kind: 'CONNECT';
+      readonly client: string;
+      readonly clean: boolean;
+      readonly keepalive: Nanoseconds;
+      readonly expiry: Nanoseconds;
+      readonly receiveMaximum: number;
+      readonly will: Will | null;
+    }
   | { readonly kind: 'CONNACK'; readonly present: boolean; readonly receiveMaximum: number }
-  | ({ readonly kind: 'PUBLISH'; readonly id: number; /** From the second on it has the flag DUP. */ readonly attempt: number } & Content & Manner)
+  | ({
+      readonly kind: 'PUBLISH';
+      readonly id: number;
+      /** From the second on it has the flag DUP. */
+      readonly attempt: number;
+    } & Content &
+      Manner)
   | { readonly kind: 'PUBACK' | 'PUBREC' | 'PUBREL' | 'PUBCOMP' | 'UNSUBACK'; readonly id: number }
   | { readonly kind: 'SUBSCRIBE'; readonly id: number; readonly filter: string; readonly qos: number }
   | { readonly kind: 'SUBACK'; readonly id: number; readonly qos: number }
@@ -47,13 +64,26 @@ export type Packet =
 export type Message = Packet & Line;
 export type Publish = Extract<Message, { kind: 'PUBLISH' }>;
 
-/** A message for one receiver. `group`: for whom it is (a subscriber, or those who share a subscription); empty on its way to the broker. */
+/**
+ * A message for one receiver. `group`: for whom it is (a subscriber, or those who share a subscription); empty on its
+ * way to the broker.
+ */
 export type Copy = { readonly content: Content; readonly group: string } & Manner;
 
-/** A message with QoS 1 or 2 that is not finished: published, or (QoS 2) received by the other end, which is told to hand it on. */
-export type Sent = { readonly phase: 'published' | 'released'; readonly attempts: number; readonly at: Nanoseconds } & Copy;
+/**
+ * A message with QoS 1 or 2 that is not finished: published, or (QoS 2) received by the other end, which is told to
+ * hand it on.
+ */
+export type Sent = {
+  readonly phase: 'published' | 'released';
+  readonly attempts: number;
+  readonly at: Nanoseconds;
+} & Copy;
 
-/** What one end has sent to the other: `last` counts its packet identifiers, `flight` has by number what is not finished. */
+/**
+ * What one end has sent to the other: `last` counts its packet identifiers, `flight` has by number what is not
+ * finished.
+ */
 export type Sending = { readonly last: number; readonly flight: Table<Sent> };
 
 /** Messages with QoS 2 that have come and are not handed on yet, by their packet identifiers. */
@@ -75,7 +105,10 @@ export type ClientState = {
   readonly room: number;
   /** What it has subscribed to, or wants to. */
   readonly subscriptions: readonly Subscription[];
-  /** Changes of them that were made without a connection; no `qos`: unsubscribed. A broker that has kept the session has yet to hear of them. */
+  /**
+   * Changes of them that were made without a connection; no `qos`: unsubscribed. A broker that has kept the session has
+   * yet to hear of them.
+   */
   readonly untold?: readonly { readonly filter: string; readonly qos: number | null }[];
   /** Messages that it has and is not done with; it works on the first. */
   readonly line: readonly Publish[];

@@ -8,35 +8,47 @@ export const texts = {
   'mqtt.connected.why': '<v>its own unfinished messages</v>= <b>{unfinished}</b>',
   'mqtt.lost.sentence': '<n>{node}</n> has lost its connection to <n>{broker}</n> and will try again.',
   'mqtt.lost.sentence_refused': '<n>{node}</n> cannot connect to <n>{broker}</n> and will try again.',
-  'mqtt.lost.sentence_silent': '<n>{node}</n> hears nothing from <n>{broker}</n>, closes the connection and will try again.',
+  'mqtt.lost.sentence_silent':
+    '<n>{node}</n> hears nothing from <n>{broker}</n>, closes the connection and will try again.',
   'mqtt.lost.why': '<v>reconnectPeriod</v>= <b>{again}</b> ms',
   'mqtt.leave.sentence': '<n>{node}</n> disconnects normally from <n>{broker}</n>, and will not reconnect by itself.',
   'mqtt.session.sentence': '<n>{node}</n> begins a new session for <n>{client}</n>.',
-  'mqtt.session.sentence_resumed': '<n>{node}</n> resumes the session of <n>{client}</n>, and resends unacknowledged messages first.',
+  'mqtt.session.sentence_resumed':
+    '<n>{node}</n> resumes the session of <n>{client}</n>, and resends unacknowledged messages first.',
   'mqtt.session.why': '<v>not acknowledged</v>= <b>{unfinished}</b>; <v>waiting</v>= <b>{waiting}</b>',
   'mqtt.gone.sentence': '<n>{node}</n> notices that the connection of <n>{client}</n> has ended.',
   'mqtt.gone.sentence_left': '<n>{client}</n> has sent DISCONNECT, so <n>{node}</n> does not publish its last will.',
-  'mqtt.gone.sentence_lost': '<n>{node}</n> learns that the connection of <n>{client}</n> has ended without a DISCONNECT.',
-  'mqtt.gone.sentence_silent': '<n>{node}</n> has received nothing from <n>{client}</n> for 1.5 times its keep-alive, and closes the connection.',
-  'mqtt.gone.sentence_refused': '<n>{node}</n> closes the connection of <n>{client}</n> because of a protocol violation.',
+  'mqtt.gone.sentence_lost':
+    '<n>{node}</n> learns that the connection of <n>{client}</n> has ended without a DISCONNECT.',
+  'mqtt.gone.sentence_silent':
+    '<n>{node}</n> has received nothing from <n>{client}</n> for 1.5 times its keep-alive, and closes the connection.',
+  'mqtt.gone.sentence_refused':
+    '<n>{node}</n> closes the connection of <n>{client}</n> because of a protocol violation.',
   'mqtt.gone.sentence_replaced': '<n>{client}</n> has a new connection, so <n>{node}</n> closes the old one.',
   'mqtt.gone.why': '<v>sent to it and not acknowledged</v>= <b>{unfinished}</b>',
   'mqtt.expired.sentence': 'The session of <n>{client}</n> has expired, and <n>{node}</n> deletes it.',
-  'mqtt.refuse.sentence': '<n>{node}</n> rejects <b>{text}</b> from <n>{client}</n>: wildcards are for subscriptions only, and must fill a whole topic level.',
+  'mqtt.refuse.sentence':
+    '<n>{node}</n> rejects <b>{text}</b> from <n>{client}</n>: wildcards are for subscriptions only, and must fill a whole topic level.',
   'mqtt.subscribed.sentence': '<n>{client}</n> has subscribed to <b>{filter}</b> at <n>{node}</n>.',
   'mqtt.subscribed.why': '<v>at most QoS</v> <b>{qos}</b>',
   'mqtt.will.sentence': '<n>{node}</n> publishes the last will of <n>{client}</n>: <b>{text}</b>.',
   'mqtt.will.why': '<v>topic</v>= <b>{topic}</b>',
-  'mqtt.retain.sentence': '<n>{node}</n> retains this message from <n>{origin}</n> for later subscribers to <b>{topic}</b>.',
-  'mqtt.retain.sentence_cleared': '<n>{node}</n> clears the retained message of <b>{topic}</b>: <n>{origin}</n> has sent an empty one.',
+  'mqtt.retain.sentence':
+    '<n>{node}</n> retains this message from <n>{origin}</n> for later subscribers to <b>{topic}</b>.',
+  'mqtt.retain.sentence_cleared':
+    '<n>{node}</n> clears the retained message of <b>{topic}</b>: <n>{origin}</n> has sent an empty one.',
   'mqtt.retain.why': '<v>topic</v>= <b>{topic}</b>; a topic has at most one retained message',
   'mqtt.learn.sentence': '<n>{node}</n> receives a message from <n>{origin}</n>: <b>{text}</b>.',
-  'mqtt.learn.sentence_retained': '<n>{node}</n> has just subscribed, and receives the retained message from <n>{origin}</n>.',
+  'mqtt.learn.sentence_retained':
+    '<n>{node}</n> has just subscribed, and receives the retained message from <n>{origin}</n>.',
   'mqtt.learn.why': '<v>topic</v>= <b>{topic}</b>',
-  'mqtt.twice.sentence': '<n>{node}</n> recognises a duplicate from <n>{origin}</n> by its packet identifier, and does not deliver it again.',
-  'mqtt.twice.why': '<v>packet identifier</v>= <b>{id}</b> from <n>{from}</n>; message <b>{number}</b> on <b>{topic}</b>',
+  'mqtt.twice.sentence':
+    '<n>{node}</n> recognises a duplicate from <n>{origin}</n> by its packet identifier, and does not deliver it again.',
+  'mqtt.twice.why':
+    '<v>packet identifier</v>= <b>{id}</b> from <n>{from}</n>; message <b>{number}</b> on <b>{topic}</b>',
   'mqtt.save.sentence': '<n>{node}</n> writes its sessions and retained messages to its disk.',
-  'mqtt.save.why': '<v>sessions</v>= <b>{sessions}</b>; <v>messages in them</v>= <b>{messages}</b>; <v>retained</v>= <b>{retained}</b>',
+  'mqtt.save.why':
+    '<v>sessions</v>= <b>{sessions}</b>; <v>messages in them</v>= <b>{messages}</b>; <v>retained</v>= <b>{retained}</b>',
   'mqtt.timer.leave.next': '{node} disconnects',
   'mqtt.timer.publish.next': '{node} publishes its next message',
   'mqtt.timer.handled.next': '{node} is done with a message',
@@ -74,7 +86,8 @@ export const texts = {
   'ask.field.text': 'text',
   'ask.field.filter': 'topic filter',
   'invariant.mqtt.order': 'A program’s messages reach each subscriber in their order',
-  'invariant.mqtt.order.broken': '<n>{node}</n> got message {number} from <n>{origin}</n> after message {newest}, which was published later.',
+  'invariant.mqtt.order.broken':
+    '<n>{node}</n> got message {number} from <n>{origin}</n> after message {newest}, which was published later.',
   'invariant.mqtt.leave': 'No last will is published after a DISCONNECT',
   'invariant.mqtt.leave.broken': 'The last will of <n>{node}</n> was published, though it had sent DISCONNECT.',
   'rule.mqtt-no-redelivery': 'After a disconnection, what was not acknowledged is sent again',

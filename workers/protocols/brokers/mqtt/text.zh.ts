@@ -36,7 +36,8 @@ export const texts = {
   'mqtt.twice.sentence': '<n>{node}</n> 根据报文标识符发现 <n>{origin}</n> 的这条消息是重复的，不再投递。',
   'mqtt.twice.why': '<n>{from}</n> 的<v>报文标识符</v>= <b>{id}</b>；<b>{topic}</b> 上的第 <b>{number}</b> 条消息',
   'mqtt.save.sentence': '<n>{node}</n> 把会话和保留消息写入磁盘。',
-  'mqtt.save.why': '<v>会话</v>= <b>{sessions}</b>；<v>其中的消息</v>= <b>{messages}</b>；<v>保留消息</v>= <b>{retained}</b>',
+  'mqtt.save.why':
+    '<v>会话</v>= <b>{sessions}</b>；<v>其中的消息</v>= <b>{messages}</b>；<v>保留消息</v>= <b>{retained}</b>',
   'mqtt.timer.leave.next': '{node} 正常断开',
   'mqtt.timer.publish.next': '{node} 发布下一条消息',
   'mqtt.timer.handled.next': '{node} 处理完一条消息',

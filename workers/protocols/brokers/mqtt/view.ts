@@ -36,9 +36,27 @@ export const mqttLooks: ProtocolLooks<Message> = {
   marks: (message) => (message.kind === 'PUBLISH' && message.attempt > 1 ? { attempt: message.attempt } : {}),
   roles: { away: { look: 'dashed', hue: 'slate' } },
   asks: [
-    { id: 'publish-text', fields: [{ name: 'topic', kind: 'text' }, { name: 'text', kind: 'text' }], offered: ({ glyph }) => glyph !== 'broker', request: ({ topic = '', text = '' }) => ({ kind: 'publish', topic: topic || 'by-hand', text }) },
-    { id: 'subscribe', fields: [{ name: 'filter', kind: 'text' }], offered: ({ glyph }) => glyph !== 'broker', request: ({ filter }) => ({ kind: 'subscribe', filter: filter || '#' }) },
-    { id: 'take-leave', fields: [], offered: ({ glyph, role }) => glyph !== 'broker' && role !== 'away', request: () => ({ kind: 'disconnect' }) },
+    {
+      id: 'publish-text',
+      fields: [
+        { name: 'topic', kind: 'text' },
+        { name: 'text', kind: 'text' },
+      ],
+      offered: ({ glyph }) => glyph !== 'broker',
+      request: ({ topic = '', text = '' }) => ({ kind: 'publish', topic: topic || 'by-hand', text }),
+    },
+    {
+      id: 'subscribe',
+      fields: [{ name: 'filter', kind: 'text' }],
+      offered: ({ glyph }) => glyph !== 'broker',
+      request: ({ filter }) => ({ kind: 'subscribe', filter: filter || '#' }),
+    },
+    {
+      id: 'take-leave',
+      fields: [],
+      offered: ({ glyph, role }) => glyph !== 'broker' && role !== 'away',
+      request: () => ({ kind: 'disconnect' }),
+    },
     { id: 'connect', fields: [], offered: ({ role }) => role === 'away', request: () => ({ kind: 'connect' }) },
   ],
   requestText: (request) => (request as { readonly kind: string }).kind.toUpperCase(),
@@ -49,7 +67,11 @@ export const mqttLooks: ProtocolLooks<Message> = {
     'mqtt.lost': { weight: 81, slots: [...server, 'again'], forms: { refused: [], silent: [] } },
     'mqtt.leave': { weight: 80, slots: server },
     'mqtt.session': { weight: 64, slots: [...client, 'unfinished', 'waiting'], forms: { resumed: [] } },
-    'mqtt.gone': { weight: 82, slots: [...client, 'unfinished'], forms: { left: [], lost: [], silent: [], refused: [], replaced: [] } },
+    'mqtt.gone': {
+      weight: 82,
+      slots: [...client, 'unfinished'],
+      forms: { left: [], lost: [], silent: [], refused: [], replaced: [] },
+    },
     'mqtt.expired': { weight: 83, slots: client },
     'mqtt.refuse': { weight: 83, slots: [...client, 'text'] },
     'mqtt.subscribed': { weight: 60, slots: [...client, 'filter', 'qos'] },

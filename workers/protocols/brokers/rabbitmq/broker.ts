@@ -1,15 +1,47 @@
 /** A broker: what programs say on their channels, what its timers do, and what it writes to its disk. */
 import type { Json } from '../../../model/json.ts';
-import { emptyTable, tableFrom, tableGet, tableKeys, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
+import {
+  emptyTable,
+  tableFrom,
+  tableGet,
+  tableKeys,
+  tableRemove,
+  tableSet,
+  tableValues,
+} from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { Told } from '../../consensus/raft/state.ts';
-import { beat, closeChannel, closeIfOverdue, endChannel, listen, release, turnAway, watchDeliveries, type Release } from './channels.ts';
+import {
+  beat,
+  closeChannel,
+  closeIfOverdue,
+  endChannel,
+  listen,
+  release,
+  turnAway,
+  watchDeliveries,
+  type Release,
+} from './channels.ts';
 import { askWhoLeads, hasCopies, isSpare, isTold, takeOver } from './quorum-queues.ts';
 import { declaredQueue, definitionsOf, type QueueRules } from './definitions.ts';
 import { handshake } from './handshake.ts';
 import { pulse } from './link.ts';
 import { emptyQueue, headOf, recovered } from './queue.ts';
-import { deliver, follow, hand, isCopied, isFull, overflowed, refuse, rulesOf, say, settle, store, tagKey, trim } from './queueing.ts';
+import {
+  deliver,
+  follow,
+  hand,
+  isCopied,
+  isFull,
+  overflowed,
+  refuse,
+  rulesOf,
+  say,
+  settle,
+  store,
+  tagKey,
+  trim,
+} from './queueing.ts';
 import { route } from './routing.ts';
 import type { BrokerState, Channel, Logged, Message, Process, Queue } from './state.ts';
 import { deleteIfUnused, renew, UNUSED } from './unused.ts';
@@ -18,22 +50,35 @@ type Disk = { readonly queues: BrokerState['queues']; readonly rules: readonly Q
 
 export function startBroker(self: Process, disk: Json | undefined): BrokerState {
   const file = definitionsOf(self.config.definitions);
-  const { queues: kept, rules: known } = disk === undefined ? { queues: emptyTable<Queue>(), rules: [] } : (disk as Disk);
+  const { queues: kept, rules: known } =
+    disk === undefined ? { queues: emptyTable<Queue>(), rules: [] } : (disk as Disk);
   const declared = known.filter(({ name, durable }) => durable && !file.queues.some((rules) => rules.name === name));
   const definitions = { ...file, queues: isSpare(self, { definitions: file }) ? [] : [...file.queues, ...declared] };
   const names = definitions.queues.map(({ name }) => name).sort();
   const queues = names.map((name) => {
     const queue = tableGet(kept, name);
     // Copies of quorum queues come back with the log.
-    const isKept = definitions.queues.some((rules) => rules.name === name && rules.durable && !(rules.quorum && self.config.brokers.length > 1));
+    const isKept = definitions.queues.some(
+      (rules) => rules.name === name && rules.durable && !(rules.quorum && self.config.brokers.length > 1),
+    );
     return queue && isKept ? recovered(queue) : emptyQueue(name);
   });
   for (const argument of definitions.ignored) self.note('rabbitmq.ignored', { node: self.id, argument });
-  if (disk !== undefined) self.note('rabbitmq.recover', { node: self.id, messages: queues.reduce((sum, { ready }) => sum + ready.size, 0) });
+  if (disk !== undefined) {
+    self.note('rabbitmq.recover', { node: self.id, messages: queues.reduce((sum, { ready }) => sum + ready.size, 0) });
+  }
   self.tell('tcp', { kind: 'listen' });
   pulse(self);
   watchDeliveries(self);
-  const state: BrokerState = { role: 'broker', definitions, queues: tableFrom(names, queues), channels: emptyTable(), unsynced: [], expiry: null, leads: false };
+  const state: BrokerState = {
+    role: 'broker',
+    definitions,
+    queues: tableFrom(names, queues),
+    channels: emptyTable(),
+    unsynced: [],
+    expiry: null,
+    leads: false,
+  };
   for (const name of names) renew(self, state, name);
   return watchHeads(self, state);
 }
@@ -44,10 +89,21 @@ function keyOf(peer: NodeId, connection: number): string {
 
 export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId, message: Message): BrokerState {
   const key = keyOf(from, message.connection);
-  const fresh: Channel = { peer: from, connection: message.connection, published: 0, delivered: 0, unacknowledged: emptyTable(), said: false, heard: true, missed: 0 };
+  const fresh: Channel = {
+    peer: from,
+    connection: message.connection,
+    published: 0,
+    delivered: 0,
+    unacknowledged: emptyTable(),
+    said: false,
+    heard: true,
+    missed: 0,
+  };
   const known = tableGet(state.channels, key);
   if (!known && message.kind !== 'Handshake') return state;
-  const after = known?.heard ? state : { ...state, channels: tableSet(state.channels, key, known ? { ...known, heard: true, missed: 0 } : fresh) };
+  const after = known?.heard
+    ? state
+    : { ...state, channels: tableSet(state.channels, key, known ? { ...known, heard: true, missed: 0 } : fresh) };
   return written(self, state, watchHeads(self, hear(self, after, key, message)));
 }
 
@@ -59,7 +115,9 @@ function hear(self: Process, state: BrokerState, key: string, message: Message):
         askWhoLeads(self, key);
         return state;
       }
-      return message.step + 1 < handshake.length ? say(self, state, key, { kind: 'Handshake', step: message.step + 1 }) : state;
+      return message.step + 1 < handshake.length
+        ? say(self, state, key, { kind: 'Handshake', step: message.step + 1 })
+        : state;
     case 'Declare':
       return declare(self, state, key, message);
     case 'Consume':
@@ -71,7 +129,9 @@ function hear(self: Process, state: BrokerState, key: string, message: Message):
     case 'Ack':
       return answer(self, state, key, message, (after, queue, place) => settle(self, after, queue, place, key));
     case 'Nack':
-      return answer(self, state, key, message, (after, queue, place) => refuse(self, after, queue, place, key, message.requeue));
+      return answer(self, state, key, message, (after, queue, place) =>
+        refuse(self, after, queue, place, key, message.requeue),
+      );
     default:
       return state;
   }
@@ -81,24 +141,54 @@ function noQueue(self: Process, state: BrokerState, key: string, name: string): 
   return closeChannel(self, state, key, 404, `NOT_FOUND - no queue '${name}' in vhost '/'`);
 }
 
-/** Makes a classic queue without arguments, unless there is one of that name: then it has to be as durable as is said. */
-function declare(self: Process, state: BrokerState, key: string, { queue: name, durable, passive }: Extract<Message, { kind: 'Declare' }>): BrokerState {
+/**
+ * Makes a classic queue without arguments, unless there is one of that name: then it has to be as durable as is said.
+ */
+function declare(
+  self: Process,
+  state: BrokerState,
+  key: string,
+  { queue: name, durable, passive }: Extract<Message, { kind: 'Declare' }>,
+): BrokerState {
   const known = tableGet(state.queues, name);
   if (!known && passive) return noQueue(self, state, key, name);
   if (known && !passive && rulesOf(state, name).durable !== durable) {
-    return closeChannel(self, state, key, 406, `PRECONDITION_FAILED - inequivalent arg 'durable' for queue '${name}' in vhost '/': received '${durable}' but current is '${!durable}'`);
+    return closeChannel(
+      self,
+      state,
+      key,
+      406,
+      `PRECONDITION_FAILED - inequivalent arg 'durable' for queue '${name}' in vhost '/': received '${durable}' but current is '${!durable}'`,
+    );
   }
   const queue = known ?? emptyQueue(name);
-  const definitions = known ? state.definitions : { ...state.definitions, queues: [...state.definitions.queues, declaredQueue(self.config.definitions, name, durable)] };
+  const definitions = known
+    ? state.definitions
+    : {
+        ...state.definitions,
+        queues: [...state.definitions.queues, declaredQueue(self.config.definitions, name, durable)],
+      };
   const after = { ...state, definitions, queues: tableSet(state.queues, name, queue) };
   renew(self, after, name);
-  return say(self, after, key, { kind: 'DeclareOk', queue: name, messages: queue.ready.size, consumers: queue.consumers.length });
+  return say(self, after, key, {
+    kind: 'DeclareOk',
+    queue: name,
+    messages: queue.ready.size,
+    consumers: queue.consumers.length,
+  });
 }
 
-function consume(self: Process, state: BrokerState, key: string, { queue: name, prefetch, noAck, exclusive }: Extract<Message, { kind: 'Consume' }>): BrokerState {
+function consume(
+  self: Process,
+  state: BrokerState,
+  key: string,
+  { queue: name, prefetch, noAck, exclusive }: Extract<Message, { kind: 'Consume' }>,
+): BrokerState {
   const queue = tableGet(state.queues, name);
   if (!queue) return noQueue(self, state, key, name);
-  if (queue.consumers.some((other) => exclusive ?? other.exclusive)) return closeChannel(self, state, key, 403, `ACCESS_REFUSED - queue '${name}' in vhost '/' in exclusive use`);
+  if (queue.consumers.some((other) => exclusive ?? other.exclusive)) {
+    return closeChannel(self, state, key, 403, `ACCESS_REFUSED - queue '${name}' in vhost '/' in exclusive use`);
+  }
   const consumers = [...queue.consumers, { channel: key, prefetch, noAck, exclusive: exclusive ?? false, held: 0 }];
   return deliver(self, { ...state, queues: tableSet(state.queues, name, { ...queue, consumers }) }, name);
 }
@@ -108,13 +198,22 @@ function get(self: Process, state: BrokerState, key: string, name: string): Brok
   if (!queue) return noQueue(self, state, key, name);
   renew(self, state, name);
   const head = headOf(queue);
-  return head ? hand(self, state, name, head, key, false, { left: queue.ready.size - 1 }) : say(self, state, key, { kind: 'GetEmpty' });
+  return head
+    ? hand(self, state, name, head, key, false, { left: queue.ready.size - 1 })
+    : say(self, state, key, { kind: 'GetEmpty' });
 }
 
-function publish(self: Process, state: BrokerState, key: string, message: Extract<Message, { kind: 'Publish' }>): BrokerState {
+function publish(
+  self: Process,
+  state: BrokerState,
+  key: string,
+  message: Extract<Message, { kind: 'Publish' }>,
+): BrokerState {
   const { kind: _kind, connection: _connection, mandatory, confirms, ...content } = message;
   const queues = route(state.definitions, content);
-  if (queues === null) return closeChannel(self, state, key, 404, `NOT_FOUND - no exchange '${content.exchange}' in vhost '/'`);
+  if (queues === null) {
+    return closeChannel(self, state, key, 404, `NOT_FOUND - no exchange '${content.exchange}' in vhost '/'`);
+  }
   const channel = tableGet(state.channels, key)!;
   const tag = channel.published + 1;
   let after: BrokerState = { ...state, channels: tableSet(state.channels, key, { ...channel, published: tag }) };
@@ -124,23 +223,46 @@ function publish(self: Process, state: BrokerState, key: string, message: Extrac
     if (mandatory) after = say(self, after, key, { kind: 'Return', ...content });
   }
   const refusing = queues.filter((queue) => isFull(self, after, queue));
-  const copies = self.bug('copy-for-each-binding') ? state.definitions.bindings.flatMap((binding) => route({ ...state.definitions, bindings: [binding] }, content) ?? []) : queues;
+  const copies = self.bug('copy-for-each-binding')
+    ? state.definitions.bindings.flatMap(
+        (binding) => route({ ...state.definitions, bindings: [binding] }, content) ?? [],
+      )
+    : queues;
   // What has copies is confirmed when most of them have it: the last one in the log tells so.
   const last = confirms && refusing.length === 0 ? copies.findLast((queue) => isCopied(self, state, queue)) : undefined;
-  for (const queue of copies) if (!refusing.includes(queue)) after = store(self, after, queue, content, queue === last ? { channel: key, tag } : null);
+  for (const queue of copies) {
+    if (!refusing.includes(queue)) {
+      after = store(self, after, queue, content, queue === last ? { channel: key, tag } : null);
+    }
+  }
   for (const queue of refusing) after = overflowed(self, after, queue, content);
   if (!confirms || last !== undefined) return after;
   if (refusing.length > 0) return say(self, after, key, { kind: 'Nack', tag, multiple: false, requeue: false });
-  const waitsForDisk = content.persistent && queues.some((queue) => rulesOf(state, queue).durable) && !self.bug('confirmed-unsynced');
-  return waitsForDisk ? { ...after, unsynced: [...after.unsynced, { channel: key, tag }] } : say(self, after, key, { kind: 'Ack', tag, multiple: false });
+  const waitsForDisk =
+    content.persistent && queues.some((queue) => rulesOf(state, queue).durable) && !self.bug('confirmed-unsynced');
+  return waitsForDisk
+    ? { ...after, unsynced: [...after.unsynced, { channel: key, tag }] }
+    : say(self, after, key, { kind: 'Ack', tag, multiple: false });
 }
 
-/** What was delivered under a tag, or under all tags up to it, is settled. A tag that nobody knows closes the channel. */
-function answer(self: Process, state: BrokerState, key: string, { tag, multiple }: { readonly tag: number; readonly multiple: boolean }, settled: Release): BrokerState {
+/**
+ * What was delivered under a tag, or under all tags up to it, is settled. A tag that nobody knows closes the channel.
+ */
+function answer(
+  self: Process,
+  state: BrokerState,
+  key: string,
+  { tag, multiple }: { readonly tag: number; readonly multiple: boolean },
+  settled: Release,
+): BrokerState {
   const channel = tableGet(state.channels, key)!;
-  const tags = multiple ? tableKeys(channel.unacknowledged).filter((each) => tag === 0 || each <= tagKey(tag)) : [tagKey(tag)];
+  const tags = multiple
+    ? tableKeys(channel.unacknowledged).filter((each) => tag === 0 || each <= tagKey(tag))
+    : [tagKey(tag)];
   const places = tags.flatMap((each) => tableGet(channel.unacknowledged, each) ?? []);
-  if (places.length < tags.length || (places.length === 0 && tag !== 0)) return closeChannel(self, state, key, 406, `PRECONDITION_FAILED - unknown delivery tag ${tag}`);
+  if (places.length < tags.length || (places.length === 0 && tag !== 0)) {
+    return closeChannel(self, state, key, 406, `PRECONDITION_FAILED - unknown delivery tag ${tag}`);
+  }
   const unacknowledged = tags.reduce((left, each) => tableRemove(left, each), channel.unacknowledged);
   const without = { ...state, channels: tableSet(state.channels, key, { ...channel, unacknowledged }) };
   return release(self, without, places, settled);
@@ -150,13 +272,18 @@ function answer(self: Process, state: BrokerState, key: string, { tag, multiple 
 export function heardOfRaft(self: Process, state: BrokerState, told: Told): BrokerState {
   switch (told.kind) {
     case 'apply':
-      return isTold(told.data) ? written(self, state, watchHeads(self, follow(self, state, told.data as Logged))) : state;
+      return isTold(told.data)
+        ? written(self, state, watchHeads(self, follow(self, state, told.data as Logged)))
+        : state;
     case 'readable':
       return say(self, state.leads ? state : takeOver(self, state), told.ref, { kind: 'Handshake', step: 1 });
     case 'refused':
       return turnAway(self, state, told.ref);
     case 'stepped-down':
-      return tableKeys(state.channels).reduce<BrokerState>((after, key) => turnAway(self, after, key), { ...state, leads: false });
+      return tableKeys(state.channels).reduce<BrokerState>((after, key) => turnAway(self, after, key), {
+        ...state,
+        leads: false,
+      });
     default:
       return state;
   }
@@ -165,7 +292,14 @@ export function heardOfRaft(self: Process, state: BrokerState, told: Told): Brok
 /** A lower `max-length` holds at once. A new `message-ttl` holds for messages that come from now on. */
 export function followPolicy(self: Process, state: BrokerState): BrokerState {
   const own = tableKeys(state.queues).filter((name) => state.leads || !isCopied(self, state, name));
-  return written(self, state, watchHeads(self, own.reduce((after, name) => trim(self, after, name), state)));
+  return written(
+    self,
+    state,
+    watchHeads(
+      self,
+      own.reduce((after, name) => trim(self, after, name), state),
+    ),
+  );
 }
 
 export function connectionEnded(self: Process, state: BrokerState, peer: NodeId, connection: number): BrokerState {
@@ -173,21 +307,47 @@ export function connectionEnded(self: Process, state: BrokerState, peer: NodeId,
 }
 
 export function expireAtBroker(self: Process, state: BrokerState, timer: string): BrokerState {
-  if (timer.startsWith(UNUSED)) return written(self, state, watchHeads(self, deleteIfUnused(self, state, timer.slice(UNUSED.length))));
+  if (timer.startsWith(UNUSED)) {
+    return written(self, state, watchHeads(self, deleteIfUnused(self, state, timer.slice(UNUSED.length))));
+  }
   switch (timer) {
     case 'expire':
-      return written(self, state, watchHeads(self, tableKeys(state.queues).reduce<BrokerState>((after, queue) => deliver(self, after, queue), { ...state, expiry: null })));
+      return written(
+        self,
+        state,
+        watchHeads(
+          self,
+          tableKeys(state.queues).reduce<BrokerState>((after, queue) => deliver(self, after, queue), {
+            ...state,
+            expiry: null,
+          }),
+        ),
+      );
     case 'sync':
       return confirmSynced(self, state);
     case 'overdue':
       watchDeliveries(self);
-      return written(self, state, watchHeads(self, tableKeys(state.channels).reduce((after, key) => closeIfOverdue(self, after, key), state)));
+      return written(
+        self,
+        state,
+        watchHeads(
+          self,
+          tableKeys(state.channels).reduce((after, key) => closeIfOverdue(self, after, key), state),
+        ),
+      );
     case 'beat':
       self.setTimer('beat', self.config.heartbeat / 2, true);
       return tableKeys(state.channels).reduce((after, key) => beat(self, after, key), state);
     default:
       self.setTimer('look', self.config.heartbeat, true);
-      return written(self, state, watchHeads(self, tableKeys(state.channels).reduce((after, key) => listen(self, after, key), state)));
+      return written(
+        self,
+        state,
+        watchHeads(
+          self,
+          tableKeys(state.channels).reduce((after, key) => listen(self, after, key), state),
+        ),
+      );
   }
 }
 
@@ -195,15 +355,20 @@ export function expireAtBroker(self: Process, state: BrokerState, timer: string)
 function confirmSynced(self: Process, state: BrokerState): BrokerState {
   self.sync();
   const channels = [...new Set(state.unsynced.map(({ channel }) => channel))];
-  return channels.reduce<BrokerState>((after, key) => {
-    const tags = state.unsynced.flatMap(({ channel, tag }) => (channel === key ? [tag] : []));
-    return say(self, after, key, { kind: 'Ack', tag: tags.at(-1)!, multiple: tags.length > 1 });
-  }, { ...state, unsynced: [] });
+  return channels.reduce<BrokerState>(
+    (after, key) => {
+      const tags = state.unsynced.flatMap(({ channel, tag }) => (channel === key ? [tag] : []));
+      return say(self, after, key, { kind: 'Ack', tag: tags.at(-1)!, multiple: tags.length > 1 });
+    },
+    { ...state, unsynced: [] },
+  );
 }
 
 /** Writes what has changed, and has it flushed where somebody waits for that. */
 function written(self: Process, before: BrokerState, after: BrokerState): BrokerState {
-  if (after.queues !== before.queues) self.persist({ queues: after.queues, rules: after.definitions.queues } satisfies Disk, false);
+  if (after.queues !== before.queues) {
+    self.persist({ queues: after.queues, rules: after.definitions.queues } satisfies Disk, false);
+  }
   if (before.unsynced.length === 0 && after.unsynced.length > 0) self.setTimer('sync', self.config.fsync);
   return after;
 }

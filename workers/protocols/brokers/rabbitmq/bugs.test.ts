@@ -1,4 +1,5 @@
-// Each rule that can be turned off, and the check that finds it missing. With all rules on, the same runs break nothing.
+// Each rule that can be turned off, and the check that finds it missing. With all rules on, the same runs break
+// nothing.
 import { expect, test } from 'vitest';
 import { huntSeed } from '../../../checks/hunt.ts';
 import { applySettings } from '../../../formats/settings.ts';
@@ -15,9 +16,17 @@ import { workQueue } from '../scenarios/work-queue.ts';
 import { rabbitmqBugs } from './checks.ts';
 
 /** The power fails while messages wait that were confirmed. */
-const powerFailure = [at(900 * MILLISECOND, { kind: 'crash', node: 'broker', disk: 'synced' }), at(SECOND, { kind: 'restart', node: 'broker' })];
+const powerFailure = [
+  at(900 * MILLISECOND, { kind: 'crash', node: 'broker', disk: 'synced' }),
+  at(SECOND, { kind: 'restart', node: 'broker' }),
+];
 
-const cases: readonly (readonly [bug: string, scenario: Scenario, invariant: string, more?: readonly AddressedIntervention[]])[] = [
+const cases: readonly (readonly [
+  bug: string,
+  scenario: Scenario,
+  invariant: string,
+  more?: readonly AddressedIntervention[],
+])[] = [
   ['unacknowledged-forgotten', workQueue, 'broker.kept'],
   ['requeued-last', applySettings(workQueue, { set: { publishRate: 20 } }, registry), 'rabbitmq.requeued-first'],
   ['confirmed-unsynced', { ...brokerRestart, interventions: [] }, 'broker.kept', powerFailure],
@@ -25,11 +34,15 @@ const cases: readonly (readonly [bug: string, scenario: Scenario, invariant: str
   ['copy-for-each-binding', topicExchange, 'rabbitmq.one-copy'],
 ];
 
-test.each(cases.map(([bug, scenario, invariant, more = []]) => ({ bug, scenario, invariant, more })))('$bug', ({ bug, scenario, invariant, more }) => {
-  const broken = (bugs: readonly string[]): readonly string[] => violations(run({ ...scenario, bugs }, scenario.horizon, more)).map((said) => said.slice(0, said.indexOf(' ')));
-  expect(broken([bug])).toContain(invariant);
-  expect(broken([])).toEqual([]);
-});
+test.each(cases.map(([bug, scenario, invariant, more = []]) => ({ bug, scenario, invariant, more })))(
+  '$bug',
+  ({ bug, scenario, invariant, more }) => {
+    const broken = (bugs: readonly string[]): readonly string[] =>
+      violations(run({ ...scenario, bugs }, scenario.horizon, more)).map((said) => said.slice(0, said.indexOf(' ')));
+    expect(broken([bug])).toContain(invariant);
+    expect(broken([])).toEqual([]);
+  },
+);
 
 test('every rule has its case', () => expect(cases.map(([bug]) => bug)).toEqual(rabbitmqBugs.map(({ name }) => name)));
 

@@ -8,7 +8,15 @@ import type { Message } from './state.ts';
 
 const content = { origin: 'p', number: 1, bytes: 5, exchange: '', key: 'jobs', persistent: true, connection: 1 };
 const delivery = { kind: 'Deliver', tag: 1, queue: 'jobs', redelivered: false, attempt: 1, ...content } as const;
-const carriage = { packet: 'p', from: 'p', to: 'broker', bytes: 0, state: null, config: {}, addressOf: () => '10.0.0.1' };
+const carriage = {
+  packet: 'p',
+  from: 'p',
+  to: 'broker',
+  bytes: 0,
+  state: null,
+  config: {},
+  addressOf: () => '10.0.0.1',
+};
 
 test.each<readonly [string, Message]>([
   ['a body in two frames', { ...delivery, bytes: PAYLOAD_MAX + 1 }],
@@ -22,5 +30,9 @@ test.each<readonly [string, Message]>([
 });
 
 test('Get is answered with Get-Ok, which says how many messages are left (amqp0-9-1.xml, basic.get-ok)', () => {
-  expect(headsOf({ ...delivery, left: 3 })[0]).toMatchObject({ class: 60, method: 71, arguments: { message_count: 3 } });
+  expect(headsOf({ ...delivery, left: 3 })[0]).toMatchObject({
+    class: 60,
+    method: 71,
+    arguments: { message_count: 3 },
+  });
 });

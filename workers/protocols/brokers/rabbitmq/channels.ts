@@ -1,4 +1,7 @@
-/** How a broker's channels end: by a mistake, by silence, or by a delivery that nobody acknowledges. What they held waits again. */
+/**
+ * How a broker's channels end: by a mistake, by silence, or by a delivery that nobody acknowledges. What they held
+ * waits again.
+ */
 import { tableFirst, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
 import { deliver, requeued, say } from './queueing.ts';
@@ -7,13 +10,18 @@ import { renew } from './unused.ts';
 
 /** So many messages are named in a sentence. */
 const NAMED_MAX = 6;
-/** How often deliveries are held against `consumer_timeout` (`channel_tick_interval`). A shorter timeout is checked as often as it is long. */
+/**
+ * How often deliveries are held against `consumer_timeout` (`channel_tick_interval`). A shorter timeout is checked as
+ * often as it is long.
+ */
 const TICK = 60 * SECOND;
 
 type Place = { readonly queue: string; readonly place: string };
 export type Release = (state: BrokerState, queue: string, place: string) => BrokerState;
 
-/** Ends deliveries whose queues still exist. Only then these deliver again, so that requeued messages keep their order. */
+/**
+ * Ends deliveries whose queues still exist. Only then these deliver again, so that requeued messages keep their order.
+ */
 export function release(self: Process, state: BrokerState, places: readonly Place[], each: Release): BrokerState {
   const left = places.filter(({ queue }) => tableGet(state.queues, queue));
   const after = left.reduce((before, { queue, place }) => each(before, queue, place), state);
@@ -39,8 +47,19 @@ export function endChannel(self: Process, state: BrokerState, key: string): Brok
   const channel = tableGet(state.channels, key);
   if (!channel) return state;
   const places = tableValues(channel.unacknowledged);
-  if (places.length > 0) self.note('rabbitmq.gone', { node: self.id, from: channel.peer, messages: places.length, numbers: numbersAt(state, places) });
-  let after: BrokerState = { ...state, channels: tableRemove(state.channels, key), unsynced: state.unsynced.filter((each) => each.channel !== key) };
+  if (places.length > 0) {
+    self.note('rabbitmq.gone', {
+      node: self.id,
+      from: channel.peer,
+      messages: places.length,
+      numbers: numbersAt(state, places),
+    });
+  }
+  let after: BrokerState = {
+    ...state,
+    channels: tableRemove(state.channels, key),
+    unsynced: state.unsynced.filter((each) => each.channel !== key),
+  };
   tableForEach(state.queues, (_queue, name) => {
     const queue = tableGet(after.queues, name)!;
     const consumers = queue.consumers.filter((consumer) => consumer.channel !== key);
@@ -48,7 +67,9 @@ export function endChannel(self: Process, state: BrokerState, key: string): Brok
     renew(self, after, name);
     after = { ...after, queues: tableSet(after.queues, name, { ...queue, consumers }) };
   });
-  return release(self, after, places, (before, queue, place) => (self.bug('unacknowledged-forgotten') ? before : requeued(self, before, queue, place, channel.peer)));
+  return release(self, after, places, (before, queue, place) =>
+    self.bug('unacknowledged-forgotten') ? before : requeued(self, before, queue, place, channel.peer),
+  );
 }
 
 /** A program is turned away: it comes again, to the next broker. */
@@ -80,12 +101,21 @@ export function watchDeliveries(self: Process): void {
   if (timeout > 0) self.setTimer('overdue', Math.min(timeout, TICK), true);
 }
 
-/** A consumer that answers heartbeats and acknowledges nothing loses its channel (rabbitmq.com/docs/consumers, "Delivery Acknowledgement Timeout"). */
+/**
+ * A consumer that answers heartbeats and acknowledges nothing loses its channel (rabbitmq.com/docs/consumers, "Delivery
+ * Acknowledgement Timeout").
+ */
 export function closeIfOverdue(self: Process, state: BrokerState, key: string): BrokerState {
   const { peer, unacknowledged } = tableGet(state.channels, key)!;
   const oldest = tableFirst(unacknowledged)?.value;
   if (!oldest || self.monotonic - oldest.at < self.config.consumer_timeout) return state;
   const timeout = self.config.consumer_timeout / MILLISECOND;
   self.note('rabbitmq.overdue', { node: self.id, from: peer, timeout });
-  return closeChannel(self, state, key, 406, `PRECONDITION_FAILED - delivery acknowledgement on channel 1 timed out. Timeout value used: ${timeout} ms`);
+  return closeChannel(
+    self,
+    state,
+    key,
+    406,
+    `PRECONDITION_FAILED - delivery acknowledgement on channel 1 timed out. Timeout value used: ${timeout} ms`,
+  );
 }

@@ -10,11 +10,26 @@ import type { Copy } from '../delivery/ledger.ts';
 import type { Config, Delivery, Item, Message, State } from './state.ts';
 
 export const rabbitmqBugs: readonly BugSwitch[] = [
-  { name: 'unacknowledged-forgotten', rule: 'RabbitMQ, Consumer Acknowledgements: what a consumer had not acknowledged is requeued when its connection closes' },
-  { name: 'requeued-last', rule: 'RabbitMQ, Queues: a requeued message goes back to its original position, if that is possible' },
-  { name: 'confirmed-unsynced', rule: 'RabbitMQ, Publisher Confirms: a persistent message is confirmed when it is on the disk' },
-  { name: 'prefetch-ignored', rule: 'AMQP 0-9-1, basic.qos: no more deliveries than the prefetch count while none is acknowledged' },
-  { name: 'copy-for-each-binding', rule: 'AMQP 0-9-1, section 3.1.3: a queue gets one copy, however many of its bindings match' },
+  {
+    name: 'unacknowledged-forgotten',
+    rule: 'RabbitMQ, Consumer Acknowledgements: what a consumer had not acknowledged is requeued when its connection closes',
+  },
+  {
+    name: 'requeued-last',
+    rule: 'RabbitMQ, Queues: a requeued message goes back to its original position, if that is possible',
+  },
+  {
+    name: 'confirmed-unsynced',
+    rule: 'RabbitMQ, Publisher Confirms: a persistent message is confirmed when it is on the disk',
+  },
+  {
+    name: 'prefetch-ignored',
+    rule: 'AMQP 0-9-1, basic.qos: no more deliveries than the prefetch count while none is acknowledged',
+  },
+  {
+    name: 'copy-for-each-binding',
+    rule: 'AMQP 0-9-1, section 3.1.3: a queue gets one copy, however many of its bindings match',
+  },
 ];
 
 /** Messages that a broker has sent to consumers in this event, and to whom. */
@@ -42,7 +57,14 @@ const inOrder: Invariant = {
     let all = value as Returned;
     if (event.process !== 'rabbitmq') return all;
     if (event.input.kind === 'start') return emptyTable<readonly number[]>();
-    const without = (key: string, number: number): Returned => (tableGet(all, key)?.includes(number) ? tableSet(all, key, tableGet(all, key)!.filter((each) => each !== number)) : all);
+    const without = (key: string, number: number): Returned =>
+      tableGet(all, key)?.includes(number)
+        ? tableSet(
+            all,
+            key,
+            tableGet(all, key)!.filter((each) => each !== number),
+          )
+        : all;
     for (const effect of event.effects) {
       if (effect.kind === 'send' && (effect.message as Message).kind === 'Deliver') {
         const { queue, origin, number, priority = 0 } = effect.message as Extract<Message, { kind: 'Deliver' }>;
@@ -55,7 +77,9 @@ const inOrder: Invariant = {
         all = tableSet(all, key, [...(tableGet(all, key) ?? []), Number(effect.args['number'])]);
       } else if (effect.kind === 'note' && (effect.key === 'broker.lose' || effect.key === 'rabbitmq.dead-letter')) {
         const stem = joinNames([effect.args['group'], effect.args['origin'], ''].map(String));
-        for (const key of all.chunks.flatMap(({ keys }) => keys)) if (key.startsWith(stem)) all = without(key, Number(effect.args['number']));
+        for (const key of all.chunks.flatMap(({ keys }) => keys)) {
+          if (key.startsWith(stem)) all = without(key, Number(effect.args['number']));
+        }
       }
     }
     return all;
@@ -64,14 +88,22 @@ const inOrder: Invariant = {
 
 const oneCopy: Invariant = {
   name: 'rabbitmq.one-copy',
-  source: 'AMQP 0-9-1, section 3.1.3.3, and RabbitMQ, Exchanges: a queue gets one copy, however many of its bindings match',
+  source:
+    'AMQP 0-9-1, section 3.1.3.3, and RabbitMQ, Exchanges: a queue gets one copy, however many of its bindings match',
   sense: 'always',
   on: ['broker.store'],
   initial: null,
   step(value, { node, input, effects }, _look, broken) {
     if (input.kind !== 'receive' || (input.message as Message).kind !== 'Publish') return value;
     const { number, origin } = input.message as Extract<Message, { kind: 'Publish' }>;
-    const groups = effects.flatMap((effect) => (effect.kind === 'note' && effect.key === 'broker.store' && effect.args['number'] === number && effect.args['origin'] === origin ? [String(effect.args['group'])] : []));
+    const groups = effects.flatMap((effect) =>
+      effect.kind === 'note' &&
+      effect.key === 'broker.store' &&
+      effect.args['number'] === number &&
+      effect.args['origin'] === origin
+        ? [String(effect.args['group'])]
+        : [],
+    );
     const twice = groups.find((group, at) => groups.indexOf(group) < at);
     if (twice !== undefined) broken({ node, origin, number, group: twice });
     return value;
@@ -89,7 +121,11 @@ const prefetchKept: Invariant = {
     const state = look.state(event.node!, 'rabbitmq') as State | undefined;
     if (state?.role !== 'broker') return value;
     for (const { name, consumers } of tableValues(state.queues)) {
-      for (const { channel, held, prefetch } of consumers) if (prefetch > 0 && held > prefetch) broken({ node: event.node, to: channel.slice(0, channel.lastIndexOf(' ')), group: name, held, prefetch });
+      for (const { channel, held, prefetch } of consumers) {
+        if (prefetch > 0 && held > prefetch) {
+          broken({ node: event.node, to: channel.slice(0, channel.lastIndexOf(' ')), group: name, held, prefetch });
+        }
+      }
     }
     return value;
   },
@@ -104,7 +140,9 @@ function keeps(look: Look, { keeper, origin, number, group }: Copy): boolean {
   if (state.role !== 'broker' || !queue) return false;
   const isIt = (item: Item | undefined): boolean => item?.origin === origin && item.number === number;
   // What was handed out counts while there is a channel over which it can be acknowledged.
-  const handedOut = tableValues(state.channels).flatMap(({ unacknowledged }) => tableValues(unacknowledged).filter((each) => each.queue === group));
+  const handedOut = tableValues(state.channels).flatMap(({ unacknowledged }) =>
+    tableValues(unacknowledged).filter((each) => each.queue === group),
+  );
   return tableValues(queue.ready).some(isIt) || handedOut.some(({ place }) => isIt(tableGet(queue.held, place)));
 }
 
@@ -117,7 +155,8 @@ export const rabbitmqInvariants: readonly Invariant[] = [
   nothingLost({
     source: 'RabbitMQ, Reliability Guide: a confirmed persistent message in a durable queue outlasts a restart',
     // With `no-ack` the broker is done with a message as soon as it has sent it.
-    promised: (look, { lasting, lost }) => lasting && (lost === null || (lost.reason === 'crash' && !acknowledgesNothing(look, lost.node))),
+    promised: (look, { lasting, lost }) =>
+      lasting && (lost === null || (lost.reason === 'crash' && !acknowledgesNothing(look, lost.node))),
     keeps,
   }),
   handledOnce({

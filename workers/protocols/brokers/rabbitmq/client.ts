@@ -15,7 +15,19 @@ export function startClient(self: Process, disk: Json | undefined): ClientState 
   const { producers, consumers } = self.config;
   const part = producers.includes(self.id) ? 'producer' : consumers.includes(self.id) ? 'consumer' : 'program';
   const number = typeof disk === 'number' ? disk : 0;
-  const state: ClientState = { role: 'client', part, link: noLink, number, published: 0, unconfirmed: emptyTable(), unsent: [], line: [], until: null, handled: 0, prefetch: null };
+  const state: ClientState = {
+    role: 'client',
+    part,
+    link: noLink,
+    number,
+    published: 0,
+    unconfirmed: emptyTable(),
+    unsent: [],
+    line: [],
+    until: null,
+    handled: 0,
+    prefetch: null,
+  };
   if (part === 'producer') planPublish(self, number);
   return connect(self, state);
 }
@@ -31,7 +43,11 @@ function connect(self: Process, state: ClientState, onward = 1): ClientState {
   const connection = 1 + self.random(CONNECTIONS);
   self.tell('tcp', { kind: 'open', peer: broker, connection });
   pulse(self);
-  return say(self, { ...state, published: 0, link: { ...noLink, broker, connection, step: 0 } }, { kind: 'Handshake', step: 0 });
+  return say(
+    self,
+    { ...state, published: 0, link: { ...noLink, broker, connection, step: 0 } },
+    { kind: 'Handshake', step: 0 },
+  );
 }
 
 export function receiveAtClient(self: Process, state: ClientState, message: Message): ClientState {
@@ -39,7 +55,9 @@ export function receiveAtClient(self: Process, state: ClientState, message: Mess
   const heard = state.link.heard ? state : { ...state, link: { ...state.link, heard: true, missed: 0 } };
   switch (message.kind) {
     case 'Handshake':
-      return message.step + 1 < handshake.length ? say(self, heard, { kind: 'Handshake', step: message.step + 1 }) : opened(self, { ...heard, link: { ...heard.link, step: null } });
+      return message.step + 1 < handshake.length
+        ? say(self, heard, { kind: 'Handshake', step: message.step + 1 })
+        : opened(self, { ...heard, link: { ...heard.link, step: null } });
     case 'Deliver':
       return receiveDelivery(self, heard, message);
     case 'Ack':
@@ -62,7 +80,10 @@ function opened(self: Process, state: ClientState): ClientState {
   return say(self, { ...state, prefetch }, { kind: 'Consume', queue, prefetch, noAck: self.config['no-ack'] });
 }
 
-/** `basic.qos` holds only for later subscriptions. So a consumer with a new prefetch finishes its message, and then connects again. */
+/**
+ * `basic.qos` holds only for later subscriptions. So a consumer with a new prefetch finishes its message, and then
+ * connects again.
+ */
 export function followPrefetch(self: Process, state: ClientState): ClientState {
   if (state.until !== null || !hasOldPrefetch(self, state)) return state;
   self.note('rabbitmq.resubscribe', { node: self.id, prefetch: self.config.prefetch });
@@ -71,18 +92,31 @@ export function followPrefetch(self: Process, state: ClientState): ClientState {
   return connect(self, closed, 0);
 }
 
-/** The connection is no more. What was delivered over it belongs to the broker again; only what is being worked on goes on. */
+/**
+ * The connection is no more. What was delivered over it belongs to the broker again; only what is being worked on goes
+ * on.
+ */
 function lostLink(self: Process, state: ClientState, says: boolean): ClientState {
   if (says) self.tell('tcp', { kind: 'close', peer: state.link.broker, connection: state.link.connection });
   self.setTimer('connect', self.config.networkRecoveryInterval);
-  const unsent = [...tableValues(state.unconfirmed).map((publication) => ({ ...publication, again: true })), ...state.unsent];
+  const unsent = [
+    ...tableValues(state.unconfirmed).map((publication) => ({ ...publication, again: true })),
+    ...state.unsent,
+  ];
   const begun = state.until === null ? 0 : 1;
   for (const { origin, number, queue } of state.line.slice(begun)) {
     const named = { node: self.id, origin, number, group: queue };
     if (self.config['no-ack']) self.note('broker.lose', { ...named, form: 'unacknowledged' });
     else self.note('broker.forget', named);
   }
-  return { ...state, prefetch: null, unsent, unconfirmed: emptyTable(), line: state.line.slice(0, begun), link: { ...state.link, connection: 0 } };
+  return {
+    ...state,
+    prefetch: null,
+    unsent,
+    unconfirmed: emptyTable(),
+    line: state.line.slice(0, begun),
+    link: { ...state.link, connection: 0 },
+  };
 }
 
 export function endedAtClient(self: Process, state: ClientState, peer: NodeId, connection: number): ClientState {
@@ -117,27 +151,68 @@ export function askClient(self: Process, state: ClientState, request: Request): 
     case 'publish': {
       const { exchange = '', key, mandatory = false, persistent = false, priority, expiration, headers } = request;
       const number = state.number + 1;
-      const content = { origin: self.id, number, bytes: self.config.messageBytes, exchange, key, persistent, ...(priority !== undefined && { priority }), ...(expiration !== undefined && { expiration }), ...(headers !== undefined && { headers: headers as { readonly [name: string]: Json } }) };
-      self.note('broker.publish', { node: self.id, number, to: state.link.broker, bytes: content.bytes, sure: self.config.confirms });
-      return sendWaiting(self, { ...state, number, unsent: [...state.unsent, { content, mandatory, at: self.now, again: false }] });
+      const content = {
+        origin: self.id,
+        number,
+        bytes: self.config.messageBytes,
+        exchange,
+        key,
+        persistent,
+        ...(priority !== undefined && { priority }),
+        ...(expiration !== undefined && { expiration }),
+        ...(headers !== undefined && { headers: headers as { readonly [name: string]: Json } }),
+      };
+      self.note('broker.publish', {
+        node: self.id,
+        number,
+        to: state.link.broker,
+        bytes: content.bytes,
+        sure: self.config.confirms,
+      });
+      return sendWaiting(self, {
+        ...state,
+        number,
+        unsent: [...state.unsent, { content, mandatory, at: self.now, again: false }],
+      });
     }
     case 'declare':
-      return say(self, state, { kind: 'Declare', queue: request.queue, durable: request.durable ?? false, passive: request.passive ?? false });
+      return say(self, state, {
+        kind: 'Declare',
+        queue: request.queue,
+        durable: request.durable ?? false,
+        passive: request.passive ?? false,
+      });
     case 'get':
       return say(self, state, { kind: 'Get', queue: request.queue });
     case 'consume':
-      return say(self, state, { kind: 'Consume', queue: request.queue, prefetch: request.prefetch ?? 0, noAck: false, ...(request.exclusive && { exclusive: true }) });
+      return say(self, state, {
+        kind: 'Consume',
+        queue: request.queue,
+        prefetch: request.prefetch ?? 0,
+        noAck: false,
+        ...(request.exclusive && { exclusive: true }),
+      });
     case 'ack':
       return say(self, without(state, request), { kind: 'Ack', tag: request.tag, multiple: request.multiple ?? false });
     case 'nack':
-      return say(self, without(state, request), { kind: 'Nack', tag: request.tag, multiple: request.multiple ?? false, requeue: request.requeue ?? true });
+      return say(self, without(state, request), {
+        kind: 'Nack',
+        tag: request.tag,
+        multiple: request.multiple ?? false,
+        requeue: request.requeue ?? true,
+      });
     case 'abort':
       self.tell('tcp', { kind: 'abort', peer: state.link.broker, connection: state.link.connection });
       return lostLink(self, state, false);
   }
 }
 
-function without(state: ClientState, { tag, multiple = false }: { readonly tag: number; readonly multiple?: boolean }): ClientState {
-  return { ...state, line: state.line.filter((delivery) => (multiple ? tag > 0 && delivery.tag > tag : delivery.tag !== tag)) };
+function without(
+  state: ClientState,
+  { tag, multiple = false }: { readonly tag: number; readonly multiple?: boolean },
+): ClientState {
+  return {
+    ...state,
+    line: state.line.filter((delivery) => (multiple ? tag > 0 && delivery.tag > tag : delivery.tag !== tag)),
+  };
 }
-

@@ -5,7 +5,11 @@ import { timeFor } from '../workload.ts';
 import { say } from './link.ts';
 import type { ClientState, Message, Process } from './state.ts';
 
-export function receiveDelivery(self: Process, state: ClientState, message: Extract<Message, { kind: 'Deliver' }>): ClientState {
+export function receiveDelivery(
+  self: Process,
+  state: ClientState,
+  message: Extract<Message, { kind: 'Deliver' }>,
+): ClientState {
   const { origin, number, attempt, queue } = message;
   self.note('broker.deliver', { node: self.id, origin, number, group: queue, attempt, waiting: state.line.length });
   return beginWork(self, { ...state, line: [...state.line, message] });
@@ -40,6 +44,8 @@ export function finishWork(self: Process, state: ClientState): ClientState {
   const after: ClientState = { ...state, line, until: null, handled: state.handled + (isPoison ? 0 : 1) };
   // A delivery can only be acknowledged over the channel that brought it.
   const isOwed = connection === state.link.connection && !self.config['no-ack'];
-  const said = isPoison ? ({ kind: 'Nack', tag, multiple: false, requeue } as const) : ({ kind: 'Ack', tag, multiple: false } as const);
+  const said = isPoison
+    ? ({ kind: 'Nack', tag, multiple: false, requeue } as const)
+    : ({ kind: 'Ack', tag, multiple: false } as const);
   return beginWork(self, isOwed ? say(self, after, said) : after);
 }

@@ -1,4 +1,7 @@
-/** Exchanges, queues, bindings and policies in the form of RabbitMQ's definitions file. What it may say and is not simulated is told by name. */
+/**
+ * Exchanges, queues, bindings and policies in the form of RabbitMQ's definitions file. What it may say and is not
+ * simulated is told by name.
+ */
 import { isObject, type Json, type JsonObject } from '../../../model/json.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import { definitionFor, policiesOf, type Policy } from './policies.ts';
@@ -24,14 +27,37 @@ export type QueueRules = {
   readonly single: boolean;
 };
 export type Exchange = { readonly name: string; readonly type: string; readonly alternate: string | null };
-export type Binding = { readonly source: string; readonly destination: string; readonly toExchange: boolean; readonly key: string; readonly arguments: JsonObject };
-export type Definitions = { readonly queues: readonly QueueRules[]; readonly exchanges: readonly Exchange[]; readonly bindings: readonly Binding[]; /** What the file says and is not simulated. */ readonly ignored: readonly string[] };
+export type Binding = {
+  readonly source: string;
+  readonly destination: string;
+  readonly toExchange: boolean;
+  readonly key: string;
+  readonly arguments: JsonObject;
+};
+export type Definitions = {
+  readonly queues: readonly QueueRules[];
+  readonly exchanges: readonly Exchange[];
+  readonly bindings: readonly Binding[];
+  /** What the file says and is not simulated. */
+  readonly ignored: readonly string[];
+};
 
 /** Exchanges that every broker has. */
 const given = ['direct', 'fanout', 'topic', 'headers'].map((type) => ({ name: `amq.${type}`, type }));
 
 const known: ReadonlySet<string> = new Set([
-  'x-queue-type', 'x-message-ttl', 'x-expires', 'x-max-length', 'x-max-length-bytes', 'x-overflow', 'x-dead-letter-exchange', 'x-dead-letter-routing-key', 'x-max-priority', 'x-delivery-limit', 'x-single-active-consumer', 'alternate-exchange',
+  'x-queue-type',
+  'x-message-ttl',
+  'x-expires',
+  'x-max-length',
+  'x-max-length-bytes',
+  'x-overflow',
+  'x-dead-letter-exchange',
+  'x-dead-letter-routing-key',
+  'x-max-priority',
+  'x-delivery-limit',
+  'x-single-active-consumer',
+  'alternate-exchange',
 ]);
 
 function fieldsOf(value: Json | undefined): JsonObject {
@@ -43,10 +69,21 @@ function listOf(value: Json | undefined): readonly JsonObject[] {
 }
 
 const textOf = (value: Json | undefined): string | null => (typeof value === 'string' ? value : null);
-const numberOf = (value: Json | undefined): number | null => (typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : null);
+const numberOf = (value: Json | undefined): number | null =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : null;
 
 /** What a policy may say. For queues it is the name of the argument without `x-`. */
-const knownOfPolicies: ReadonlySet<string> = new Set(['message-ttl', 'expires', 'max-length', 'max-length-bytes', 'overflow', 'dead-letter-exchange', 'dead-letter-routing-key', 'delivery-limit', 'alternate-exchange']);
+const knownOfPolicies: ReadonlySet<string> = new Set([
+  'message-ttl',
+  'expires',
+  'max-length',
+  'max-length-bytes',
+  'overflow',
+  'dead-letter-exchange',
+  'dead-letter-routing-key',
+  'delivery-limit',
+  'alternate-exchange',
+]);
 
 /** A queue's own argument goes before the policy, but of two numbers the lower one holds. */
 function queueOf(declared: JsonObject, policies: readonly Policy[]): QueueRules {
@@ -85,7 +122,9 @@ export function declaredQueue(file: Json, name: string, durable: boolean): Queue
 
 function exchangeOf(declared: JsonObject, policies: readonly Policy[]): Exchange {
   const name = textOf(declared['name']) ?? '';
-  const alternate = textOf(fieldsOf(declared['arguments'])['alternate-exchange']) ?? textOf(definitionFor(policies, name, ['exchanges'])['alternate-exchange']);
+  const alternate =
+    textOf(fieldsOf(declared['arguments'])['alternate-exchange']) ??
+    textOf(definitionFor(policies, name, ['exchanges'])['alternate-exchange']);
   return { name, type: textOf(declared['type']) ?? 'direct', alternate };
 }
 
@@ -94,20 +133,29 @@ function ignoredOf(declared: JsonObject): readonly string[] {
   const says = fieldsOf(declared['arguments']);
   const type = textOf(says['x-queue-type'] ?? declared['type']) ?? 'classic';
   return [
-    ...Object.keys(says).sort().filter((name) => !known.has(name) || (name === 'x-expires' && type === 'quorum')),
+    ...Object.keys(says)
+      .sort()
+      .filter((name) => !known.has(name) || (name === 'x-expires' && type === 'quorum')),
     ...(['classic', 'quorum', ...given.map((exchange) => exchange.type)].includes(type) ? [] : [type]),
     ...(declared['auto_delete'] === true ? ['auto_delete'] : []),
   ];
 }
 
 function ignoredOfPolicy({ name, pattern, definition }: Policy): readonly string[] {
-  return pattern === null ? [`policies.${name}.pattern`] : Object.keys(definition).sort().filter((key) => !knownOfPolicies.has(key));
+  return pattern === null
+    ? [`policies.${name}.pattern`]
+    : Object.keys(definition)
+        .sort()
+        .filter((key) => !knownOfPolicies.has(key));
 }
 
 /** Reads what `rabbitmqctl export_definitions` writes; whatever makes no sense counts as not said. */
 export function definitionsOf(file: Json): Definitions {
   const { queues, exchanges, bindings, policies: listed } = fieldsOf(file);
-  const policies = policiesOf(listOf(listed), [...listOf(queues), ...given, ...listOf(exchanges)].map(({ name }) => textOf(name) ?? ''));
+  const policies = policiesOf(
+    listOf(listed),
+    [...listOf(queues), ...given, ...listOf(exchanges)].map(({ name }) => textOf(name) ?? ''),
+  );
   const usable = policies.filter(({ pattern }) => pattern !== null);
   return {
     queues: listOf(queues).map((declared) => queueOf(declared, usable)),
@@ -119,6 +167,11 @@ export function definitionsOf(file: Json): Definitions {
       key: textOf(declared['routing_key']) ?? '',
       arguments: fieldsOf(declared['arguments']),
     })),
-    ignored: [...new Set([...[...listOf(queues), ...listOf(exchanges)].flatMap(ignoredOf), ...policies.flatMap(ignoredOfPolicy)])],
+    ignored: [
+      ...new Set([
+        ...[...listOf(queues), ...listOf(exchanges)].flatMap(ignoredOf),
+        ...policies.flatMap(ignoredOfPolicy),
+      ]),
+    ],
   };
 }

@@ -1,22 +1,55 @@
 /** How a connection begins (AMQP 0-9-1, section 2.2.4): what is said in turn, the program first. */
 import type { JsonObject } from '../../../model/json.ts';
 
-type Step = { readonly name: string; /** What is sent: the fields of its frames. */ readonly frames: readonly JsonObject[] };
+type Step = {
+  readonly name: string;
+  /** What is sent: the fields of its frames. */
+  readonly frames: readonly JsonObject[];
+};
 
 /** The frame of a method, by the numbers of its class and its own. */
 export function method(channel: number, group: number, number: number, fields: JsonObject): JsonObject {
   return { type: 1, channel, class: group, method: number, arguments: fields };
 }
 
-const capabilities = { publisher_confirms: true, exchange_exchange_bindings: true, 'basic.nack': true, consumer_cancel_notify: true };
+const capabilities = {
+  publisher_confirms: true,
+  exchange_exchange_bindings: true,
+  'basic.nack': true,
+  consumer_cancel_notify: true,
+};
 const tuned = { channel_max: 2047, frame_max: 131_072, heartbeat: 60 };
 
 export const handshake: readonly Step[] = [
   { name: 'Header', frames: [{ protocol: 'AMQP', id: 0, major: 0, minor: 9, revision: 1 }] },
-  { name: 'Start', frames: [method(0, 10, 10, { version_major: 0, version_minor: 9, server_properties: { capabilities, product: 'RabbitMQ' }, mechanisms: 'AMQPLAIN PLAIN', locales: 'en_US' })] },
-  { name: 'Start-Ok', frames: [method(0, 10, 11, { client_properties: { capabilities }, mechanism: 'PLAIN', response: '\u0000guest\u0000guest', locale: 'en_US' })] },
+  {
+    name: 'Start',
+    frames: [
+      method(0, 10, 10, {
+        version_major: 0,
+        version_minor: 9,
+        server_properties: { capabilities, product: 'RabbitMQ' },
+        mechanisms: 'AMQPLAIN PLAIN',
+        locales: 'en_US',
+      }),
+    ],
+  },
+  {
+    name: 'Start-Ok',
+    frames: [
+      method(0, 10, 11, {
+        client_properties: { capabilities },
+        mechanism: 'PLAIN',
+        response: '\u0000guest\u0000guest',
+        locale: 'en_US',
+      }),
+    ],
+  },
   { name: 'Tune', frames: [method(0, 10, 30, tuned)] },
-  { name: 'Open', frames: [method(0, 10, 31, tuned), method(0, 10, 40, { virtual_host: '/', capabilities: '', insist: false })] },
+  {
+    name: 'Open',
+    frames: [method(0, 10, 31, tuned), method(0, 10, 40, { virtual_host: '/', capabilities: '', insist: false })],
+  },
   { name: 'Open-Ok', frames: [method(0, 10, 41, { known_hosts: '' })] },
   { name: 'Channel', frames: [method(1, 20, 10, { out_of_band: '' })] },
   { name: 'Channel-Ok', frames: [method(1, 20, 11, { channel_id: '' })] },

@@ -26,19 +26,49 @@ function firstOf({ ready, held }: Queue, count: number): readonly Placed[] {
 /** The head of a queue is at the right. */
 function rowOf(queue: Queue, { definitions, leads }: BrokerState): Row {
   const { name, ready, held } = queue;
-  const cells = firstOf(queue, CELLS_MAX).map(({ item: { number, attempts, redelivered }, state }): QueueCell => ({ text: String(number), state, ...(redelivered && state === 'waits' && { attempt: attempts + 1 }) }));
+  const cells = firstOf(queue, CELLS_MAX).map(({ item: { number, attempts, redelivered }, state }): QueueCell => ({
+    text: String(number),
+    state,
+    ...(redelivered && state === 'waits' && { attempt: attempts + 1 }),
+  }));
   const bindings = definitions.bindings.filter(({ destination, toExchange }) => destination === name && !toExchange);
   const takes = bindings.map(({ source, key }) => key || source).join(', ');
-  const sources = definitions.exchanges.flatMap((exchange) => (bindings.some(({ source }) => source === exchange.name) ? [{ name: exchange.name, says: { key: 'rabbitmq.says.exchange', args: { type: exchange.type } } }] : []));
+  const sources = definitions.exchanges.flatMap((exchange) =>
+    bindings.some(({ source }) => source === exchange.name)
+      ? [{ name: exchange.name, says: { key: 'rabbitmq.says.exchange', args: { type: exchange.type } } }]
+      : [],
+  );
   const reason = held.size === 0 ? ready.chunks.at(-1)?.values.at(-1)?.deaths?.[0]?.reason : undefined;
-  const says = reason ? { key: 'rabbitmq.says.dead', args: { ready: ready.size, reason } } : { key: leads ? 'rabbitmq.says.leads' : 'rabbitmq.says.queue', args: { ready: ready.size, held: held.size } };
-  return { name, takes, ...(sources.length > 0 && { sources }), cells: cells.toReversed(), length: ready.size + held.size, says };
+  const says = reason
+    ? { key: 'rabbitmq.says.dead', args: { ready: ready.size, reason } }
+    : { key: leads ? 'rabbitmq.says.leads' : 'rabbitmq.says.queue', args: { ready: ready.size, held: held.size } };
+  return {
+    name,
+    takes,
+    ...(sources.length > 0 && { sources }),
+    cells: cells.toReversed(),
+    length: ready.size + held.size,
+    says,
+  };
 }
 
 function placesOf({ line, until, prefetch }: ClientState): Row {
-  const cells = line.slice(0, CELLS_MAX).map(({ number, attempt }, at): QueueCell => ({ text: String(number), state: at === 0 && until !== null ? 'works' : 'waits', attempt }));
-  const says = { key: prefetch ? 'rabbitmq.says.prefetch' : 'rabbitmq.says.places', args: { count: line.length, prefetch } };
-  return { name: '', cells, length: line.length, room: prefetch ?? 0, ...((prefetch ?? 0) + line.length > 0 && { says }) };
+  const cells = line.slice(0, CELLS_MAX).map(({ number, attempt }, at): QueueCell => ({
+    text: String(number),
+    state: at === 0 && until !== null ? 'works' : 'waits',
+    attempt,
+  }));
+  const says = {
+    key: prefetch ? 'rabbitmq.says.prefetch' : 'rabbitmq.says.places',
+    args: { count: line.length, prefetch },
+  };
+  return {
+    name: '',
+    cells,
+    length: line.length,
+    room: prefetch ?? 0,
+    ...((prefetch ?? 0) + line.length > 0 && { says }),
+  };
 }
 
 function queuePanel(queue: Queue): Panel {
@@ -46,7 +76,13 @@ function queuePanel(queue: Queue): Panel {
     kind: 'table',
     id: `queue-${queue.name}`,
     title: { key: 'rabbitmq.panel.queue', args: { queue: queue.name } },
-    columns: [{ title: 'rabbitmq.column.message' }, { title: 'rabbitmq.column.origin' }, { title: 'rabbitmq.column.key' }, { title: 'rabbitmq.column.state' }, { title: 'rabbitmq.column.attempts', align: 'end' }],
+    columns: [
+      { title: 'rabbitmq.column.message' },
+      { title: 'rabbitmq.column.origin' },
+      { title: 'rabbitmq.column.key' },
+      { title: 'rabbitmq.column.state' },
+      { title: 'rabbitmq.column.attempts', align: 'end' },
+    ],
     rows: firstOf(queue, ROWS_MAX).map(({ item, state }) => ({
       cells: [
         { value: item.number, style: 'strong' },
@@ -61,49 +97,125 @@ function queuePanel(queue: Queue): Panel {
 
 /** Why the dead letters in a queue are there; nothing where it has none. */
 function deathPanels(queue: Queue): readonly Panel[] {
-  const rows = firstOf(queue, ROWS_MAX).flatMap(({ item: { number, deaths = [] } }) => deaths.map(({ queue: from, reason, count }) => ({ cells: [{ value: number }, { value: `${from} ${reason} ×${count}` }] })));
+  const rows = firstOf(queue, ROWS_MAX).flatMap(({ item: { number, deaths = [] } }) =>
+    deaths.map(({ queue: from, reason, count }) => ({
+      cells: [{ value: number }, { value: `${from} ${reason} ×${count}` }],
+    })),
+  );
   const columns = [{ title: 'rabbitmq.column.message' }, { title: 'rabbitmq.column.died' }];
-  return rows.length === 0 ? [] : [{ kind: 'table', id: `deaths-${queue.name}`, title: { key: 'rabbitmq.panel.deaths', args: { queue: queue.name } }, columns, rows }];
+  return rows.length === 0
+    ? []
+    : [
+        {
+          kind: 'table',
+          id: `deaths-${queue.name}`,
+          title: { key: 'rabbitmq.panel.deaths', args: { queue: queue.name } },
+          columns,
+          rows,
+        },
+      ];
 }
 
 /** Which exchange sends what to where; nothing where all goes through the default exchange. */
 function bindingPanels({ definitions: { exchanges, bindings } }: BrokerState): readonly Panel[] {
-  const rows = bindings.slice(0, ROWS_MAX).map(({ source, key, destination }) => ({ cells: [{ value: `${source} (${exchanges.find(({ name }) => name === source)?.type ?? '?'})` }, { value: key }, { value: destination }] }));
-  const columns = [{ title: 'rabbitmq.column.exchange' }, { title: 'rabbitmq.column.binding' }, { title: 'rabbitmq.column.queue' }];
-  return rows.length === 0 ? [] : [{ kind: 'table', id: 'bindings', title: { key: 'rabbitmq.panel.bindings' }, columns, rows }];
+  const rows = bindings.slice(0, ROWS_MAX).map(({ source, key, destination }) => ({
+    cells: [
+      { value: `${source} (${exchanges.find(({ name }) => name === source)?.type ?? '?'})` },
+      { value: key },
+      { value: destination },
+    ],
+  }));
+  const columns = [
+    { title: 'rabbitmq.column.exchange' },
+    { title: 'rabbitmq.column.binding' },
+    { title: 'rabbitmq.column.queue' },
+  ];
+  return rows.length === 0
+    ? []
+    : [{ kind: 'table', id: 'bindings', title: { key: 'rabbitmq.panel.bindings' }, columns, rows }];
 }
 
 function channelPanel({ channels, queues }: BrokerState): Panel {
-  const consumers = tableValues(queues).flatMap((queue) => queue.consumers.map((consumer) => ({ ...consumer, queue: queue.name })));
+  const consumers = tableValues(queues).flatMap((queue) =>
+    queue.consumers.map((consumer) => ({ ...consumer, queue: queue.name })),
+  );
   return {
     kind: 'table',
     id: 'channels',
     title: { key: 'rabbitmq.panel.channels' },
-    columns: [{ title: 'rabbitmq.column.program' }, { title: 'rabbitmq.column.queue' }, { title: 'rabbitmq.column.unacknowledged', align: 'end' }, { title: 'rabbitmq.column.prefetch', align: 'end' }],
-    rows: tableValues(channels).slice(0, ROWS_MAX).map(({ peer, connection, unacknowledged }) => {
-      const own = consumers.find(({ channel }) => channel === `${peer} ${connection}`);
-      return { cells: [{ value: peer, node: peer }, { value: own?.queue ?? null, style: 'code' }, { value: unacknowledged.size }, { value: own?.prefetch ?? null }] };
-    }),
+    columns: [
+      { title: 'rabbitmq.column.program' },
+      { title: 'rabbitmq.column.queue' },
+      { title: 'rabbitmq.column.unacknowledged', align: 'end' },
+      { title: 'rabbitmq.column.prefetch', align: 'end' },
+    ],
+    rows: tableValues(channels)
+      .slice(0, ROWS_MAX)
+      .map(({ peer, connection, unacknowledged }) => {
+        const own = consumers.find(({ channel }) => channel === `${peer} ${connection}`);
+        return {
+          cells: [
+            { value: peer, node: peer },
+            { value: own?.queue ?? null, style: 'code' },
+            { value: unacknowledged.size },
+            { value: own?.prefetch ?? null },
+          ],
+        };
+      }),
   };
 }
 
 function clientPanel({ number, unconfirmed, unsent, handled, line }: ClientState): Panel {
-  const published = [['rabbitmq.field.published', number], ['rabbitmq.field.unconfirmed', unconfirmed.size], ['rabbitmq.field.unsent', unsent.length]] as const;
-  const delivered = [['rabbitmq.field.delivered', line.length], ['rabbitmq.field.handled', handled]] as const;
-  return { kind: 'fields', id: 'client', title: { key: 'rabbitmq.panel.client' }, fields: (number > 0 ? published : delivered).map(([name, value]) => ({ name, value: String(value) })) };
+  const published = [
+    ['rabbitmq.field.published', number],
+    ['rabbitmq.field.unconfirmed', unconfirmed.size],
+    ['rabbitmq.field.unsent', unsent.length],
+  ] as const;
+  const delivered = [
+    ['rabbitmq.field.delivered', line.length],
+    ['rabbitmq.field.handled', handled],
+  ] as const;
+  return {
+    kind: 'fields',
+    id: 'client',
+    title: { key: 'rabbitmq.panel.client' },
+    fields: (number > 0 ? published : delivered).map(([name, value]) => ({ name, value: String(value) })),
+  };
 }
 
 export const rabbitmqView: ProtocolView<State, Message> = {
   ...rabbitmqLooks,
   project(state) {
     if (state.role === 'broker') {
-      const queues = state.definitions.queues.flatMap(({ name }) => tableValues(state.queues).filter((queue) => queue.name === name));
-      return { glyph: 'broker', queues: queues.map((queue) => rowOf(queue, state)), numbers: { ready: queues.reduce((sum, { ready }) => sum + ready.size, 0), unacknowledged: queues.reduce((sum, { held }) => sum + held.size, 0) } };
+      const queues = state.definitions.queues.flatMap(({ name }) =>
+        tableValues(state.queues).filter((queue) => queue.name === name),
+      );
+      return {
+        glyph: 'broker',
+        queues: queues.map((queue) => rowOf(queue, state)),
+        numbers: {
+          ready: queues.reduce((sum, { ready }) => sum + ready.size, 0),
+          unacknowledged: queues.reduce((sum, { held }) => sum + held.size, 0),
+        },
+      };
     }
     const { part, line, number, handled, link, unconfirmed } = state;
-    if (part === 'producer') return { glyph: part, ...(link.connection === 0 && { says: { key: 'rabbitmq.says.apart' } }), numbers: { published: number, unconfirmed: unconfirmed.size } };
+    if (part === 'producer') {
+      return {
+        glyph: part,
+        ...(link.connection === 0 && { says: { key: 'rabbitmq.says.apart' } }),
+        numbers: { published: number, unconfirmed: unconfirmed.size },
+      };
+    }
     return { glyph: part, queues: [placesOf(state)], numbers: { delivered: line.length, handled } };
   },
   ring: (state) => (state.role === 'client' && state.until !== null ? 'handled' : null),
-  panels: (state) => (state.role === 'broker' ? [...bindingPanels(state), ...tableValues(state.queues).flatMap((queue) => [queuePanel(queue), ...deathPanels(queue)]), channelPanel(state)] : [clientPanel(state)]),
+  panels: (state) =>
+    state.role === 'broker'
+      ? [
+          ...bindingPanels(state),
+          ...tableValues(state.queues).flatMap((queue) => [queuePanel(queue), ...deathPanels(queue)]),
+          channelPanel(state),
+        ]
+      : [clientPanel(state)],
 };

@@ -1,10 +1,21 @@
-/** Policies of a definitions file (rabbitmq.com/docs/policies): arguments for all queues or exchanges whose names match a pattern. */
+/**
+ * Policies of a definitions file (rabbitmq.com/docs/policies): arguments for all queues or exchanges whose names match
+ * a pattern.
+ */
 import { isObject, type JsonObject } from '../../../model/json.ts';
 import { compilePattern, type Pattern } from '../../../model/pattern.ts';
 
-export type Policy = { readonly name: string; readonly pattern: Pattern | null; readonly appliesTo: string; readonly priority: number; readonly definition: JsonObject };
+export type Policy = {
+  readonly name: string;
+  readonly pattern: Pattern | null;
+  readonly appliesTo: string;
+  readonly priority: number;
+  readonly definition: JsonObject;
+};
 
-/** A file may come from a stranger: the states of all patterns times the characters of all names are at most so many. */
+/**
+ * A file may come from a stranger: the states of all patterns times the characters of all names are at most so many.
+ */
 const STEPS_MAX = 5_000_000;
 const STATES_MAX = 1000;
 
@@ -15,7 +26,10 @@ const STATES_MAX = 1000;
 export function policiesOf(listed: readonly JsonObject[], names: readonly string[]): readonly Policy[] {
   let statesLeft = STEPS_MAX / names.reduce((characters, { length }) => characters + length + 1, 1);
   return listed.map(({ name, pattern: text, 'apply-to': appliesTo, priority, definition }) => {
-    const compiled = typeof text === 'string' && text.length <= STATES_MAX ? compilePattern(text, Math.min(STATES_MAX, statesLeft), '') : 'unsupported';
+    const compiled =
+      typeof text === 'string' && text.length <= STATES_MAX
+        ? compilePattern(text, Math.min(STATES_MAX, statesLeft), '')
+        : 'unsupported';
     const pattern = typeof compiled === 'string' ? null : compiled;
     statesLeft -= compiled === 'too-large' ? STATES_MAX : (pattern?.size ?? 0);
     return {
@@ -33,6 +47,8 @@ export function policiesOf(listed: readonly JsonObject[], names: readonly string
  * @param kinds the values of `apply-to` that include it
  */
 export function definitionFor(policies: readonly Policy[], name: string, kinds: readonly string[]): JsonObject {
-  const matching = policies.filter(({ pattern, appliesTo }) => (appliesTo === 'all' || kinds.includes(appliesTo)) && pattern?.test(name));
+  const matching = policies.filter(
+    ({ pattern, appliesTo }) => (appliesTo === 'all' || kinds.includes(appliesTo)) && pattern?.test(name),
+  );
   return matching.toSorted((a, b) => b.priority - a.priority)[0]?.definition ?? {};
 }

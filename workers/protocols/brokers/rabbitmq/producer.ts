@@ -12,10 +12,21 @@ import type { ClientState, Config, Content, Process } from './state.ts';
 export function publishNext(self: Process, state: ClientState): ClientState {
   const number = state.number + 1;
   const content = contentOf(self.config, self.id, number);
-  self.note('broker.publish', { node: self.id, number, to: state.link.broker, bytes: content.bytes, sure: self.config.confirms, ...keyed(content.key) });
+  self.note('broker.publish', {
+    node: self.id,
+    number,
+    to: state.link.broker,
+    bytes: content.bytes,
+    sure: self.config.confirms,
+    ...keyed(content.key),
+  });
   self.persist(number);
   planPublish(self, number);
-  return sendWaiting(self, { ...state, number, unsent: [...state.unsent, { content, mandatory: self.config.mandatory, at: self.now, again: false }] });
+  return sendWaiting(self, {
+    ...state,
+    number,
+    unsent: [...state.unsent, { content, mandatory: self.config.mandatory, at: self.now, again: false }],
+  });
 }
 
 function inTurn<Value>(values: readonly Value[], number: number): Value | undefined {
@@ -36,7 +47,9 @@ function contentOf(config: Config, origin: string, number: number): Content {
     persistent: inTurn(config.persistent, number) ?? true,
     ...(priority >= 0 && { priority }),
     ...(expiration > 0 && { expiration: Math.round(expiration / MILLISECOND) }),
-    ...(typeof headers === 'object' && headers !== null && !Array.isArray(headers) && { headers: headers as JsonObject }),
+    ...(typeof headers === 'object' &&
+      headers !== null &&
+      !Array.isArray(headers) && { headers: headers as JsonObject }),
   };
 }
 
@@ -49,20 +62,36 @@ export function sendWaiting(self: Process, state: ClientState): ClientState {
     const published = after.published + 1;
     const { content, mandatory, again } = publication;
     if (again) self.note('broker.repeat', { node: self.id, number: content.number, to: state.link.broker });
-    after = say(self, { ...after, published, unconfirmed: confirms ? tableSet(after.unconfirmed, tagKey(published), publication) : after.unconfirmed }, { kind: 'Publish', mandatory, confirms, ...content });
+    after = say(
+      self,
+      {
+        ...after,
+        published,
+        unconfirmed: confirms ? tableSet(after.unconfirmed, tagKey(published), publication) : after.unconfirmed,
+      },
+      { kind: 'Publish', mandatory, confirms, ...content },
+    );
   }
   return after;
 }
 
 /** The broker answers for a publication, or for all up to it. */
-export function confirmed(self: Process, state: ClientState, { kind, tag, multiple }: { readonly kind: 'Ack' | 'Nack'; readonly tag: number; readonly multiple: boolean }): ClientState {
+export function confirmed(
+  self: Process,
+  state: ClientState,
+  { kind, tag, multiple }: { readonly kind: 'Ack' | 'Nack'; readonly tag: number; readonly multiple: boolean },
+): ClientState {
   const tags = multiple ? tableKeys(state.unconfirmed).filter((each) => each <= tagKey(tag)) : [tagKey(tag)];
   let { unconfirmed } = state;
   for (const each of tags) {
     const publication = tableGet(unconfirmed, each);
     if (!publication) continue;
     unconfirmed = tableRemove(unconfirmed, each);
-    const said = { node: self.id, number: publication.content.number, took: Math.round((self.now - publication.at) / (MILLISECOND / 10)) / 10 };
+    const said = {
+      node: self.id,
+      number: publication.content.number,
+      took: Math.round((self.now - publication.at) / (MILLISECOND / 10)) / 10,
+    };
     self.note(kind === 'Ack' ? 'broker.confirm' : 'rabbitmq.refused', said);
   }
   return { ...state, unconfirmed };

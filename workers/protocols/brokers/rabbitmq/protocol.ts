@@ -18,7 +18,8 @@ export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
   size: sizeOf,
   connection: ({ connection }) => connection,
   start: (self, { brokers }, disk) => (brokers.includes(self.id) ? startBroker(self, disk) : startClient(self, disk)),
-  receive: (self, state, from, message) => (state.role === 'broker' ? receiveAtBroker(self, state, from, message) : receiveAtClient(self, state, message)),
+  receive: (self, state, from, message) =>
+    state.role === 'broker' ? receiveAtBroker(self, state, from, message) : receiveAtClient(self, state, message),
   expire(self, state, timer) {
     if (state.role === 'broker') return expireAtBroker(self, state, timer);
     if (timer === 'publish') return publishNext(self, state);
@@ -30,6 +31,8 @@ export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
     if (layer === 'config') return state.role === 'client' ? followPrefetch(self, state) : followPolicy(self, state);
     if (layer !== 'tcp') return state;
     const { peer, connection } = data as News;
-    return state.role === 'broker' ? connectionEnded(self, state, peer, connection) : endedAtClient(self, state, peer, connection);
+    return state.role === 'broker'
+      ? connectionEnded(self, state, peer, connection)
+      : endedAtClient(self, state, peer, connection);
   },
 };

@@ -16,7 +16,11 @@ function placeOf(priority: number, number: number): string {
 /** @param maxPriority priorities above count as this one; 0: the queue knows none */
 export function put(queue: Queue, item: Item, maxPriority: number): Queue {
   const places = queue.places + 1;
-  return { ...queue, places, ready: tableSet(queue.ready, placeOf(Math.min(item.priority ?? 0, maxPriority), places), item) };
+  return {
+    ...queue,
+    places,
+    ready: tableSet(queue.ready, placeOf(Math.min(item.priority ?? 0, maxPriority), places), item),
+  };
 }
 
 export function headOf({ ready: { chunks } }: Queue): { readonly place: string; readonly item: Item } | null {
@@ -31,7 +35,11 @@ export function dropHead(queue: Queue, place: string): Queue {
 
 /** The head goes to a consumer, and its place is kept. */
 export function handOut(queue: Queue, place: string, item: Item): Queue {
-  return { ...queue, ready: tableRemove(queue.ready, place), held: tableSet(queue.held, place, { ...item, attempts: item.attempts + 1 }) };
+  return {
+    ...queue,
+    ready: tableRemove(queue.ready, place),
+    held: tableSet(queue.held, place, { ...item, attempts: item.attempts + 1 }),
+  };
 }
 
 /** An item that was handed out is over. */
@@ -42,10 +50,19 @@ export function forget(queue: Queue, place: string): Queue {
 /** An item that was handed out goes back to the place that it had. */
 export function giveBack(queue: Queue, place: string): Queue {
   const item = tableGet(queue.held, place);
-  return item ? { ...queue, held: tableRemove(queue.held, place), ready: tableSet(queue.ready, place, { ...item, redelivered: true }) } : queue;
+  return item
+    ? {
+        ...queue,
+        held: tableRemove(queue.held, place),
+        ready: tableSet(queue.ready, place, { ...item, redelivered: true }),
+      }
+    : queue;
 }
 
-/** What is left of a durable queue after a restart: whoever had a message then, it is delivered again, and counts as redelivered. */
+/**
+ * What is left of a durable queue after a restart: whoever had a message then, it is delivered again, and counts as
+ * redelivered.
+ */
 export function recovered(queue: Queue): Queue {
   let { ready } = emptyQueue(queue.name);
   const take = (item: Item, place: string): void => {

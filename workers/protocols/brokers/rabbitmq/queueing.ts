@@ -5,12 +5,35 @@ import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { QueueRules } from './definitions.ts';
 import { dropHead, forget, giveBack, handOut, headOf, put } from './queue.ts';
 import { route } from './routing.ts';
-import type { BrokerState, Channel, Config, Consumer, Content, Death, Delivery, Item, Logged, Process, Queue, Reason, Said } from './state.ts';
+import type {
+  BrokerState,
+  Channel,
+  Config,
+  Consumer,
+  Content,
+  Death,
+  Delivery,
+  Item,
+  Logged,
+  Process,
+  Queue,
+  Reason,
+  Said,
+} from './state.ts';
 
 /** What holds for a queue: its own arguments, and the policy for all. Where both say a number, the lower one. */
-function limitsOf({ 'message-ttl': ttl, 'max-length': length, overflow, 'delivery-limit': deliveries }: Config, rules: QueueRules) {
-  const lower = (own: number | null, policy: number): number => Math.min(own ?? Infinity, policy === 0 ? Infinity : policy);
-  return { ttl: lower(rules.messageTtl, ttl), length: lower(rules.maxLength, length), overflow: rules.overflow ?? overflow, deliveries: lower(rules.deliveryLimit, deliveries) };
+function limitsOf(
+  { 'message-ttl': ttl, 'max-length': length, overflow, 'delivery-limit': deliveries }: Config,
+  rules: QueueRules,
+) {
+  const lower = (own: number | null, policy: number): number =>
+    Math.min(own ?? Infinity, policy === 0 ? Infinity : policy);
+  return {
+    ttl: lower(rules.messageTtl, ttl),
+    length: lower(rules.maxLength, length),
+    overflow: rules.overflow ?? overflow,
+    deliveries: lower(rules.deliveryLimit, deliveries),
+  };
 }
 
 export function rulesOf({ definitions }: BrokerState, name: string): QueueRules {
@@ -39,7 +62,9 @@ export function isFull(self: Process, state: BrokerState, name: string): boolean
 /** A full queue refuses a message; with `reject-publish-dlx` a classic queue dead-letters it as well. */
 export function overflowed(self: Process, state: BrokerState, name: string, content: Content): BrokerState {
   const rules = rulesOf(state, name);
-  if (limitsOf(self.config, rules).overflow === 'reject-publish-dlx' && !rules.quorum && rules.deadExchange !== null) return bury(self, state, name, itemOf(self, state, name, content), 'maxlen');
+  if (limitsOf(self.config, rules).overflow === 'reject-publish-dlx' && !rules.quorum && rules.deadExchange !== null) {
+    return bury(self, state, name, itemOf(self, state, name, content), 'maxlen');
+  }
   return refused(self, state, name, content);
 }
 
@@ -65,7 +90,13 @@ function log(self: Process, entry: Logged): void {
 }
 
 /** Puts a message into a queue: at once, or as soon as most copies have it. @param confirm who is told then */
-export function store(self: Process, state: BrokerState, name: string, content: Content, confirm: Extract<Logged, { kind: 'enqueue' }>['confirm'] = null): BrokerState {
+export function store(
+  self: Process,
+  state: BrokerState,
+  name: string,
+  content: Content,
+  confirm: Extract<Logged, { kind: 'enqueue' }>['confirm'] = null,
+): BrokerState {
   if (!isCopied(self, state, name)) return enqueue(self, state, name, content);
   log(self, { kind: 'enqueue', queue: name, content, confirm });
   return state;
@@ -78,7 +109,9 @@ export function follow(self: Process, state: BrokerState, entry: Logged): Broker
   if (entry.kind === 'remove') return withQueue(state, forget(dropHead(queue, entry.place), entry.place));
   if (!state.leads) return withQueue(state, put(queue, itemOf(self, state, entry.queue, entry.content), 0));
   const after = enqueue(self, state, entry.queue, entry.content);
-  return entry.confirm ? say(self, after, entry.confirm.channel, { kind: 'Ack', tag: entry.confirm.tag, multiple: false }) : after;
+  return entry.confirm
+    ? say(self, after, entry.confirm.channel, { kind: 'Ack', tag: entry.confirm.tag, multiple: false })
+    : after;
 }
 
 /** An item leaves its queue, and all copies of that. */
@@ -89,8 +122,15 @@ function leave(self: Process, state: BrokerState, queue: Queue, place: string): 
 
 function itemOf(self: Process, state: BrokerState, name: string, content: Content): Item {
   const { ttl } = limitsOf(self.config, rulesOf(state, name));
-  const waits: Nanoseconds = Math.min(ttl, content.expiration === undefined ? Infinity : content.expiration * MILLISECOND);
-  return extended(content, { expiresAt: waits === Infinity ? null : self.now + waits, attempts: 0, redelivered: false });
+  const waits: Nanoseconds = Math.min(
+    ttl,
+    content.expiration === undefined ? Infinity : content.expiration * MILLISECOND,
+  );
+  return extended(content, {
+    expiresAt: waits === Infinity ? null : self.now + waits,
+    attempts: 0,
+    redelivered: false,
+  });
 }
 
 /** Puts a message into a queue, and passes on what can be passed on. */
@@ -98,7 +138,14 @@ function enqueue(self: Process, state: BrokerState, name: string, content: Conte
   const rules = rulesOf(state, name);
   const item = itemOf(self, state, name, content);
   const queue = put(tableGet(state.queues, name)!, item, rules.maxPriority);
-  self.note('broker.store', { node: self.id, origin: item.origin, number: item.number, group: name, lasting: rules.durable && item.persistent, waiting: queue.ready.size });
+  self.note('broker.store', {
+    node: self.id,
+    origin: item.origin,
+    number: item.number,
+    group: name,
+    lasting: rules.durable && item.persistent,
+    waiting: queue.ready.size,
+  });
   return trim(self, deliver(self, withQueue(state, queue), name), name);
 }
 
@@ -119,7 +166,10 @@ function hasRoom({ prefetch, held }: Consumer, self: Process): boolean {
   return prefetch === 0 || held < prefetch || self.bug('prefetch-ignored');
 }
 
-/** Sends the head to the next consumer that has room, as long as there is one. What has expired is dropped when it is the head. */
+/**
+ * Sends the head to the next consumer that has room, as long as there is one. What has expired is dropped when it is
+ * the head.
+ */
 export function deliver(self: Process, state: BrokerState, name: string): BrokerState {
   const { single } = rulesOf(state, name);
   let after = state;
@@ -137,23 +187,51 @@ export function deliver(self: Process, state: BrokerState, name: string): Broker
     }
     if (!consumer) return after;
     const held = consumer.noAck ? 0 : consumer.held + 1;
-    const consumers = single ? [{ ...consumer, held }, ...queue.consumers.slice(1)] : [...queue.consumers.toSpliced(at, 1), { ...consumer, held }];
+    const consumers = single
+      ? [{ ...consumer, held }, ...queue.consumers.slice(1)]
+      : [...queue.consumers.toSpliced(at, 1), { ...consumer, held }];
     after = hand(self, withQueue(after, { ...queue, consumers }), name, head, consumer.channel, consumer.noAck);
   }
 }
 
 /** Sends the head of a queue over a channel. */
-export function hand(self: Process, state: BrokerState, name: string, { place, item }: { readonly place: string; readonly item: Item }, key: string, noAck: boolean, answer: Pick<Delivery, 'left'> = {}): BrokerState {
+export function hand(
+  self: Process,
+  state: BrokerState,
+  name: string,
+  { place, item }: { readonly place: string; readonly item: Item },
+  key: string,
+  noAck: boolean,
+  answer: Pick<Delivery, 'left'> = {},
+): BrokerState {
   const queue = tableGet(state.queues, name)!;
   const channel = tableGet(state.channels, key)!;
   const tag = channel.delivered + 1;
   const { expiresAt: _when, attempts, redelivered, ...content } = item;
-  const unacknowledged = noAck ? channel.unacknowledged : tableSet(channel.unacknowledged, tagKey(tag), { queue: name, place, at: self.monotonic });
+  const unacknowledged = noAck
+    ? channel.unacknowledged
+    : tableSet(channel.unacknowledged, tagKey(tag), { queue: name, place, at: self.monotonic });
   const next: Channel = { ...channel, delivered: tag, unacknowledged };
   const heard = { ...state, channels: tableSet(state.channels, key, next) };
   const after = noAck ? leave(self, heard, queue, place) : withQueue(heard, handOut(queue, place, item));
-  if (noAck) self.note('broker.settle', { node: self.id, origin: item.origin, number: item.number, group: name, waiting: queue.ready.size - 1 });
-  return say(self, after, key, { kind: 'Deliver', tag, queue: name, redelivered, attempt: attempts + 1, ...answer, ...content });
+  if (noAck) {
+    self.note('broker.settle', {
+      node: self.id,
+      origin: item.origin,
+      number: item.number,
+      group: name,
+      waiting: queue.ready.size - 1,
+    });
+  }
+  return say(self, after, key, {
+    kind: 'Deliver',
+    tag,
+    queue: name,
+    redelivered,
+    attempt: attempts + 1,
+    ...answer,
+    ...content,
+  });
 }
 
 /** Delivery tags as keys, in their order. */
@@ -165,7 +243,9 @@ export function tagKey(tag: number): string {
 function relieved(queue: Queue, channel: string): Queue {
   const at = queue.consumers.findIndex((consumer) => consumer.channel === channel);
   const consumer = queue.consumers[at];
-  return consumer ? { ...queue, consumers: queue.consumers.with(at, { ...consumer, held: Math.max(0, consumer.held - 1) }) } : queue;
+  return consumer
+    ? { ...queue, consumers: queue.consumers.with(at, { ...consumer, held: Math.max(0, consumer.held - 1) }) }
+    : queue;
 }
 
 /** A delivery was acknowledged. */
@@ -173,28 +253,58 @@ export function settle(self: Process, state: BrokerState, name: string, place: s
   const queue = tableGet(state.queues, name)!;
   const item = tableGet(queue.held, place);
   if (!item) return state;
-  self.note('broker.settle', { node: self.id, origin: item.origin, number: item.number, group: name, waiting: queue.ready.size });
+  self.note('broker.settle', {
+    node: self.id,
+    origin: item.origin,
+    number: item.number,
+    group: name,
+    waiting: queue.ready.size,
+  });
   return leave(self, state, relieved(queue, channel), place);
 }
 
 /** A delivery was rejected. */
-export function refuse(self: Process, state: BrokerState, name: string, place: string, channel: string, requeue: boolean): BrokerState {
+export function refuse(
+  self: Process,
+  state: BrokerState,
+  name: string,
+  place: string,
+  channel: string,
+  requeue: boolean,
+): BrokerState {
   const queue = relieved(tableGet(state.queues, name)!, channel);
   const item = tableGet(queue.held, place);
   if (!item) return state;
   const { peer } = tableGet(state.channels, channel)!;
-  return requeue ? requeued(self, withQueue(state, queue), name, place, peer) : bury(self, leave(self, state, queue, place), name, item, 'rejected', peer);
+  return requeue
+    ? requeued(self, withQueue(state, queue), name, place, peer)
+    : bury(self, leave(self, state, queue, place), name, item, 'rejected', peer);
 }
 
-/** A message waits again, in its old place, unless it has come back too often. In a full queue it is the head, and is dropped first. */
+/**
+ * A message waits again, in its old place, unless it has come back too often. In a full queue it is the head, and is
+ * dropped first.
+ */
 export function requeued(self: Process, state: BrokerState, name: string, place: string, from: string): BrokerState {
   const queue = tableGet(state.queues, name)!;
   const item = tableGet(queue.held, place);
   if (!item) return state;
   const rules = rulesOf(state, name);
-  if (rules.quorum && item.attempts > limitsOf(self.config, rules).deliveries) return bury(self, leave(self, state, queue, place), name, item, 'delivery_limit', from);
-  self.note('broker.return', { node: self.id, origin: item.origin, number: item.number, group: name, from, attempt: item.attempts, priority: item.priority ?? 0 });
-  if (self.bug('requeued-last')) return withQueue(state, put(forget(queue, place), { ...item, redelivered: true }, rules.maxPriority));
+  if (rules.quorum && item.attempts > limitsOf(self.config, rules).deliveries) {
+    return bury(self, leave(self, state, queue, place), name, item, 'delivery_limit', from);
+  }
+  self.note('broker.return', {
+    node: self.id,
+    origin: item.origin,
+    number: item.number,
+    group: name,
+    from,
+    attempt: item.attempts,
+    priority: item.priority ?? 0,
+  });
+  if (self.bug('requeued-last')) {
+    return withQueue(state, put(forget(queue, place), { ...item, redelivered: true }, rules.maxPriority));
+  }
   return trim(self, withQueue(state, giveBack(queue, place)), name);
 }
 
@@ -202,26 +312,59 @@ export function requeued(self: Process, state: BrokerState, name: string, place:
  * A message leaves its queue without having been handled: for the dead-letter exchange, or for good.
  * @param from who had it and gave it up
  */
-function bury(self: Process, state: BrokerState, name: string, item: Item, reason: Reason, from: string | null = null): BrokerState {
+function bury(
+  self: Process,
+  state: BrokerState,
+  name: string,
+  item: Item,
+  reason: Reason,
+  from: string | null = null,
+): BrokerState {
   const { deadExchange, deadKey } = rulesOf(state, name);
   const { expiresAt: _when, attempts, redelivered: _again, expiration: _wait, ...content } = item;
-  const named = { node: self.id, origin: item.origin, number: item.number, group: name, ...(from !== null && { from }) };
-  const dead: Content = { ...content, exchange: deadExchange ?? '', key: deadKey ?? item.key, deaths: withDeath(item, name, reason) };
-  const queues = deadExchange === null ? [] : (route(state.definitions, dead) ?? []).filter((queue) => !isCycle(queue, dead.deaths!));
+  const named = {
+    node: self.id,
+    origin: item.origin,
+    number: item.number,
+    group: name,
+    ...(from !== null && { from }),
+  };
+  const dead: Content = {
+    ...content,
+    exchange: deadExchange ?? '',
+    key: deadKey ?? item.key,
+    deaths: withDeath(item, name, reason),
+  };
+  const queues =
+    deadExchange === null
+      ? []
+      : (route(state.definitions, dead) ?? []).filter((queue) => !isCycle(queue, dead.deaths!));
   if (queues.length === 0) {
-    self.note('broker.lose', { ...named, form: { rejected: 'rejected', expired: 'expired', maxlen: 'full', delivery_limit: 'rejected' }[reason] });
+    self.note('broker.lose', {
+      ...named,
+      form: { rejected: 'rejected', expired: 'expired', maxlen: 'full', delivery_limit: 'rejected' }[reason],
+    });
     return state;
   }
   self.note('rabbitmq.dead-letter', { ...named, to: queues.join(', '), attempts, form: reason });
   self.note('broker.settle', { ...named, waiting: tableGet(state.queues, name)!.ready.size, dead: true });
   // A quorum queue refuses by telling the publisher's channel, and a dead letter has none: it grows beyond its limit.
-  return queues.reduce((after, queue) => (isFull(self, after, queue) && !rulesOf(after, queue).quorum ? refused(self, after, queue, dead) : store(self, after, queue, dead)), state);
+  return queues.reduce(
+    (after, queue) =>
+      isFull(self, after, queue) && !rulesOf(after, queue).quorum
+        ? refused(self, after, queue, dead)
+        : store(self, after, queue, dead),
+    state,
+  );
 }
 
 /** `x-death`: one entry for each queue and reason, the newest first. */
 function withDeath({ deaths = [], exchange, key }: Item, queue: string, reason: Reason): readonly Death[] {
   const known = deaths.find((death) => death.queue === queue && death.reason === reason);
-  return [{ queue, reason, count: (known?.count ?? 0) + 1, exchange, key }, ...deaths.filter((death) => death !== known)];
+  return [
+    { queue, reason, count: (known?.count ?? 0) + 1, exchange, key },
+    ...deaths.filter((death) => death !== known),
+  ];
 }
 
 /** A message that comes back to a queue without having been rejected on the way would go round for ever. */

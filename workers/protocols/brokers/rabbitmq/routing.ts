@@ -1,4 +1,7 @@
-/** Where an exchange sends a message (AMQP 0-9-1, section 3.1.3; alternate exchanges and bindings between exchanges are RabbitMQ's). */
+/**
+ * Where an exchange sends a message (AMQP 0-9-1, section 3.1.3; alternate exchanges and bindings between exchanges are
+ * RabbitMQ's).
+ */
 import type { Json, JsonObject } from '../../../model/json.ts';
 import { lookUp } from '../../../model/names.ts';
 import { matches } from '../../messaging/patterns/topics.ts';
@@ -15,11 +18,19 @@ export function route(definitions: Definitions, { exchange, ...message }: Addres
   // The default exchange knows each queue by its name.
   if (exchange === '') return definitions.queues.some(({ name }) => name === message.key) ? [message.key] : [];
   const found = new Set<string>();
-  return follow(definitions, exchange, message, found, new Set()) ? definitions.queues.flatMap(({ name }) => (found.has(name) ? [name] : [])) : null;
+  return follow(definitions, exchange, message, found, new Set())
+    ? definitions.queues.flatMap(({ name }) => (found.has(name) ? [name] : []))
+    : null;
 }
 
 /** @returns whether there is such an exchange */
-function follow(definitions: Definitions, name: string, message: Omit<Addressed, 'exchange'>, found: Set<string>, seen: Set<string>): boolean {
+function follow(
+  definitions: Definitions,
+  name: string,
+  message: Omit<Addressed, 'exchange'>,
+  found: Set<string>,
+  seen: Set<string>,
+): boolean {
   const exchange = definitions.exchanges.find((each) => each.name === name);
   if (!exchange || seen.has(name)) return exchange !== undefined;
   seen.add(name);
@@ -45,10 +56,15 @@ function fits({ type }: Exchange, binding: Binding, { key, headers = {} }: Omit<
   }
 }
 
-/** `x-match` says whether all or any of the others have to be there; headers that begin with `x-` count only with `-with-x`. */
+/**
+ * `x-match` says whether all or any of the others have to be there; headers that begin with `x-` count only with
+ * `-with-x`.
+ */
 function headersFit(wanted: JsonObject, headers: JsonObject): boolean {
   const match = typeof wanted['x-match'] === 'string' ? wanted['x-match'] : 'all';
-  const names = Object.keys(wanted).sort().filter((name) => (match.endsWith('-with-x') ? name !== 'x-match' : !name.startsWith('x-')));
+  const names = Object.keys(wanted)
+    .sort()
+    .filter((name) => (match.endsWith('-with-x') ? name !== 'x-match' : !name.startsWith('x-')));
   const isThere = (name: string): boolean => same(lookUp(headers, name), wanted[name]);
   return match.startsWith('any') ? names.some(isThere) : names.every(isThere);
 }

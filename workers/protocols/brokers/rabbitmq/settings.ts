@@ -17,12 +17,33 @@ export const rabbitmqSettings = {
 
   /** A policy for all queues, where their own arguments say nothing else. 0: none. */
   'message-ttl': { type: 'duration', default: 0, maximum: 365 * DAY, ...policy, live: { at: 'brokers' } },
-  'max-length': { type: 'integer', default: 0, minimum: 0, maximum: NO_LIMIT, ...policy, live: { at: 'brokers', step: 'one' } },
+  'max-length': {
+    type: 'integer',
+    default: 0,
+    minimum: 0,
+    maximum: NO_LIMIT,
+    ...policy,
+    live: { at: 'brokers', step: 'one' },
+  },
   overflow: { type: 'text', choices: overflows, default: 'drop-head', ...policy, live: { at: 'brokers' } },
   /** Of quorum queues: how often a message may come back; 0: as often as it does. */
-  'delivery-limit': { type: 'integer', default: 0, minimum: 0, maximum: NO_LIMIT, ...policy, live: { at: 'brokers', step: 'one' } },
+  'delivery-limit': {
+    type: 'integer',
+    default: 0,
+    minimum: 0,
+    maximum: NO_LIMIT,
+    ...policy,
+    live: { at: 'brokers', step: 'one' },
+  },
   /** How long a delivery may stay unacknowledged before its channel is closed. 0: for ever. */
-  consumer_timeout: { type: 'duration', default: 1800 * SECOND, maximum: DAY, least: 10 * MILLISECOND, fixed: true, ...policy },
+  consumer_timeout: {
+    type: 'duration',
+    default: 1800 * SECOND,
+    maximum: DAY,
+    least: 10 * MILLISECOND,
+    fixed: true,
+    ...policy,
+  },
   /** How long the broker's disk needs to flush what was written. */
   fsync: { type: 'duration', default: 8 * MILLISECOND, maximum: SECOND, ...policy },
 
@@ -48,7 +69,14 @@ export const rabbitmqSettings = {
   /** From which queue each consumer takes its messages, in their order; the last one also holds for all after it. */
   consume: { type: 'text', list: true, filled: true, default: ['work'] },
   /** Messages that a consumer may have without having acknowledged them; 0: no limit. */
-  prefetch: { type: 'integer', default: 0, minimum: 0, maximum: 65_535, ...client, live: { at: 'consumers', step: 'one' } },
+  prefetch: {
+    type: 'integer',
+    default: 0,
+    minimum: 0,
+    maximum: 65_535,
+    ...client,
+    live: { at: 'consumers', step: 'one' },
+  },
   /** Consumers acknowledge nothing: a message is done when it was sent to one. */
   'no-ack': { type: 'boolean', default: false, ...client },
   /** Numbers of messages that no consumer can handle, and whether these put them back into the queue. */
@@ -69,11 +97,23 @@ export const rabbitmqRequests = {
     headers: { type: 'json', optional: true },
   },
   /** With `passive` it only asks whether the queue exists. */
-  declare: { queue: { type: 'text' }, durable: { type: 'boolean', optional: true }, passive: { type: 'boolean', optional: true } },
+  declare: {
+    queue: { type: 'text' },
+    durable: { type: 'boolean', optional: true },
+    passive: { type: 'boolean', optional: true },
+  },
   get: { queue: { type: 'text' } },
-  consume: { queue: { type: 'text' }, prefetch: { type: 'integer', minimum: 0, maximum: 65_535, optional: true }, exclusive: { type: 'boolean', optional: true } },
+  consume: {
+    queue: { type: 'text' },
+    prefetch: { type: 'integer', minimum: 0, maximum: 65_535, optional: true },
+    exclusive: { type: 'boolean', optional: true },
+  },
   ack: { tag: { type: 'integer', minimum: 0 }, multiple: { type: 'boolean', optional: true } },
-  nack: { tag: { type: 'integer', minimum: 0 }, multiple: { type: 'boolean', optional: true }, requeue: { type: 'boolean', optional: true } },
+  nack: {
+    tag: { type: 'integer', minimum: 0 },
+    multiple: { type: 'boolean', optional: true },
+    requeue: { type: 'boolean', optional: true },
+  },
   /** Ends its connection without a word. */
   abort: {},
 } as const satisfies Requests;

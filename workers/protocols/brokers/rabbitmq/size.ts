@@ -8,7 +8,15 @@ function headsLength(message: Message): number {
   return headsOf(message).reduce((sum, frame) => sum + encode(amqp, frame, 'client').bytes.length, 0);
 }
 
-const nothing: Content & { readonly connection: number } = { connection: 0, origin: '', number: 0, bytes: 0, exchange: '', key: '', persistent: true };
+const nothing: Content & { readonly connection: number } = {
+  connection: 0,
+  origin: '',
+  number: 0,
+  bytes: 0,
+  exchange: '',
+  key: '',
+  persistent: true,
+};
 
 /** Lengths of texts alone are added to what the rest of a message has: most differ in nothing else. */
 const plain = {
@@ -21,7 +29,9 @@ const plain = {
 
 function textLength(text: string): number {
   let length = 0;
-  for (const character of text) length += character < '\u0080' ? 1 : character < '\u0800' ? 2 : character.length === 1 ? 3 : 4;
+  for (const character of text) {
+    length += character < '\u0080' ? 1 : character < '\u0800' ? 2 : character.length === 1 ? 3 : 4;
+  }
   return length;
 }
 
@@ -31,7 +41,12 @@ export function sizeOf(message: Message): number {
     case 'Deliver':
     case 'Return': {
       const { kind, exchange, key, bytes, priority, expiration, headers, deaths } = message;
-      const isSimple = priority === undefined && expiration === undefined && headers === undefined && deaths === undefined && !('left' in message);
+      const isSimple =
+        priority === undefined &&
+        expiration === undefined &&
+        headers === undefined &&
+        deaths === undefined &&
+        !('left' in message);
       const heads = isSimple ? plain[kind] + textLength(exchange) + textLength(key) : headsLength(message);
       return heads + bytes + Math.ceil(bytes / PAYLOAD_MAX) * FRAME;
     }

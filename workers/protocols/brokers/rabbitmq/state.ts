@@ -1,6 +1,7 @@
 /**
  * RabbitMQ (AMQP 0-9-1 with its extensions): producers, brokers with exchanges and queues, and consumers.
- * To read in this order: `definitions.ts`, `routing.ts`, `queue.ts`, `broker.ts`, then the programs: `client.ts`, `producer.ts`, `consumer.ts`.
+ * To read in this order: `definitions.ts`, `routing.ts`, `queue.ts`, `broker.ts`, then the programs: `client.ts`,
+ * `producer.ts`, `consumer.ts`.
  */
 import type { JsonObject } from '../../../model/json.ts';
 import type { Self } from '../../../model/protocol.ts';
@@ -17,7 +18,13 @@ export type Request = RequestOf<typeof rabbitmqRequests>;
 /** Why a message left a queue for the dead-letter exchange. */
 export type Reason = 'rejected' | 'expired' | 'maxlen' | 'delivery_limit';
 /** An entry of `x-death`: newest first, one for each queue and reason. */
-export type Death = { readonly queue: string; readonly reason: Reason; readonly count: number; readonly exchange: string; readonly key: string };
+export type Death = {
+  readonly queue: string;
+  readonly reason: Reason;
+  readonly count: number;
+  readonly exchange: string;
+  readonly key: string;
+};
 
 /** A message as its producer wrote it. */
 export type Content = {
@@ -38,15 +45,32 @@ export type Content = {
 export type Said =
   /** A step of the handshake (`handshake.ts`). */
   | { readonly kind: 'Handshake'; readonly step: number }
-  | { readonly kind: 'Consume'; readonly queue: string; readonly prefetch: number; readonly noAck: boolean; readonly exclusive?: true }
+  | {
+      readonly kind: 'Consume';
+      readonly queue: string;
+      readonly prefetch: number;
+      readonly noAck: boolean;
+      readonly exclusive?: true;
+    }
   | { readonly kind: 'Declare'; readonly queue: string; readonly durable: boolean; readonly passive: boolean }
   | { readonly kind: 'DeclareOk'; readonly queue: string; readonly messages: number; readonly consumers: number }
   | { readonly kind: 'Get'; readonly queue: string }
   | { readonly kind: 'GetEmpty' }
   | ({ readonly kind: 'Publish'; readonly mandatory: boolean; readonly confirms: boolean } & Content)
   | ({ readonly kind: 'Return' } & Content)
-  | ({ readonly kind: 'Deliver'; readonly tag: number; readonly queue: string; readonly redelivered: boolean; readonly attempt: number; /** In answer to Get: how many messages are still ready. */ readonly left?: number } & Content)
-  /** From a program: these deliveries are done. From the broker: it has these messages (or, with Nack, will not take them). */
+  | ({
+      readonly kind: 'Deliver';
+      readonly tag: number;
+      readonly queue: string;
+      readonly redelivered: boolean;
+      readonly attempt: number;
+      /** In answer to Get: how many messages are still ready. */
+      readonly left?: number;
+    } & Content)
+  /**
+   * From a program: these deliveries are done. From the broker: it has these messages (or, with Nack, will not take
+   * them).
+   */
   | { readonly kind: 'Ack'; readonly tag: number; readonly multiple: boolean }
   | { readonly kind: 'Nack'; readonly tag: number; readonly multiple: boolean; readonly requeue: boolean }
   | { readonly kind: 'Close'; readonly code: number; readonly text: string }
@@ -64,7 +88,13 @@ export type Item = Content & {
 };
 
 /** Who takes messages from a queue: a channel, by its key. */
-export type Consumer = { readonly channel: string; readonly prefetch: number; readonly noAck: boolean; readonly exclusive: boolean; readonly held: number };
+export type Consumer = {
+  readonly channel: string;
+  readonly prefetch: number;
+  readonly noAck: boolean;
+  readonly exclusive: boolean;
+  readonly held: number;
+};
 
 export type Queue = {
   readonly name: string;
@@ -108,14 +138,27 @@ export type BrokerState = {
 
 /** An entry of the log that all copies of a quorum queue follow. `confirm`: who is told as soon as it is committed. */
 export type Logged =
-  | { readonly kind: 'enqueue'; readonly queue: string; readonly content: Content; readonly confirm: { readonly channel: string; readonly tag: number } | null }
+  | {
+      readonly kind: 'enqueue';
+      readonly queue: string;
+      readonly content: Content;
+      readonly confirm: { readonly channel: string; readonly tag: number } | null;
+    }
   | { readonly kind: 'remove'; readonly queue: string; readonly place: string };
 
-/** How a program stands to its broker: `connection` 0: there is none; `step`: how far the handshake is; null: it is open. */
+/**
+ * How a program stands to its broker: `connection` 0: there is none; `step`: how far the handshake is; null: it is
+ * open.
+ */
 export type Link = { readonly connection: number; readonly broker: NodeId; readonly step: number | null } & Pulse;
 
 /** A message that may have to be sent again; `again`: it was sent before. */
-export type Publication = { readonly content: Content; readonly mandatory: boolean; readonly at: Nanoseconds; readonly again: boolean };
+export type Publication = {
+  readonly content: Content;
+  readonly mandatory: boolean;
+  readonly at: Nanoseconds;
+  readonly again: boolean;
+};
 
 /** A program: what it publishes, and what it was sent. */
 export type ClientState = {
@@ -129,7 +172,10 @@ export type ClientState = {
   /** By their tags: sent and not confirmed; and those that still have to be sent. */
   readonly unconfirmed: Table<Publication>;
   readonly unsent: readonly Publication[];
-  /** Deliveries in their order. A consumer works on the first one until `until`; what a program by hand has, it keeps until it is asked. */
+  /**
+   * Deliveries in their order. A consumer works on the first one until `until`; what a program by hand has, it keeps
+   * until it is asked.
+   */
   readonly line: readonly (Delivery & { readonly connection: number })[];
   readonly until: Nanoseconds | null;
   readonly handled: number;
@@ -138,5 +184,14 @@ export type ClientState = {
 };
 
 export type State = ClientState | BrokerState;
-export type Timer = 'publish' | 'handled' | 'connect' | 'beat' | 'look' | 'expire' | 'sync' | 'overdue' | `unused:${string}`;
+export type Timer =
+  | 'publish'
+  | 'handled'
+  | 'connect'
+  | 'beat'
+  | 'look'
+  | 'expire'
+  | 'sync'
+  | 'overdue'
+  | `unused:${string}`;
 export type Process = Self<Config, Message, Timer>;

@@ -1,28 +1,40 @@
 /** What is said of RabbitMQ. */
 export const texts = {
-  'rabbitmq.gone.sentence': 'The channel of <n>{from}</n> is closed. Its unacknowledged messages go back to their old places in the queue: <b>{numbers}</b>',
+  'rabbitmq.gone.sentence':
+    'The channel of <n>{from}</n> is closed. Its unacknowledged messages go back to their old places in the queue: <b>{numbers}</b>',
   'rabbitmq.gone.why': '<v>unacknowledged</v>= <b>{messages}</b>; they are marked as redelivered',
-  'rabbitmq.silent.sentence': '<n>{node}</n> has heard nothing from <n>{from}</n> for two heartbeat intervals, and closes the connection.',
+  'rabbitmq.silent.sentence':
+    '<n>{node}</n> has heard nothing from <n>{from}</n> for two heartbeat intervals, and closes the connection.',
   'rabbitmq.silent.why': '<v>heartbeat</v>= <b>{heartbeat}</b> s',
-  'rabbitmq.overdue.sentence': '<n>{from}</n> has not acknowledged a delivery in time: <n>{node}</n> closes its channel and requeues its messages.',
+  'rabbitmq.overdue.sentence':
+    '<n>{from}</n> has not acknowledged a delivery in time: <n>{node}</n> closes its channel and requeues its messages.',
   'rabbitmq.overdue.why': '<v>consumer_timeout</v>= <b>{timeout}</b> ms',
   'rabbitmq.close.sentence': '<n>{node}</n> closes the channel of <n>{from}</n> with an error.',
   'rabbitmq.close.why': '<v>{code}</v> {text}',
-  'rabbitmq.dead-letter.sentence': 'Message <b>{number}</b> from <n>{origin}</n> is dead-lettered from <b>{group}</b> to <b>{to}</b>.',
-  'rabbitmq.dead-letter.sentence_rejected': 'Message <b>{number}</b> was rejected, and is dead-lettered from <b>{group}</b> to <b>{to}</b>.',
-  'rabbitmq.dead-letter.sentence_expired': 'Message <b>{number}</b> has expired in <b>{group}</b>, and is dead-lettered to <b>{to}</b>.',
-  'rabbitmq.dead-letter.sentence_maxlen': '<b>{group}</b> is full, so message <b>{number}</b> is dead-lettered to <b>{to}</b>.',
-  'rabbitmq.dead-letter.sentence_delivery_limit': 'Message <b>{number}</b> has exceeded the delivery limit of <b>{group}</b>, and is dead-lettered to <b>{to}</b>.',
+  'rabbitmq.dead-letter.sentence':
+    'Message <b>{number}</b> from <n>{origin}</n> is dead-lettered from <b>{group}</b> to <b>{to}</b>.',
+  'rabbitmq.dead-letter.sentence_rejected':
+    'Message <b>{number}</b> was rejected, and is dead-lettered from <b>{group}</b> to <b>{to}</b>.',
+  'rabbitmq.dead-letter.sentence_expired':
+    'Message <b>{number}</b> has expired in <b>{group}</b>, and is dead-lettered to <b>{to}</b>.',
+  'rabbitmq.dead-letter.sentence_maxlen':
+    '<b>{group}</b> is full, so message <b>{number}</b> is dead-lettered to <b>{to}</b>.',
+  'rabbitmq.dead-letter.sentence_delivery_limit':
+    'Message <b>{number}</b> has exceeded the delivery limit of <b>{group}</b>, and is dead-lettered to <b>{to}</b>.',
   'rabbitmq.dead-letter.why': '<v>deliveries</v>= <b>{attempts}</b>',
-  'rabbitmq.returned.sentence': 'Message <b>{number}</b> is returned to <n>{node}</n>: no binding matches its routing key <b>{key}</b>.',
+  'rabbitmq.returned.sentence':
+    'Message <b>{number}</b> is returned to <n>{node}</n>: no binding matches its routing key <b>{key}</b>.',
   'rabbitmq.refused.sentence': '<n>{node}</n> gets a nack: the broker has refused message <b>{number}</b>.',
   'rabbitmq.refused.why': '<v>answered after</v> <b>{took}</b> ms',
   'rabbitmq.lead.sentence': '<n>{node}</n> now leads the quorum queues, and serves producers and consumers.',
-  'rabbitmq.lead.why': '<v>messages</v>= <b>{messages}</b> on a majority of <b>{brokers}</b> brokers, marked as redelivered',
-  'rabbitmq.recover.sentence': '<n>{node}</n> has restarted, and recovers the persistent messages of its durable queues from disk.',
+  'rabbitmq.lead.why':
+    '<v>messages</v>= <b>{messages}</b> on a majority of <b>{brokers}</b> brokers, marked as redelivered',
+  'rabbitmq.recover.sentence':
+    '<n>{node}</n> has restarted, and recovers the persistent messages of its durable queues from disk.',
   'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>, marked as redelivered',
   'rabbitmq.ignored.sentence': '<n>{node}</n> ignores <b>{argument}</b>: the simulator does not support it.',
-  'rabbitmq.resubscribe.sentence': '<n>{node}</n> reconnects with a prefetch of <b>{prefetch}</b>: a new prefetch applies only to new subscriptions.',
+  'rabbitmq.resubscribe.sentence':
+    '<n>{node}</n> reconnects with a prefetch of <b>{prefetch}</b>: a new prefetch applies only to new subscriptions.',
   'rabbitmq.resubscribe.why': 'its unacknowledged messages are requeued, which counts towards a delivery limit',
   'rabbitmq.unused.sentence': '<n>{node}</n> deletes the queue <b>{group}</b>: it has been unused for too long.',
   'rabbitmq.unused.why': '<v>x-expires</v>= <b>{expires}</b> ms; messages lost with it: <b>{messages}</b>',
@@ -65,11 +77,13 @@ export const texts = {
   'rabbitmq.field.delivered': 'messages here',
   'rabbitmq.field.handled': 'handled',
   'invariant.rabbitmq.requeued-first': 'A requeued message is delivered before those that came after it',
-  'invariant.rabbitmq.requeued-first.broken': '<n>{node}</n> delivered message {number} of {group} before the requeued message {before}.',
+  'invariant.rabbitmq.requeued-first.broken':
+    '<n>{node}</n> delivered message {number} of {group} before the requeued message {before}.',
   'invariant.rabbitmq.one-copy': 'A queue gets one copy of a message, however many bindings match',
   'invariant.rabbitmq.one-copy.broken': '<n>{node}</n> put message {number} from <n>{origin}</n> into {group} twice.',
   'invariant.rabbitmq.prefetch': 'No consumer has more unacknowledged messages than its prefetch allows',
-  'invariant.rabbitmq.prefetch.broken': '<n>{to}</n> holds {held} unacknowledged messages from {group}; its prefetch is {prefetch}.',
+  'invariant.rabbitmq.prefetch.broken':
+    '<n>{to}</n> holds {held} unacknowledged messages from {group}; its prefetch is {prefetch}.',
   'rule.unacknowledged-forgotten': 'Unacknowledged messages of a closed channel are requeued',
   'rule.requeued-last': 'A requeued message keeps its old place',
   'rule.confirmed-unsynced': 'A persistent message is confirmed only when it is on the disk',

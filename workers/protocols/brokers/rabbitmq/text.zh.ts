@@ -8,11 +8,13 @@ export const texts = {
   'rabbitmq.overdue.why': '<v>确认超时</v>= <b>{timeout}</b> ms',
   'rabbitmq.close.sentence': '<n>{node}</n> 报错并关闭 <n>{from}</n> 的信道。',
   'rabbitmq.close.why': '<v>{code}</v> {text}',
-  'rabbitmq.dead-letter.sentence': '<n>{origin}</n> 的消息 <b>{number}</b> 从 <b>{group}</b> 转入死信队列 <b>{to}</b>。',
+  'rabbitmq.dead-letter.sentence':
+    '<n>{origin}</n> 的消息 <b>{number}</b> 从 <b>{group}</b> 转入死信队列 <b>{to}</b>。',
   'rabbitmq.dead-letter.sentence_rejected': '消息 <b>{number}</b> 被拒绝，从 <b>{group}</b> 转入死信队列 <b>{to}</b>。',
   'rabbitmq.dead-letter.sentence_expired': '消息 <b>{number}</b> 在 <b>{group}</b> 中过期，转入死信队列 <b>{to}</b>。',
   'rabbitmq.dead-letter.sentence_maxlen': '<b>{group}</b> 已满，消息 <b>{number}</b> 转入死信队列 <b>{to}</b>。',
-  'rabbitmq.dead-letter.sentence_delivery_limit': '消息 <b>{number}</b> 超过了 <b>{group}</b> 的投递上限，转入死信队列 <b>{to}</b>。',
+  'rabbitmq.dead-letter.sentence_delivery_limit':
+    '消息 <b>{number}</b> 超过了 <b>{group}</b> 的投递上限，转入死信队列 <b>{to}</b>。',
   'rabbitmq.dead-letter.why': '<v>投递次数</v>= <b>{attempts}</b>',
   'rabbitmq.returned.sentence': '消息 <b>{number}</b> 被退回 <n>{node}</n>：没有绑定与路由键 <b>{key}</b> 匹配。',
   'rabbitmq.refused.sentence': '<n>{node}</n> 收到 nack：消息 <b>{number}</b> 被拒收。',
@@ -65,7 +67,8 @@ export const texts = {
   'rabbitmq.field.delivered': '手中的消息',
   'rabbitmq.field.handled': '已处理',
   'invariant.rabbitmq.requeued-first': '重新入队的消息先于后来的消息投递',
-  'invariant.rabbitmq.requeued-first.broken': '<n>{node}</n> 投递了 {group} 的消息 {number}，而重新入队的消息 {before} 还在等待。',
+  'invariant.rabbitmq.requeued-first.broken':
+    '<n>{node}</n> 投递了 {group} 的消息 {number}，而重新入队的消息 {before} 还在等待。',
   'invariant.rabbitmq.one-copy': '无论匹配几个绑定，一个队列只得到一份消息',
   'invariant.rabbitmq.one-copy.broken': '<n>{node}</n> 把 <n>{origin}</n> 的消息 {number} 两次放入 {group}。',
   'invariant.rabbitmq.prefetch': '消费者未确认的消息不超过预取数',

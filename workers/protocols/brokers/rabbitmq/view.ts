@@ -42,7 +42,12 @@ export const rabbitmqLooks: ProtocolLooks<Message> = {
     'rabbitmq.silent': { weight: 88, slots: ['node', 'from', 'heartbeat'] },
     'rabbitmq.overdue': { weight: 91, slots: ['node', 'from', 'timeout'] },
     'rabbitmq.close': { weight: 88, slots: ['node', 'from', 'code', 'text'] },
-    'rabbitmq.dead-letter': { weight: 86, slots: [...named, 'to', 'attempts'], about, forms: { rejected: [], expired: [], maxlen: [], delivery_limit: [] } },
+    'rabbitmq.dead-letter': {
+      weight: 86,
+      slots: [...named, 'to', 'attempts'],
+      about,
+      forms: { rejected: [], expired: [], maxlen: [], delivery_limit: [] },
+    },
     'rabbitmq.unused': { weight: 88, slots: ['node', 'group', 'expires', 'messages'] },
     'rabbitmq.resubscribe': { weight: 82, slots: ['node', 'prefetch'] },
     'rabbitmq.returned': { weight: 82, slots: ['node', 'number', 'key'] },

@@ -20,7 +20,10 @@ type Draft = {
   readonly producers: readonly NodeId[];
   readonly consumers: readonly NodeId[];
   readonly config: JsonObject;
-  /** What a scenario is about: a setting by its name, or more than that. All other settings that belong to a group can be chosen as well. */
+  /**
+   * What a scenario is about: a setting by its name, or more than that. All other settings that belong to a group can
+   * be chosen as well.
+   */
   readonly parameters: readonly (string | ParameterDraft)[];
   /** Settings that cannot be chosen, because nodes differ in them. */
   readonly withheld?: readonly string[];
@@ -31,7 +34,9 @@ type Draft = {
 
 /** The settings that the page has names for. */
 export function groupedIn(settings: Settings): readonly string[] {
-  return Object.keys(settings).sort().filter((name) => settings[name]!.group !== undefined);
+  return Object.keys(settings)
+    .sort()
+    .filter((name) => settings[name]!.group !== undefined);
 }
 
 /** The picture does not say which broker it shows, so the text begins with that. */
@@ -39,11 +44,31 @@ function named(text: ScenarioText, system: string, colon: string): ScenarioText 
   return text.title.includes(system) ? text : { ...text, watch: `${system}${colon}${text.watch}` };
 }
 
-/** Every program is linked to every broker, and brokers to each other; without any, producers are linked to consumers. */
-export function brokerScenario({ id, en, zh, system, protocol, settings, brokers = ['broker'], producers, consumers, config, parameters, withheld = [], direction, tcp = {}, ...rest }: Draft): Scenario {
+/**
+ * Every program is linked to every broker, and brokers to each other; without any, producers are linked to consumers.
+ */
+export function brokerScenario({
+  id,
+  en,
+  zh,
+  system,
+  protocol,
+  settings,
+  brokers = ['broker'],
+  producers,
+  consumers,
+  config,
+  parameters,
+  withheld = [],
+  direction,
+  tcp = {},
+  ...rest
+}: Draft): Scenario {
   const each = { latency: 5 * MILLISECOND, bandwidth: 1_000_000_000, ...direction };
   const links = [
-    ...(brokers.length > 0 ? [] : producers.flatMap((producer) => consumers.map((consumer) => link(producer, consumer, each)))),
+    ...(brokers.length > 0
+      ? []
+      : producers.flatMap((producer) => consumers.map((consumer) => link(producer, consumer, each)))),
     ...producers.flatMap((producer) => brokers.map((broker) => link(producer, broker, each))),
     ...brokers.flatMap((broker, at) => brokers.slice(at + 1).map((other) => link(broker, other, each))),
     ...brokers.flatMap((broker) => consumers.map((consumer) => link(broker, consumer, each))),
@@ -52,12 +77,29 @@ export function brokerScenario({ id, en, zh, system, protocol, settings, brokers
     { protocol: 'tcp', nodes: 'all', config: { carries: [protocol], ...tcp } },
     { protocol, nodes: 'all', config: { producers, consumers, ...config } },
   ] as const;
-  const draftOf = (draft: string | ParameterDraft): ParameterDraft => (typeof draft === 'string' ? { sets: [{ protocol, config: draft }] } : draft);
+  const draftOf = (draft: string | ParameterDraft): ParameterDraft =>
+    typeof draft === 'string' ? { sets: [{ protocol, config: draft }] } : draft;
   const own = parameters.map(draftOf);
   const taken = new Set([...withheld, ...own.flatMap(({ sets }) => sets.map((set) => set.config))]);
-  const drafts = [...own, ...groupedIn(settings).filter((name) => !taken.has(name)).map(draftOf)];
+  const drafts = [
+    ...own,
+    ...groupedIn(settings)
+      .filter((name) => !taken.has(name))
+      .map(draftOf),
+  ];
   return scenarioOf(
-    { id, family: 'broker', text: { en: named(en, system, ': '), zh: named(zh, system, '：') }, topology: { nodes: nodesOf([...producers, ...brokers, ...consumers]), links }, processes, parameters: drafts, ...rest },
-    new Map<string, Settings>([['tcp', tcpSettings], [protocol, settings]]),
+    {
+      id,
+      family: 'broker',
+      text: { en: named(en, system, ': '), zh: named(zh, system, '：') },
+      topology: { nodes: nodesOf([...producers, ...brokers, ...consumers]), links },
+      processes,
+      parameters: drafts,
+      ...rest,
+    },
+    new Map<string, Settings>([
+      ['tcp', tcpSettings],
+      [protocol, settings],
+    ]),
   );
 }

@@ -17,7 +17,10 @@ const { kernel } = run(applySettings(exactlyOnce, { set: { 'transactional.id': '
 const { charts } = kernel.folds.chartReading(kernel.world, kernel.look);
 
 function lastOf(id: string, line: string): number | undefined {
-  return charts.flatMap((chart) => (chart.kind === 'lines' && chart.id === id ? chart.lines : [])).find(({ name }) => name === line)?.points.at(-1)?.[1];
+  return charts
+    .flatMap((chart) => (chart.kind === 'lines' && chart.id === id ? chart.lines : []))
+    .find(({ name }) => name === line)
+    ?.points.at(-1)?.[1];
 }
 
 test('offsets that a transaction commits lower the lag', () => {
@@ -34,7 +37,9 @@ function readingOf(scenario: Scenario, seconds: number, set: JsonObject = {}) {
 }
 
 test('two groups that read one partition have a line of lag each', () => {
-  const lines = readingOf(replay, 6).charts.flatMap((chart) => (chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : []));
+  const lines = readingOf(replay, 6).charts.flatMap((chart) =>
+    chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : [],
+  );
   expect(lines.map(({ name }) => name).toSorted()).toEqual(['audit orders-0', 'billing orders-0']);
 });
 
@@ -46,13 +51,18 @@ test.each<[string, Scenario, JsonObject, number]>([
   ['RabbitMQ with no-ack', workQueue, { 'no-ack': true }, 3],
   ['MQTT with QoS 2 and a session in memory', session, { qos: 2 }, 1],
 ])('%s: what a consumer had when it crashed is lost, which breaks no promise', (_name, scenario, set, count) => {
-  expect(readingOf(scenario, 7, set)).toMatchObject({ warnings: [{ key: 'broker.warning.lost', args: { count } }], violations: [] });
+  expect(readingOf(scenario, 7, set)).toMatchObject({
+    warnings: [{ key: 'broker.warning.lost', args: { count } }],
+    violations: [],
+  });
 });
 
 test('RabbitMQ is given the same work as Kafka, and only its first broker has the classic queue', () => {
   const done = run(applySettings(sameJob, { set: { system: 'rabbitmq', messages: 3 } }, registry), 2 * SECOND);
   expect(metric(done, 'messagesPublished')).toBe(3);
-  expect(['b1', 'b2'].map((node) => (done.kernel.look.state(node, 'rabbitmq') as BrokerState).queues.size)).toEqual([1, 0]);
+  expect(['b1', 'b2'].map((node) => (done.kernel.look.state(node, 'rabbitmq') as BrokerState).queues.size)).toEqual([
+    1, 0,
+  ]);
 });
 
 test('what MQTT loses below another protocol is counted, and not warned of', () => {

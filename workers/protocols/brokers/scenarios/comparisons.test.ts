@@ -9,19 +9,25 @@ import { exactlyOnce } from './exactly-once.ts';
 import { rebalance } from './rebalance.ts';
 
 function bothOf(scenario: Scenario, seconds: number): readonly Run[] {
-  return [{}, scenario.opening.beside ?? {}].map((set) => run(applySettings(scenario, { set }, registry), seconds * SECOND));
+  return [{}, scenario.opening.beside ?? {}].map((set) =>
+    run(applySettings(scenario, { set }, registry), seconds * SECOND),
+  );
 }
 
 const handledBy = (done: Run, consumer: string) => notes(done, 'broker.handle').filter(({ node }) => node === consumer);
 
 test('the books get bills twice without a transaction; with one, it is aborted and they get none twice', () => {
   const runs = bothOf(exactlyOnce, 14);
-  const twice = runs.map((done) => handledBy(done, 'books').map(({ args }) => args['number'])).map((numbers) => numbers.length - new Set(numbers).size);
+  const twice = runs
+    .map((done) => handledBy(done, 'books').map(({ args }) => args['number']))
+    .map((numbers) => numbers.length - new Set(numbers).size);
   expect(twice).toEqual([15, 0]);
   expect(notes(runs[1]!, 'kafka.decide').filter(({ args }) => args['form'] === 'abort')).toHaveLength(1);
 });
 
 test('c1 is idle during an eager rebalance, and reads on during a cooperative one', () => {
-  const [eager, cooperative] = bothOf(rebalance, 12).map((done) => handledBy(done, 'c1').filter(({ time }) => time > 10 * SECOND).length);
+  const [eager, cooperative] = bothOf(rebalance, 12).map(
+    (done) => handledBy(done, 'c1').filter(({ time }) => time > 10 * SECOND).length,
+  );
   expect([eager, cooperative]).toEqual([0, 18]);
 });

@@ -1,11 +1,13 @@
-// Kafka documentation, "Message Delivery Semantics": who takes over reads on from the last committed position (at least once).
+// Kafka documentation, "Message Delivery Semantics": who takes over reads on from the last committed position (at least
+// once).
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../model/time.ts';
 import { metric, notes, run } from '../../routing/testing/run.ts';
 import { deadConsumer } from './dead-consumer.ts';
 
 const done = run(deadConsumer, 35 * SECOND);
-const ordersOf = (node: string, key: string): number[] => notes(done, key).flatMap((note) => (note.node === node ? [Number(note.args['number'])] : []));
+const ordersOf = (node: string, key: string): number[] =>
+  notes(done, key).flatMap((note) => (note.node === node ? [Number(note.args['number'])] : []));
 
 const handled = ordersOf('c1', 'broker.handle');
 const settled = ordersOf('c1', 'broker.settle');
@@ -19,7 +21,9 @@ test('when c1 dies it has handled five orders since its last commit, and fetched
 });
 
 test('handled twice is what c1 had handled and not committed, and nothing else', () => {
-  expect(byOther.filter((order) => handled.includes(order))).toEqual(handled.filter((order) => !settled.includes(order)));
+  expect(byOther.filter((order) => handled.includes(order))).toEqual(
+    handled.filter((order) => !settled.includes(order)),
+  );
 });
 
 test('what c1 had only fetched is handled once, by c2', () => {

@@ -10,4 +10,15 @@ import { replay } from './replay.ts';
 import { sameJob } from './same-job.ts';
 import { unclean } from './unclean.ts';
 
-export const kafkaScenarios: readonly Scenario[] = [partitions, deadConsumer, rebalance, lag, deadLeader, unclean, exactlyOnce, replay, compaction, sameJob];
+export const kafkaScenarios: readonly Scenario[] = [
+  partitions,
+  deadConsumer,
+  rebalance,
+  lag,
+  deadLeader,
+  unclean,
+  exactlyOnce,
+  replay,
+  compaction,
+  sameJob,
+];

@@ -4,11 +4,20 @@ import type { Scenario } from '../../../model/scenario.ts';
 import { rabbitmqSettings } from '../rabbitmq/settings.ts';
 import { brokerScenario } from './build.ts';
 
-type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 'settings' | 'config'> & { readonly config: JsonObject };
+type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 'settings' | 'config'> & {
+  readonly config: JsonObject;
+};
 
 /** A scenario of RabbitMQ, whose programs connect again after a second. */
 export function rabbitScenario({ config, brokers = ['broker'], ...draft }: Draft): Scenario {
-  return brokerScenario({ ...draft, brokers, system: 'RabbitMQ', protocol: 'rabbitmq', settings: rabbitmqSettings, config: { brokers, networkRecoveryInterval: SECOND, ...config } });
+  return brokerScenario({
+    ...draft,
+    brokers,
+    system: 'RabbitMQ',
+    protocol: 'rabbitmq',
+    settings: rabbitmqSettings,
+    config: { brokers, networkRecoveryInterval: SECOND, ...config },
+  });
 }
 
 /** A durable queue, as a definitions file has it. */

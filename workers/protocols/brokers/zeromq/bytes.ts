@@ -31,7 +31,13 @@ export const zeromqBytes: MessageBytes<Message> = {
   fields(message) {
     switch (message.kind) {
       case 'Greeting':
-        return { signature: 'ff00000000000000017f', version: { major: 3, minor: 1 }, mechanism: 'NULL', 'as-server': 0, filler: '31 zero octets' };
+        return {
+          signature: 'ff00000000000000017f',
+          version: { major: 3, minor: 1 },
+          mechanism: 'NULL',
+          'as-server': 0,
+          filler: '31 zero octets',
+        };
       case 'READY':
         return command('READY', { metadata: { 'Socket-Type': message.socket } });
       case 'SUBSCRIBE':

@@ -9,7 +9,8 @@ export const zeromqMetrics: readonly Metric[] = deliveryMetrics;
 /** Who waits for an answer asks nothing else. */
 const lockstep: Invariant = {
   name: 'zeromq.lockstep',
-  source: 'ZeroMQ RFC 28/REQREP: a REQ socket shall not accept another request before it has received the reply to the last one',
+  source:
+    'ZeroMQ RFC 28/REQREP: a REQ socket shall not accept another request before it has received the reply to the last one',
   sense: 'always',
   on: ['broker.publish', 'zeromq.answered', 'start'],
   initial: [],
@@ -32,7 +33,8 @@ const lockstep: Invariant = {
 /** Only PUB and ROUTER drop messages when a peer has no room. */
 const pushWaits: Invariant = {
   name: 'zeromq.waits',
-  source: 'ZeroMQ RFC 30/PIPELINE: a PUSH socket shall block on sending, or return an error, when it has no available peers, and shall not discard messages',
+  source:
+    'ZeroMQ RFC 30/PIPELINE: a PUSH socket shall block on sending, or return an error, when it has no available peers, and shall not discard messages',
   sense: 'always',
   on: ['broker.lose'],
   initial: null,
@@ -40,7 +42,9 @@ const pushWaits: Invariant = {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'broker.lose' || effect.args['form'] !== 'full') continue;
       const node = String(effect.args['node']);
-      if ((look.config(node, 'zeromq') as Config | undefined)?.pattern !== 'PUB/SUB') broken({ node, number: Number(effect.args['number']) });
+      if ((look.config(node, 'zeromq') as Config | undefined)?.pattern !== 'PUB/SUB') {
+        broken({ node, number: Number(effect.args['number']) });
+      }
     }
     return value;
   },
@@ -49,7 +53,8 @@ const pushWaits: Invariant = {
 /** A subscriber gets what it has subscribed to. */
 const filtered: Invariant = {
   name: 'zeromq.filter',
-  source: 'ZeroMQ RFC 29/PUBSUB: a PUB socket shall not send a message to a subscriber whose subscriptions do not match it',
+  source:
+    'ZeroMQ RFC 29/PUBSUB: a PUB socket shall not send a message to a subscriber whose subscriptions do not match it',
   sense: 'always',
   on: ['broker.deliver'],
   initial: null,
@@ -58,7 +63,9 @@ const filtered: Invariant = {
     const state = look.state(node, 'zeromq') as State | undefined;
     const message = input.message as Message;
     if (state?.socket !== 'SUB' || message.kind !== 'Message') return value;
-    if (!state.subscriptions.some((prefix) => message.key.startsWith(prefix))) broken({ node, number: message.number, key: message.key });
+    if (!state.subscriptions.some((prefix) => message.key.startsWith(prefix))) {
+      broken({ node, number: message.number, key: message.key });
+    }
     return value;
   },
 };

@@ -9,11 +9,25 @@ import { link, nodesOf } from '../../scenario.ts';
 import type { State } from './state.ts';
 
 /** One producer `p`, linked to consumers that are 1 ms away. */
-function talk(consumers: readonly string[], config: JsonObject, until: Nanoseconds = 10 * SECOND, interventions: readonly AddressedIntervention[] = [], tcp: JsonObject = {}, bugs: readonly string[] = []): Run {
-  const topology = { nodes: nodesOf(['p', ...consumers]), links: consumers.map((consumer) => link('p', consumer, { latency: MILLISECOND, bandwidth: 0, queue: 1e9 })) };
+function talk(
+  consumers: readonly string[],
+  config: JsonObject,
+  until: Nanoseconds = 10 * SECOND,
+  interventions: readonly AddressedIntervention[] = [],
+  tcp: JsonObject = {},
+  bugs: readonly string[] = [],
+): Run {
+  const topology = {
+    nodes: nodesOf(['p', ...consumers]),
+    links: consumers.map((consumer) => link('p', consumer, { latency: MILLISECOND, bandwidth: 0, queue: 1e9 })),
+  };
   const processes = [
     { protocol: 'tcp', nodes: 'all', config: { carries: ['zeromq'], nagle: false, ...tcp } },
-    { protocol: 'zeromq', nodes: 'all', config: { producers: ['p'], consumers, handling: [0], publishFrom: 100 * MILLISECOND, ...config } },
+    {
+      protocol: 'zeromq',
+      nodes: 'all',
+      config: { producers: ['p'], consumers, handling: [0], publishFrom: 100 * MILLISECOND, ...config },
+    },
   ] as const;
   return run(scenarioOf(topology, processes, { horizon: until, bugs }), until, interventions);
 }
@@ -26,7 +40,15 @@ const crash = (time: number, node: string) => at(time * MILLISECOND, { kind: 'cr
 const restart = (time: number, node: string) => at(time * MILLISECOND, { kind: 'restart', node });
 
 test('PUB drops for a slow subscriber: it never waits, and the slow one has the first 20 messages of 300, then the newest', () => {
-  const marks = { pattern: 'PUB/SUB', SNDHWM: 10, RCVHWM: 10, publishRate: 300, messages: 300, messageBytes: 20_000, handling: [3 * SECOND, 0] };
+  const marks = {
+    pattern: 'PUB/SUB',
+    SNDHWM: 10,
+    RCVHWM: 10,
+    publishRate: 300,
+    messages: 300,
+    messageBytes: 20_000,
+    handling: [3 * SECOND, 0],
+  };
   const done = talk(['slow', 'fast'], marks, 90 * SECOND, [], { receiveBuffer: 65_536 });
   const slow = numbers(done, 'slow', 'broker.handle');
   expect(slow).toHaveLength(20);
@@ -37,7 +59,14 @@ test('PUB drops for a slow subscriber: it never waits, and the slow one has the 
 });
 
 describe('PUSH blocks at the high-water mark', () => {
-  const large = { pattern: 'PUSH/PULL', messages: 12, publishRate: 1000, messageBytes: 1_000_000, SNDHWM: 3, RCVHWM: 3 };
+  const large = {
+    pattern: 'PUSH/PULL',
+    messages: 12,
+    publishRate: 1000,
+    messageBytes: 1_000_000,
+    SNDHWM: 3,
+    RCVHWM: 3,
+  };
 
   test('without any peer it cannot send', () => {
     const done = talk(['late'], { ...large, connectFrom: [5 * SECOND] }, 4 * SECOND);
@@ -53,10 +82,19 @@ describe('PUSH blocks at the high-water mark', () => {
 });
 
 describe('REQ and REP', () => {
-  const asking = { pattern: 'REQ/REP', binds: 'consumers', messages: 4, publishRate: 100, handling: [50 * MILLISECOND] };
+  const asking = {
+    pattern: 'REQ/REP',
+    binds: 'consumers',
+    messages: 4,
+    publishRate: 100,
+    handling: [50 * MILLISECOND],
+  };
 
   test('state machine: the second request goes only after the first answer; with REQ_RELAXED at once', () => {
-    const times = (relaxed: boolean) => notes(talk(['s'], { ...asking, REQ_RELAXED: relaxed }), 'broker.publish').map(({ time }) => Math.round(time / MILLISECOND));
+    const times = (relaxed: boolean) =>
+      notes(talk(['s'], { ...asking, REQ_RELAXED: relaxed }), 'broker.publish').map(({ time }) =>
+        Math.round(time / MILLISECOND),
+      );
     expect(times(false)).toEqual([100, 152, 204, 256]);
     expect(times(true)).toEqual([100, 110, 120, 130]);
   });
@@ -71,7 +109,12 @@ describe('REQ and REP', () => {
 
 test.each(['PUSH/PULL', 'DEALER/ROUTER'])('%s sends round-robin, and without a peer that has gone', (pattern) => {
   const peers = ['peer1', 'peer2', 'peer3'];
-  const done = talk(peers, { pattern, messages: 15, publishRate: 100, connectFrom: [0, MILLISECOND, 2 * MILLISECOND] }, SECOND, [crash(185, 'peer2')]);
+  const done = talk(
+    peers,
+    { pattern, messages: 15, publishRate: 100, connectFrom: [0, MILLISECOND, 2 * MILLISECOND] },
+    SECOND,
+    [crash(185, 'peer2')],
+  );
   expect(peers.map((peer) => numbers(done, peer))).toEqual([
     [1, 4, 7, 10, 12, 14],
     [2, 5, 8],
@@ -80,8 +123,17 @@ test.each(['PUSH/PULL', 'DEALER/ROUTER'])('%s sends round-robin, and without a p
 });
 
 test('a connecting PUSH queues for peers that are not there yet: half of the messages for each', () => {
-  const done = talk(['first', 'second'], { pattern: 'PUSH/PULL', binds: 'consumers', messages: 6, publishRate: 1000, connectFrom: [SECOND, 2 * SECOND] });
-  expect([numbers(done, 'first'), numbers(done, 'second')]).toEqual([[1, 3, 5], [2, 4, 6]]);
+  const done = talk(['first', 'second'], {
+    pattern: 'PUSH/PULL',
+    binds: 'consumers',
+    messages: 6,
+    publishRate: 1000,
+    connectFrom: [SECOND, 2 * SECOND],
+  });
+  expect([numbers(done, 'first'), numbers(done, 'second')]).toEqual([
+    [1, 3, 5],
+    [2, 4, 6],
+  ]);
 });
 
 test('slow joiner and prefix filters: what is sent before the subscription has arrived is lost; filters are prefixes', () => {
@@ -91,36 +143,82 @@ test('slow joiner and prefix filters: what is sent before the subscription has a
 });
 
 test('a message arrives once even if several prefixes match, and still after one of them is unsubscribed', () => {
-  const asked = (time: number, kind: string, prefix: string) => at(time * MILLISECOND, { kind: 'request', node: 's', process: 'zeromq', request: { kind, prefix } });
+  const asked = (time: number, kind: string, prefix: string) =>
+    at(time * MILLISECOND, { kind: 'request', node: 's', process: 'zeromq', request: { kind, prefix } });
   const actions = [asked(50, 'subscribe', 'ab'), asked(150, 'unsubscribe', 'ab'), asked(299.5, 'unsubscribe', 'a')];
-  const done = talk(['s'], { pattern: 'PUB/SUB', SUBSCRIBE: ['a'], messageKeys: ['abc', 'abd'], messages: 4 }, SECOND, actions);
+  const done = talk(
+    ['s'],
+    { pattern: 'PUB/SUB', SUBSCRIBE: ['a'], messageKeys: ['abc', 'abd'], messages: 4 },
+    SECOND,
+    actions,
+  );
   expect([numbers(done, 's'), violations(done)]).toEqual([[1, 2], []]);
 });
 
-test.each([[false, undefined], [true, 'EHOSTUNREACH']])('ROUTER drops an answer whose peer is gone, even if that has connected again; ROUTER_MANDATORY %s: error %s', (ROUTER_MANDATORY, error) => {
-  const done = talk(['s'], { pattern: 'DEALER/ROUTER', binds: 'consumers', messages: 1, handling: [50 * MILLISECOND], ROUTER_MANDATORY }, 5 * SECOND, [crash(120, 'p'), restart(130, 'p')]);
-  expect(numbers(done, 's', 'broker.handle')).toEqual([1]);
-  expect(notes(done, 'zeromq.answered')).toEqual([]);
-  expect(notes(done, 'zeromq.unanswered').map(({ args }) => args['error'])).toEqual([error]);
-});
+test.each([
+  [false, undefined],
+  [true, 'EHOSTUNREACH'],
+])(
+  'ROUTER drops an answer whose peer is gone, even if that has connected again; ROUTER_MANDATORY %s: error %s',
+  (ROUTER_MANDATORY, error) => {
+    const done = talk(
+      ['s'],
+      { pattern: 'DEALER/ROUTER', binds: 'consumers', messages: 1, handling: [50 * MILLISECOND], ROUTER_MANDATORY },
+      5 * SECOND,
+      [crash(120, 'p'), restart(130, 'p')],
+    );
+    expect(numbers(done, 's', 'broker.handle')).toEqual([1]);
+    expect(notes(done, 'zeromq.answered')).toEqual([]);
+    expect(notes(done, 'zeromq.unanswered').map(({ args }) => args['error'])).toEqual([error]);
+  },
+);
 
 test('ROUTER: an automatic routing id has 5 bytes and begins with 0; a peer that connects again gets the next one', () => {
-  const idsAt = (until: Nanoseconds) => (talk(['s'], { pattern: 'DEALER/ROUTER', binds: 'consumers' }, until, [crash(500, 'p'), restart(600, 'p')]).kernel.look.state('s', 'zeromq') as State).pipes.map(({ routingId = '' }) => routingId);
+  const idsAt = (until: Nanoseconds) =>
+    (
+      talk(['s'], { pattern: 'DEALER/ROUTER', binds: 'consumers' }, until, [
+        crash(500, 'p'),
+        restart(600, 'p'),
+      ]).kernel.look.state('s', 'zeromq') as State
+    ).pipes.map(({ routingId = '' }) => routingId);
   const ids = [...idsAt(400 * MILLISECOND), ...idsAt(SECOND)];
   expect(ids).toEqual([expect.stringMatching(/^00[\da-f]{8}$/), expect.stringMatching(/^00[\da-f]{8}$/)]);
   expect(parseInt(ids[1]!, 16) - parseInt(ids[0]!, 16)).toBe(1);
 });
 
 test('IMMEDIATE: nothing waits for a peer that is not there (zmq_setsockopt)', () => {
-  const done = talk(['first', 'second'], { pattern: 'PUSH/PULL', binds: 'consumers', IMMEDIATE: true, messages: 6, publishRate: 1000, connectFrom: [SECOND, 2 * SECOND] });
+  const done = talk(['first', 'second'], {
+    pattern: 'PUSH/PULL',
+    binds: 'consumers',
+    IMMEDIATE: true,
+    messages: 6,
+    publishRate: 1000,
+    connectFrom: [SECOND, 2 * SECOND],
+  });
   expect([numbers(done, 'first'), numbers(done, 'second')]).toEqual([[1, 2, 3, 4, 5, 6], []]);
 });
 
 test('PULL reads from its peers in turn, though one has sent all its messages first (RFC 30)', () => {
-  const topology = { nodes: nodesOf(['near', 'far', 's']), links: [link('near', 's', { latency: MILLISECOND }), link('far', 's', { latency: 20 * MILLISECOND })] };
+  const topology = {
+    nodes: nodesOf(['near', 'far', 's']),
+    links: [link('near', 's', { latency: MILLISECOND }), link('far', 's', { latency: 20 * MILLISECOND })],
+  };
   const config = { producers: ['near', 'far'], consumers: ['s'], messages: 3, publishRate: 1000, publishFrom: SECOND };
-  const done = run(scenarioOf(topology, [{ protocol: 'tcp', nodes: 'all', config: { carries: ['zeromq'], nagle: false } }, { protocol: 'zeromq', nodes: 'all', config }]), 2 * SECOND);
-  expect(notes(done, 'broker.handle').map(({ args }) => args['origin'])).toEqual(['near', 'far', 'near', 'far', 'near', 'far']);
+  const done = run(
+    scenarioOf(topology, [
+      { protocol: 'tcp', nodes: 'all', config: { carries: ['zeromq'], nagle: false } },
+      { protocol: 'zeromq', nodes: 'all', config },
+    ]),
+    2 * SECOND,
+  );
+  expect(notes(done, 'broker.handle').map(({ args }) => args['origin'])).toEqual([
+    'near',
+    'far',
+    'near',
+    'far',
+    'near',
+    'far',
+  ]);
 });
 
 test.each([
@@ -128,7 +226,17 @@ test.each([
   ['zeromq-push-drops', 'zeromq.waits', { pattern: 'PUSH/PULL', connectFrom: [SECOND] }],
   ['zeromq-filter-ignored', 'zeromq.filter', { pattern: 'PUB/SUB', SUBSCRIBE: ['a'], messageKeys: ['b'] }],
 ])('without the rule %s, the check %s fails', (bug, invariant, config) => {
-  const brokenWith = (bugs: readonly string[]) => violations(talk(['s'], { ...config, messages: 3, publishRate: 1000, handling: [10 * MILLISECOND] }, 5 * SECOND, [], {}, bugs)).map((violation) => violation.split(' ')[0]);
+  const brokenWith = (bugs: readonly string[]) =>
+    violations(
+      talk(
+        ['s'],
+        { ...config, messages: 3, publishRate: 1000, handling: [10 * MILLISECOND] },
+        5 * SECOND,
+        [],
+        {},
+        bugs,
+      ),
+    ).map((violation) => violation.split(' ')[0]);
   expect(brokenWith([])).toEqual([]);
   expect(brokenWith([bug])).toContain(invariant);
 });

@@ -11,9 +11,19 @@ const ROWS_MAX = 40;
 
 /** The next message is at the right. */
 function rowOf({ peer, queue, isOpen }: Pipe): Queue {
-  const first = queue.chunks.slice(0, CELLS_MAX).flatMap(({ values }) => values).slice(0, CELLS_MAX);
+  const first = queue.chunks
+    .slice(0, CELLS_MAX)
+    .flatMap(({ values }) => values)
+    .slice(0, CELLS_MAX);
   const cells = first.map(({ number }): QueueCell => ({ text: String(number), state: 'waits' }));
-  return { name: peer, cells: cells.toReversed(), length: queue.size, ...((!isOpen || queue.size > 0) && { says: { key: isOpen ? 'zeromq.says.queued' : 'zeromq.says.unconnected', args: { peer, count: queue.size } } }) };
+  return {
+    name: peer,
+    cells: cells.toReversed(),
+    length: queue.size,
+    ...((!isOpen || queue.size > 0) && {
+      says: { key: isOpen ? 'zeromq.says.queued' : 'zeromq.says.unconnected', args: { peer, count: queue.size } },
+    }),
+  };
 }
 
 function saysOf({ awaits, blocked }: State): Pick<View, 'says'> {
@@ -26,9 +36,21 @@ function pipesPanel({ pipes, socket, subscriptions }: State): Panel {
     kind: 'table',
     id: 'pipes',
     title: { key: 'zeromq.panel.pipes', args: { socket } },
-    columns: [{ title: 'zeromq.column.peer' }, { title: 'zeromq.column.connected' }, { title: socket === 'ROUTER' ? 'zeromq.column.routing-id' : 'zeromq.column.subscriptions' }, { title: 'zeromq.column.sent', align: 'end' }, { title: 'zeromq.column.waiting', align: 'end' }],
+    columns: [
+      { title: 'zeromq.column.peer' },
+      { title: 'zeromq.column.connected' },
+      { title: socket === 'ROUTER' ? 'zeromq.column.routing-id' : 'zeromq.column.subscriptions' },
+      { title: 'zeromq.column.sent', align: 'end' },
+      { title: 'zeromq.column.waiting', align: 'end' },
+    ],
     rows: pipes.slice(0, ROWS_MAX).map(({ peer, isOpen, routingId, filters, read, queue }) => ({
-      cells: [{ value: peer, node: peer }, { value: isOpen ? '✓' : '–' }, { value: routingId ?? [...filters, ...subscriptions].map((prefix) => `"${prefix}"`).join(', '), style: 'code' }, { value: read }, { value: queue.size }],
+      cells: [
+        { value: peer, node: peer },
+        { value: isOpen ? '✓' : '–' },
+        { value: routingId ?? [...filters, ...subscriptions].map((prefix) => `"${prefix}"`).join(', '), style: 'code' },
+        { value: read },
+        { value: queue.size },
+      ],
     })),
   };
 }
@@ -39,7 +61,10 @@ function linePanel({ line }: State): Panel {
     id: 'line',
     title: { key: 'zeromq.panel.line' },
     columns: [{ title: 'zeromq.column.peer' }, { title: 'zeromq.column.message', align: 'end' }],
-    rows: line.slice(0, ROWS_MAX).map(({ origin, number }, at) => ({ cells: [{ value: origin, node: origin }, { value: number }], highlight: at === 0 })),
+    rows: line.slice(0, ROWS_MAX).map(({ origin, number }, at) => ({
+      cells: [{ value: origin, node: origin }, { value: number }],
+      highlight: at === 0,
+    })),
   };
 }
 
@@ -47,9 +72,21 @@ export const zeromqView: ProtocolView<State, Message> = {
   ...zeromqLooks,
   project(state) {
     const { role, pipes, line, made, answered, blocked } = state;
-    const places: Queue = { name: '', cells: line.slice(0, CELLS_MAX).map(({ number }, at) => ({ text: String(number), state: at === 0 ? 'works' : 'waits' })), length: line.length };
+    const places: Queue = {
+      name: '',
+      cells: line
+        .slice(0, CELLS_MAX)
+        .map(({ number }, at) => ({ text: String(number), state: at === 0 ? 'works' : 'waits' })),
+      length: line.length,
+    };
     const queues = role === 'consumer' ? [places] : pipes.slice(0, QUEUES_MAX).map(rowOf);
-    return { glyph: role, badge: state.socket, queues, ...saysOf(state), numbers: { made, answered, blocked: blocked.length, waiting: line.length } };
+    return {
+      glyph: role,
+      badge: state.socket,
+      queues,
+      ...saysOf(state),
+      numbers: { made, answered, blocked: blocked.length, waiting: line.length },
+    };
   },
   ring: ({ line }) => (line.length > 0 ? 'handled' : null),
   panels: (state) => [pipesPanel(state), ...(state.role === 'consumer' ? [linePanel(state)] : [])],

@@ -6,7 +6,10 @@ import type { Wish } from '../../messaging/tcp/socket.ts';
 import { sizeOf } from './size.ts';
 import type { Carried, Outgoing, Pipe, Process } from './state.ts';
 
-/** Above twice as many, a full queue has room again when so many messages have left it; below, half of them (libzmq: `max_wm_delta`). */
+/**
+ * Above twice as many, a full queue has room again when so many messages have left it; below, half of them (libzmq:
+ * `max_wm_delta`).
+ */
 const DELTA_MAX = 1024;
 
 export function lowWaterOf(mark: number): number {
@@ -14,7 +17,19 @@ export function lowWaterOf(mark: number): number {
 }
 
 export function newPipe({ config }: Process, peer: NodeId, connection: number, connects: boolean): Pipe {
-  return { peer, connection, connects, isOpen: false, filters: [], queue: emptyTable(), written: 0, read: 0, credit: config.SNDBUF, asked: false, taken: 0 };
+  return {
+    peer,
+    connection,
+    connects,
+    isOpen: false,
+    filters: [],
+    queue: emptyTable(),
+    written: 0,
+    read: 0,
+    credit: config.SNDBUF,
+    asked: false,
+    taken: 0,
+  };
 }
 
 /** The writer learns only now and then how much was taken out. */
@@ -34,7 +49,9 @@ function hasEnvelope({ config: { pattern } }: Process): boolean {
 export function write(self: Process, pipe: Pipe, message: Outgoing, group: string): Pipe {
   const written = pipe.written + 1;
   const { origin, number, kind } = message;
-  if (kind === 'Message') self.note('broker.store', { node: self.id, origin, number, group, lasting: false, waiting: pipe.queue.size + 1 });
+  if (kind === 'Message') {
+    self.note('broker.store', { node: self.id, origin, number, group, lasting: false, waiting: pipe.queue.size + 1 });
+  }
   return flush(self, { ...pipe, written, queue: tableSet(pipe.queue, keyOf(written), message) }, group);
 }
 

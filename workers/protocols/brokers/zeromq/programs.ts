@@ -9,7 +9,12 @@ import type { Carried, Content, Process, State, Task } from './state.ts';
 /** The program has its next message. */
 export function make(self: Process, state: State): State {
   const made = state.made + 1;
-  const content: Content = { origin: self.id, number: made, bytes: self.config.messageBytes, key: keyAt(self.config, made) };
+  const content: Content = {
+    origin: self.id,
+    number: made,
+    bytes: self.config.messageBytes,
+    key: keyAt(self.config, made),
+  };
   planPublish(self, made);
   self.persist({ made });
   if (state.socket === 'PUB') {
@@ -30,19 +35,32 @@ export function sendBlocked(self: Process, before: State): State {
   let state = before;
   while (state.blocked.length > 0) {
     const [next, ...others] = state.blocked;
-    const isLocked = state.socket === 'REQ' && state.awaits !== null && !self.config.REQ_RELAXED && !self.bug('zeromq-no-lockstep');
+    const isLocked =
+      state.socket === 'REQ' && state.awaits !== null && !self.config.REQ_RELAXED && !self.bug('zeromq-no-lockstep');
     const sent = isLocked ? null : sendInTurn(self, state, next!);
     if (!sent) {
-      if (state === before && state.blocked.length === 1) self.note('zeromq.blocked', { node: self.id, number: next!.number, form: isLocked ? 'answer' : null });
+      if (state === before && state.blocked.length === 1) {
+        self.note('zeromq.blocked', { node: self.id, number: next!.number, form: isLocked ? 'answer' : null });
+      }
       if (!isLocked && self.bug('zeromq-push-drops')) {
-        self.note('broker.lose', { node: self.id, origin: self.id, number: next!.number, group: groupOf(state, self.id), form: 'full' });
+        self.note('broker.lose', {
+          node: self.id,
+          origin: self.id,
+          number: next!.number,
+          group: groupOf(state, self.id),
+          form: 'full',
+        });
         state = { ...state, blocked: others };
         continue;
       }
       return state;
     }
     note(self, next!, sent.to);
-    state = { ...sent.state, blocked: others, awaits: state.socket === 'REQ' ? { number: next!.number, from: sent.to, since: self.monotonic } : null };
+    state = {
+      ...sent.state,
+      blocked: others,
+      awaits: state.socket === 'REQ' ? { number: next!.number, from: sent.to, since: self.monotonic } : null,
+    };
   }
   return state;
 }
@@ -57,7 +75,14 @@ export function arrive(self: Process, state: State, from: NodeId, message: Carri
     self.note('broker.lose', { node: self.id, origin, number, group: self.id, form: 'unroutable' });
     return readFrom(self, state, from, connection);
   }
-  self.note('broker.deliver', { node: self.id, origin, number, group: groupOf(state, self.id), attempt: 1, waiting: state.line.length });
+  self.note('broker.deliver', {
+    node: self.id,
+    origin,
+    number,
+    group: groupOf(state, self.id),
+    attempt: 1,
+    waiting: state.line.length,
+  });
   const line = [...state.line, extended(message, { from })];
   if (line.length === 1) begin(self, state, line[0]!);
   return { ...state, line };
@@ -74,7 +99,14 @@ function answered(self: Process, state: State, from: NodeId, { number, connectio
 
 function begin(self: Process, state: State, { origin, number }: Task): void {
   const takes = timeFor(self, origin, number);
-  self.note('broker.work', { node: self.id, origin, number, group: groupOf(state, self.id), attempt: 1, takes: takes / MILLISECOND });
+  self.note('broker.work', {
+    node: self.id,
+    origin,
+    number,
+    group: groupOf(state, self.id),
+    attempt: 1,
+    takes: takes / MILLISECOND,
+  });
   self.setTimer('handled', takes);
 }
 
@@ -95,7 +127,14 @@ export function finish(self: Process, state: State): State {
   if (!done) return state;
   const { from, connection, origin, number } = done;
   const line = fairlyQueued(state, rest, from);
-  self.note('broker.handle', { node: self.id, origin, number, group: groupOf(state, self.id), attempt: 1, waiting: line.length });
+  self.note('broker.handle', {
+    node: self.id,
+    origin,
+    number,
+    group: groupOf(state, self.id),
+    attempt: 1,
+    waiting: line.length,
+  });
   const after = readFrom(self, { ...state, line }, from, connection);
   if (line[0]) begin(self, after, line[0]);
   return state.socket === 'REP' || state.socket === 'ROUTER' ? answer(self, after, done) : after;

@@ -30,8 +30,21 @@ export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
     const [sends, reads] = pattern.split('/') as [State['socket'], State['socket']];
     const { made } = (disk as Pick<State, 'made'> | undefined) ?? { made: 0 };
     const socket = role === 'producer' ? sends : reads;
-    const own = <Value>(values: readonly Value[]): Value => values[Math.min(Math.max(0, consumers.indexOf(self.id)), values.length - 1)]!;
-    const state: State = { role, socket, isOpen: false, pipes: [], subscriptions: socket === 'SUB' ? [own(SUBSCRIBE)] : [], turn: 0, made, blocked: [], awaits: null, answered: 0, line: [] };
+    const own = <Value>(values: readonly Value[]): Value =>
+      values[Math.min(Math.max(0, consumers.indexOf(self.id)), values.length - 1)]!;
+    const state: State = {
+      role,
+      socket,
+      isOpen: false,
+      pipes: [],
+      subscriptions: socket === 'SUB' ? [own(SUBSCRIBE)] : [],
+      turn: 0,
+      made,
+      blocked: [],
+      awaits: null,
+      answered: 0,
+      line: [],
+    };
     if (role === 'producer') planPublish(self, made);
     tellTcp(self, { kind: 'listen' });
     const delay = role === 'producer' || self.monotonic > 0 ? 0 : own(connectFrom);
@@ -44,7 +57,9 @@ export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
       tellTcp(self, { kind: 'abort', peer: from, connection: message.connection });
       return state;
     }
-    return message.kind === 'Message' || message.kind === 'Answer' ? arrive(self, state, from, message) : sendBlocked(self, receiveCommand(self, state, from, message));
+    return message.kind === 'Message' || message.kind === 'Answer'
+      ? arrive(self, state, from, message)
+      : sendBlocked(self, receiveCommand(self, state, from, message));
   },
   expire(self, state, timer) {
     if (timer === 'publish') return make(self, state);
@@ -52,5 +67,6 @@ export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
     return timer === 'open' ? begin(self, state) : connect(self, state, timer.slice('connect:'.length));
   },
   request: (self, state, request) => (state.socket === 'SUB' ? subscribe(self, state, request) : state),
-  told: (self, state, layer, data) => (layer === 'tcp' ? sendBlocked(self, hear(self, state, data as News | Room)) : state),
+  told: (self, state, layer, data) =>
+    layer === 'tcp' ? sendBlocked(self, hear(self, state, data as News | Room)) : state,
 };

@@ -4,11 +4,20 @@ import { workloadSettings } from '../workload.ts';
 
 const socket = { group: 'zeromq' } as const;
 
-/** What can be set of ZeroMQ's sockets, under the names that the options have there (`zmq_setsockopt`), and of the programs that use them. */
+/**
+ * What can be set of ZeroMQ's sockets, under the names that the options have there (`zmq_setsockopt`), and of the
+ * programs that use them.
+ */
 export const zeromqSettings = {
   ...workloadSettings,
   /** The sockets of producers, and those of consumers. */
-  pattern: { type: 'text', choices: ['PUB/SUB', 'PUSH/PULL', 'REQ/REP', 'DEALER/ROUTER'], default: 'PUSH/PULL', fixed: true, ...socket },
+  pattern: {
+    type: 'text',
+    choices: ['PUB/SUB', 'PUSH/PULL', 'REQ/REP', 'DEALER/ROUTER'],
+    default: 'PUSH/PULL',
+    fixed: true,
+    ...socket,
+  },
   /** Who has an address to which the others connect. */
   binds: { type: 'text', choices: ['producers', 'consumers'], default: 'producers', fixed: true, ...socket },
   /** With which characters a message must begin, for each SUB in turn; the last one also holds for all after it. */

@@ -15,7 +15,10 @@ export function groupOf({ socket }: State, peer: NodeId): string {
 }
 
 function withPipe(state: State, pipe: Pipe): State {
-  return { ...state, pipes: state.pipes.map((other) => (other.peer === pipe.peer && other.connects === pipe.connects ? pipe : other)) };
+  return {
+    ...state,
+    pipes: state.pipes.map((other) => (other.peer === pipe.peer && other.connects === pipe.connects ? pipe : other)),
+  };
 }
 
 /** Connects to a peer, which gets a pipe at once: messages for it can wait there before it exists. */
@@ -25,7 +28,9 @@ export function connect(self: Process, state: State, peer: NodeId): State {
   self.send(peer, { kind: 'Greeting', connection });
   const known = state.pipes.find((pipe) => pipe.peer === peer && pipe.connects);
   if (!known) self.note('zeromq.connect', { node: self.id, peer });
-  const pipe = known ? { ...known, connection, credit: self.config.SNDBUF, asked: false, taken: 0 } : newPipe(self, peer, connection, true);
+  const pipe = known
+    ? { ...known, connection, credit: self.config.SNDBUF, asked: false, taken: 0 }
+    : newPipe(self, peer, connection, true);
   return known ? withPipe(state, pipe) : { ...state, pipes: [...state.pipes, pipe] };
 }
 
@@ -46,14 +51,24 @@ export function receiveCommand(self: Process, state: State, from: NodeId, messag
       return pipe ? withRoutingId(self, open(self, state, pipe), pipe) : state;
     case 'SUBSCRIBE':
       if (!pipe) return state;
-      self.note('zeromq.subscribed', { node: self.id, peer: from, prefix: message.prefix, form: message.prefix === '' ? 'all' : null });
+      self.note('zeromq.subscribed', {
+        node: self.id,
+        peer: from,
+        prefix: message.prefix,
+        form: message.prefix === '' ? 'all' : null,
+      });
       return withPipe(state, { ...pipe, filters: [...pipe.filters, message.prefix] });
     case 'CANCEL':
-      return pipe ? withPipe(state, { ...pipe, filters: pipe.filters.filter((prefix) => prefix !== message.prefix) }) : state;
+      return pipe
+        ? withPipe(state, { ...pipe, filters: pipe.filters.filter((prefix) => prefix !== message.prefix) })
+        : state;
   }
 }
 
-/** A ROUTER names each connection by five bytes: a zero, and a counter that begins at random (libzmq: `router_t::identify_peer`). They never go over the wire. */
+/**
+ * A ROUTER names each connection by five bytes: a zero, and a counter that begins at random (libzmq:
+ * `router_t::identify_peer`). They never go over the wire.
+ */
 function withRoutingId(self: Process, state: State, { peer, connection }: Pipe): State {
   const pipe = pipeAt(state, peer, connection)!;
   // Who connects keeps its pipe, and with it the name.
@@ -63,12 +78,18 @@ function withRoutingId(self: Process, state: State, { peer, connection }: Pipe):
   return withPipe({ ...state, routed: routed + 1 }, { ...pipe, routingId: counter.toString(16).padStart(10, '0') });
 }
 
-/** A SUB counts its subscriptions: publishers hear of the first one to a prefix, and of the end of the last one (RFC 29). */
+/**
+ * A SUB counts its subscriptions: publishers hear of the first one to a prefix, and of the end of the last one (RFC
+ * 29).
+ */
 export function subscribe(self: Process, state: State, { kind, prefix }: Request): State {
   const known = state.subscriptions.indexOf(prefix);
-  const subscriptions = kind === 'subscribe' ? [...state.subscriptions, prefix] : state.subscriptions.filter((_prefix, at) => at !== known);
+  const subscriptions =
+    kind === 'subscribe' ? [...state.subscriptions, prefix] : state.subscriptions.filter((_prefix, at) => at !== known);
   if (subscriptions.includes(prefix) !== known >= 0) {
-    for (const { peer, connection, isOpen } of state.pipes) if (isOpen) self.send(peer, { kind: kind === 'subscribe' ? 'SUBSCRIBE' : 'CANCEL', prefix, connection });
+    for (const { peer, connection, isOpen } of state.pipes) {
+      if (isOpen) self.send(peer, { kind: kind === 'subscribe' ? 'SUBSCRIBE' : 'CANCEL', prefix, connection });
+    }
   }
   return { ...state, subscriptions };
 }
@@ -97,7 +118,9 @@ function dropPipe(self: Process, state: State, peer: NodeId): State {
 
 function discard(self: Process, state: State, { peer, queue }: Pipe): void {
   for (const { kind, origin, number } of tableValues(queue)) {
-    if (kind === 'Message') self.note('broker.lose', { node: self.id, origin, number, group: groupOf(state, peer), form: 'away' });
+    if (kind === 'Message') {
+      self.note('broker.lose', { node: self.id, origin, number, group: groupOf(state, peer), form: 'away' });
+    }
   }
 }
 
@@ -105,8 +128,18 @@ export function hear(self: Process, state: State, news: News | Room): State {
   const { peer, connection } = news;
   const pipe = pipeAt(state, peer, connection);
   if (!pipe) return state;
-  if (news.kind === 'room') return withPipe(state, flush(self, { ...pipe, asked: false, credit: self.config.SNDBUF - news.left }, groupOf(state, peer)));
-  self.note('zeromq.lost', { node: self.id, peer, waiting: pipe.queue.size, form: pipe.connects && !self.config.IMMEDIATE ? 'reconnects' : null });
+  if (news.kind === 'room') {
+    return withPipe(
+      state,
+      flush(self, { ...pipe, asked: false, credit: self.config.SNDBUF - news.left }, groupOf(state, peer)),
+    );
+  }
+  self.note('zeromq.lost', {
+    node: self.id,
+    peer,
+    waiting: pipe.queue.size,
+    form: pipe.connects && !self.config.IMMEDIATE ? 'reconnects' : null,
+  });
   if (!pipe.connects) return dropPipe(self, state, peer);
   self.setTimer(`connect:${peer}`, self.config.RECONNECT_IVL);
   if (!self.config.IMMEDIATE) return withPipe(state, { ...pipe, isOpen: false, filters: [] });
@@ -121,7 +154,12 @@ export function readFrom(self: Process, state: State, peer: NodeId, connection: 
   if (!pipe || RCVHWM === 0) return state;
   const taken = pipe.taken + 1;
   if (taken < lowWaterOf(RCVHWM)) return withPipe(state, { ...pipe, taken });
-  tellTcp(self, { kind: 'take', peer, connection, messages: Math.max(1, RCVHWM - state.line.filter(({ from }) => from === peer).length) });
+  tellTcp(self, {
+    kind: 'take',
+    peer,
+    connection,
+    messages: Math.max(1, RCVHWM - state.line.filter(({ from }) => from === peer).length),
+  });
   return withPipe(state, { ...pipe, taken: 0 });
 }
 
@@ -136,15 +174,36 @@ export function publish(self: Process, state: State, content: Content): State {
     if (!isWanted(self, pipe.filters, content.key)) return pipe;
     found = true;
     if (!isFull(self, pipe)) return write(self, pipe, { kind: 'Message', ...content }, pipe.peer);
-    self.note('broker.lose', { node: self.id, origin: content.origin, number: content.number, group: pipe.peer, form: 'full' });
+    self.note('broker.lose', {
+      node: self.id,
+      origin: content.origin,
+      number: content.number,
+      group: pipe.peer,
+      form: 'full',
+    });
     return pipe;
   });
-  if (!found) self.note('broker.lose', { node: self.id, origin: content.origin, number: content.number, group: content.key || 'SUB', form: 'unroutable' });
+  if (!found) {
+    self.note('broker.lose', {
+      node: self.id,
+      origin: content.origin,
+      number: content.number,
+      group: content.key || 'SUB',
+      form: 'unroutable',
+    });
+  }
   return { ...state, pipes };
 }
 
-/** PUSH, REQ and DEALER: the next peer that has room, in turn. @returns null where there is none: then the program waits (RFC 28, RFC 30) */
-export function sendInTurn(self: Process, state: State, content: Content): { readonly state: State; readonly to: NodeId } | null {
+/**
+ * PUSH, REQ and DEALER: the next peer that has room, in turn.
+ * @returns null where there is none: then the program waits (RFC 28, RFC 30)
+ */
+export function sendInTurn(
+  self: Process,
+  state: State,
+  content: Content,
+): { readonly state: State; readonly to: NodeId } | null {
   const { pipes, turn } = state;
   for (let step = 0; step < pipes.length; step++) {
     const at = (turn + step) % pipes.length;
@@ -156,11 +215,21 @@ export function sendInTurn(self: Process, state: State, content: Content): { rea
   return null;
 }
 
-/** REP and ROUTER answer over the connection that brought the request. Where that is gone or has no room, the answer is dropped (RFC 28). */
+/**
+ * REP and ROUTER answer over the connection that brought the request. Where that is gone or has no room, the answer is
+ * dropped (RFC 28).
+ */
 export function answer(self: Process, state: State, { from, connection, origin, number, bytes, key }: Task): State {
   const pipe = pipeAt(state, from, connection);
-  if (pipe && !isFull(self, pipe)) return withPipe(state, write(self, pipe, { kind: 'Answer', origin, number, bytes, key }, ''));
+  if (pipe && !isFull(self, pipe)) {
+    return withPipe(state, write(self, pipe, { kind: 'Answer', origin, number, bytes, key }, ''));
+  }
   const isTold = state.socket === 'ROUTER' && self.config.ROUTER_MANDATORY;
-  self.note('zeromq.unanswered', { node: self.id, peer: from, number, ...(isTold ? { form: 'mandatory', error: pipe ? 'EAGAIN' : 'EHOSTUNREACH' } : { form: pipe ? 'full' : null }) });
+  self.note('zeromq.unanswered', {
+    node: self.id,
+    peer: from,
+    number,
+    ...(isTold ? { form: 'mandatory', error: pipe ? 'EAGAIN' : 'EHOSTUNREACH' } : { form: pipe ? 'full' : null }),
+  });
   return state;
 }

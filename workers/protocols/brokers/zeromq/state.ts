@@ -1,6 +1,7 @@
 /**
- * ZeroMQ: sockets that talk to each other without a broker, in four patterns. Nothing is acknowledged, and nothing is sent twice.
- * To read in this order: `pipe.ts` (what a socket keeps for one peer), `socket.ts` (whom it sends to), `programs.ts`.
+ * ZeroMQ: sockets that talk to each other without a broker, in four patterns. Nothing is acknowledged, and nothing is
+ * sent twice. To read in this order: `pipe.ts` (what a socket keeps for one peer), `socket.ts` (whom it sends to),
+ * `programs.ts`.
  */
 import type { Self } from '../../../model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
@@ -12,8 +13,15 @@ import type { zeromqRequests, zeromqSettings } from './settings.ts';
 export type Config = ConfigOf<typeof zeromqSettings>;
 export type Request = RequestOf<typeof zeromqRequests>;
 
-/** The `number`-th message of the program `origin`; `key` is how it begins. An answer names the request that it answers. */
-export type Content = { readonly origin: NodeId; readonly number: number; readonly bytes: number; readonly key: string };
+/**
+ * The `number`-th message of the program `origin`; `key` is how it begins. An answer names the request that it answers.
+ */
+export type Content = {
+  readonly origin: NodeId;
+  readonly number: number;
+  readonly bytes: number;
+  readonly key: string;
+};
 
 type Line = { readonly connection: number };
 /** ZMTP 3.1. Before a message of REQ, REP, DEALER and ROUTER stands an empty frame (`envelope`). */
@@ -23,7 +31,10 @@ export type Message =
   | ({ readonly kind: 'SUBSCRIBE'; readonly prefix: string } & Line)
   | ({ readonly kind: 'CANCEL'; readonly prefix: string } & Line)
   | Carried;
-export type Carried = ({ readonly kind: 'Message' } | { readonly kind: 'Answer' }) & { readonly envelope: boolean } & Content & Line;
+export type Carried = ({ readonly kind: 'Message' } | { readonly kind: 'Answer' }) & {
+  readonly envelope: boolean;
+} & Content &
+  Line;
 export type Outgoing = Content & { readonly kind: 'Message' | 'Answer' };
 
 /** What a socket has of one peer. */
@@ -37,7 +48,10 @@ export type Pipe = {
   readonly routingId?: string;
   /** What a SUB has subscribed to. */
   readonly filters: readonly string[];
-  /** Messages that wait for TCP, by their number in this pipe; how many were ever put into it, and how many were taken out. */
+  /**
+   * Messages that wait for TCP, by their number in this pipe; how many were ever put into it, and how many were taken
+   * out.
+   */
   readonly queue: Table<Outgoing>;
   readonly written: number;
   readonly read: number;

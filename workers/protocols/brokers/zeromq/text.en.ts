@@ -3,20 +3,28 @@ export const texts = {
   'zeromq.connect.sentence': '<n>{node}</n> begins to connect to <n>{peer}</n>.',
   'zeromq.open.sentence': '<n>{node}</n> and <n>{peer}</n> can now exchange messages.',
   'zeromq.open.why': '<v>queued</v>= <b>{waiting}</b>',
-  'zeromq.subscribed.sentence': '<n>{node}</n> receives a subscription from <n>{peer}</n>, which will not get messages published earlier.',
+  'zeromq.subscribed.sentence':
+    '<n>{node}</n> receives a subscription from <n>{peer}</n>, which will not get messages published earlier.',
   'zeromq.subscribed.why': '<v>messages that begin with</v> “<b>{prefix}</b>”',
   'zeromq.subscribed.why_all': '<v>prefix</v>= “”, which matches every message',
-  'zeromq.lost.sentence': '<n>{node}</n> has lost its connection to <n>{peer}</n>, and discards the messages queued for it.',
-  'zeromq.lost.sentence_reconnects': '<n>{node}</n> has lost its connection to <n>{peer}</n> and reconnects. The messages queued for it are kept.',
+  'zeromq.lost.sentence':
+    '<n>{node}</n> has lost its connection to <n>{peer}</n>, and discards the messages queued for it.',
+  'zeromq.lost.sentence_reconnects':
+    '<n>{node}</n> has lost its connection to <n>{peer}</n> and reconnects. The messages queued for it are kept.',
   'zeromq.lost.why': '<v>queued</v>= <b>{waiting}</b>; messages in flight are not sent again',
-  'zeromq.blocked.sentence': '<n>{node}</n> blocks on message <b>{number}</b>: it has no peer whose queue is below the high-water mark.',
-  'zeromq.blocked.sentence_answer': '<n>{node}</n> cannot send request <b>{number}</b>: it is still waiting for the answer to the previous one.',
+  'zeromq.blocked.sentence':
+    '<n>{node}</n> blocks on message <b>{number}</b>: it has no peer whose queue is below the high-water mark.',
+  'zeromq.blocked.sentence_answer':
+    '<n>{node}</n> cannot send request <b>{number}</b>: it is still waiting for the answer to the previous one.',
   'zeromq.answered.sentence': '<n>{node}</n> receives the answer to request <b>{number}</b> from <n>{from}</n>.',
   'zeromq.answered.why': '<v>it took</v> <b>{took}</b> ms',
   'zeromq.answered.why_unawaited': '<v>DEALER</v>sends its next requests without waiting for this answer',
-  'zeromq.unanswered.sentence': '<n>{node}</n> silently drops its answer to request <b>{number}</b>: the connection to <n>{peer}</n> is gone.',
-  'zeromq.unanswered.sentence_full': '<n>{node}</n> silently drops its answer to request <b>{number}</b>: the queue for <n>{peer}</n> is full.',
-  'zeromq.unanswered.sentence_mandatory': '<n>{node}</n> cannot answer request <b>{number}</b> from <n>{peer}</n>, and gets the error {error}.',
+  'zeromq.unanswered.sentence':
+    '<n>{node}</n> silently drops its answer to request <b>{number}</b>: the connection to <n>{peer}</n> is gone.',
+  'zeromq.unanswered.sentence_full':
+    '<n>{node}</n> silently drops its answer to request <b>{number}</b>: the queue for <n>{peer}</n> is full.',
+  'zeromq.unanswered.sentence_mandatory':
+    '<n>{node}</n> cannot answer request <b>{number}</b> from <n>{peer}</n>, and gets the error {error}.',
   'zeromq.timer.publish.next': '{node} has its next message',
   'zeromq.timer.handled.next': '{node} is done with a message',
   'zeromq.timer.connect.next': '{node} connects again',
@@ -39,7 +47,8 @@ export const texts = {
   'invariant.zeromq.waits': 'PUSH, REQ and DEALER drop nothing when their peers have no room',
   'invariant.zeromq.waits.broken': '<n>{node}</n> dropped message {number} instead of waiting.',
   'invariant.zeromq.filter': 'Subscribers get only messages that match their subscriptions',
-  'invariant.zeromq.filter.broken': '<n>{node}</n> got message {number}, although none of its subscriptions matches “{key}”.',
+  'invariant.zeromq.filter.broken':
+    '<n>{node}</n> got message {number}, although none of its subscriptions matches “{key}”.',
   'rule.zeromq-no-lockstep': 'A REQ waits for its answer',
   'rule.zeromq-push-drops': 'A PUSH waits for room',
   'rule.zeromq-filter-ignored': 'A PUB sends only what is wanted',

@@ -9,14 +9,17 @@ export const texts = {
   'zeromq.lost.sentence': '<n>{node}</n> 与 <n>{peer}</n> 断开，丢弃待发给对方的消息。',
   'zeromq.lost.sentence_reconnects': '<n>{node}</n> 与 <n>{peer}</n> 断开，正在重连。待发消息仍然保留。',
   'zeromq.lost.why': '<v>待发消息</v>= <b>{waiting}</b>；传输中的消息不会重发',
-  'zeromq.blocked.sentence': '<n>{node}</n> 发送消息 <b>{number}</b> 时阻塞：没有可用的对端，或发送队列都已达到高水位线。',
+  'zeromq.blocked.sentence':
+    '<n>{node}</n> 发送消息 <b>{number}</b> 时阻塞：没有可用的对端，或发送队列都已达到高水位线。',
   'zeromq.blocked.sentence_answer': '<n>{node}</n> 不能发送请求 <b>{number}</b>：它还在等上一个请求的应答。',
   'zeromq.answered.sentence': '<n>{node}</n> 收到 <n>{from}</n> 对请求 <b>{number}</b> 的应答。',
   'zeromq.answered.why': '<v>用时</v> <b>{took}</b> ms',
   'zeromq.answered.why_unawaited': '<v>DEALER</v> 不等这个应答，就可以发送后面的请求',
   'zeromq.unanswered.sentence': '与 <n>{peer}</n> 的连接已断开，<n>{node}</n> 静默丢弃对请求 <b>{number}</b> 的应答。',
-  'zeromq.unanswered.sentence_full': '发往 <n>{peer}</n> 的队列已满，<n>{node}</n> 静默丢弃对请求 <b>{number}</b> 的应答。',
-  'zeromq.unanswered.sentence_mandatory': '<n>{node}</n> 无法应答 <n>{peer}</n> 的请求 <b>{number}</b>，得到错误 {error}。',
+  'zeromq.unanswered.sentence_full':
+    '发往 <n>{peer}</n> 的队列已满，<n>{node}</n> 静默丢弃对请求 <b>{number}</b> 的应答。',
+  'zeromq.unanswered.sentence_mandatory':
+    '<n>{node}</n> 无法应答 <n>{peer}</n> 的请求 <b>{number}</b>，得到错误 {error}。',
   'zeromq.timer.publish.next': '{node} 有了下一条消息',
   'zeromq.timer.handled.next': '{node} 处理完一条消息',
   'zeromq.timer.connect.next': '{node} 重新连接',

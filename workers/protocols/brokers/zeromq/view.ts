@@ -25,7 +25,12 @@ export const zeromqLooks: ProtocolLooks<Message> = {
   times: ['handling'],
   seenThrough: true,
   requestText,
-  asks: (['subscribe', 'unsubscribe'] as const).map((kind) => ({ id: `zeromq-${kind}`, fields: [{ name: 'prefix', kind: 'text' }], offered: ({ badge }) => badge === 'SUB', request: ({ prefix = '' }) => ({ kind, prefix }) })),
+  asks: (['subscribe', 'unsubscribe'] as const).map((kind) => ({
+    id: `zeromq-${kind}`,
+    fields: [{ name: 'prefix', kind: 'text' }],
+    offered: ({ badge }) => badge === 'SUB',
+    request: ({ prefix = '' }) => ({ kind, prefix }),
+  })),
   notes: {
     ...deliveryNotes,
     'zeromq.connect': { weight: 56, slots: ends },

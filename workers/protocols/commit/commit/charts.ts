@@ -1,4 +1,7 @@
-/** Who works, who has voted and waits with its locks, and who is blocked: on one clock, and as figures that two runs can be compared by. */
+/**
+ * Who works, who has voted and waits with its locks, and who is blocked: on one clock, and as figures that two runs can
+ * be compared by.
+ */
 import type { ActivityRow, ChartFold, Track } from '../../../model/chart.ts';
 import type { Look } from '../../../model/invariant.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
@@ -12,7 +15,21 @@ import type { State } from './state.ts';
 const LANES_MAX = 5;
 
 /** Notes by which a node decides, or learns the decision. */
-const ends = ['commit', 'commit-learned', 'committed', 'alone-commit', 'refuse', 'gone', 'aborted', 'abort-for', 'abort-refused', 'abort-timeout', 'abort-recovered', 'abort-learned', 'alone-abort'];
+const ends = [
+  'commit',
+  'commit-learned',
+  'committed',
+  'alone-commit',
+  'refuse',
+  'gone',
+  'aborted',
+  'abort-for',
+  'abort-refused',
+  'abort-timeout',
+  'abort-recovered',
+  'abort-learned',
+  'alone-abort',
+];
 
 /** What begins with each note. */
 const begins = new Map<string, Span['kind'] | null>([
@@ -33,10 +50,16 @@ function longestLock(rows: SpanRows, now: Nanoseconds): readonly TextRef[] {
   const locks = rows.flatMap(({ node, spans }) => {
     const vote = spans.find(({ kind }) => kind === 'held');
     if (!vote) return [];
-    const [voted, until] = [Math.round(vote.from / MILLISECOND), Math.round((spans.at(-1)!.until ?? now) / MILLISECOND)];
+    const [voted, until] = [
+      Math.round(vote.from / MILLISECOND),
+      Math.round((spans.at(-1)!.until ?? now) / MILLISECOND),
+    ];
     return [{ node, voted, until, locked: until - voted }];
   });
-  return locks.toSorted((a, b) => b.locked - a.locked).slice(0, 1).map((args) => ({ key: 'commit.sum.locked', args }));
+  return locks
+    .toSorted((a, b) => b.locked - a.locked)
+    .slice(0, 1)
+    .map((args) => ({ key: 'commit.sum.locked', args }));
 }
 
 /** How long the managers were blocked, each in its own lane. */
@@ -44,20 +67,41 @@ function blockingTrack(rows: SpanRows, now: Nanoseconds): readonly Track[] {
   const voters = rows.filter(({ spans }) => spans.some(({ kind }) => kind === 'held'));
   if (voters.length === 0) return [];
   const longest = (kinds: readonly Span['kind'][]): Nanoseconds =>
-    Math.max(...voters.map(({ spans }) => spans.filter(({ kind }) => kinds.includes(kind)).reduce((sum, { from, until }) => sum + (until ?? now) - from, 0)));
+    Math.max(
+      ...voters.map(({ spans }) =>
+        spans
+          .filter(({ kind }) => kinds.includes(kind))
+          .reduce((sum, { from, until }) => sum + (until ?? now) - from, 0),
+      ),
+    );
   const blocked = longest(['waits']);
   const lanes = voters.slice(0, LANES_MAX).map(({ node, spans }): Track['lanes'][number] => ({
     kind: 'spans',
     name: { key: 'commit.lane', args: { node } },
-    spans: spans.filter(({ kind }) => kind !== 'works').map(({ kind, from, until }) => ({ from, until, look: kind === 'waits' ? 'tries' : 'plain', text: { key: `commit.activity.${kind}` } })),
+    spans: spans
+      .filter(({ kind }) => kind !== 'works')
+      .map(({ kind, from, until }) => ({
+        from,
+        until,
+        look: kind === 'waits' ? 'tries' : 'plain',
+        text: { key: `commit.activity.${kind}` },
+      })),
   }));
-  return [{
-    id: 'blocking',
-    finding: blocked === 0 ? { key: 'commit.track.free' } : { key: 'commit.track.blocked', args: { blocked: Math.round(blocked / MILLISECOND) } },
-    sums: longestLock(rows, now),
-    lanes,
-    figures: [{ name: { key: 'commit.figure.locked' }, value: longest(['held', 'waits']), unit: 'time' }, { name: { key: 'commit.figure.blocked' }, value: blocked, unit: 'time' }],
-  }];
+  return [
+    {
+      id: 'blocking',
+      finding:
+        blocked === 0
+          ? { key: 'commit.track.free' }
+          : { key: 'commit.track.blocked', args: { blocked: Math.round(blocked / MILLISECOND) } },
+      sums: longestLock(rows, now),
+      lanes,
+      figures: [
+        { name: { key: 'commit.figure.locked' }, value: longest(['held', 'waits']), unit: 'time' },
+        { name: { key: 'commit.figure.blocked' }, value: blocked, unit: 'time' },
+      ],
+    },
+  ];
 }
 
 export const commitCharts: readonly ChartFold[] = [
@@ -69,7 +113,9 @@ export const commitCharts: readonly ChartFold[] = [
     step(value, event) {
       let rows = withCrashes(value as SpanRows, event);
       // Work ends with a crash, but a vote stays on the disk, and the locks with it.
-      for (const row of rows) if (row.isDown && openSpan(row)?.kind === 'works') rows = withSpan(rows, row.node, event.time, null);
+      for (const row of rows) {
+        if (row.isDown && openSpan(row)?.kind === 'works') rows = withSpan(rows, row.node, event.time, null);
+      }
       for (const { key, args } of notesIn(event)) {
         const kind = begins.get(key);
         if (kind !== undefined) rows = withSpan(rows, String(args['node']), event.time, kind);
@@ -78,7 +124,13 @@ export const commitCharts: readonly ChartFold[] = [
     },
     read(value, time, look) {
       const rows = look.nodes.flatMap((node) => (value as SpanRows).filter((row) => row.node === node));
-      return { charts: [], warnings: [], activity: rows.map((row) => rowOf(row, look)), sums: longestLock(rows, time), tracks: blockingTrack(rows, time) };
+      return {
+        charts: [],
+        warnings: [],
+        activity: rows.map((row) => rowOf(row, look)),
+        sums: longestLock(rows, time),
+        tracks: blockingTrack(rows, time),
+      };
     },
   },
 ];

@@ -27,7 +27,9 @@ function disagreement(look: Look): NoteArgs | null {
 function tooEarly(look: Look): NoteArgs | null {
   const all = phasesIn(look);
   const committed = all.find(({ state }) => state.phase === 'committed');
-  const free = all.find(({ state }) => state.role === 'manager' && (state.phase === 'idle' || state.phase === 'working'));
+  const free = all.find(
+    ({ state }) => state.role === 'manager' && (state.phase === 'idle' || state.phase === 'working'),
+  );
   return committed && free ? { node: committed.node, other: free.node } : null;
 }
 
@@ -35,7 +37,8 @@ type Outcomes = { readonly [node: NodeId]: Phase };
 
 const irrevocable: Invariant = {
   name: 'commit.irrevocable',
-  source: 'Concurrency Control and Recovery in Database Systems, section 7.3, AC2: a process cannot reverse its decision after it has reached one',
+  source:
+    'Concurrency Control and Recovery in Database Systems, section 7.3, AC2: a process cannot reverse its decision after it has reached one',
   sense: 'always',
   on: CHANGES,
   initial: {},
@@ -52,7 +55,9 @@ const irrevocable: Invariant = {
 /** A manager that has voted and does not know what the coordinator has decided. */
 function inDoubt(look: Look): NoteArgs | null {
   const all = phasesIn(look);
-  const decided = all.find(({ state }) => state.role === 'coordinator' && (state.phase === 'committed' || state.phase === 'aborted'));
+  const decided = all.find(
+    ({ state }) => state.role === 'coordinator' && (state.phase === 'committed' || state.phase === 'aborted'),
+  );
   const waiting = all.find(({ state }) => state.phase === 'prepared' || state.phase === 'pre-committed');
   return decided && waiting ? { node: waiting.node, other: decided.node } : null;
 }
@@ -60,7 +65,8 @@ function inDoubt(look: Look): NoteArgs | null {
 /** Its value says whether a run was disturbed: a manager without a timeout never hears of a decision that was lost. */
 const informed: Invariant = {
   name: 'commit.informed',
-  source: 'Concurrency Control and Recovery in Database Systems, section 7.3, AC5: without further failures, all processes eventually reach a decision',
+  source:
+    'Concurrency Control and Recovery in Database Systems, section 7.3, AC5: without further failures, all processes eventually reach a decision',
   sense: 'eventually',
   on: ['drop', 'intervention'],
   initial: false,
@@ -69,18 +75,47 @@ const informed: Invariant = {
 };
 
 export const commitInvariants: readonly Invariant[] = [
-  ofState({ name: 'commit.atomic', source: 'Concurrency Control and Recovery in Database Systems, section 7.3, AC1: all processes that reach a decision reach the same one', on: CHANGES, wrong: disagreement }),
-  ofState({ name: 'commit.all-voted', source: 'Concurrency Control and Recovery in Database Systems, section 7.3, AC3: commit can only be reached if all processes voted yes', on: CHANGES, wrong: tooEarly }),
+  ofState({
+    name: 'commit.atomic',
+    source:
+      'Concurrency Control and Recovery in Database Systems, section 7.3, AC1: all processes that reach a decision reach the same one',
+    on: CHANGES,
+    wrong: disagreement,
+  }),
+  ofState({
+    name: 'commit.all-voted',
+    source:
+      'Concurrency Control and Recovery in Database Systems, section 7.3, AC3: commit can only be reached if all processes voted yes',
+    on: CHANGES,
+    wrong: tooEarly,
+  }),
   irrevocable,
   informed,
 ];
 
 /** Notes by which the coordinator says its decision, and a manager its end. */
-const DECISIONS: ReadonlySet<string> = new Set(['commit.commit', 'commit.commit-learned', 'commit.abort-refused', 'commit.abort-timeout', 'commit.abort-recovered', 'commit.abort-learned']);
-const ENDS: ReadonlySet<string> = new Set(['commit.committed', 'commit.aborted', 'commit.alone-abort', 'commit.alone-commit']);
+const DECISIONS: ReadonlySet<string> = new Set([
+  'commit.commit',
+  'commit.commit-learned',
+  'commit.abort-refused',
+  'commit.abort-timeout',
+  'commit.abort-recovered',
+  'commit.abort-learned',
+]);
+const ENDS: ReadonlySet<string> = new Set([
+  'commit.committed',
+  'commit.aborted',
+  'commit.alone-abort',
+  'commit.alone-commit',
+]);
 
 /** `blockedAt`: when somebody first found that nobody it can ask knows the outcome. */
-type Counts = { readonly messages: number; readonly decidedAt: Nanoseconds | null; readonly blockedAt: Nanoseconds | null; readonly lastAt: Nanoseconds | null };
+type Counts = {
+  readonly messages: number;
+  readonly decidedAt: Nanoseconds | null;
+  readonly blockedAt: Nanoseconds | null;
+  readonly lastAt: Nanoseconds | null;
+};
 
 const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
   on: CHANGES,

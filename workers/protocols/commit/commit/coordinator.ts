@@ -15,7 +15,9 @@ export function startCoordinator(self: Process, disk: Disk | undefined): Coordin
   return { role: 'coordinator', phase: 'working', heard: [], recovered: false };
 }
 
-/** What it has decided stands. Before its pre-commit nobody can have committed, so it aborts; after that it has to ask. */
+/**
+ * What it has decided stands. Before its pre-commit nobody can have committed, so it aborts; after that it has to ask.
+ */
 function recoverCoordinator(self: Process, { phase }: Disk): CoordinatorState {
   const state: CoordinatorState = { role: 'coordinator', phase, heard: [], recovered: phase === 'pre-committed' };
   if (phase === 'pre-committed') return ask(self, state);
@@ -34,7 +36,12 @@ export function begin(self: Process, state: CoordinatorState): CoordinatorState 
   return { ...state, phase: 'working' };
 }
 
-export function receiveAtCoordinator(self: Process, state: CoordinatorState, from: NodeId, message: Message): CoordinatorState {
+export function receiveAtCoordinator(
+  self: Process,
+  state: CoordinatorState,
+  from: NodeId,
+  message: Message,
+): CoordinatorState {
   switch (message.kind) {
     case 'Prepared':
       return state.phase === 'working' ? hear(self, state, from) : state;
@@ -51,7 +58,10 @@ export function receiveAtCoordinator(self: Process, state: CoordinatorState, fro
   }
 }
 
-/** Somebody asks what became of it. Before its decision it answers only with three phases, so that nobody takes its place. */
+/**
+ * Somebody asks what became of it. Before its decision it answers only with three phases, so that nobody takes its
+ * place.
+ */
 function answer(self: Process, state: CoordinatorState, from: NodeId): CoordinatorState {
   const { phase } = state;
   if (phase === 'committed' || phase === 'aborted') {
@@ -70,7 +80,12 @@ function hear(self: Process, state: CoordinatorState, from: NodeId): Coordinator
   const heard = managers.filter((manager) => manager === from || state.heard.includes(manager));
   if (heard.length === state.heard.length) return state;
   const needed = self.bug('commit-without-all') ? (managers.length >> 1) + 1 : managers.length;
-  self.note(state.phase === 'working' ? 'commit.vote' : 'commit.acknowledged', { node: self.id, from, heard: heard.length, managers: managers.length });
+  self.note(state.phase === 'working' ? 'commit.vote' : 'commit.acknowledged', {
+    node: self.id,
+    from,
+    heard: heard.length,
+    managers: managers.length,
+  });
   if (heard.length === needed) self.setTimer('decide', self.config.syncDelay);
   return { ...state, heard };
 }
@@ -98,17 +113,30 @@ function ask(self: Process, state: CoordinatorState): CoordinatorState {
   return state;
 }
 
-/** It follows a manager that knows the outcome. If all have been down and none does, nobody can have aborted, and it commits. */
+/**
+ * It follows a manager that knows the outcome. If all have been down and none does, nobody can have aborted, and it
+ * commits.
+ */
 function learn(self: Process, state: CoordinatorState, from: NodeId, phase: Phase): CoordinatorState {
   if (phase === 'aborted') return abort(self, state, 'commit.abort-learned', from);
   return phase === 'committed' ? commit(self, state, 'commit.commit-learned', from) : hear(self, state, from);
 }
 
-function commit(self: Process, state: CoordinatorState, note = 'commit.commit', from: NodeId | null = null): CoordinatorState {
+function commit(
+  self: Process,
+  state: CoordinatorState,
+  note = 'commit.commit',
+  from: NodeId | null = null,
+): CoordinatorState {
   self.clearTimer('timeout');
   self.clearTimer('decide');
   self.persist({ phase: 'committed' });
-  self.note(note, { node: self.id, ...(from !== null && { from }), heard: state.heard.length, managers: managersOf(self).length });
+  self.note(note, {
+    node: self.id,
+    ...(from !== null && { from }),
+    heard: state.heard.length,
+    managers: managersOf(self).length,
+  });
   sendToManagers(self, { kind: 'Commit' });
   return { ...state, phase: 'committed' };
 }
@@ -122,7 +150,10 @@ function abort(self: Process, state: CoordinatorState, note: string, from: NodeI
   return { ...state, phase: 'aborted' };
 }
 
-/** Somebody has not answered. Before the decision that means no; after the pre-commit it means that somebody is down who will have to catch up. */
+/**
+ * Somebody has not answered. Before the decision that means no; after the pre-commit it means that somebody is down who
+ * will have to catch up.
+ */
 export function giveUp(self: Process, state: CoordinatorState): CoordinatorState {
   if (state.phase === 'working') return abort(self, state, 'commit.abort-timeout');
   if (state.phase !== 'pre-committed') return state;

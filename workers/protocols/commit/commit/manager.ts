@@ -6,7 +6,14 @@ import type { Disk, ManagerState, Message, Phase } from './state.ts';
 import { hearAcknowledgement, hearState, terminate } from './termination.ts';
 
 export function startManager(self: Process, disk: Disk | undefined): ManagerState {
-  const state: ManagerState = { role: 'manager', phase: disk?.phase ?? 'idle', asked: [], blocked: false, recovered: false, termination: null };
+  const state: ManagerState = {
+    role: 'manager',
+    phase: disk?.phase ?? 'idle',
+    asked: [],
+    blocked: false,
+    recovered: false,
+    termination: null,
+  };
   if (disk) return recoverManager(self, state);
   return self.config.told ? state : work(self, state);
 }
@@ -85,7 +92,10 @@ function preCommitted(self: Process, state: ManagerState, from: NodeId): Manager
   return { ...state, phase: 'pre-committed', asked: [], termination: null };
 }
 
-/** No word of the outcome. A manager that was down cannot tell what it has missed, so even with three phases it can only ask. */
+/**
+ * No word of the outcome. A manager that was down cannot tell what it has missed, so even with three phases it can only
+ * ask.
+ */
 export function breakSilence(self: Process, state: ManagerState): ManagerState {
   if (state.phase !== 'prepared' && state.phase !== 'pre-committed') return state;
   return self.config.phases === 2 || state.recovered ? ask(self, state) : terminate(self, state);
@@ -101,8 +111,8 @@ function ask(self: Process, state: ManagerState): ManagerState {
 }
 
 /**
- * With three phases, an answer without an outcome says more. To a manager: "I have been up all along, count me in." To a coordinator that
- * was down: "So was I, and I will decide nothing." Where that would be untrue, a manager is silent.
+ * With three phases, an answer without an outcome says more. To a manager: "I have been up all along, count me in." To
+ * a coordinator that was down: "So was I, and I will decide nothing." Where that would be untrue, a manager is silent.
  */
 function keepsSilent(self: Process, { phase, recovered }: ManagerState, from: NodeId): boolean {
   const inDoubt = phase === 'prepared' || phase === 'pre-committed';
@@ -126,6 +136,8 @@ function learn(self: Process, state: ManagerState, from: NodeId, phase: Phase): 
   const others = managersOf(self).filter((manager) => manager !== self.id);
   const asked = others.filter((manager) => manager === from || state.asked.includes(manager));
   const blocked = asked.length === others.length;
-  if (blocked) self.note('commit.blocked', { node: self.id, asked: asked.length, coordinator: self.config.coordinator });
+  if (blocked) {
+    self.note('commit.blocked', { node: self.id, asked: asked.length, coordinator: self.config.coordinator });
+  }
   return { ...state, asked, blocked: blocked || state.blocked };
 }

@@ -7,7 +7,13 @@ export function waitForOutcome(self: Process): void {
   if (self.config.silence > 0) self.setTimer('silence', self.config.silence);
 }
 
-export function end(self: Process, state: ManagerState, phase: 'committed' | 'aborted', note: string, from: NodeId | null = null): ManagerState {
+export function end(
+  self: Process,
+  state: ManagerState,
+  phase: 'committed' | 'aborted',
+  note: string,
+  from: NodeId | null = null,
+): ManagerState {
   for (const timer of ['work', 'patience', 'silence'] as const) self.clearTimer(timer);
   self.persist({ phase });
   self.note(note, { node: self.id, from });

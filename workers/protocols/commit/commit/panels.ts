@@ -12,7 +12,12 @@ export function roleOf(state: State): string {
 
 function project(state: State): View {
   const isBackup = state.role === 'manager' && state.termination !== null && state.termination.step !== 'electing';
-  return { glyph: 'disc', role: roleOf(state), numbers: { coordinator: state.role === 'coordinator' ? 1 : 0 }, says: { key: `commit.says.${isBackup ? 'backup' : state.role}` } };
+  return {
+    glyph: 'disc',
+    role: roleOf(state),
+    numbers: { coordinator: state.role === 'coordinator' ? 1 : 0 },
+    says: { key: `commit.says.${isBackup ? 'backup' : state.role}` },
+  };
 }
 
 function transactionPanel({ phase }: ManagerState): Panel {
@@ -25,7 +30,10 @@ function transactionPanel({ phase }: ManagerState): Panel {
     fields: [
       ...(over ? [] : [{ name: 'commit.field.vote', value: { key: free ? 'commit.value.open' : 'commit.value.yes' } }]),
       { name: 'commit.field.outcome', value: { key: over ? `role.${phase}` : 'commit.value.unknown' } },
-      { name: 'commit.field.locks', value: { key: phase === 'idle' || over ? 'commit.value.free' : 'commit.value.held' } },
+      {
+        name: 'commit.field.locks',
+        value: { key: phase === 'idle' || over ? 'commit.value.free' : 'commit.value.held' },
+      },
     ],
   };
 }
@@ -47,6 +55,7 @@ function answersPanel(state: State): Panel | null {
 export const commitView: ProtocolView<State, Message> = {
   ...commitLooks,
   project,
-  ring: ({ role, phase }) => (role === 'manager' && (phase === 'prepared' || phase === 'pre-committed') ? 'silence' : null),
+  ring: ({ role, phase }) =>
+    role === 'manager' && (phase === 'prepared' || phase === 'pre-committed') ? 'silence' : null,
   panels: (state) => [state.role === 'manager' ? transactionPanel(state) : [], answersPanel(state) ?? []].flat(),
 };

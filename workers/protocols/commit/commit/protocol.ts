@@ -13,8 +13,14 @@ export const commit: Protocol<Config, State, Message, Timer, Request> = {
   header: LOWER_HEADERS,
   settling: () => 0,
   size: grpcLengths(commitService),
-  start: (self, config, disk) => (self.id === config.coordinator ? startCoordinator(self, disk as Disk | undefined) : startManager(self, disk as Disk | undefined)),
-  receive: (self, state, from, message) => (state.role === 'coordinator' ? receiveAtCoordinator(self, state, from, message) : receiveAtManager(self, state, from, message)),
+  start: (self, config, disk) =>
+    self.id === config.coordinator
+      ? startCoordinator(self, disk as Disk | undefined)
+      : startManager(self, disk as Disk | undefined),
+  receive: (self, state, from, message) =>
+    state.role === 'coordinator'
+      ? receiveAtCoordinator(self, state, from, message)
+      : receiveAtManager(self, state, from, message),
   expire(self, state, timer) {
     if (state.role === 'coordinator') return timer === 'decide' ? decide(self, state) : giveUp(self, state);
     if (timer === 'work') return prepare(self, state);

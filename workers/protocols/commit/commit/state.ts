@@ -1,7 +1,7 @@
 /**
- * Atomic commit: all managers of a transaction carry it out, or none does. Two-phase commit as Gray and Lamport specify it
- * ("Consensus on Transaction Commit", 2006, section 2), with the termination protocol of Bernstein, Hadzilacos and Goodman
- * (1987, section 7.4), and Skeen's three phases (1981) with theirs (section 7.5).
+ * Atomic commit: all managers of a transaction carry it out, or none does. Two-phase commit as Gray and Lamport specify
+ * it ("Consensus on Transaction Commit", 2006, section 2), with the termination protocol of Bernstein, Hadzilacos and
+ * Goodman (1987, section 7.4), and Skeen's three phases (1981) with theirs (section 7.5).
  * To read in this order: `protocol.ts`, `coordinator.ts`, `manager.ts`, `termination.ts`.
  */
 import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
@@ -11,7 +11,10 @@ import type { commitRequests, commitSettings } from './settings.ts';
 export type Config = ConfigOf<typeof commitSettings>;
 export type Request = RequestOf<typeof commitRequests>;
 
-/** How far somebody is. Who has `prepared` has promised to commit if it is told to, and may not abort by itself any more. */
+/**
+ * How far somebody is. Who has `prepared` has promised to commit if it is told to, and may not abort by itself any
+ * more.
+ */
 export type Phase = 'idle' | 'working' | 'prepared' | 'pre-committed' | 'committed' | 'aborted';
 
 export type Message =
@@ -28,8 +31,14 @@ export type CoordinatorState = {
   readonly recovered: boolean;
 };
 
-/** A manager asks who is up; if it is the first of them, it collects their states, and may then send them the pre-commit. */
-export type Termination = { readonly step: 'electing' | 'collecting' | 'pre-committing'; readonly awaited: readonly NodeId[] };
+/**
+ * A manager asks who is up; if it is the first of them, it collects their states, and may then send them the
+ * pre-commit.
+ */
+export type Termination = {
+  readonly step: 'electing' | 'collecting' | 'pre-committing';
+  readonly awaited: readonly NodeId[];
+};
 
 export type ManagerState = {
   readonly role: 'manager';

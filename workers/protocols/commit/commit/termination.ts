@@ -1,13 +1,17 @@
 /**
- * The termination protocol of three-phase commit (Bernstein, Hadzilacos and Goodman, section 7.5): where the coordinator is silent, the
- * first manager that is still up takes its place. It holds as long as silence means that somebody is down, and not that the network is torn.
+ * The termination protocol of three-phase commit (Bernstein, Hadzilacos and Goodman, section 7.5): where the
+ * coordinator is silent, the first manager that is still up takes its place. It holds as long as silence means that
+ * somebody is down, and not that the network is torn.
  */
 import type { NodeId } from '../../../model/topology.ts';
 import { end, waitForOutcome } from './outcome.ts';
 import { managersOf, sendToManagers, type Process } from './roles.ts';
 import type { ManagerState, Phase, Termination } from './state.ts';
 
-/** The timeout of a manager that has been up since its vote: it begins the election, or goes on without those who have not answered. */
+/**
+ * The timeout of a manager that has been up since its vote: it begins the election, or goes on without those who have
+ * not answered.
+ */
 export function terminate(self: Process, state: ManagerState): ManagerState {
   switch (state.termination?.step) {
     case undefined:
@@ -29,7 +33,10 @@ function elect(self: Process, state: ManagerState): ManagerState {
   return { ...state, asked: [], termination: { step: 'electing', awaited: [] } };
 }
 
-/** Nobody before it has answered. It asks for the states anew: a pre-commit may have been on its way when the others first answered. */
+/**
+ * Nobody before it has answered. It asks for the states anew: a pre-commit may have been on its way when the others
+ * first answered.
+ */
 function takeOver(self: Process, state: ManagerState): ManagerState {
   self.note('commit.take-over', { node: self.id, coordinator: self.config.coordinator });
   return state.asked.length === 0 ? collected(self, state) : round(self, state, 'collecting');
@@ -42,7 +49,9 @@ function round(self: Process, state: ManagerState, step: 'collecting' | 'pre-com
   return { ...state, asked: [], termination: { step, awaited: state.asked } };
 }
 
-/** While a running manager lacks the pre-commit, nobody can have committed; while one has it, nobody can have aborted. */
+/**
+ * While a running manager lacks the pre-commit, nobody can have committed; while one has it, nobody can have aborted.
+ */
 function collected(self: Process, state: ManagerState): ManagerState {
   if (state.phase === 'prepared') return announce(self, state, 'aborted');
   if (state.asked.length === 0) return announce(self, state, 'committed');
@@ -75,7 +84,9 @@ export function hearAcknowledgement(self: Process, state: ManagerState, from: No
 /** The coordinator comes first, then the managers in their order. */
 function hearCandidate(self: Process, state: ManagerState, from: NodeId): ManagerState {
   const order = [self.config.coordinator, ...managersOf(self)];
-  if (order.indexOf(from) > order.indexOf(self.id)) return { ...state, asked: order.filter((node) => node === from || state.asked.includes(node)) };
+  if (order.indexOf(from) > order.indexOf(self.id)) {
+    return { ...state, asked: order.filter((node) => node === from || state.asked.includes(node)) };
+  }
   self.note('commit.defer', { node: self.id, from });
   return { ...state, asked: [], termination: null };
 }

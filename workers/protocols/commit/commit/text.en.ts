@@ -1,48 +1,71 @@
 /** What is said of each step of an atomic commit. */
 export const texts = {
   'commit.node.manager': 'resource manager',
-  'commit.begin.sentence': '<n>{node}</n> asks all {managers} resource managers to do their part of the transaction and to vote.',
-  'commit.work.sentence': '<n>{node}</n> does its part of the transaction. Until it has voted, it may still abort on its own.',
-  'commit.prepared.sentence': '<n>{node}</n> voted yes. From now on it has to do whatever <n>{coordinator}</n> decides.',
-  'commit.refuse.sentence': '<n>{node}</n> could not finish its part and aborts, which it may do because it has not voted yes.',
+  'commit.begin.sentence':
+    '<n>{node}</n> asks all {managers} resource managers to do their part of the transaction and to vote.',
+  'commit.work.sentence':
+    '<n>{node}</n> does its part of the transaction. Until it has voted, it may still abort on its own.',
+  'commit.prepared.sentence':
+    '<n>{node}</n> voted yes. From now on it has to do whatever <n>{coordinator}</n> decides.',
+  'commit.refuse.sentence':
+    '<n>{node}</n> could not finish its part and aborts, which it may do because it has not voted yes.',
   'commit.vote.sentence': '<n>{node}</n> received a yes vote from <n>{from}</n>.',
   'commit.vote.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>; it needs all of them',
   'commit.acknowledged.sentence': '<n>{node}</n> received a reply to its pre-commit from <n>{from}</n>.',
   'commit.acknowledged.why': '<v>acknowledged</v>= <b>{heard}</b> of <b>{managers}</b>',
-  'commit.pre-commit.sentence': 'All voted yes. <n>{node}</n> sends a pre-commit, so that the managers know this before any of them commits.',
+  'commit.pre-commit.sentence':
+    'All voted yes. <n>{node}</n> sends a pre-commit, so that the managers know this before any of them commits.',
   'commit.pre-commit.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>',
-  'commit.pre-committed.sentence': '<n>{node}</n> learned of the pre-commit from <n>{from}</n>: all managers have voted yes.',
+  'commit.pre-committed.sentence':
+    '<n>{node}</n> learned of the pre-commit from <n>{from}</n>: all managers have voted yes.',
   'commit.commit.sentence': '<n>{node}</n> decided to commit the transaction.',
   'commit.commit.why': '<v>answers</v>= <b>{heard}</b> of <b>{managers}</b>',
   'commit.commit.reached': 'The coordinator commits',
-  'commit.abort-refused.sentence': '<n>{node}</n> aborted the transaction, because <n>{from}</n> could not do its part.',
+  'commit.abort-refused.sentence':
+    '<n>{node}</n> aborted the transaction, because <n>{from}</n> could not do its part.',
   'commit.abort-refused.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>; one no is enough',
   'commit.abort-timeout.sentence': '<n>{node}</n> aborted the transaction: it timed out waiting for the votes.',
   'commit.abort-timeout.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>',
   'commit.abort-timeout.reached': 'The coordinator aborts on a timeout',
-  'commit.abort-recovered.sentence': '<n>{node}</n> restarted and found no decision on its disk, so it aborts the transaction.',
-  'commit.ask-managers.sentence': '<n>{node}</n> crashed after its pre-commit, so it asks the managers for the outcome: they may have decided without it.',
-  'commit.commit-learned.sentence': '<n>{node}</n> committed the transaction, because <n>{from}</n> has already committed it.',
-  'commit.abort-learned.sentence': '<n>{node}</n> aborted the transaction, because <n>{from}</n> has already aborted it.',
-  'commit.committed.sentence': '<n>{node}</n> learned the outcome from <n>{from}</n>, and committed its part of the transaction.',
-  'commit.aborted.sentence': '<n>{node}</n> learned the outcome from <n>{from}</n>, and aborted its part of the transaction.',
-  'commit.too-late.sentence': 'The decision from <n>{from}</n> comes too late: <n>{node}</n> has already decided the opposite.',
+  'commit.abort-recovered.sentence':
+    '<n>{node}</n> restarted and found no decision on its disk, so it aborts the transaction.',
+  'commit.ask-managers.sentence':
+    '<n>{node}</n> crashed after its pre-commit, so it asks the managers for the outcome: they may have decided without it.',
+  'commit.commit-learned.sentence':
+    '<n>{node}</n> committed the transaction, because <n>{from}</n> has already committed it.',
+  'commit.abort-learned.sentence':
+    '<n>{node}</n> aborted the transaction, because <n>{from}</n> has already aborted it.',
+  'commit.committed.sentence':
+    '<n>{node}</n> learned the outcome from <n>{from}</n>, and committed its part of the transaction.',
+  'commit.aborted.sentence':
+    '<n>{node}</n> learned the outcome from <n>{from}</n>, and aborted its part of the transaction.',
+  'commit.too-late.sentence':
+    'The decision from <n>{from}</n> comes too late: <n>{node}</n> has already decided the opposite.',
   'commit.gone.sentence': '<n>{node}</n> restarted. It had not voted, so it aborts its part.',
   'commit.recover.sentence': '<n>{node}</n> restarted and read the state of the transaction from its disk.',
   'commit.tell.sentence': '<n>{node}</n> told <n>{from}</n> the outcome of the transaction.',
-  'commit.ask.sentence': '<n>{node}</n> voted yes but does not know the outcome, so it asks the coordinator and the other managers.',
+  'commit.ask.sentence':
+    '<n>{node}</n> voted yes but does not know the outcome, so it asks the coordinator and the other managers.',
   'commit.answer.sentence': '<n>{node}</n> reported its own state to <n>{from}</n>.',
-  'commit.abort-for.sentence': '<n>{node}</n> had not voted yet. It aborts, so that <n>{from}</n> need not wait any longer.',
-  'commit.blocked.sentence': '<n>{node}</n> is blocked: no other manager knows the outcome, and only <n>{coordinator}</n> may decide.',
+  'commit.abort-for.sentence':
+    '<n>{node}</n> had not voted yet. It aborts, so that <n>{from}</n> need not wait any longer.',
+  'commit.blocked.sentence':
+    '<n>{node}</n> is blocked: no other manager knows the outcome, and only <n>{coordinator}</n> may decide.',
   'commit.blocked.why': '<v>asked</v>= <b>{asked}</b>, all of them have voted yes and wait too',
   'commit.blocked.reached': 'A manager is blocked',
-  'commit.elect.sentence': '<n>{node}</n> timed out waiting for a decision from <n>{coordinator}</n>, so it asks which nodes are still up.',
+  'commit.elect.sentence':
+    '<n>{node}</n> timed out waiting for a decision from <n>{coordinator}</n>, so it asks which nodes are still up.',
   'commit.state.sentence': '<n>{node}</n> learned that <n>{from}</n> is up and does not know the outcome either.',
-  'commit.defer.sentence': '<n>{from}</n> is up and ranks ahead of <n>{node}</n>, so <n>{node}</n> leaves the decision to it.',
-  'commit.take-over.sentence': '<n>{node}</n> takes over from <n>{coordinator}</n> as backup coordinator: no node that ranks ahead of it has answered.',
-  'commit.backup-pre-commit.sentence': 'The backup coordinator <n>{node}</n> has the pre-commit, so it sends it to the other managers before it commits.',
-  'commit.alone-abort.sentence': '<n>{node}</n> aborts as backup coordinator: neither it nor any manager that answered has the pre-commit.',
-  'commit.alone-commit.sentence': '<n>{node}</n> commits as backup coordinator: it and every manager that answered have the pre-commit.',
+  'commit.defer.sentence':
+    '<n>{from}</n> is up and ranks ahead of <n>{node}</n>, so <n>{node}</n> leaves the decision to it.',
+  'commit.take-over.sentence':
+    '<n>{node}</n> takes over from <n>{coordinator}</n> as backup coordinator: no node that ranks ahead of it has answered.',
+  'commit.backup-pre-commit.sentence':
+    'The backup coordinator <n>{node}</n> has the pre-commit, so it sends it to the other managers before it commits.',
+  'commit.alone-abort.sentence':
+    '<n>{node}</n> aborts as backup coordinator: neither it nor any manager that answered has the pre-commit.',
+  'commit.alone-commit.sentence':
+    '<n>{node}</n> commits as backup coordinator: it and every manager that answered have the pre-commit.',
   'commit.timer.work.next': '{node} finishes its part',
   'commit.timer.patience.next': '{node} gives up its part',
   'commit.timer.timeout.next': '{node} stops waiting for answers',
@@ -86,9 +109,11 @@ export const texts = {
   'commit.figure.locked': 'longest wait after a vote',
   'commit.figure.blocked': 'longest time blocked',
   'commit.block': 'Block the transaction with a single crash.',
-  'commit.block.answer': 'With two phases, crash the coordinator after all managers have voted yes and before it sends its decision: they may neither commit nor abort. With three phases one crash cannot block them, because a manager takes over as coordinator.',
+  'commit.block.answer':
+    'With two phases, crash the coordinator after all managers have voted yes and before it sends its decision: they may neither commit nor abort. With three phases one crash cannot block them, because a manager takes over as coordinator.',
   'commit.disagree': 'Make one node commit and another abort.',
-  'commit.disagree.answer': 'With two phases, cuts and crashes cannot do it: a manager that has voted yes waits for the coordinator’s one decision, however long that takes. With three phases crashes cannot do it either, but a partition can: cut a manager off just before the pre-commit reaches it. A lost disk can cause it in either protocol.',
+  'commit.disagree.answer':
+    'With two phases, cuts and crashes cannot do it: a manager that has voted yes waits for the coordinator’s one decision, however long that takes. With three phases crashes cannot do it either, but a partition can: cut a manager off just before the pre-commit reaches it. A lost disk can cause it in either protocol.',
 
   'invariant.commit.atomic': 'All commit, or none does',
   'invariant.commit.atomic.broken': '<n>{node}</n> committed the transaction that <n>{other}</n> aborted.',

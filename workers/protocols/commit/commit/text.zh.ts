@@ -39,7 +39,8 @@ export const texts = {
   'commit.elect.sentence': '<n>{node}</n> 等待 <n>{coordinator}</n> 的决定超时，于是询问哪些节点仍在运行。',
   'commit.state.sentence': '<n>{node}</n> 得知 <n>{from}</n> 仍在运行，但同样不知道结果。',
   'commit.defer.sentence': '<n>{from}</n> 仍在运行，且排序在 <n>{node}</n> 之前，所以 <n>{node}</n> 等待它作出决定。',
-  'commit.take-over.sentence': '排序在 <n>{node}</n> 之前的节点都没有答复，于是它作为后备协调者接替 <n>{coordinator}</n>。',
+  'commit.take-over.sentence':
+    '排序在 <n>{node}</n> 之前的节点都没有答复，于是它作为后备协调者接替 <n>{coordinator}</n>。',
   'commit.backup-pre-commit.sentence': '后备协调者 <n>{node}</n> 已收到预提交，先把它发给其他资源管理器，再提交事务。',
   'commit.alone-abort.sentence': '后备协调者 <n>{node}</n> 中止事务：它和作出答复的资源管理器都没收到过预提交。',
   'commit.alone-commit.sentence': '后备协调者 <n>{node}</n> 提交事务：它和作出答复的资源管理器都已收到预提交。',
@@ -86,9 +87,11 @@ export const texts = {
   'commit.figure.locked': '投票后最长的等待',
   'commit.figure.blocked': '最长的阻塞时间',
   'commit.block': '只用一次崩溃，让事务阻塞。',
-  'commit.block.answer': '两阶段提交：在全体投赞成票之后、协调者发出决定之前让它崩溃，资源管理器就既不能提交，也不能中止。三阶段提交不会因一次崩溃而阻塞，因为会有一个资源管理器接替协调者。',
+  'commit.block.answer':
+    '两阶段提交：在全体投赞成票之后、协调者发出决定之前让它崩溃，资源管理器就既不能提交，也不能中止。三阶段提交不会因一次崩溃而阻塞，因为会有一个资源管理器接替协调者。',
   'commit.disagree': '让一个节点提交，另一个节点中止。',
-  'commit.disagree.answer': '两阶段提交下，断网和崩溃都做不到：投了赞成票的资源管理器会一直等待协调者唯一的决定。三阶段提交下，单靠崩溃也做不到，但网络分区可以：在预提交到达某个资源管理器之前把它隔离。如果丢失磁盘，两种协议都可能出错。',
+  'commit.disagree.answer':
+    '两阶段提交下，断网和崩溃都做不到：投了赞成票的资源管理器会一直等待协调者唯一的决定。三阶段提交下，单靠崩溃也做不到，但网络分区可以：在预提交到达某个资源管理器之前把它隔离。如果丢失磁盘，两种协议都可能出错。',
 
   'invariant.commit.atomic': '要么全部提交，要么全不提交',
   'invariant.commit.atomic.broken': '<n>{node}</n> 提交了事务，<n>{other}</n> 却中止了它。',

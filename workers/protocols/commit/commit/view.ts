@@ -28,8 +28,18 @@ export const commitLooks: ProtocolLooks<Message> = {
     committed: { look: 'solid', hue: 'blue' },
     aborted: { look: 'solid', hue: 'slate' },
   },
-  asks: [{ id: 'begin', fields: [], offered: ({ numbers, role }) => numbers['coordinator'] === 1 && role === 'idle', request: (): Request => ({ kind: 'begin' }) }],
-  challenges: [{ id: 'commit.block', roleAfterOneCrash: 'blocked' }, { id: 'commit.disagree', violates: 'commit.atomic' }],
+  asks: [
+    {
+      id: 'begin',
+      fields: [],
+      offered: ({ numbers, role }) => numbers['coordinator'] === 1 && role === 'idle',
+      request: (): Request => ({ kind: 'begin' }),
+    },
+  ],
+  challenges: [
+    { id: 'commit.block', roleAfterOneCrash: 'blocked' },
+    { id: 'commit.disagree', violates: 'commit.atomic' },
+  ],
   notes: {
     'commit.begin': { weight: 80, slots: ['node', 'managers'] },
     'commit.work': { weight: 40, slots: ['node', 'from'] },

@@ -16,7 +16,10 @@ const places: readonly (readonly [NodeId, number, number])[] = [
 
 const nodes = places.map(([id]) => id);
 
-export const oneAboveThree: Topology = { nodes: places.map(([id, x, y]) => ({ id, label: id, drawn: { x, y } })), links: meshOf(nodes, { latency: 10 * MILLISECOND, jitter: 0 }) };
+export const oneAboveThree: Topology = {
+  nodes: places.map(([id, x, y]) => ({ id, label: id, drawn: { x, y } })),
+  links: meshOf(nodes, { latency: 10 * MILLISECOND, jitter: 0 }),
+};
 
 export function commitOn(config: JsonObject = {}): readonly ProcessSpec[] {
   return [{ protocol: 'commit', nodes, config: { coordinator: 'TM', ...config } }];
@@ -28,7 +31,20 @@ type Draft = Pick<ScenarioDraft, 'id' | 'text' | 'processes'> & Partial<Scenario
 
 /** A scenario of the family, with what most of them share. */
 export function commitScenario(draft: Draft): Scenario {
-  const parameters = (['phases', 'work', 'patience', 'timeout', 'silence'] as const).map((config) => ({ sets: [{ protocol: 'commit', config }] }));
+  const parameters = (['phases', 'work', 'patience', 'timeout', 'silence'] as const).map((config) => ({
+    sets: [{ protocol: 'commit', config }],
+  }));
   const opening = { time: 5 * MILLISECOND, speed: 0.02 };
-  return scenarioOf({ family: 'commit', topology: oneAboveThree, parameters, workload: [begins], horizon: 5 * SECOND, opening, ...draft }, new Map([['commit', commitSettings]]));
+  return scenarioOf(
+    {
+      family: 'commit',
+      topology: oneAboveThree,
+      parameters,
+      workload: [begins],
+      horizon: 5 * SECOND,
+      opening,
+      ...draft,
+    },
+    new Map([['commit', commitSettings]]),
+  );
 }

@@ -5,13 +5,17 @@ import { commitScenario } from './build.ts';
 const managers = ['R1', 'R2', 'R3'];
 const nodes = ['TM', ...managers];
 
-/** As Gray and Lamport specify it: managers begin by themselves, say nothing when they abort, and a message may be read at any later time. */
+/**
+ * As Gray and Lamport specify it: managers begin by themselves, say nothing when they abort, and a message may be read
+ * at any later time.
+ */
 export const count = commitScenario({
   id: 'commit-count',
   text: {
     en: {
       title: 'Every way a commit can go',
-      watch: 'Two-phase commit as Gray and Lamport specify it. “Try every order” (⋯) visits every state that it can reach.',
+      watch:
+        'Two-phase commit as Gray and Lamport specify it. “Try every order” (⋯) visits every state that it can reach.',
       try: 'Open “Try every order” (⋯) and start it. Then turn off “Only a yes from everybody commits” and start again.',
     },
     zh: {
@@ -21,8 +25,20 @@ export const count = commitScenario({
     },
   },
   topology: { nodes: nodesOf(nodes), links: meshOf(nodes) },
-  processes: [{ protocol: 'commit', nodes, config: { coordinator: 'TM', managers, told: false, refusals: false, silence: 0 } }],
-  parameters: [{ name: 'managers', type: 'integer', minimum: 1, maximum: 9, default: managers.length, sets: [], counts: { protocol: 'commit', config: 'managers' } }],
+  processes: [
+    { protocol: 'commit', nodes, config: { coordinator: 'TM', managers, told: false, refusals: false, silence: 0 } },
+  ],
+  parameters: [
+    {
+      name: 'managers',
+      type: 'integer',
+      minimum: 1,
+      maximum: 9,
+      default: managers.length,
+      sets: [],
+      counts: { protocol: 'commit', config: 'managers' },
+    },
+  ],
   workload: [],
   allows: { duplicates: 'any' },
   horizon: SECOND,

@@ -7,7 +7,8 @@ export const twoPhase = commitScenario({
   text: {
     en: {
       title: 'All or nothing, in two phases',
-      watch: 'TM asks three managers to do their part and to vote. When all have voted yes, it decides to commit and tells them.',
+      watch:
+        'TM asks three managers to do their part and to vote. When all have voted yes, it decides to commit and tells them.',
       try: 'Crash one manager before it has voted: the others have to undo their part. Then crash one after its vote, and see what it does when it is back.',
     },
     zh: {
@@ -27,16 +28,21 @@ export const refused = commitScenario({
   text: {
     en: {
       title: 'One no is enough',
-      watch: 'Every manager has 25 ms for its part. R3 needs 40 ms, so it gives up and votes no. TM aborts, and the two that had voted yes undo their part.',
+      watch:
+        'Every manager has 25 ms for its part. R3 needs 40 ms, so it gives up and votes no. TM aborts, and the two that had voted yes undo their part.',
       try: 'In the settings, set “longest time for its work” to 50 ms: now all vote yes. Which is decided sooner, a commit or an abort?',
     },
     zh: {
       title: '一票反对就足够',
-      watch: '每个资源管理器有 25 ms 完成自己的部分。R3 需要 40 ms，于是放弃并投反对票。TM 中止事务，另外两个投过赞成票的要撤销各自的部分。',
+      watch:
+        '每个资源管理器有 25 ms 完成自己的部分。R3 需要 40 ms，于是放弃并投反对票。TM 中止事务，另外两个投过赞成票的要撤销各自的部分。',
       try: '在设置里把“工作的最长时间”改成 50 ms。这样就会全体赞成。提交和中止，哪个更早决定？',
     },
   },
-  processes: [...commitOn(limit).map((spec) => ({ ...spec, nodes: ['TM', 'R1', 'R2'] })), ...commitOn({ ...limit, work: 40 * MILLISECOND }).map((spec) => ({ ...spec, nodes: ['R3'] }))],
+  processes: [
+    ...commitOn(limit).map((spec) => ({ ...spec, nodes: ['TM', 'R1', 'R2'] })),
+    ...commitOn({ ...limit, work: 40 * MILLISECOND }).map((spec) => ({ ...spec, nodes: ['R3'] })),
+  ],
   parameters: [{ sets: [{ protocol: 'commit', config: 'patience' }] }],
 });
 
@@ -48,12 +54,14 @@ export const blocked = commitScenario({
   text: {
     en: {
       title: 'Everybody said yes, and nobody may go on',
-      watch: 'TM crashes when all votes are in. The managers ask each other, but none of them knows whether TM has decided. Until it is back, they hold their locks and wait.',
+      watch:
+        'TM crashes when all votes are in. The managers ask each other, but none of them knows whether TM has decided. Until it is back, they hold their locks and wait.',
       try: 'Play on until the managers are blocked, then restart TM: what does it decide?',
     },
     zh: {
       title: '全体赞成，却没有人能继续',
-      watch: '投票刚收齐，TM 就崩溃了。资源管理器互相询问，但都不知道 TM 是否已作出决定。在 TM 恢复之前，它们只能持锁等待。',
+      watch:
+        '投票刚收齐，TM 就崩溃了。资源管理器互相询问，但都不知道 TM 是否已作出决定。在 TM 恢复之前，它们只能持锁等待。',
       try: '继续播放，直到资源管理器被阻塞，再重启 TM：它会怎样决定？',
     },
   },
@@ -67,12 +75,14 @@ export const threePhase = commitScenario({
   text: {
     en: {
       title: 'A third phase, and nobody waits for ever',
-      watch: 'TM crashes in both runs when all votes are in. With two phases (B) the managers are blocked. With three (A), a commit has to follow a pre-commit. No manager has received one, so they can safely abort.',
+      watch:
+        'TM crashes in both runs when all votes are in. With two phases (B) the managers are blocked. With three (A), a commit has to follow a pre-commit. No manager has received one, so they can safely abort.',
       try: 'Play on until the managers time out: in A, R1 takes over and aborts; in B they block. Then restart TM to release those in B.',
     },
     zh: {
       title: '多一个阶段，就没有人一直等待',
-      watch: '两边的 TM 都在投票收齐时崩溃。两阶段提交（B）下，资源管理器被阻塞。三阶段提交（A）下，必须先预提交才能提交；此时资源管理器都没有收到预提交，所以可以安全地中止。',
+      watch:
+        '两边的 TM 都在投票收齐时崩溃。两阶段提交（B）下，资源管理器被阻塞。三阶段提交（A）下，必须先预提交才能提交；此时资源管理器都没有收到预提交，所以可以安全地中止。',
       try: '继续播放，直到资源管理器超时：A 里 R1 接替 TM 并中止事务，B 里它们被阻塞。再重启 TM，解除 B 里的阻塞。',
     },
   },
@@ -81,7 +91,9 @@ export const threePhase = commitScenario({
   opening: { time: 48 * MILLISECOND, speed: 0.05, select: 'R1', beside: { phases: 2 } },
 });
 
-/** On these links a message takes some milliseconds to leave, so a crash can fall between the messages of one broadcast. */
+/**
+ * On these links a message takes some milliseconds to leave, so a crash can fall between the messages of one broadcast.
+ */
 const slowLinks = meshOf(['TM', 'R1', 'R2'], { latency: 10 * MILLISECOND, jitter: 0, bandwidth: 100_000 });
 
 export const backup = commitScenario({
@@ -89,7 +101,8 @@ export const backup = commitScenario({
   text: {
     en: {
       title: 'A pre-commit that reaches only one',
-      watch: 'TM crashes while it sends the pre-commit, and only R3 gets it. R1 takes over as backup coordinator, hears of the pre-commit from R3, and has everybody commit.',
+      watch:
+        'TM crashes while it sends the pre-commit, and only R3 gets it. R1 takes over as backup coordinator, hears of the pre-commit from R3, and has everybody commit.',
       try: 'Play it once. Then go back and crash R3 as well, just after the pre-commit has reached it: what do the other two decide?',
     },
     zh: {
@@ -98,7 +111,10 @@ export const backup = commitScenario({
       try: '先播放一遍。再退回来，在 R3 刚收到预提交时让它也崩溃：另外两个会怎样决定？',
     },
   },
-  topology: { ...oneAboveThree, links: oneAboveThree.links.map((link) => slowLinks.find(({ id }) => id === link.id) ?? link) },
+  topology: {
+    ...oneAboveThree,
+    links: oneAboveThree.links.map((link) => slowLinks.find(({ id }) => id === link.id) ?? link),
+  },
   processes: commitOn({ phases: 3, silence: 100 * MILLISECOND }),
   interventions: [happens('crash', 71 * MILLISECOND, { kind: 'crash', node: 'TM' })],
   opening: { time: 64 * MILLISECOND, speed: 0.02, select: 'R1' },
@@ -109,7 +125,8 @@ export const split = commitScenario({
   text: {
     en: {
       title: 'Can you make them disagree?',
-      watch: 'Three-phase commit assumes that a timeout means a crash, but a partition causes timeouts too. TM has just sent the pre-commit to R1, R2 and R3.',
+      watch:
+        'Three-phase commit assumes that a timeout means a crash, but a partition causes timeouts too. TM has just sent the pre-commit to R1, R2 and R3.',
       try: 'Make one manager commit and another one abort: cut R3 off from all others before the pre-commit reaches it, and play on.',
     },
     zh: {

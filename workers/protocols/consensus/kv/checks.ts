@@ -8,7 +8,8 @@ const initialLive: Live & Json = emptyLive;
 
 const linearizability: Invariant = {
   name: 'linearizability',
-  source: 'Herlihy, Wing: "Linearizability: A Correctness Condition for Concurrent Objects", 1990; dissertation, section 6.3',
+  source:
+    'Herlihy, Wing: "Linearizability: A Correctness Condition for Concurrent Objects", 1990; dissertation, section 6.3',
   sense: 'always',
   on: liveEvents,
   initial: initialLive,
@@ -24,8 +25,20 @@ function unknownKeys({ keys }: Live): number {
   return keys.filter(({ closed }) => closed === 'unknown').length;
 }
 
-/** Operations that have ended, latencies of those that were answered, and the longest time without an answer after the first. */
-type Ended = { readonly lastAt: Nanoseconds | null; readonly silence: Nanoseconds; readonly ok: number; readonly failed: number; readonly unknown: number; readonly retries: number; readonly total: Nanoseconds; readonly latencies: readonly number[] };
+/**
+ * Operations that have ended, latencies of those that were answered, and the longest time without an answer after the
+ * first.
+ */
+type Ended = {
+  readonly lastAt: Nanoseconds | null;
+  readonly silence: Nanoseconds;
+  readonly ok: number;
+  readonly failed: number;
+  readonly unknown: number;
+  readonly retries: number;
+  readonly total: Nanoseconds;
+  readonly latencies: readonly number[];
+};
 
 /** Latencies are counted in classes, 16 to each doubling, so that a percentile is right to within 5 %. */
 const CLASSES = 16;
@@ -48,7 +61,9 @@ const ended: Pick<Metric, 'on' | 'initial' | 'step'> = {
   initial: { lastAt: null, silence: 0, ok: 0, failed: 0, unknown: 0, retries: 0, total: 0, latencies: [] },
   step(value, event) {
     let count = value as Ended;
-    for (const effect of event.effects) if (effect.kind === 'note') count = counted(count, effect.key, effect.args['took'], event.time);
+    for (const effect of event.effects) {
+      if (effect.kind === 'note') count = counted(count, effect.key, effect.args['took'], event.time);
+    }
     return count;
   },
 };
@@ -74,7 +89,16 @@ function answered(count: Ended, latency: Nanoseconds, time: Nanoseconds): Ended 
   while (latencies.length <= place) latencies.push(0);
   latencies[place]!++;
   const silence = Math.max(count.silence, time - (count.lastAt ?? time));
-  return { lastAt: time, silence, ok: count.ok + 1, failed: count.failed, unknown: count.unknown, retries: count.retries, total: count.total + latency, latencies };
+  return {
+    lastAt: time,
+    silence,
+    ok: count.ok + 1,
+    failed: count.failed,
+    unknown: count.unknown,
+    retries: count.retries,
+    total: count.total + latency,
+    latencies,
+  };
 }
 
 /** The latency that so many per cent of the operations do not exceed. */
@@ -105,5 +129,11 @@ export const kvMetrics: readonly Metric[] = [
     return latency === null ? null : latency / MILLISECOND;
   }),
   metric('operationGapMaxMs', ({ silence }) => silence / MILLISECOND),
-  { name: 'linearizabilityUnknown', on: liveEvents, initial: initialLive, step: (value, event) => advance(value as Live, event), read: (value) => unknownKeys(value as Live) },
+  {
+    name: 'linearizabilityUnknown',
+    on: liveEvents,
+    initial: initialLive,
+    step: (value, event) => advance(value as Live, event),
+    read: (value) => unknownKeys(value as Live),
+  },
 ];

@@ -16,7 +16,15 @@ class Client extends Recorder<Config, Message, Timer> {
   state: State;
 
   constructor(config: Partial<Config> = {}, disk?: { readonly requests: number }) {
-    super('C1', { ...kvDefaults, servers: ['S1', 'S2', 'S3'], keys: [], timeout: TIMEOUT, attempts: 3, reads: 'log', ...config });
+    super('C1', {
+      ...kvDefaults,
+      servers: ['S1', 'S2', 'S3'],
+      keys: [],
+      timeout: TIMEOUT,
+      attempts: 3,
+      reads: 'log',
+      ...config,
+    });
     this.state = kv.start(this, this.config, disk);
   }
 
@@ -45,13 +53,33 @@ class Client extends Recorder<Config, Message, Timer> {
     this.state = kv.expire!(this, this.state, timer);
   }
   register(clientId = 7): void {
-    this.receive('S1', { kind: 'RegisterClientReply', sequence: this.client.sequence, status: 'OK', clientId, leaderHint: 'S1' });
+    this.receive('S1', {
+      kind: 'RegisterClientReply',
+      sequence: this.client.sequence,
+      status: 'OK',
+      clientId,
+      leaderHint: 'S1',
+    });
   }
   answer(ok: boolean, value: string | null, from = 'S1'): void {
-    this.receive(from, { kind: 'ClientRequestReply', sequence: this.client.pending[0]!.sequence, attempt: 1, status: 'OK', result: { ok, value }, leaderHint: from });
+    this.receive(from, {
+      kind: 'ClientRequestReply',
+      sequence: this.client.pending[0]!.sequence,
+      attempt: 1,
+      status: 'OK',
+      result: { ok, value },
+      leaderHint: from,
+    });
   }
   redirect(from: string, leaderHint: string | null): void {
-    this.receive(from, { kind: 'ClientRequestReply', sequence: this.client.pending[0]!.sequence, attempt: 1, status: 'NOT_LEADER', result: { ok: false, value: null }, leaderHint });
+    this.receive(from, {
+      kind: 'ClientRequestReply',
+      sequence: this.client.pending[0]!.sequence,
+      attempt: 1,
+      status: 'NOT_LEADER',
+      result: { ok: false, value: null },
+      leaderHint,
+    });
   }
 
   said(key: string): NoteArgs[] {
@@ -83,7 +111,14 @@ describe('sessions', () => {
     client.ask(put);
     expect(client.sentTo).toEqual(['S1 RegisterClient']);
     client.register(7);
-    expect(client.takeSent()).toEqual([{ to: 'S1', message: { kind: 'ClientRequest', clientId: 7, sequence: 2, firstUnanswered: 2, attempt: 1, operation: put }, link: null, background: false }]);
+    expect(client.takeSent()).toEqual([
+      {
+        to: 'S1',
+        message: { kind: 'ClientRequest', clientId: 7, sequence: 2, firstUnanswered: 2, attempt: 1, operation: put },
+        link: null,
+        background: false,
+      },
+    ]);
   });
 
   test('without sessions it begins at once', () => {
@@ -95,7 +130,14 @@ describe('sessions', () => {
   test('an expired session: what was asked once had surely no effect, and it registers again', () => {
     const client = registered();
     client.ask(put);
-    client.receive('S1', { kind: 'ClientRequestReply', sequence: client.client.sequence, attempt: 1, status: 'SESSION_EXPIRED', result: { ok: false, value: null }, leaderHint: 'S1' });
+    client.receive('S1', {
+      kind: 'ClientRequestReply',
+      sequence: client.client.sequence,
+      attempt: 1,
+      status: 'SESSION_EXPIRED',
+      result: { ok: false, value: null },
+      leaderHint: 'S1',
+    });
     expect([client.said('client.fail').length, client.sentTo.at(-1)]).toEqual([1, 'S1 RegisterClient']);
   });
 });
@@ -133,12 +175,18 @@ describe('asking again', () => {
     const [first] = client.takeSent();
     client.expire('timeout');
     const [second] = client.takeSent();
-    expect([first, second]).toMatchObject([{ to: 'S1', message: { sequence: 3, attempt: 1 } }, { to: 'S2', message: { sequence: 3, attempt: 2 } }]);
+    expect([first, second]).toMatchObject([
+      { to: 'S1', message: { sequence: 3, attempt: 1 } },
+      { to: 'S2', message: { sequence: 3, attempt: 2 } },
+    ]);
     expect(client.said('client.retry')).toMatchObject([{ was: 'S1', server: 'S2', attempt: 2, attempts: 3 }]);
   });
 
   test('all attempts in vain: nobody knows what a put did; a get had no effect', () => {
-    for (const [operation, key] of [[put, 'client.info'], [get, 'client.fail']] as const) {
+    for (const [operation, key] of [
+      [put, 'client.info'],
+      [get, 'client.fail'],
+    ] as const) {
       const client = registered();
       client.ask(operation);
       for (let attempt = 0; attempt < 3; attempt++) client.expire('timeout');
@@ -168,7 +216,14 @@ describe('asking again', () => {
     client.ask(put);
     const { sequence } = client.client;
     for (let attempt = 0; attempt < 3; attempt++) client.expire('timeout');
-    client.receive('S1', { kind: 'ClientRequestReply', sequence, attempt: 1, status: 'OK', result: { ok: true, value: '1' }, leaderHint: 'S1' });
+    client.receive('S1', {
+      kind: 'ClientRequestReply',
+      sequence,
+      attempt: 1,
+      status: 'OK',
+      result: { ok: true, value: '1' },
+      leaderHint: 'S1',
+    });
     expect([client.said('client.ok').length, client.said('client.late').length]).toEqual([0, 1]);
   });
 
@@ -176,12 +231,21 @@ describe('asking again', () => {
     const client = registered();
     client.ask(put);
     client.ask(cas);
-    expect(client.takeSent().map(({ message }) => message)).toMatchObject([{ sequence: 3, firstUnanswered: 3 }, { sequence: 4, firstUnanswered: 3 }]);
+    expect(client.takeSent().map(({ message }) => message)).toMatchObject([
+      { sequence: 3, firstUnanswered: 3 },
+      { sequence: 4, firstUnanswered: 3 },
+    ]);
   });
 });
 
 describe('the workload', () => {
-  const work = { keys: ['x', 'y'], count: 3, interval: 10 * MILLISECOND, start: 50 * MILLISECOND, sessions: false } as const;
+  const work = {
+    keys: ['x', 'y'],
+    count: 3,
+    interval: 10 * MILLISECOND,
+    start: 50 * MILLISECOND,
+    sessions: false,
+  } as const;
 
   test('closed loop: the next operation follows the answer, after the interval; `count` of them', () => {
     const client = new Client(work);

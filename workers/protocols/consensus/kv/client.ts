@@ -1,9 +1,23 @@
-/** A client: it keeps asking until somebody answers who leads (dissertation, sections 6.2 and 6.3), and notes what it asked and what came back. */
+/**
+ * A client: it keeps asking until somebody answers who leads (dissertation, sections 6.2 and 6.3), and notes what it
+ * asked and what came back.
+ */
 import { appended } from '../../../model/list.ts';
 import type { Self } from '../../../model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
-import { clientDraft, type ClientState, type Config, type Disk, type Message, type Operation, type Past, type Pending, type Result, type Timer } from './state.ts';
+import {
+  clientDraft,
+  type ClientState,
+  type Config,
+  type Disk,
+  type Message,
+  type Operation,
+  type Past,
+  type Pending,
+  type Result,
+  type Timer,
+} from './state.ts';
 import { operationText } from './store.ts';
 
 type Process = Self<Config, Message, Timer>;
@@ -61,7 +75,10 @@ function planNext(self: Process, { worked }: ClientState, delay: Nanoseconds = s
   if (works(config) && (isEndless(config) || worked < config.count)) self.setTimer('next', delay, isEndless(config));
 }
 
-/** Two draws a request, whatever they are used for: the n-th request of a client is the same in every run with this seed. */
+/**
+ * Two draws a request, whatever they are used for: the n-th request of a client is the same in every run with this
+ * seed.
+ */
 function draw(self: Process, state: ClientState): Operation {
   const { keys, gets, puts, compareAndSets } = self.config;
   const kind = self.random(gets + puts + compareAndSets);
@@ -69,7 +86,9 @@ function draw(self: Process, state: ClientState): Operation {
   const key = keys[place]!;
   const value = `${self.id}.${state.requests + 1}`;
   if (kind < gets) return { op: 'get', key };
-  return kind < gets + puts ? { op: 'put', key, value } : { op: 'cas', key, expected: state.known[place] ?? null, value };
+  return kind < gets + puts
+    ? { op: 'put', key, value }
+    : { op: 'cas', key, expected: state.known[place] ?? null, value };
 }
 
 /** An operation that a person asks for; it waits for the session where there is none yet. */
@@ -86,7 +105,21 @@ function isRegistration({ operation }: Pending): boolean {
 function register(self: Process, state: ClientState): ClientState {
   const sequence = state.sequence + 1;
   self.note('client.register', { node: self.id, client: self.id, server: state.server });
-  return send(self, { ...state, sequence }, { request: 0, sequence, operation: null, server: state.server, attempt: 1, invokedAt: self.monotonic, deadline: 0, hinted: false, byHand: false });
+  return send(
+    self,
+    { ...state, sequence },
+    {
+      request: 0,
+      sequence,
+      operation: null,
+      server: state.server,
+      attempt: 1,
+      invokedAt: self.monotonic,
+      deadline: 0,
+      hinted: false,
+      byHand: false,
+    },
+  );
 }
 
 function begin(self: Process, state: ClientState, operation: Operation, byHand: boolean): ClientState {
@@ -95,11 +128,30 @@ function begin(self: Process, state: ClientState, operation: Operation, byHand: 
   const disk: Disk = { requests: request };
   self.persist(disk);
   const { op, key } = operation;
-  self.note('client.invoke', { node: self.id, client: self.id, request, op, key, value: askedValue(operation), text: operationText(operation), server: state.server });
+  self.note('client.invoke', {
+    node: self.id,
+    client: self.id,
+    request,
+    op,
+    key,
+    value: askedValue(operation),
+    text: operationText(operation),
+    server: state.server,
+  });
   const after = clientDraft(state);
   after.requests = request;
   after.sequence = sequence;
-  return send(self, after, { request, sequence, operation, server: state.server, attempt: 1, invokedAt: self.monotonic, deadline: 0, hinted: false, byHand });
+  return send(self, after, {
+    request,
+    sequence,
+    operation,
+    server: state.server,
+    attempt: 1,
+    invokedAt: self.monotonic,
+    deadline: 0,
+    hinted: false,
+    byHand,
+  });
 }
 
 /** What a history says is asked: the value that is written, or what is expected and what is written. */
@@ -111,7 +163,17 @@ function askedValue(operation: Operation): string | null | readonly (string | nu
 /** Sends a request, for the first time or again, and waits for its answer. */
 function send(self: Process, state: ClientState, asked: Pending): ClientState {
   const { request, sequence, operation, server, attempt, invokedAt, hinted, byHand } = asked;
-  const pending: Pending = { request, sequence, operation, server, attempt, invokedAt, deadline: self.monotonic + self.config.timeout, hinted, byHand };
+  const pending: Pending = {
+    request,
+    sequence,
+    operation,
+    server,
+    attempt,
+    invokedAt,
+    deadline: self.monotonic + self.config.timeout,
+    hinted,
+    byHand,
+  };
   // A new request has the highest number, so the list stays in order.
   const place = state.pending.findIndex((other) => other.sequence === sequence);
   const after = clientDraft(state);
@@ -123,7 +185,9 @@ function send(self: Process, state: ClientState, asked: Pending): ClientState {
 
 function messageOf(self: Process, state: ClientState, { sequence, attempt, operation }: Pending): Message {
   if (operation === null) return { kind: 'RegisterClient', sequence };
-  if (operation.op === 'get' && self.config.reads !== 'log') return { kind: 'ClientQuery', sequence, attempt, key: operation.key };
+  if (operation.op === 'get' && self.config.reads !== 'log') {
+    return { kind: 'ClientQuery', sequence, attempt, key: operation.key };
+  }
   const firstUnanswered = state.pending[0]?.sequence ?? sequence;
   return { kind: 'ClientRequest', clientId: state.clientId ?? 0, sequence, firstUnanswered, attempt, operation };
 }
@@ -131,13 +195,22 @@ function messageOf(self: Process, state: ClientState, { sequence, attempt, opera
 /** One timer for all that is under way: the earliest deadline. */
 function watch(self: Process, { pending }: ClientState): void {
   if (pending.length === 0) self.clearTimer('timeout');
-  else self.setTimer('timeout', Math.max(0, pending.reduce((earliest, { deadline }) => Math.min(earliest, deadline), Infinity) - self.monotonic));
+  else {
+    self.setTimer(
+      'timeout',
+      Math.max(0, pending.reduce((earliest, { deadline }) => Math.min(earliest, deadline), Infinity) - self.monotonic),
+    );
+  }
 }
 
 /** No answer in time: the next server is asked, or it gives up. */
 function overdue(self: Process, state: ClientState): ClientState {
   const unanswered = state.pending.filter(({ deadline }) => deadline <= self.monotonic);
-  const after = unanswered.reduce((current, pending) => (pending.attempt >= self.config.attempts ? giveUp(self, current, pending) : askNext(self, current, pending)), state);
+  const after = unanswered.reduce(
+    (current, pending) =>
+      pending.attempt >= self.config.attempts ? giveUp(self, current, pending) : askNext(self, current, pending),
+    state,
+  );
   watch(self, after);
   return after;
 }
@@ -146,7 +219,17 @@ function askNext(self: Process, state: ClientState, pending: Pending): ClientSta
   const { servers, timeout } = self.config;
   const server = servers[(servers.indexOf(pending.server) + 1) % servers.length] ?? pending.server;
   const attempt = pending.attempt + 1;
-  self.note('client.retry', { node: self.id, client: self.id, request: pending.request, server, was: pending.server, attempt, attempts: self.config.attempts, timeout: timeout / MILLISECOND, text: textOf(pending) });
+  self.note('client.retry', {
+    node: self.id,
+    client: self.id,
+    request: pending.request,
+    server,
+    was: pending.server,
+    attempt,
+    attempts: self.config.attempts,
+    timeout: timeout / MILLISECOND,
+    text: textOf(pending),
+  });
   return send(self, { ...state, server }, { ...pending, server, attempt, hinted: false });
 }
 
@@ -157,7 +240,9 @@ function textOf({ operation }: Pending): string {
 /** Nobody knows whether it happened. A registration that fails is tried again; a get has no effect in any case. */
 function giveUp(self: Process, state: ClientState, pending: Pending): ClientState {
   if (pending.operation === null) return askNext(self, state, { ...pending, attempt: 0 });
-  return pending.operation.op === 'get' ? end(self, state, pending, pending.operation, 'fail', null, 'unanswered') : end(self, state, pending, pending.operation, 'info', null);
+  return pending.operation.op === 'get'
+    ? end(self, state, pending, pending.operation, 'fail', null, 'unanswered')
+    : end(self, state, pending, pending.operation, 'info', null);
 }
 
 export function receiveAtClient(self: Process, state: ClientState, from: NodeId, message: Message): ClientState {
@@ -167,7 +252,9 @@ export function receiveAtClient(self: Process, state: ClientState, from: NodeId,
     case 'ClientQueryReply': {
       const pending = state.pending.find(({ sequence }) => sequence === message.sequence);
       if (!pending) return late(self, state, from);
-      return message.status === 'NOT_LEADER' ? redirected(self, state, from, pending, message.leaderHint) : answered(self, state, from, pending, message);
+      return message.status === 'NOT_LEADER'
+        ? redirected(self, state, from, pending, message.leaderHint)
+        : answered(self, state, from, pending, message);
     }
     default:
       return state;
@@ -179,16 +266,36 @@ function late(self: Process, state: ClientState, from: NodeId): ClientState {
   return state;
 }
 
-/** The leader is named: it is asked at once, but only once before the deadline, so that two servers cannot send a client to and fro. */
-function redirected(self: Process, state: ClientState, from: NodeId, pending: Pending, leader: NodeId | null): ClientState {
-  const args = { node: self.id, client: self.id, request: pending.request, server: from, leader, text: textOf(pending) };
+/**
+ * The leader is named: it is asked at once, but only once before the deadline, so that two servers cannot send a client
+ * to and fro.
+ */
+function redirected(
+  self: Process,
+  state: ClientState,
+  from: NodeId,
+  pending: Pending,
+  leader: NodeId | null,
+): ClientState {
+  const args = {
+    node: self.id,
+    client: self.id,
+    request: pending.request,
+    server: from,
+    leader,
+    text: textOf(pending),
+  };
   if (from !== pending.server) return late(self, state, from);
   if (leader === null || leader === from || pending.hinted || pending.attempt >= self.config.attempts) {
     self.note('client.waits', args);
     return state;
   }
   self.note('client.redirected', args);
-  return send(self, { ...state, server: leader }, { ...pending, server: leader, attempt: pending.attempt + 1, hinted: true });
+  return send(
+    self,
+    { ...state, server: leader },
+    { ...pending, server: leader, attempt: pending.attempt + 1, hinted: true },
+  );
 }
 
 type Answer = Extract<Message, { kind: 'RegisterClientReply' | 'ClientRequestReply' | 'ClientQueryReply' }>;
@@ -196,12 +303,19 @@ type Answer = Extract<Message, { kind: 'RegisterClientReply' | 'ClientRequestRep
 function answered(self: Process, state: ClientState, from: NodeId, pending: Pending, answer: Answer): ClientState {
   const after = clientDraft(state);
   after.server = from;
-  if (answer.kind === 'RegisterClientReply') return pending.operation === null ? registered(self, after, pending, answer.clientId) : state;
+  if (answer.kind === 'RegisterClientReply') {
+    return pending.operation === null ? registered(self, after, pending, answer.clientId) : state;
+  }
   const { operation } = pending;
   if (operation === null) return state;
   if (answer.status === 'SESSION_EXPIRED') {
     const without = { ...after, clientId: null };
-    return register(self, pending.attempt === 1 ? end(self, without, pending, operation, 'fail', null, 'expired') : end(self, without, pending, operation, 'info', null));
+    return register(
+      self,
+      pending.attempt === 1
+        ? end(self, without, pending, operation, 'fail', null, 'expired')
+        : end(self, without, pending, operation, 'info', null),
+    );
   }
   const result: Result = answer.kind === 'ClientQueryReply' ? { ok: true, value: answer.value } : answer.result;
   return end(self, after, pending, operation, result.ok ? 'ok' : 'fail', result.value);
@@ -211,7 +325,10 @@ function registered(self: Process, state: ClientState, pending: Pending, clientI
   self.note('client.registered', { node: self.id, client: self.id, clientId, server: state.server });
   const alone = settled(self, { ...state, clientId }, pending);
   planNext(self, alone, Math.max(0, self.config.start - self.monotonic));
-  return state.waiting.reduce<ClientState>((current, operation) => begin(self, current, operation, true), { ...alone, waiting: [] });
+  return state.waiting.reduce<ClientState>((current, operation) => begin(self, current, operation, true), {
+    ...alone,
+    waiting: [],
+  });
 }
 
 /** Without this request among those under way. */
@@ -233,19 +350,48 @@ function hundredths(time: Nanoseconds): number {
  * @param value what was read or written; of a compare-and-set that failed, what it found
  * @param form why it failed, where that was not because of what it found
  */
-function end(self: Process, state: ClientState, pending: Pending, operation: Operation, outcome: Past['outcome'], value: string | null, form?: 'unanswered' | 'expired'): ClientState {
+function end(
+  self: Process,
+  state: ClientState,
+  pending: Pending,
+  operation: Operation,
+  outcome: Past['outcome'],
+  value: string | null,
+  form?: 'unanswered' | 'expired',
+): ClientState {
   const { request, attempt, invokedAt, byHand } = pending;
   const { op, key } = operation;
   const took: Nanoseconds = self.monotonic - invokedAt;
   const said = outcome === 'ok' && op === 'get' ? value : askedValue(operation);
   const text = outcome === 'ok' && op === 'get' ? operationText(operation, value) : operationText(operation);
-  const args = { node: self.id, client: self.id, request, op, key, value: said, text, server: state.server, attempt, took: hundredths(took) };
+  const args = {
+    node: self.id,
+    client: self.id,
+    request,
+    op,
+    key,
+    value: said,
+    text,
+    server: state.server,
+    attempt,
+    took: hundredths(took),
+  };
   self.note(endNotes[outcome], form ? { ...args, form } : args);
   // A compare-and-set that failed has told what it found.
-  const known = outcome === 'info' || (outcome === 'fail' && op !== 'cas') ? state.known : state.known.map((before, at) => (self.config.keys[at] === key ? value : before));
+  const known =
+    outcome === 'info' || (outcome === 'fail' && op !== 'cas')
+      ? state.known
+      : state.known.map((before, at) => (self.config.keys[at] === key ? value : before));
   const ended = clientDraft(state);
   ended.known = known;
-  ended.past = appended(state.past.slice(1 - PAST_MAX), { request, operation, outcome, value, attempts: attempt, took });
+  ended.past = appended(state.past.slice(1 - PAST_MAX), {
+    request,
+    operation,
+    outcome,
+    value,
+    attempts: attempt,
+    took,
+  });
   const after = settled(self, ended, pending);
   if (!byHand && self.config.loop === 'closed') planNext(self, after);
   return after;

@@ -22,7 +22,9 @@ describe('raft-retry: an answer is lost, and the client asks again (dissertation
     const scenario = applySettings(named('raft-retry'), { set: { sessions: false } }, registry);
     const done = run(scenario, scenario.horizon);
     expect(notes(done, 'client.fail').map(({ args }) => args['text'])).toEqual(['x: 1 → 2']);
-    expect(done.kernel.world.violations).toMatchObject([{ invariant: 'linearizability', args: { client: 'C2', key: 'x', text: 'x = 2', values: ['1'] } }]);
+    expect(done.kernel.world.violations).toMatchObject([
+      { invariant: 'linearizability', args: { client: 'C2', key: 'x', text: 'x = 2', values: ['1'] } },
+    ]);
   });
 });
 
@@ -32,32 +34,58 @@ describe('raft-chaos', () => {
   test('every client finishes its operations, and all servers hold the same in the end', () => {
     const done = run(chaos, chaos.horizon);
     expect(metric(done, 'operationsOk')! + metric(done, 'operationsFailed')!).toBe(240);
-    expect([metric(done, 'operationsUnknown'), metric(done, 'linearizabilityUnknown'), violations(done)]).toEqual([0, 0, []]);
-    const stores = ['S1', 'S2', 'S3', 'S4', 'S5'].map((node) => (done.kernel.look.state(node, 'kv') as { readonly values: unknown }).values);
+    expect([metric(done, 'operationsUnknown'), metric(done, 'linearizabilityUnknown'), violations(done)]).toEqual([
+      0,
+      0,
+      [],
+    ]);
+    const stores = ['S1', 'S2', 'S3', 'S4', 'S5'].map(
+      (node) => (done.kernel.look.state(node, 'kv') as { readonly values: unknown }).values,
+    );
     for (const store of stores) expect(store).toEqual(stores[0]);
   });
 
   test('the n-th operation of a client is the same whatever happens to the network', () => {
     const asked = (actions: Parameters<typeof run>[2]) =>
       notes(run(chaos, chaos.horizon, actions), 'client.invoke')
-        .map(({ args }) => `${String(args['client'])} ${String(args['request'])} ${String(args['op'])} ${String(args['key'])}`)
+        .map(
+          ({ args }) =>
+            `${String(args['client'])} ${String(args['request'])} ${String(args['op'])} ${String(args['key'])}`,
+        )
         .sort();
     const leader = notes(run(chaos, chaos.horizon), 'raft.leader')[0]!.node!;
-    expect(asked([at(700 * MILLISECOND, { kind: 'crash', node: leader }), at(1500 * MILLISECOND, { kind: 'restart', node: leader })])).toEqual(asked([]));
+    expect(
+      asked([
+        at(700 * MILLISECOND, { kind: 'crash', node: leader }),
+        at(1500 * MILLISECOND, { kind: 'restart', node: leader }),
+      ]),
+    ).toEqual(asked([]));
   });
 
   test('the leader crashes and comes back with nothing but its disk: the store is built again from the log', () => {
     const leader = notes(run(chaos, chaos.horizon), 'raft.leader')[0]!.node!;
-    const done = run(chaos, chaos.horizon, [at(700 * MILLISECOND, { kind: 'crash', node: leader }), at(1500 * MILLISECOND, { kind: 'restart', node: leader })]);
-    const [first, ...others] = ['S1', 'S2', 'S3', 'S4', 'S5'].map((node) => (done.kernel.look.state(node, 'kv') as { readonly values: unknown }).values);
+    const done = run(chaos, chaos.horizon, [
+      at(700 * MILLISECOND, { kind: 'crash', node: leader }),
+      at(1500 * MILLISECOND, { kind: 'restart', node: leader }),
+    ]);
+    const [first, ...others] = ['S1', 'S2', 'S3', 'S4', 'S5'].map(
+      (node) => (done.kernel.look.state(node, 'kv') as { readonly values: unknown }).values,
+    );
     for (const store of others) expect(store).toEqual(first);
     expect([metric(done, 'linearizabilityUnknown'), violations(done)]).toEqual([0, []]);
   });
 
-  test.each(Array.from({ length: 10 }, (_item, index) => index + 1))('seed %i: linearizable, and nothing unknown', (seed) => {
-    const done = run({ ...chaos, seed }, chaos.horizon);
-    expect([metric(done, 'operationsUnknown'), metric(done, 'linearizabilityUnknown'), violations(done)]).toEqual([0, 0, []]);
-  });
+  test.each(Array.from({ length: 10 }, (_item, index) => index + 1))(
+    'seed %i: linearizable, and nothing unknown',
+    (seed) => {
+      const done = run({ ...chaos, seed }, chaos.horizon);
+      expect([metric(done, 'operationsUnknown'), metric(done, 'linearizabilityUnknown'), violations(done)]).toEqual([
+        0,
+        0,
+        [],
+      ]);
+    },
+  );
 });
 
 describe('sizes, counted by hand: 9 of HTTP/2, 5 of gRPC, 2 for which message it is, then the fields with a byte for the key of each', () => {
@@ -70,9 +98,29 @@ describe('sizes, counted by hand: 9 of HTTP/2, 5 of gRPC, 2 for which message it
     // four numbers of 2; the operation 2, in it its kind 2, key 2 + 1, value 2 + 2 (é in UTF-8)
     [{ kind: 'ClientRequest', clientId: 7, sequence: 2, firstUnanswered: 2, attempt: 1, operation: put }, 35],
     // the same: `expected` is absent
-    [{ kind: 'ClientRequest', clientId: 7, sequence: 2, firstUnanswered: 2, attempt: 1, operation: { ...put, op: 'cas', expected: null } }, 35],
+    [
+      {
+        kind: 'ClientRequest',
+        clientId: 7,
+        sequence: 2,
+        firstUnanswered: 2,
+        attempt: 1,
+        operation: { ...put, op: 'cas', expected: null },
+      },
+      35,
+    ],
     // sequence 2, attempt 2; the result 2, in it 2 and 2 + 2; hint 2 + 2
-    [{ kind: 'ClientRequestReply', sequence: 2, attempt: 1, status: 'OK', result: { ok: true, value: 'é' }, leaderHint: 'S1' }, 32],
+    [
+      {
+        kind: 'ClientRequestReply',
+        sequence: 2,
+        attempt: 1,
+        status: 'OK',
+        result: { ok: true, value: 'é' },
+        leaderHint: 'S1',
+      },
+      32,
+    ],
     // sequence 2, attempt 2, key 2 + 1
     [{ kind: 'ClientQuery', sequence: 2, attempt: 1, key: 'x' }, 23],
     // sequence 2, attempt 2, hint 2 + 2

@@ -14,7 +14,12 @@ function valuesPanel({ values, lastApplied }: ServerState): Panel {
     title: { key: 'kv.panel.store' },
     aside: { key: 'kv.panel.applied', args: { index: lastApplied } },
     columns: [{ title: 'kv.column.key' }, { title: 'kv.column.value' }],
-    rows: tableKeys(values).map((key) => ({ cells: [{ value: key, style: 'code' }, { value: tableGet(values, key) ?? null, style: 'code' }] })),
+    rows: tableKeys(values).map((key) => ({
+      cells: [
+        { value: key, style: 'code' },
+        { value: tableGet(values, key) ?? null, style: 'code' },
+      ],
+    })),
   };
 }
 
@@ -23,10 +28,22 @@ function sessionsPanel({ sessions }: ServerState): Panel {
     kind: 'table',
     id: 'sessions',
     title: { key: 'kv.panel.sessions' },
-    columns: [{ title: 'kv.column.client' }, { title: 'kv.column.client-id', align: 'end' }, { title: 'kv.column.sequence', align: 'end' }, { title: 'kv.column.answer' }],
+    columns: [
+      { title: 'kv.column.client' },
+      { title: 'kv.column.client-id', align: 'end' },
+      { title: 'kv.column.sequence', align: 'end' },
+      { title: 'kv.column.answer' },
+    ],
     rows: tableValues(sessions).map(({ client, clientId, answers }) => {
       const last = answers.at(-1);
-      return { cells: [{ value: client, node: client }, { value: clientId }, { value: last?.sequence ?? null }, { value: last ? (last.result.value ?? '∅') : null, style: 'code' }] };
+      return {
+        cells: [
+          { value: client, node: client },
+          { value: clientId },
+          { value: last?.sequence ?? null },
+          { value: last ? (last.result.value ?? '∅') : null, style: 'code' },
+        ],
+      };
     }),
   };
 }
@@ -34,7 +51,9 @@ function sessionsPanel({ sessions }: ServerState): Panel {
 const marks = { ok: '✓', fail: '✗', info: '?' } as const;
 
 function operationsPanel({ pending, past }: ClientState): Panel {
-  const open = pending.flatMap(({ operation, request, attempt }) => (operation ? [{ request, text: operationText(operation), mark: '…', attempt, took: null }] : []));
+  const open = pending.flatMap(({ operation, request, attempt }) =>
+    operation ? [{ request, text: operationText(operation), mark: '…', attempt, took: null }] : [],
+  );
   const ended = past.map(({ request, operation, outcome, value, attempts, took }) => ({
     request,
     text: operationText(operation, operation.op === 'get' && outcome === 'ok' ? value : undefined),
@@ -46,9 +65,21 @@ function operationsPanel({ pending, past }: ClientState): Panel {
     kind: 'table',
     id: 'operations',
     title: { key: 'kv.panel.operations' },
-    columns: [{ title: 'kv.column.request', align: 'end' }, { title: 'kv.column.operation' }, { title: 'kv.column.outcome' }, { title: 'kv.column.attempts', align: 'end' }, { title: 'kv.column.took', align: 'end' }],
+    columns: [
+      { title: 'kv.column.request', align: 'end' },
+      { title: 'kv.column.operation' },
+      { title: 'kv.column.outcome' },
+      { title: 'kv.column.attempts', align: 'end' },
+      { title: 'kv.column.took', align: 'end' },
+    ],
     rows: [...ended, ...open].reverse().map(({ request, text, mark, attempt, took }) => ({
-      cells: [{ value: request }, { value: text, style: 'code' }, { value: mark, style: mark === '✓' ? 'strong' : 'muted' }, { value: attempt }, { value: took }],
+      cells: [
+        { value: request },
+        { value: text, style: 'code' },
+        { value: mark, style: mark === '✓' ? 'strong' : 'muted' },
+        { value: attempt },
+        { value: took },
+      ],
       highlight: mark === '…',
     })),
   };
@@ -70,7 +101,9 @@ function sessionPanel({ clientId, server, requests }: ClientState): Panel {
 export const kvView: ProtocolView<State, Message> = {
   ...kvLooks,
   project(state) {
-    if (state.role === 'server') return { glyph: 'disc', numbers: { keys: state.values.size, lastApplied: state.lastApplied } };
+    if (state.role === 'server') {
+      return { glyph: 'disc', numbers: { keys: state.values.size, lastApplied: state.lastApplied } };
+    }
     return { glyph: 'client', numbers: { requests: state.requests, pending: state.pending.length } };
   },
   panels(state) {

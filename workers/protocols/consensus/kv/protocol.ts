@@ -15,11 +15,15 @@ export const kv: Protocol<Config, State, Message, Timer, Request> = {
   header: LOWER_HEADERS,
   settling: () => 0,
   size: grpcLengths(storeService),
-  start: (self, config, disk) => (config.servers.includes(self.id) ? startServer() : startClient(self, config, disk as Disk | undefined)),
-  receive: (self, state, from, message) => (state.role === 'server' ? receiveAtServer(self, state, from, message) : receiveAtClient(self, state, from, message)),
+  start: (self, config, disk) =>
+    config.servers.includes(self.id) ? startServer() : startClient(self, config, disk as Disk | undefined),
+  receive: (self, state, from, message) =>
+    state.role === 'server' ? receiveAtServer(self, state, from, message) : receiveAtClient(self, state, from, message),
   expire: (self, state, timer) => (state.role === 'client' ? expireAtClient(self, state, timer) : state),
-  request: (self, state, request) => (state.role === 'client' ? requestAtClient(self, state, request.operation) : state),
-  told: (self, state, layer, data) => (state.role === 'server' && layer === self.config.log && isTold(data) ? toldAtServer(self, state, data) : state),
+  request: (self, state, request) =>
+    state.role === 'client' ? requestAtClient(self, state, request.operation) : state,
+  told: (self, state, layer, data) =>
+    state.role === 'server' && layer === self.config.log && isTold(data) ? toldAtServer(self, state, data) : state,
 };
 
 function isTold(data: Json): data is Told & Json {

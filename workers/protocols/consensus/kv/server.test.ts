@@ -34,10 +34,38 @@ class Server extends Recorder<Config, Message, Timer> {
 }
 
 const operation: Operation = { op: 'put', key: 'x', value: '1' };
-const request = (sequence: number, attempt = 1, clientId = 1): Message => ({ kind: 'ClientRequest', clientId, sequence, firstUnanswered: sequence, attempt, operation });
-const command = (sequence: number, clientId = 1): Command => ({ kind: 'operation', client: 'C1', clientId, sequence, firstUnanswered: sequence, operation });
-const ok = (sequence: number, attempt = 1): Message => ({ kind: 'ClientRequestReply', sequence, attempt, status: 'OK', result: { ok: true, value: '1' }, leaderHint: 'S1' });
-const elsewhere = (sequence: number, leaderHint: string | null): Message => ({ kind: 'ClientRequestReply', sequence, attempt: 1, status: 'NOT_LEADER', result: { ok: false, value: null }, leaderHint });
+const request = (sequence: number, attempt = 1, clientId = 1): Message => ({
+  kind: 'ClientRequest',
+  clientId,
+  sequence,
+  firstUnanswered: sequence,
+  attempt,
+  operation,
+});
+const command = (sequence: number, clientId = 1): Command => ({
+  kind: 'operation',
+  client: 'C1',
+  clientId,
+  sequence,
+  firstUnanswered: sequence,
+  operation,
+});
+const ok = (sequence: number, attempt = 1): Message => ({
+  kind: 'ClientRequestReply',
+  sequence,
+  attempt,
+  status: 'OK',
+  result: { ok: true, value: '1' },
+  leaderHint: 'S1',
+});
+const elsewhere = (sequence: number, leaderHint: string | null): Message => ({
+  kind: 'ClientRequestReply',
+  sequence,
+  attempt: 1,
+  status: 'NOT_LEADER',
+  result: { ok: false, value: null },
+  leaderHint,
+});
 
 let server: Server;
 beforeEach(() => {
@@ -106,7 +134,9 @@ test('Figure 6.1, RegisterClient: the client’s id is the index of the entry', 
   server.receive({ kind: 'RegisterClient', sequence: 5 });
   server.told({ kind: 'proposed', ref: '1', index: 9, term: 1 });
   server.told({ kind: 'apply', index: 9, term: 1, data: { kind: 'register', client: 'C1', sequence: 5 } });
-  expect(server.replies).toEqual([{ kind: 'RegisterClientReply', sequence: 5, status: 'OK', clientId: 9, leaderHint: 'S1' }]);
+  expect(server.replies).toEqual([
+    { kind: 'RegisterClientReply', sequence: 5, status: 'OK', clientId: 9, leaderHint: 'S1' },
+  ]);
 });
 
 describe('Figure 6.1, ClientQuery', () => {
@@ -115,13 +145,17 @@ describe('Figure 6.1, ClientQuery', () => {
     server.receive({ kind: 'ClientQuery', sequence: 3, attempt: 1, key: 'x' });
     expect([server.asked, server.replies]).toEqual([[{ kind: 'read', ref: '1' }], []]);
     server.told({ kind: 'readable', ref: '1' });
-    expect(server.replies).toEqual([{ kind: 'ClientQueryReply', sequence: 3, attempt: 1, status: 'OK', value: '1', leaderHint: 'S1' }]);
+    expect(server.replies).toEqual([
+      { kind: 'ClientQueryReply', sequence: 3, attempt: 1, status: 'OK', value: '1', leaderHint: 'S1' },
+    ]);
   });
 
   test('is refused by who does not lead', () => {
     server.receive({ kind: 'ClientQuery', sequence: 3, attempt: 1, key: 'x' });
     server.told({ kind: 'refused', ref: '1', leader: 'S2' });
-    expect(server.replies).toEqual([{ kind: 'ClientQueryReply', sequence: 3, attempt: 1, status: 'NOT_LEADER', value: null, leaderHint: 'S2' }]);
+    expect(server.replies).toEqual([
+      { kind: 'ClientQueryReply', sequence: 3, attempt: 1, status: 'NOT_LEADER', value: null, leaderHint: 'S2' },
+    ]);
   });
 });
 

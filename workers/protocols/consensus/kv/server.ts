@@ -1,11 +1,27 @@
-/** The store on a server: it proposes to Raft what clients ask, applies what Raft has committed, and answers (dissertation, chapter 6). */
+/**
+ * The store on a server: it proposes to Raft what clients ask, applies what Raft has committed, and answers
+ * (dissertation, chapter 6).
+ */
 import type { Json } from '../../../model/json.ts';
 import { appended } from '../../../model/list.ts';
 import type { Self } from '../../../model/protocol.ts';
 import { tableGet } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { Request as RaftRequest, Told } from '../raft/state.ts';
-import { serverDraft, type Command, type Config, type Message, type Operation, type PendingRead, type Proposal, type Result, type ServerState, type Status, type Store, type Timer } from './state.ts';
+import {
+  serverDraft,
+  type Command,
+  type Config,
+  type Message,
+  type Operation,
+  type PendingRead,
+  type Proposal,
+  type Result,
+  type ServerState,
+  type Status,
+  type Store,
+  type Timer,
+} from './state.ts';
 import { applyCommand, emptyStore, operationText } from './store.ts';
 
 type Process = Self<Config, Message, Timer>;
@@ -13,7 +29,15 @@ type Process = Self<Config, Message, Timer>;
 const nothing: Result = { ok: false, value: null };
 
 export function startServer(): ServerState {
-  return { role: 'server', values: emptyStore.values, sessions: emptyStore.sessions, lastApplied: 0, proposals: [], reads: [], refs: 0 };
+  return {
+    role: 'server',
+    values: emptyStore.values,
+    sessions: emptyStore.sessions,
+    lastApplied: 0,
+    proposals: [],
+    reads: [],
+    refs: 0,
+  };
 }
 
 function ask(self: Process, request: RaftRequest): void {
@@ -24,11 +48,21 @@ export function receiveAtServer(self: Process, state: ServerState, from: NodeId,
   switch (message.kind) {
     case 'RegisterClient':
       self.note('kv.register', { node: self.id, client: from });
-      return propose(self, state, { client: from, sequence: message.sequence, attempt: 0 }, { kind: 'register', client: from, sequence: message.sequence });
+      return propose(
+        self,
+        state,
+        { client: from, sequence: message.sequence, attempt: 0 },
+        { kind: 'register', client: from, sequence: message.sequence },
+      );
     case 'ClientRequest': {
       const { clientId, sequence, firstUnanswered, attempt, operation } = message;
       self.note('kv.request', { node: self.id, client: from, sequence, attempt, text: operationText(operation) });
-      return propose(self, state, { client: from, sequence, attempt }, { kind: 'operation', client: from, clientId, sequence, firstUnanswered, operation });
+      return propose(
+        self,
+        state,
+        { client: from, sequence, attempt },
+        { kind: 'operation', client: from, clientId, sequence, firstUnanswered, operation },
+      );
     }
     case 'ClientQuery':
       return query(self, state, from, message);
@@ -37,7 +71,12 @@ export function receiveAtServer(self: Process, state: ServerState, from: NodeId,
   }
 }
 
-function propose(self: Process, state: ServerState, asked: Pick<Proposal, 'client' | 'sequence' | 'attempt'>, command: Command): ServerState {
+function propose(
+  self: Process,
+  state: ServerState,
+  asked: Pick<Proposal, 'client' | 'sequence' | 'attempt'>,
+  command: Command,
+): ServerState {
   const after = serverDraft(state);
   const ref = String(++after.refs);
   ask(self, { kind: 'propose', data: command, ref });
@@ -46,7 +85,12 @@ function propose(self: Process, state: ServerState, asked: Pick<Proposal, 'clien
   return after;
 }
 
-function query(self: Process, state: ServerState, client: NodeId, { sequence, attempt, key }: Extract<Message, { kind: 'ClientQuery' }>): ServerState {
+function query(
+  self: Process,
+  state: ServerState,
+  client: NodeId,
+  { sequence, attempt, key }: Extract<Message, { kind: 'ClientQuery' }>,
+): ServerState {
   const after = serverDraft(state);
   const ref = String(++after.refs);
   self.note('kv.query', { node: self.id, client, sequence, key });
@@ -63,7 +107,9 @@ export function toldAtServer(self: Process, state: ServerState, told: Told): Ser
       return refused(self, state, told.ref, told.leader);
     case 'apply':
       // What somebody proposed to Raft itself means nothing to the store.
-      return isCommand(told.data) ? apply(self, state, told.index, told.term, told.data) : { ...state, lastApplied: told.index };
+      return isCommand(told.data)
+        ? apply(self, state, told.index, told.term, told.data)
+        : { ...state, lastApplied: told.index };
     case 'readable':
       return readable(self, state, told.ref);
     case 'stepped-down':
@@ -76,7 +122,12 @@ export function toldAtServer(self: Process, state: ServerState, told: Told): Ser
 }
 
 function isCommand(data: Json): data is Command {
-  return typeof data === 'object' && data !== null && 'kind' in data && (data.kind === 'register' || data.kind === 'operation');
+  return (
+    typeof data === 'object' &&
+    data !== null &&
+    'kind' in data &&
+    (data.kind === 'register' || data.kind === 'operation')
+  );
 }
 
 /** The command has its place in the log of this leader. What is committed already needs none. */
@@ -97,7 +148,12 @@ function refused(self: Process, state: ServerState, ref: string, leader: NodeId 
   const read = state.reads.find((candidate) => candidate.ref === ref);
   const client = proposal?.client ?? read?.client;
   if (client === undefined) return state;
-  self.note(leader === null ? 'kv.no-leader' : 'kv.not-leader', { node: self.id, client, leader, ...(leader === self.id && { form: 'transfer' }) });
+  self.note(leader === null ? 'kv.no-leader' : 'kv.not-leader', {
+    node: self.id,
+    client,
+    leader,
+    ...(leader === self.id && { form: 'transfer' }),
+  });
   if (proposal) reply(self, proposal, 'NOT_LEADER', nothing, 0, leader);
   if (read) replyToQuery(self, read, 'NOT_LEADER', null, leader);
   return without(state, ref);
@@ -110,20 +166,38 @@ function without(state: ServerState, ref: string): ServerState {
   return after;
 }
 
-function reply(self: Process, { client, sequence, attempt }: Proposal, status: Status, result: Result, clientId: number, leaderHint: NodeId | null): void {
+function reply(
+  self: Process,
+  { client, sequence, attempt }: Proposal,
+  status: Status,
+  result: Result,
+  clientId: number,
+  leaderHint: NodeId | null,
+): void {
   if (attempt === 0) self.send(client, { kind: 'RegisterClientReply', sequence, status, clientId, leaderHint });
   else self.send(client, { kind: 'ClientRequestReply', sequence, attempt, status, result, leaderHint });
 }
 
-function replyToQuery(self: Process, { client, sequence, attempt }: PendingRead, status: Status, value: string | null, leaderHint: NodeId | null): void {
+function replyToQuery(
+  self: Process,
+  { client, sequence, attempt }: PendingRead,
+  status: Status,
+  value: string | null,
+  leaderHint: NodeId | null,
+): void {
   self.send(client, { kind: 'ClientQueryReply', sequence, attempt, status, value, leaderHint });
 }
 
-/** A committed command is carried out; whoever asked for it here is answered, if it is the one that was proposed here. */
+/**
+ * A committed command is carried out; whoever asked for it here is answered, if it is the one that was proposed here.
+ */
 function apply(self: Process, state: ServerState, index: number, term: number, command: Command): ServerState {
   const { store, result, outcome } = applyCommand(state, command, index, self.config.sessions);
   say(self, state, command, index, result, outcome);
-  const ended = state.proposals.length === 0 ? state.proposals : state.proposals.filter((proposal) => isOf(proposal, index, command));
+  const ended =
+    state.proposals.length === 0
+      ? state.proposals
+      : state.proposals.filter((proposal) => isOf(proposal, index, command));
   for (const proposal of ended) {
     // Another leader's entry stands where this one had stood: it was never committed.
     if (proposal.index !== null && proposal.term !== term) reply(self, proposal, 'NOT_LEADER', nothing, 0, null);
@@ -142,14 +216,30 @@ function isOf({ index: place, client, sequence }: Proposal, index: number, comma
   return place === null ? client === command.client && sequence === command.sequence : place === index;
 }
 
-function say(self: Process, { values, sessions }: Store, command: Command, index: number, result: Result, outcome: 'applied' | 'duplicate' | 'expired'): void {
+function say(
+  self: Process,
+  { values, sessions }: Store,
+  command: Command,
+  index: number,
+  result: Result,
+  outcome: 'applied' | 'duplicate' | 'expired',
+): void {
   const { client, sequence } = command;
   const node = self.id;
   if (command.kind === 'register') return self.note('kv.session', { node, client, sequence, index });
   const { operation } = command;
   const text = operationText(operation, operation.op === 'get' ? result.value : undefined);
   if (outcome === 'duplicate') return self.note('kv.duplicate', { node, client, sequence, index, text });
-  if (outcome === 'expired') return self.note('kv.expired', { node, client, sequence, index, text, ...(tableGet(sessions, String(command.clientId)) && { form: 'settled' }) });
+  if (outcome === 'expired') {
+    return self.note('kv.expired', {
+      node,
+      client,
+      sequence,
+      index,
+      text,
+      ...(tableGet(sessions, String(command.clientId)) && { form: 'settled' }),
+    });
+  }
   const was = tableGet(values, operation.key) ?? '∅';
   return self.note(noteOf(operation, result), { node, client, sequence, index, text, key: operation.key, was });
 }
@@ -164,7 +254,13 @@ function readable(self: Process, state: ServerState, ref: string): ServerState {
   const read = state.reads.find((candidate) => candidate.ref === ref);
   if (!read) return state;
   const value = tableGet(state.values, read.key) ?? null;
-  self.note('kv.read', { node: self.id, client: read.client, sequence: read.sequence, text: operationText({ op: 'get', key: read.key }, value), index: state.lastApplied });
+  self.note('kv.read', {
+    node: self.id,
+    client: read.client,
+    sequence: read.sequence,
+    text: operationText({ op: 'get', key: read.key }, value),
+    index: state.lastApplied,
+  });
   replyToQuery(self, read, 'OK', value, self.id);
   return without(state, ref);
 }
@@ -174,7 +270,10 @@ function steppedDown(self: Process, state: ServerState, leader: NodeId | null): 
   return abandon(self, state, leader);
 }
 
-/** Nobody here will learn in time what becomes of these; the clients ask the next leader, and sessions keep it from happening twice. */
+/**
+ * Nobody here will learn in time what becomes of these; the clients ask the next leader, and sessions keep it from
+ * happening twice.
+ */
 function abandon(self: Process, state: ServerState, leader: NodeId | null): ServerState {
   const { proposals, reads } = state;
   if (proposals.length + reads.length === 0) return state;

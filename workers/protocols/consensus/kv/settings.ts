@@ -16,7 +16,9 @@ export const kvSettings = {
   sessions: { type: 'boolean', default: true },
   /** Whether queries go by the log or by Raft's reads (section 6.4); as Raft's own setting. */
   reads: { type: 'text', choices: ['log', 'read-index', 'lease'], default: 'read-index' },
-  /** Closed: the next request follows an answer, after `interval`. Open: one every `interval`, whatever is under way. */
+  /**
+   * Closed: the next request follows an answer, after `interval`. Open: one every `interval`, whatever is under way.
+   */
   loop: { type: 'text', choices: ['closed', 'open'], default: 'closed' },
   interval: { type: 'duration', default: 20 * MILLISECOND, minimum: 0, maximum: DAY, bounds: apart },
   start: { type: 'duration', default: 400 * MILLISECOND, maximum: DAY },

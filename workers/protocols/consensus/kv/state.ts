@@ -12,8 +12,8 @@ export type Request = RequestOf<typeof kvRequests>;
 export type Operation = Request['operation'];
 
 /**
- * What the log carries for the store (`data` of an entry). `clientId` and `sequence` make an operation happen exactly once
- * (section 6.3); what was asked before `firstUnanswered` will never be asked again.
+ * What the log carries for the store (`data` of an entry). `clientId` and `sequence` make an operation happen exactly
+ * once (section 6.3); what was asked before `firstUnanswered` will never be asked again.
  */
 export type Command =
   | { readonly kind: 'register'; readonly client: NodeId; readonly sequence: number }
@@ -31,11 +31,38 @@ export type Result = { readonly ok: boolean; readonly value: string | null };
 
 export type Message =
   | { readonly kind: 'RegisterClient'; readonly sequence: number }
-  | { readonly kind: 'RegisterClientReply'; readonly sequence: number; readonly status: Status; readonly clientId: number; readonly leaderHint: NodeId | null }
-  | { readonly kind: 'ClientRequest'; readonly clientId: number; readonly sequence: number; readonly firstUnanswered: number; readonly attempt: number; readonly operation: Operation }
-  | { readonly kind: 'ClientRequestReply'; readonly sequence: number; readonly attempt: number; readonly status: Status; readonly result: Result; readonly leaderHint: NodeId | null }
+  | {
+      readonly kind: 'RegisterClientReply';
+      readonly sequence: number;
+      readonly status: Status;
+      readonly clientId: number;
+      readonly leaderHint: NodeId | null;
+    }
+  | {
+      readonly kind: 'ClientRequest';
+      readonly clientId: number;
+      readonly sequence: number;
+      readonly firstUnanswered: number;
+      readonly attempt: number;
+      readonly operation: Operation;
+    }
+  | {
+      readonly kind: 'ClientRequestReply';
+      readonly sequence: number;
+      readonly attempt: number;
+      readonly status: Status;
+      readonly result: Result;
+      readonly leaderHint: NodeId | null;
+    }
   | { readonly kind: 'ClientQuery'; readonly sequence: number; readonly attempt: number; readonly key: string }
-  | { readonly kind: 'ClientQueryReply'; readonly sequence: number; readonly attempt: number; readonly status: Status; readonly value: string | null; readonly leaderHint: NodeId | null };
+  | {
+      readonly kind: 'ClientQueryReply';
+      readonly sequence: number;
+      readonly attempt: number;
+      readonly status: Status;
+      readonly value: string | null;
+      readonly leaderHint: NodeId | null;
+    };
 
 export type Status = 'OK' | 'NOT_LEADER' | 'SESSION_EXPIRED';
 
@@ -57,7 +84,10 @@ export type Store = {
   readonly sessions: Table<Session>;
 };
 
-/** A command that this server has proposed, and whom it will answer when it is applied. `index` is null until Raft has told its place. */
+/**
+ * A command that this server has proposed, and whom it will answer when it is applied. `index` is null until Raft has
+ * told its place.
+ */
 export type Proposal = {
   readonly ref: string;
   readonly client: NodeId;
@@ -69,7 +99,13 @@ export type Proposal = {
 };
 
 /** A query that waits for Raft's word that the store is new enough. */
-export type PendingRead = { readonly ref: string; readonly client: NodeId; readonly sequence: number; readonly attempt: number; readonly key: string };
+export type PendingRead = {
+  readonly ref: string;
+  readonly client: NodeId;
+  readonly sequence: number;
+  readonly attempt: number;
+  readonly key: string;
+};
 
 export type ServerState = Store & {
   readonly role: 'server';
@@ -98,7 +134,14 @@ export type Pending = {
 };
 
 /** An operation of the past, for the inspector. */
-export type Past = { readonly request: number; readonly operation: Operation; readonly outcome: 'ok' | 'fail' | 'info'; readonly value: string | null; readonly attempts: number; readonly took: Nanoseconds };
+export type Past = {
+  readonly request: number;
+  readonly operation: Operation;
+  readonly outcome: 'ok' | 'fail' | 'info';
+  readonly value: string | null;
+  readonly attempts: number;
+  readonly took: Nanoseconds;
+};
 
 export type ClientState = {
   readonly role: 'client';
@@ -127,10 +170,29 @@ export type Disk = { readonly requests: number };
 type Draft<Part> = { -readonly [Field in keyof Part]: Part[Field] };
 
 /** A copy to be changed, written out as Raft's is (`draftOf`). */
-export function serverDraft({ role, values, sessions, lastApplied, proposals, reads, refs }: ServerState): Draft<ServerState> {
+export function serverDraft({
+  role,
+  values,
+  sessions,
+  lastApplied,
+  proposals,
+  reads,
+  refs,
+}: ServerState): Draft<ServerState> {
   return { role, values, sessions, lastApplied, proposals, reads, refs };
 }
 
-export function clientDraft({ role, clientId, server, sequence, requests, worked, pending, waiting, known, past }: ClientState): Draft<ClientState> {
+export function clientDraft({
+  role,
+  clientId,
+  server,
+  sequence,
+  requests,
+  worked,
+  pending,
+  waiting,
+  known,
+  past,
+}: ClientState): Draft<ClientState> {
   return { role, clientId, server, sequence, requests, worked, pending, waiting, known, past };
 }

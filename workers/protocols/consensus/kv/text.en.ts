@@ -4,46 +4,63 @@ export const texts = {
   'client.invoke.why': '<v>operation</v>= number <b>{request}</b> of this client',
   'client.ok.sentence': '<n>{client}</n> received its answer from <n>{server}</n>: <b>{text}</b>.',
   'client.ok.why': '<v>took</v>= <b>{took}</b> ms, attempts <b>{attempt}</b>',
-  'client.fail.sentence': '<n>{client}</n> learns that <b>{text}</b> was not carried out: the key does not hold the expected value.',
-  'client.fail.sentence_expired': '<n>{client}</n> learns that <b>{text}</b> was not carried out: the servers do not know its session.',
-  'client.fail.sentence_unanswered': '<n>{client}</n> gives up on the read <b>{text}</b>: no server has returned a value.',
+  'client.fail.sentence':
+    '<n>{client}</n> learns that <b>{text}</b> was not carried out: the key does not hold the expected value.',
+  'client.fail.sentence_expired':
+    '<n>{client}</n> learns that <b>{text}</b> was not carried out: the servers do not know its session.',
+  'client.fail.sentence_unanswered':
+    '<n>{client}</n> gives up on the read <b>{text}</b>: no server has returned a value.',
   'client.fail.why': '<v>took</v>= <b>{took}</b> ms, attempts <b>{attempt}</b>',
-  'client.info.sentence': '<n>{client}</n> gives up on <b>{text}</b>. It cannot know whether the operation has taken effect, or will later.',
+  'client.info.sentence':
+    '<n>{client}</n> gives up on <b>{text}</b>. It cannot know whether the operation has taken effect, or will later.',
   'client.info.why': '<v>took</v>= <b>{took}</b> ms, attempts <b>{attempt}</b>',
   'client.retry.sentence': '<n>{client}</n> still has no result, so it now asks <n>{server}</n>: <b>{text}</b>.',
   'client.retry.why': '<v>waited</v>= <b>{timeout}</b> ms; attempt <b>{attempt}</b> of <b>{attempts}</b>',
-  'client.redirected.sentence': '<n>{server}</n> is not the leader, so <n>{client}</n> asks <n>{leader}</n> instead: <b>{text}</b>.',
-  'client.waits.sentence': '<n>{server}</n> cannot answer <b>{text}</b>, so <n>{client}</n> waits for its timeout to expire.',
-  'client.register.sentence': '<n>{client}</n> asks <n>{server}</n> for a session, which lets servers recognise repeated requests.',
-  'client.registered.sentence': '<n>{client}</n> has a session: from now on, the servers recognise requests that it repeats.',
+  'client.redirected.sentence':
+    '<n>{server}</n> is not the leader, so <n>{client}</n> asks <n>{leader}</n> instead: <b>{text}</b>.',
+  'client.waits.sentence':
+    '<n>{server}</n> cannot answer <b>{text}</b>, so <n>{client}</n> waits for its timeout to expire.',
+  'client.register.sentence':
+    '<n>{client}</n> asks <n>{server}</n> for a session, which lets servers recognise repeated requests.',
+  'client.registered.sentence':
+    '<n>{client}</n> has a session: from now on, the servers recognise requests that it repeats.',
   'client.registered.why': '<v>clientId</v>= <b>{clientId}</b>, the index of the entry that registered it',
-  'client.late.sentence': '<n>{client}</n> ignores a late answer from <n>{server}</n>: it is no longer waiting for that answer.',
-  'kv.register.sentence': '<n>{node}</n> received a request for a session from <n>{client}</n>. Sessions are opened through the log.',
+  'client.late.sentence':
+    '<n>{client}</n> ignores a late answer from <n>{server}</n>: it is no longer waiting for that answer.',
+  'kv.register.sentence':
+    '<n>{node}</n> received a request for a session from <n>{client}</n>. Sessions are opened through the log.',
   'kv.request.sentence': '<n>{node}</n> received a request from <n>{client}</n>: <b>{text}</b>.',
   'kv.request.why': '<v>sequence</v>= <b>{sequence}</b>, attempt <b>{attempt}</b>',
-  'kv.query.sentence': '<n>{node}</n> received a read of <b>{key}</b> from <n>{client}</n>. It can be served without a log entry.',
+  'kv.query.sentence':
+    '<n>{node}</n> received a read of <b>{key}</b> from <n>{client}</n>. It can be served without a log entry.',
   'kv.query.why': '<v>sequence</v>= <b>{sequence}</b>, counted by this client',
   'kv.proposed.sentence': 'The request of <n>{client}</n> is now entry {index} in the log of <n>{node}</n>.',
   'kv.proposed.why': '<v>term</v>= <b>{term}</b>; sequence <b>{sequence}</b>',
-  'kv.no-leader.sentence': '<n>{node}</n> is not the leader and does not know who is, so <n>{client}</n> has to ask again.',
+  'kv.no-leader.sentence':
+    '<n>{node}</n> is not the leader and does not know who is, so <n>{client}</n> has to ask again.',
   'kv.not-leader.sentence': '<n>{node}</n> is not the leader, and tells <n>{client}</n> to ask <n>{leader}</n>.',
   'kv.not-leader.sentence_transfer': '<n>{node}</n> is handing leadership over, so <n>{client}</n> has to ask again.',
-  'kv.session.sentence': '<n>{node}</n> opened a session for <n>{client}</n>, as every server does when it applies this entry.',
+  'kv.session.sentence':
+    '<n>{node}</n> opened a session for <n>{client}</n>, as every server does when it applies this entry.',
   'kv.session.why': '<v>clientId</v>= <b>{index}</b>, the index of the entry',
   'kv.set.sentence': '<n>{node}</n> carried out <b>{text}</b> for <n>{client}</n>.',
   'kv.set.why': '<v>{key}</v> was <b>{was}</b>; entry <b>{index}</b>, sequence <b>{sequence}</b>',
   'kv.get.sentence': '<n>{node}</n> applied a read by <n>{client}</n> from the log: <b>{text}</b>.',
   'kv.get.why': '<v>entry</v>= <b>{index}</b>, sequence <b>{sequence}</b>',
-  'kv.cas-refused.sentence': '<n>{node}</n> did not carry out <b>{text}</b> for <n>{client}</n>: the key does not hold the expected value.',
+  'kv.cas-refused.sentence':
+    '<n>{node}</n> did not carry out <b>{text}</b> for <n>{client}</n>: the key does not hold the expected value.',
   'kv.cas-refused.why': '<v>{key}</v>= <b>{was}</b>; entry <b>{index}</b>, sequence <b>{sequence}</b>',
-  'kv.duplicate.sentence': '<n>{node}</n> recognised <b>{text}</b> from <n>{client}</n> as a duplicate, and did not carry it out again.',
+  'kv.duplicate.sentence':
+    '<n>{node}</n> recognised <b>{text}</b> from <n>{client}</n> as a duplicate, and did not carry it out again.',
   'kv.duplicate.why': '<v>sequence</v>= <b>{sequence}</b> is already in the session; this is entry <b>{index}</b>',
   'kv.expired.sentence': '<n>{node}</n> did not carry out <b>{text}</b>: it has no session for <n>{client}</n>.',
-  'kv.expired.sentence_settled': '<n>{node}</n> did not carry out <b>{text}</b>: <n>{client}</n> is no longer waiting for the result.',
+  'kv.expired.sentence_settled':
+    '<n>{node}</n> did not carry out <b>{text}</b>: <n>{client}</n> is no longer waiting for the result.',
   'kv.expired.why': '<v>sequence</v>= <b>{sequence}</b>; this is entry <b>{index}</b>',
   'kv.read.sentence': '<n>{node}</n> read <b>{text}</b> for <n>{client}</n> from its own store.',
   'kv.read.why': '<v>applied</v>= up to entry <b>{index}</b>; sequence <b>{sequence}</b>',
-  'kv.abandon.sentence': '<n>{node}</n> can no longer answer the waiting clients, and tells them to try another server.',
+  'kv.abandon.sentence':
+    '<n>{node}</n> can no longer answer the waiting clients, and tells them to try another server.',
   'kv.abandon.why': '<v>requests</v>= <b>{requests}</b>; what is in the log may still be committed by the next leader',
   'kv.nobody-waits.sentence': '<n>{node}</n> is no longer the leader, and no client was waiting for its answer.',
   'kv.snapshot.sentence': '<n>{node}</n> saved its store and sessions in a snapshot, so that the log can be shortened.',
@@ -76,7 +93,8 @@ export const texts = {
   'kv.field.server': 'asks',
   'kv.field.requests': 'operations',
   'invariant.linearizability': 'Clients see one store: their operations are linearizable',
-  'invariant.linearizability.broken': '<n>{client}</n> got a result that no valid order of the operations on {key} explains: <b>{text}</b>. Possible values: {values}.',
+  'invariant.linearizability.broken':
+    '<n>{client}</n> got a result that no valid order of the operations on {key} explains: <b>{text}</b>. Possible values: {values}.',
   'metric.operationsOk': 'Operations answered',
   'metric.operationsFailed': 'Operations without effect',
   'metric.operationsUnknown': 'Operations of unknown outcome',

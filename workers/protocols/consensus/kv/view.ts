@@ -14,15 +14,33 @@ const value = { name: 'value', kind: 'text' } as const;
 const expected = { name: 'expected', kind: 'text' } as const;
 
 /** Something that a client is asked to do. */
-function operationAsk(id: Operation['op'], fields: Ask['fields'], operation: (values: { readonly [name: string]: string }) => Operation): Ask {
-  return { id, fields, offered: ({ glyph }: View) => glyph === 'client', request: (values): Request => ({ kind: 'operation', operation: operation(values) }) };
+function operationAsk(
+  id: Operation['op'],
+  fields: Ask['fields'],
+  operation: (values: { readonly [name: string]: string }) => Operation,
+): Ask {
+  return {
+    id,
+    fields,
+    offered: ({ glyph }: View) => glyph === 'client',
+    request: (values): Request => ({ kind: 'operation', operation: operation(values) }),
+  };
 }
 
 const asks: readonly Ask[] = [
   operationAsk('get', [key], (values) => ({ op: 'get', key: values['key'] ?? '' })),
-  operationAsk('put', [key, value], (values) => ({ op: 'put', key: values['key'] ?? '', value: values['value'] ?? '' })),
+  operationAsk('put', [key, value], (values) => ({
+    op: 'put',
+    key: values['key'] ?? '',
+    value: values['value'] ?? '',
+  })),
   // Nothing typed: the key is expected to be without a value.
-  operationAsk('cas', [key, expected, value], (values) => ({ op: 'cas', key: values['key'] ?? '', expected: values['expected'] || null, value: values['value'] ?? '' })),
+  operationAsk('cas', [key, expected, value], (values) => ({
+    op: 'cas',
+    key: values['key'] ?? '',
+    expected: values['expected'] || null,
+    value: values['value'] ?? '',
+  })),
 ];
 
 function isRequest(request: Json): request is Request {
@@ -50,7 +68,10 @@ export const kvLooks: ProtocolLooks<Message> = {
     'client.ok': { weight: 54, slots: ended },
     'client.fail': { weight: 57, slots: ended, forms: { unanswered: [], expired: [] } },
     'client.info': { weight: 72, slots: ended },
-    'client.retry': { weight: 63, slots: ['node', 'client', 'request', 'server', 'was', 'attempt', 'attempts', 'timeout', 'text'] },
+    'client.retry': {
+      weight: 63,
+      slots: ['node', 'client', 'request', 'server', 'was', 'attempt', 'attempts', 'timeout', 'text'],
+    },
     'client.redirected': { weight: 41, slots: ['node', 'client', 'request', 'server', 'leader', 'text'] },
     'client.waits': { weight: 39, slots: ['node', 'client', 'request', 'server', 'leader', 'text'] },
     'client.register': { weight: 37, slots: ['node', 'client', 'server'] },

@@ -14,7 +14,12 @@ type AppendEntries = Extract<Message, { kind: 'AppendEntries' }>;
 export function receiveAppendEntries(self: Process, state: State, from: NodeId, message: AppendEntries): State {
   const { prevLogIndex, prevLogTerm, entries, round } = message;
   if (message.term < state.currentTerm) {
-    self.note('raft.append-refused-term', { node: self.id, leader: from, term: message.term, currentTerm: state.currentTerm });
+    self.note('raft.append-refused-term', {
+      node: self.id,
+      leader: from,
+      term: message.term,
+      currentTerm: state.currentTerm,
+    });
     return refuse(self, state, from, { prevLogIndex, round: 0 }, { conflictTerm: 0, conflictIndex: prevLogIndex });
   }
   const following = hearLeader(self, state, from, message.term);
@@ -22,7 +27,15 @@ export function receiveAppendEntries(self: Process, state: State, from: NodeId, 
   // What a snapshot has replaced is committed, so it is what the leader has.
   if (known !== prevLogTerm && prevLogIndex >= state.log.snapshotIndex) {
     const conflict = conflictOf(self, state.log, prevLogIndex);
-    const args = { node: self.id, leader: from, prevLogIndex, prevLogTerm, lastIndex: state.log.lastIndex, mine: known ?? 0, ...conflict };
+    const args = {
+      node: self.id,
+      leader: from,
+      prevLogIndex,
+      prevLogTerm,
+      lastIndex: state.log.lastIndex,
+      mine: known ?? 0,
+      ...conflict,
+    };
     self.note(known === undefined ? 'raft.append-refused-gap' : 'raft.append-refused-term-differs', args);
     return refuse(self, following, from, message, conflict);
   }
@@ -32,16 +45,34 @@ export function receiveAppendEntries(self: Process, state: State, from: NodeId, 
     self,
     after,
     from,
-    { kind: 'AppendEntriesReply', term: after.currentTerm, success: true, matchIndex: verified, conflictTerm: 0, conflictIndex: 0, round },
+    {
+      kind: 'AppendEntriesReply',
+      term: after.currentTerm,
+      success: true,
+      matchIndex: verified,
+      conflictTerm: 0,
+      conflictIndex: 0,
+      round,
+    },
     entries.length === 0,
   );
 }
 
-/** A leader of this term is there: whoever is not following it does from now on, and waits anew. @returns a copy, which what follows may change */
+/**
+ * A leader of this term is there: whoever is not following it does from now on, and waits anew.
+ * @returns a copy, which what follows may change
+ */
 export function hearLeader(self: Process, state: State, leader: NodeId, term: number): Draft {
   const { electionTimeoutMin, electionTimeoutMax } = self.config;
   const timeout = millisecondsOf(resetElectionTimer(self));
-  const args = { node: self.id, leader, term, min: millisecondsOf(electionTimeoutMin), max: millisecondsOf(electionTimeoutMax), timeout };
+  const args = {
+    node: self.id,
+    leader,
+    term,
+    min: millisecondsOf(electionTimeoutMin),
+    max: millisecondsOf(electionTimeoutMax),
+    timeout,
+  };
   if (state.role === 'follower' && state.leaderId === leader) {
     self.note('raft.heartbeat', args);
     const hearing = draftOf(state);
@@ -58,7 +89,10 @@ export function hearLeader(self: Process, state: State, leader: NodeId, term: nu
 
 type Conflict = { readonly conflictTerm: number; readonly conflictIndex: number };
 
-/** Where the leader should try next: before all entries of the conflicting term, or, without that optimization, one entry earlier. */
+/**
+ * Where the leader should try next: before all entries of the conflicting term, or, without that optimization, one
+ * entry earlier.
+ */
 function conflictOf(self: Process, log: Log, prevLogIndex: number): Conflict {
   if (!self.config.conflictBackup) return { conflictTerm: 0, conflictIndex: prevLogIndex };
   const conflictTerm = entryAt(log, prevLogIndex)?.term;
@@ -68,30 +102,79 @@ function conflictOf(self: Process, log: Log, prevLogIndex: number): Conflict {
   return { conflictTerm, conflictIndex };
 }
 
-function refuse(self: Process, state: State, to: NodeId, { prevLogIndex, round }: Pick<AppendEntries, 'prevLogIndex' | 'round'>, conflict: Conflict): State {
-  return send(self, state, to, { kind: 'AppendEntriesReply', term: state.currentTerm, success: false, matchIndex: prevLogIndex, ...conflict, round });
+function refuse(
+  self: Process,
+  state: State,
+  to: NodeId,
+  { prevLogIndex, round }: Pick<AppendEntries, 'prevLogIndex' | 'round'>,
+  conflict: Conflict,
+): State {
+  return send(self, state, to, {
+    kind: 'AppendEntriesReply',
+    term: state.currentTerm,
+    success: false,
+    matchIndex: prevLogIndex,
+    ...conflict,
+    round,
+  });
 }
 
 /** As many of the deleted entries are named. */
 const DELETED_TOLD = 16;
 
-/** If an existing entry conflicts with a new one, delete it and all that follow it; append any new entries not already in the log. */
-function take(self: Process, state: Draft, leader: NodeId, { prevLogIndex, prevLogTerm, entries }: AppendEntries): Draft {
+/**
+ * If an existing entry conflicts with a new one, delete it and all that follow it; append any new entries not already
+ * in the log.
+ */
+function take(
+  self: Process,
+  state: Draft,
+  leader: NodeId,
+  { prevLogIndex, prevLogTerm, entries }: AppendEntries,
+): Draft {
   let at = 0;
   // Committed entries are what the leader has, and those that a snapshot replaced cannot be compared any more.
-  while (at < entries.length && (prevLogIndex + 1 + at <= state.log.snapshotIndex || termAt(state.log, prevLogIndex + 1 + at) === entries[at]!.term)) at++;
+  while (
+    at < entries.length &&
+    (prevLogIndex + 1 + at <= state.log.snapshotIndex || termAt(state.log, prevLogIndex + 1 + at) === entries[at]!.term)
+  ) {
+    at++;
+  }
   const lastKept = prevLogIndex + at;
   const isDone = at === entries.length && !self.bug('truncate-on-stale-append');
   if (isDone || (at === entries.length && state.log.lastIndex <= lastKept)) {
-    if (entries.length > 0) self.note('raft.append-known', { node: self.id, leader, first: prevLogIndex + 1, last: lastKept, count: entries.length });
+    if (entries.length > 0) {
+      self.note('raft.append-known', {
+        node: self.id,
+        leader,
+        first: prevLogIndex + 1,
+        last: lastKept,
+        count: entries.length,
+      });
+    }
     return state;
   }
   const kept = truncateAfter(state.log, Math.max(lastKept, state.log.snapshotIndex));
-  const args = { node: self.id, leader, prevLogIndex, prevLogTerm, first: lastKept + 1, last: prevLogIndex + entries.length, count: entries.length - at };
+  const args = {
+    node: self.id,
+    leader,
+    prevLogIndex,
+    prevLogTerm,
+    first: lastKept + 1,
+    last: prevLogIndex + entries.length,
+    count: entries.length - at,
+  };
   if (kept !== state.log) {
     const mine = entryAt(state.log, lastKept + 1)?.term ?? 0;
     const gone = slice(state.log, lastKept + 1, DELETED_TOLD).map((entry) => `${entry.term} ${commandText(entry)}`);
-    self.note('raft.truncate', { ...args, deleted: state.log.lastIndex - lastKept, mine, term: entries[at]?.term ?? mine, gone, ...(at === entries.length && { form: 'stale' }) });
+    self.note('raft.truncate', {
+      ...args,
+      deleted: state.log.lastIndex - lastKept,
+      mine,
+      term: entries[at]?.term ?? mine,
+      gone,
+      ...(at === entries.length && { form: 'stale' }),
+    });
   } else self.note('raft.append', args);
   state.log = append(kept, at === 0 ? entries : entries.slice(at));
   return withConfigurationFrom(self, state, lastKept + 1);

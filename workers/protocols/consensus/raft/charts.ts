@@ -33,7 +33,9 @@ const logs: ChartFold = {
       return state ? [{ node, state }] : [];
     });
     const last = Math.max(0, ...servers.map(({ state }) => state.log.lastIndex));
-    const rows = servers.map(({ node, state }) => rowOf(node, state, leaderOf(servers), last, ofServer(value as Deleted, node) ?? []));
+    const rows = servers.map(({ node, state }) =>
+      rowOf(node, state, leaderOf(servers), last, ofServer(value as Deleted, node) ?? []),
+    );
     return { charts: [], warnings: [], logs: rows };
   },
 };
@@ -50,16 +52,30 @@ type Server = { readonly node: NodeId; readonly state: State };
 
 /** Who leads in the newest term that has a leader. */
 function leaderOf(servers: readonly Server[]): Server | null {
-  return servers.reduce<Server | null>((newest, server) => (server.state.role === 'leader' && server.state.currentTerm > (newest?.state.currentTerm ?? 0) ? server : newest), null);
+  return servers.reduce<Server | null>(
+    (newest, server) =>
+      server.state.role === 'leader' && server.state.currentTerm > (newest?.state.currentTerm ?? 0) ? server : newest,
+    null,
+  );
 }
 
-function rowOf(node: NodeId, { log, commitIndex }: State, leader: Server | null, last: number, deleted: readonly LogCell[]): LogRow {
+function rowOf(
+  node: NodeId,
+  { log, commitIndex }: State,
+  leader: Server | null,
+  last: number,
+  deleted: readonly LogCell[],
+): LogRow {
   const first = Math.max(log.snapshotIndex + 1, last - ENTRIES_SHOWN + 1, 1);
   const progress = leader?.state.progress.find(({ server }) => server === node);
   return {
     node,
     leads: leader?.node === node,
-    entries: slice(log, first, ENTRIES_SHOWN).map((entry, at) => ({ index: first + at, term: entry.term, text: commandLabel(entry) })),
+    entries: slice(log, first, ENTRIES_SHOWN).map((entry, at) => ({
+      index: first + at,
+      term: entry.term,
+      text: commandLabel(entry),
+    })),
     lastIndex: log.lastIndex,
     committed: Math.min(commitIndex, log.lastIndex),
     next: progress?.nextIndex ?? null,

@@ -2,7 +2,16 @@
 import type { Invariant } from '../../../model/invariant.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
-import { changedServer, DISK_CHANGES, isNew, nobody, ofServer, serversIn, withServer, type ByServer } from './checks-seen.ts';
+import {
+  changedServer,
+  DISK_CHANGES,
+  isNew,
+  nobody,
+  ofServer,
+  serversIn,
+  withServer,
+  type ByServer,
+} from './checks-seen.ts';
 
 /** "At most one leader can be elected in a given term." The value holds each term's leader. */
 const electionSafety: Invariant = {
@@ -31,7 +40,10 @@ const electionSafety: Invariant = {
   },
 };
 
-/** A server gives its vote to one candidate a term, and remembers it when it comes back from a crash. It has given it when it is on the disk. */
+/**
+ * A server gives its vote to one candidate a term, and remembers it when it comes back from a crash. It has given it
+ * when it is on the disk.
+ */
 const oneVoteATerm: Invariant = {
   name: 'raft.one-vote-a-term',
   source: 'Extended Raft paper, section 5.2; Figure 2, "votedFor" in "Persistent state"',
@@ -47,13 +59,18 @@ const oneVoteATerm: Invariant = {
     if (last?.term === term && last.votedFor === votedFor) return value;
     const key = `${event.node} ${term}`;
     const before = tableGet(all, key);
-    if (before !== undefined && before !== votedFor) broken({ node: event.node, term, first: before, second: votedFor });
+    if (before !== undefined && before !== votedFor) {
+      broken({ node: event.node, term, first: before, second: votedFor });
+    }
     return { newest: withServer(newest, event.node!, { term, votedFor }), all: tableSet(all, key, votedFor) };
   },
 };
 
 /** Each server's newest vote, and all votes by server and term: who forgets a term may vote in it again. */
-type Votes = { readonly newest: ByServer<{ readonly term: number; readonly votedFor: NodeId }>; readonly all: Table<NodeId> };
+type Votes = {
+  readonly newest: ByServer<{ readonly term: number; readonly votedFor: NodeId }>;
+  readonly all: Table<NodeId>;
+};
 
 /** "Latest term server has seen (… increases monotonically)", across crashes too, because it is persistent state. */
 const termMonotonic: Invariant = {
@@ -73,7 +90,10 @@ const termMonotonic: Invariant = {
   },
 };
 
-/** "Index of highest log entry known to be committed (initialized to 0, increases monotonically)": it begins again with every start. */
+/**
+ * "Index of highest log entry known to be committed (initialized to 0, increases monotonically)": it begins again with
+ * every start.
+ */
 const commitMonotonic: Invariant = {
   name: 'raft.commit-monotonic',
   source: 'Extended Raft paper, Figure 2, "commitIndex" in "Volatile state on all servers"',

@@ -6,8 +6,8 @@ import type { State } from './state.ts';
 type Elected = { readonly node: NodeId; readonly term: number };
 
 /**
- * A leader may answer reads by itself as long as nobody else can have been elected. A client sees a wrong answer only where somebody
- * has written meanwhile; the rule is broken before that. The value holds the newest leader.
+ * A leader may answer reads by itself as long as nobody else can have been elected. A client sees a wrong answer only
+ * where somebody has written meanwhile; the rule is broken before that. The value holds the newest leader.
  */
 const leaseHolds: Invariant = {
   name: 'raft.lease-holds',
@@ -21,7 +21,12 @@ const leaseHolds: Invariant = {
     if (!state) return value;
     const { currentTerm: term } = state;
     if (!newest || term > newest.term) return { node: event.node!, term };
-    if (term < newest.term && event.effects.some((effect) => effect.kind === 'note' && effect.key === 'raft.read-lease')) broken({ node: event.node, term, leader: newest.node, newest: newest.term });
+    if (
+      term < newest.term &&
+      event.effects.some((effect) => effect.kind === 'note' && effect.key === 'raft.read-lease')
+    ) {
+      broken({ node: event.node, term, leader: newest.node, newest: newest.term });
+    }
     return value;
   },
 };

@@ -1,11 +1,27 @@
 /** What must hold of logs and of what is committed. */
 import type { Invariant, Look } from '../../../model/invariant.ts';
 import type { NodeId } from '../../../model/topology.ts';
-import { changedServer, DISK_CHANGES, isSame, nobody, nothing, ofServer, serversIn, valueAt, withServer, withValue, type ByIndex, type ByServer } from './checks-seen.ts';
+import {
+  changedServer,
+  DISK_CHANGES,
+  isSame,
+  nobody,
+  nothing,
+  ofServer,
+  serversIn,
+  valueAt,
+  withServer,
+  withValue,
+  type ByIndex,
+  type ByServer,
+} from './checks-seen.ts';
 import { entryAt, firstDifference, termAt, type Log } from './log.ts';
 import type { Entry, State } from './state.ts';
 
-/** "A leader never overwrites or deletes entries in its log; it only appends new entries." The value holds the logs of those who lead. */
+/**
+ * "A leader never overwrites or deletes entries in its log; it only appends new entries." The value holds the logs of
+ * those who lead.
+ */
 const leaderAppendOnly: Invariant = {
   name: 'raft.leader-append-only',
   source: 'Extended Raft paper, Figure 3 and section 5.3',
@@ -57,7 +73,9 @@ const logMatching: Invariant = {
       const twin = there?.find((candidate) => candidate.entry.term === entry.term);
       const fresh: Known = { node: event.node!, previousTerm, entry };
       if (!twin) next = withValue(next, index, there ? there.concat([fresh]) : [fresh]);
-      else if (twin.previousTerm !== previousTerm || !isSame(twin.entry, entry)) broken({ node: event.node, other: twin.node, index, term: entry.term });
+      else if (twin.previousTerm !== previousTerm || !isSame(twin.entry, entry)) {
+        broken({ node: event.node, other: twin.node, index, term: entry.term });
+      }
     }
     return { logs: withServer(logs, event.node!, log), known: next };
   },
@@ -111,8 +129,8 @@ const leaderCompleteness: Invariant = {
 type Completeness = { readonly committed: ByIndex<number>; readonly highest: number; readonly leader: Led | null };
 
 /**
- * "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a different
- * log entry for the same index." A snapshot stands for all entries that it replaces.
+ * "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a
+ * different log entry for the same index." A snapshot stands for all entries that it replaces.
  */
 const stateMachineSafety: Invariant = {
   name: 'raft.state-machine-safety',
@@ -131,7 +149,9 @@ const stateMachineSafety: Invariant = {
       const before = valueAt(applied, index);
       if (!entry) continue;
       if (!before) applied = withValue(applied, index, { node: event.node!, entry });
-      else if (!isSame(before.entry, entry)) broken({ node: event.node, other: before.node, index, term: entry.term, otherTerm: before.entry.term });
+      else if (!isSame(before.entry, entry)) {
+        broken({ node: event.node, other: before.node, index, term: entry.term, otherTerm: before.entry.term });
+      }
     }
     return applied;
   },
@@ -141,7 +161,9 @@ const stateMachineSafety: Invariant = {
       for (const other of servers.slice(at + 1)) {
         for (let index = 1; index <= Math.min(state.lastApplied, other.state.lastApplied); index++) {
           const [entry, same] = [entryAt(state.log, index), entryAt(other.state.log, index)];
-          if (entry && same && !isSame(entry, same)) return { node, other: other.node, index, term: entry.term, otherTerm: same.term };
+          if (entry && same && !isSame(entry, same)) {
+            return { node, other: other.node, index, term: entry.term, otherTerm: same.term };
+          }
         }
       }
     }
@@ -151,7 +173,10 @@ const stateMachineSafety: Invariant = {
 
 type Applied = { readonly node: NodeId; readonly entry: Entry };
 
-/** "A log entry is committed once the leader that created the entry has replicated it on a majority of the servers": of each half of a joint configuration. */
+/**
+ * "A log entry is committed once the leader that created the entry has replicated it on a majority of the servers": of
+ * each half of a joint configuration.
+ */
 const commitReplicated: Invariant = {
   name: 'raft.commit-replicated',
   source: 'Extended Raft paper, section 5.3; section 6 for joint configurations',
@@ -179,4 +204,10 @@ function mayHold(look: Look, server: NodeId, leader: State): boolean {
   return termAt(state.log, leader.commitIndex) === termAt(leader.log, leader.commitIndex);
 }
 
-export const logInvariants: readonly Invariant[] = [leaderAppendOnly, logMatching, leaderCompleteness, stateMachineSafety, commitReplicated];
+export const logInvariants: readonly Invariant[] = [
+  leaderAppendOnly,
+  logMatching,
+  leaderCompleteness,
+  stateMachineSafety,
+  commitReplicated,
+];

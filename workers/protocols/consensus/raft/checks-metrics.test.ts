@@ -6,9 +6,17 @@ import { joint } from '../scenarios/membership.ts';
 import type { Message } from './state.ts';
 
 const done = run(joint, joint.horizon);
-const sent = done.events.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'send' ? [{ message: effect.message as Message, bytes: effect.bytes }] : [])));
+const sent = done.events.flatMap(({ effects }) =>
+  effects.flatMap((effect) =>
+    effect.kind === 'send' ? [{ message: effect.message as Message, bytes: effect.bytes }] : [],
+  ),
+);
 const kinds = (kind: Message['kind'], entries?: boolean): number =>
-  sent.filter(({ message }) => message.kind === kind && (entries === undefined || (message.kind === 'AppendEntries' && message.entries.length > 0 === entries))).length;
+  sent.filter(
+    ({ message }) =>
+      message.kind === kind &&
+      (entries === undefined || (message.kind === 'AppendEntries' && message.entries.length > 0 === entries)),
+  ).length;
 
 describe('messages by what they are for', () => {
   test('votes, entries, heartbeats, replies, bytes', () => {
@@ -26,8 +34,16 @@ describe('elections', () => {
   test('as many as leaders were elected', () => expect(metric(done, 'leaderElections')).toBe(2));
 
   test('each lasts from when its winner began to ask, its Pre-Votes included', () => {
-    const begun = [first!, second!].map(({ node, time }) => notes(done, 'raft.pre-election').filter((asked) => asked.node === node && asked.time < time).at(-1)!.time);
-    expect(metric(done, 'electionTimeMeanMs')).toBeCloseTo((first!.time - begun[0]! + second!.time - begun[1]!) / 2 / MILLISECOND, 6);
+    const begun = [first!, second!].map(
+      ({ node, time }) =>
+        notes(done, 'raft.pre-election')
+          .filter((asked) => asked.node === node && asked.time < time)
+          .at(-1)!.time,
+    );
+    expect(metric(done, 'electionTimeMeanMs')).toBeCloseTo(
+      (first!.time - begun[0]! + second!.time - begun[1]!) / 2 / MILLISECOND,
+      6,
+    );
   });
 });
 
@@ -35,5 +51,8 @@ test('entries committed: the highest index, and how many a second between the fi
   const commits = notes(done, 'raft.commit');
   const [from, to] = [commits[0]!, commits.at(-1)!];
   expect(metric(done, 'entriesCommitted')).toBe(to.args['index']);
-  expect(metric(done, 'commitsPerSecond')).toBeCloseTo(((to.args['index'] as number) - (from.args['index'] as number)) / ((to.time - from.time) / 1e9), 6);
+  expect(metric(done, 'commitsPerSecond')).toBeCloseTo(
+    ((to.args['index'] as number) - (from.args['index'] as number)) / ((to.time - from.time) / 1e9),
+    6,
+  );
 });

@@ -56,7 +56,10 @@ const sent: Pick<Metric, 'on' | 'initial' | 'step'> = {
   },
 };
 
-/** Elections that were won, each from when the winner began to ask for votes: when each server did, as far as it has not given up. */
+/**
+ * Elections that were won, each from when the winner began to ask for votes: when each server did, as far as it has not
+ * given up.
+ */
 type Elections = { readonly since: ByServer<Nanoseconds | null>; readonly won: number; readonly total: Nanoseconds };
 
 const elections: Pick<Metric, 'on' | 'initial' | 'step'> = {
@@ -64,7 +67,9 @@ const elections: Pick<Metric, 'on' | 'initial' | 'step'> = {
   initial: { since: nobody, won: 0, total: 0 },
   step(value, event) {
     let seen = value as Elections;
-    for (const effect of event.effects) if (effect.kind === 'note') seen = elect(seen, event.node!, effect.key, event.time);
+    for (const effect of event.effects) {
+      if (effect.kind === 'note') seen = elect(seen, event.node!, effect.key, event.time);
+    }
     return seen;
   },
 };
@@ -88,7 +93,12 @@ function elect({ since, won, total }: Elections, server: NodeId, note: string, n
 }
 
 /** How far the cluster's commit index has come, and when it first and last moved. */
-type Commits = { readonly first: number; readonly firstAt: Nanoseconds; readonly last: number; readonly lastAt: Nanoseconds };
+type Commits = {
+  readonly first: number;
+  readonly firstAt: Nanoseconds;
+  readonly last: number;
+  readonly lastAt: Nanoseconds;
+};
 
 const commits: Pick<Metric, 'on' | 'initial' | 'step'> = {
   on: ['raft.commit'],
@@ -96,9 +106,15 @@ const commits: Pick<Metric, 'on' | 'initial' | 'step'> = {
   step(value, event) {
     const before = value as Commits | null;
     let index = 0;
-    for (const effect of event.effects) if (effect.kind === 'note' && effect.key === 'raft.commit') index = Math.max(index, effect.args['index'] as number);
+    for (const effect of event.effects) {
+      if (effect.kind === 'note' && effect.key === 'raft.commit') {
+        index = Math.max(index, effect.args['index'] as number);
+      }
+    }
     if (before === null) return { first: index, firstAt: event.time, last: index, lastAt: event.time };
-    return index > before.last ? { first: before.first, firstAt: before.firstAt, last: index, lastAt: event.time } : value;
+    return index > before.last
+      ? { first: before.first, firstAt: before.firstAt, last: index, lastAt: event.time }
+      : value;
   },
 };
 
@@ -118,7 +134,9 @@ export const raftMetrics: readonly Metric[] = [
     ...commits,
     read(value) {
       const seen = value as Commits | null;
-      return seen === null || seen.lastAt === seen.firstAt ? null : (seen.last - seen.first) / ((seen.lastAt - seen.firstAt) / SECOND);
+      return seen === null || seen.lastAt === seen.firstAt
+        ? null
+        : (seen.last - seen.first) / ((seen.lastAt - seen.firstAt) / SECOND);
     },
   },
   { name: 'voteRequestsSent', ...sent, read: (value) => (value as Sent).votes },

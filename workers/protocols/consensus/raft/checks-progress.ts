@@ -4,19 +4,27 @@ import { nobody, ofServer, withServer, type ByServer } from './checks-seen.ts';
 import type { Progress, State } from './state.ts';
 
 /**
- * Rounds of heartbeats, each begun after the one before was answered, in which a follower may get no further. One is enough for a
- * correct one: what it answers was sent when the leader knew all that it had said before. Messages that come late or twice cost some more.
+ * Rounds of heartbeats, each begun after the one before was answered, in which a follower may get no further. One is
+ * enough for a correct one: what it answers was sent when the leader knew all that it had said before. Messages that
+ * come late or twice cost some more.
  */
 const EXCHANGES_MAX = 10;
 
-/** How far a leader has come with a follower that lacks entries, and how often that has answered since without getting further. */
-type Watched = Pick<Progress, 'server' | 'matchIndex' | 'nextIndex'> & { readonly offset: number; readonly round: number; readonly exchanges: number };
+/**
+ * How far a leader has come with a follower that lacks entries, and how often that has answered since without getting
+ * further.
+ */
+type Watched = Pick<Progress, 'server' | 'matchIndex' | 'nextIndex'> & {
+  readonly offset: number;
+  readonly round: number;
+  readonly exchanges: number;
+};
 type Watch = { readonly term: number; readonly snapshotIndex: number; readonly followers: readonly Watched[] };
 
 /**
- * "The leader retries AppendEntries RPCs indefinitely … until all followers eventually store all log entries." Who answers its leader
- * can be reached, so it gets further: it has more entries, more of a snapshot, or the leader has gone back in its log for it. That
- * is judged by answers, not by time, so that a slow network is no violation.
+ * "The leader retries AppendEntries RPCs indefinitely … until all followers eventually store all log entries." Who
+ * answers its leader can be reached, so it gets further: it has more entries, more of a snapshot, or the leader has
+ * gone back in its log for it. That is judged by answers, not by time, so that a slow network is no violation.
  */
 const followersCatchUp: Invariant = {
   name: 'raft.followers-catch-up',
@@ -36,11 +44,26 @@ const followersCatchUp: Invariant = {
     const followers: Watched[] = [];
     for (const follower of progress) {
       if (follower.matchIndex === log.lastIndex) continue;
-      const watched = watch(known.find(({ server }) => server === follower.server), follower, round);
+      const watched = watch(
+        known.find(({ server }) => server === follower.server),
+        follower,
+        round,
+      );
       followers.push(watched);
-      if (watched.exchanges === EXCHANGES_MAX) broken({ node: follower.server, leader, term, index: follower.matchIndex, lastIndex: log.lastIndex, answers: EXCHANGES_MAX });
+      if (watched.exchanges === EXCHANGES_MAX) {
+        broken({
+          node: follower.server,
+          leader,
+          term,
+          index: follower.matchIndex,
+          lastIndex: log.lastIndex,
+          answers: EXCHANGES_MAX,
+        });
+      }
     }
-    return followers.length === 0 && known.length === 0 ? value : withServer(value as ByServer<Watch>, leader, { term, snapshotIndex: log.snapshotIndex, followers });
+    return followers.length === 0 && known.length === 0
+      ? value
+      : withServer(value as ByServer<Watch>, leader, { term, snapshotIndex: log.snapshotIndex, followers });
   },
 };
 
@@ -49,7 +72,14 @@ function watch(before: Watched | undefined, follower: Progress, round: number): 
   const offset = follower.snapshotOffset ?? 0;
   if (!before || matchIndex > before.matchIndex) return { server, matchIndex, nextIndex, offset, round, exchanges: 0 };
   if (nextIndex < before.nextIndex || offset > before.offset) {
-    return { server, matchIndex, nextIndex: Math.min(nextIndex, before.nextIndex), offset: Math.max(offset, before.offset), round, exchanges: 0 };
+    return {
+      server,
+      matchIndex,
+      nextIndex: Math.min(nextIndex, before.nextIndex),
+      offset: Math.max(offset, before.offset),
+      round,
+      exchanges: 0,
+    };
   }
   return follower.round < before.round ? before : { ...before, round, exchanges: before.exchanges + 1 };
 }

@@ -1,6 +1,6 @@
 /**
- * What the checks of Raft share: which events can matter to them, and what they remember by server and by log index. They run
- * in every run, so what has not changed must cost next to nothing.
+ * What the checks of Raft share: which events can matter to them, and what they remember by server and by log index.
+ * They run in every run, so what has not changed must cost next to nothing.
  */
 import type { TapeEvent } from '../../../model/event.ts';
 import type { Look } from '../../../model/invariant.ts';
@@ -20,7 +20,10 @@ let found: State | null = null;
 export function changedServer(event: TapeEvent, look: Look): State | null {
   if (event === lookedAt) return found;
   lookedAt = event;
-  found = event.process === 'raft' && event.node !== null ? ((look.state(event.node, 'raft') as State | undefined) ?? null) : null;
+  found =
+    event.process === 'raft' && event.node !== null
+      ? ((look.state(event.node, 'raft') as State | undefined) ?? null)
+      : null;
   return found;
 }
 
@@ -57,7 +60,10 @@ export function withServer<Value extends Json>(known: ByServer<Value>, server: N
   return { servers: known.servers, values };
 }
 
-/** Values by log index, which begins at 1: full blocks that all versions share, and a tail, because mostly something is added at the end. */
+/**
+ * Values by log index, which begins at 1: full blocks that all versions share, and a tail, because mostly something is
+ * added at the end.
+ */
 export type ByIndex<Value extends Json> = { readonly blocks: readonly Block<Value>[]; readonly tail: Block<Value> };
 type Block<Value extends Json> = readonly (Value | null)[];
 

@@ -8,4 +8,9 @@ import { progressInvariants } from './checks-progress.ts';
 export { raftBugs } from './bugs.ts';
 export { raftMetrics } from './checks-metrics.ts';
 
-export const raftInvariants: readonly Invariant[] = [...electionInvariants, ...logInvariants, ...progressInvariants, ...leaseInvariants];
+export const raftInvariants: readonly Invariant[] = [
+  ...electionInvariants,
+  ...logInvariants,
+  ...progressInvariants,
+  ...leaseInvariants,
+];

@@ -1,7 +1,9 @@
 import { isObject, type Json } from '../../../model/json.ts';
 import type { Entry } from './state.ts';
 
-/** An entry in a few characters, such as `x ← 3`. It names fields and values only, so it is the same in every language. */
+/**
+ * An entry in a few characters, such as `x ← 3`. It names fields and values only, so it is the same in every language.
+ */
 export function commandText(entry: Entry): string {
   switch (entry.kind) {
     case 'no-op':
@@ -15,12 +17,22 @@ export function commandText(entry: Entry): string {
   }
 }
 
-/** An entry in a panel or a chart. A record with a `kind`, such as Kafka's metadata, is `kind name=value …` there; notes keep its JSON, which scripts read. */
+/**
+ * An entry in a panel or a chart. A record with a `kind`, such as Kafka's metadata, is `kind name=value …` there; notes
+ * keep its JSON, which scripts read.
+ */
 export function commandLabel(entry: Entry): string {
   const written = commandText(entry);
   if (entry.kind !== 'command' || !isObject(entry.data) || written !== text(entry.data)) return written;
   const { kind, ...fields } = entry.data;
-  return typeof kind === 'string' ? [kind, ...Object.keys(fields).sort().map((name) => `${name}=${text(fields[name])}`)].join(' ') : written;
+  return typeof kind === 'string'
+    ? [
+        kind,
+        ...Object.keys(fields)
+          .sort()
+          .map((name) => `${name}=${text(fields[name])}`),
+      ].join(' ')
+    : written;
 }
 
 function text(value: Json | undefined): string {

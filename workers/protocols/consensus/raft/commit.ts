@@ -8,8 +8,8 @@ import { majorityOf, reachedByMajority, tallyOf, withTally } from './quorum.ts';
 import { draftOf, type Draft, type State } from './state.ts';
 
 /**
- * If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.
- * An entry of an older term is committed only by one of this term behind it.
+ * If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set
+ * commitIndex = N. An entry of an older term is committed only by one of this term behind it.
  */
 export function advanceCommit(self: Process, state: State): State {
   if (state.role !== 'leader' || !mayHaveMoved(self, state)) return state;
@@ -17,7 +17,10 @@ export function advanceCommit(self: Process, state: State): State {
   if (index <= state.commitIndex) return state;
   const term = termAt(state.log, index) ?? 0;
   const stored = tallyOf(self, state.configuration, (server) => storedBy(self, state, server) >= index);
-  const args = withTally({ node: self.id, index, term, was: state.commitIndex, currentTerm: state.currentTerm }, stored);
+  const args = withTally(
+    { node: self.id, index, term, was: state.commitIndex, currentTerm: state.currentTerm },
+    stored,
+  );
   if (term !== state.currentTerm && !self.bug('commit-old-terms')) {
     self.note('raft.commit-waits', args);
     return state;
@@ -39,7 +42,10 @@ function storedBy(self: Process, { progress, syncing, commitIndex, log }: State,
   return progress.find((follower) => follower.server === server)?.matchIndex ?? 0;
 }
 
-/** If commitIndex > lastApplied: apply log[lastApplied], in order, to the state machine (Figure 2, "All Servers"). Changes the draft. */
+/**
+ * If commitIndex > lastApplied: apply log[lastApplied], in order, to the state machine (Figure 2, "All Servers").
+ * Changes the draft.
+ */
 export function applyUpTo(self: Process, state: Draft, commitIndex: number): State {
   for (let index = state.lastApplied + 1; index <= commitIndex; index++) {
     const entry = entryAt(state.log, index);

@@ -9,7 +9,11 @@ import { command, Lone } from './testing/lone.ts';
 import { ask, campaign, actions, join, ms, propose, split, stateOf, termsOf, withLogs } from './testing/scripted.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
-const of = (voters: readonly string[], votersOld: readonly string[] = [], learners: readonly string[] = []): Configuration => ({ voters, votersOld, learners });
+const of = (
+  voters: readonly string[],
+  votersOld: readonly string[] = [],
+  learners: readonly string[] = [],
+): Configuration => ({ voters, votersOld, learners });
 
 /** S1 leads S2 and S3 in term 1 and has committed an entry of it; S4 and S5 are no members. */
 function leader(config: Partial<Config> = {}): Lone {
@@ -27,13 +31,21 @@ function agree(server: Lone, ...from: readonly string[]): void {
 const appendFrom = (server: Lone, term: number, configuration: Configuration): void =>
   server.appendEntries('S2', { term, entries: [{ term, kind: 'configuration', configuration }] });
 const appends = (server: Lone): string[] =>
-  server.takeSent().flatMap(({ to, message }: { to: string; message: Message }) => (message.kind === 'AppendEntries' ? [`${to} ${message.entries.length}`] : []));
+  server
+    .takeSent()
+    .flatMap(({ to, message }: { to: string; message: Message }) =>
+      message.kind === 'AppendEntries' ? [`${to} ${message.entries.length}`] : [],
+    );
 
 describe('a server uses the latest configuration in its log, regardless of whether the entry is committed (section 6; 4.1)', () => {
   test('a leader as soon as it has appended it', () => {
     const server = leader();
     server.request({ kind: 'remove-server', server: 'S3' });
-    expect([server.state.configuration, server.state.configurationIndex, server.state.commitIndex]).toEqual([of(['S1', 'S2']), 2, 1]);
+    expect([server.state.configuration, server.state.configurationIndex, server.state.commitIndex]).toEqual([
+      of(['S1', 'S2']),
+      2,
+      1,
+    ]);
   });
   test('a follower as soon as it has it', () => {
     const server = new Lone();
@@ -100,7 +112,10 @@ describe('new servers catch up as non-voting members (dissertation, section 4.2.
     const server = leader();
     server.request({ kind: 'add-server', server: 'S4' });
     expect(appends(server)).toEqual(['S4 0']);
-    expect([server.state.configuration, server.state.catchingUp]).toMatchObject([of(['S1', 'S2', 'S3']), { server: 'S4', round: 1, target: 1 }]);
+    expect([server.state.configuration, server.state.catchingUp]).toMatchObject([
+      of(['S1', 'S2', 'S3']),
+      { server: 'S4', round: 1, target: 1 },
+    ]);
   });
   test('if the last round lasts less than an election timeout, the leader adds the new server to the cluster', () => {
     const server = leader();
@@ -255,7 +270,8 @@ function broken(scenario: Scenario, bug: string, until: number): string[] {
 }
 
 describe('change-before-own-commit: the error found in 2015 (Ongaro, raft-dev, 10 July 2015)', () => {
-  // S1 adds S5 and reaches nobody else; S2 is elected, removes S1, and commits with S3; then S1 is elected by S4 and S5.
+  // S1 adds S5 and reaches nobody else; S2 is elected, removes S1, and commits with S3; then S1 is elected by S4 and
+  // S5.
   const scenario = withLogs(
     { S1: '1', S2: '1', S3: '1', S4: '1', S5: '1' },
     1,
@@ -268,7 +284,11 @@ describe('change-before-own-commit: the error found in 2015 (Ongaro, raft-dev, 1
         propose(60, 'S2'),
         campaign(100, 'S1'),
       ],
-      interventions: actions([15, split(['S1', 'S5'], ['S2', 'S3', 'S4'])], [45, split(['S4'], ['S2', 'S3'])], [70, join(['S4'], ['S1', 'S5'])]),
+      interventions: actions(
+        [15, split(['S1', 'S5'], ['S2', 'S3', 'S4'])],
+        [45, split(['S4'], ['S2', 'S3'])],
+        [70, join(['S4'], ['S1', 'S5'])],
+      ),
     },
     { voters: ['S1', 'S2', 'S3', 'S4'] },
   );
@@ -276,7 +296,11 @@ describe('change-before-own-commit: the error found in 2015 (Ongaro, raft-dev, 1
     expect(broken(scenario, 'change-before-own-commit', 120)).toContain('raft.leader-completeness');
   });
   test('the entry that S2 had committed is overwritten when the others hear of S1', () => {
-    const healed = { ...scenario, bugs: ['change-before-own-commit'], interventions: [...scenario.interventions, ...actions([130, join(['S1', 'S4', 'S5'], ['S2', 'S3'])])] };
+    const healed = {
+      ...scenario,
+      bugs: ['change-before-own-commit'],
+      interventions: [...scenario.interventions, ...actions([130, join(['S1', 'S4', 'S5'], ['S2', 'S3'])])],
+    };
     expect(termsOf(run(healed, ms(125)), 'S3')).toBe('133');
     const done = run(healed, ms(200));
     expect(termsOf(done, 'S3')).toBe(termsOf(done, 'S1'));
@@ -285,7 +309,8 @@ describe('change-before-own-commit: the error found in 2015 (Ongaro, raft-dev, 1
 });
 
 test('configuration-at-commit: a server that forgot what is committed is elected by a majority of a cluster long gone', () => {
-  // Three servers become five while S3 is away. S2 has both changes in its log when it crashes; then x is committed on the other three.
+  // Three servers become five while S3 is away. S2 has both changes in its log when it crashes; then x is committed on
+  // the other three.
   const scenario = withLogs(
     { S1: '1', S2: '1', S3: '1', S4: '', S5: '' },
     1,

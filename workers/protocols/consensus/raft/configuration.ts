@@ -1,6 +1,6 @@
 /**
- * Changes of membership: single servers (dissertation, sections 4.1 to 4.2), or any number by joint consensus (paper, section 6).
- * A server uses a configuration from the moment it is in its log.
+ * Changes of membership: single servers (dissertation, sections 4.1 to 4.2), or any number by joint consensus (paper,
+ * section 6). A server uses a configuration from the moment it is in its log.
  */
 import { millisecondsOf } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -12,7 +12,10 @@ import { groupsOf, majorityOf } from './quorum.ts';
 import { appendOwn, sendTo } from './replication.ts';
 import { changed, type Configuration, type Request, type State } from './state.ts';
 
-export type Change = Extract<Request, { kind: 'add-server' | 'add-learner' | 'remove-server' | 'change-configuration' }>;
+export type Change = Extract<
+  Request,
+  { kind: 'add-server' | 'add-learner' | 'remove-server' | 'change-configuration' }
+>;
 
 /** What a leader does when it is asked for a change: says no, catches new voters up, or begins at once. */
 export function changeMembers(self: Process, state: State, change: Change): State {
@@ -20,7 +23,14 @@ export function changeMembers(self: Process, state: State, change: Change): Stat
   const refusal = whyNot(self, state, goal);
   if (refusal !== null) {
     const { currentTerm: term, commitIndex, configurationIndex: index, transferTo: to } = state;
-    self.note(refusal, { node: self.id, to, term, index, commitIndex, committedTerm: termAt(state.log, commitIndex) ?? 0 });
+    self.note(refusal, {
+      node: self.id,
+      to,
+      term,
+      index,
+      commitIndex,
+      committedTerm: termAt(state.log, commitIndex) ?? 0,
+    });
     return state;
   }
   const added = goal.voters.filter((server) => !state.configuration.voters.includes(server));
@@ -28,14 +38,28 @@ export function changeMembers(self: Process, state: State, change: Change): Stat
 }
 
 function goalOf({ voters, learners }: Configuration, change: Change): Configuration {
-  if (change.kind === 'change-configuration') return { voters: change.voters, votersOld: [], learners: learners.filter((server) => !change.voters.includes(server)) };
+  if (change.kind === 'change-configuration') {
+    return {
+      voters: change.voters,
+      votersOld: [],
+      learners: learners.filter((server) => !change.voters.includes(server)),
+    };
+  }
   const { server } = change;
   const without = (list: readonly NodeId[]): NodeId[] => list.filter((other) => other !== server);
   switch (change.kind) {
     case 'add-server':
-      return { voters: voters.includes(server) ? voters : [...voters, server], votersOld: [], learners: without(learners) };
+      return {
+        voters: voters.includes(server) ? voters : [...voters, server],
+        votersOld: [],
+        learners: without(learners),
+      };
     case 'add-learner':
-      return { voters, votersOld: [], learners: voters.includes(server) || learners.includes(server) ? learners : [...learners, server] };
+      return {
+        voters,
+        votersOld: [],
+        learners: voters.includes(server) || learners.includes(server) ? learners : [...learners, server],
+      };
     case 'remove-server':
       return { voters: without(voters), votersOld: [], learners: without(learners) };
   }
@@ -46,10 +70,14 @@ function whyNot(self: Process, state: State, goal: Configuration): string | null
   const { configuration, configurationIndex, commitIndex, currentTerm, log } = state;
   if (state.role !== 'leader') return 'raft.change-refused-follower';
   // Section 4.1: a change may begin only when the one before it has been committed.
-  if (state.catchingUp !== null || configuration.votersOld.length > 0 || configurationIndex > commitIndex) return 'raft.change-refused-busy';
+  if (state.catchingUp !== null || configuration.votersOld.length > 0 || configurationIndex > commitIndex) {
+    return 'raft.change-refused-busy';
+  }
   if (state.transferTo !== null) return 'raft.change-refused-transfer';
   // The correction of 2015: only then can no older leader's change be committed any more.
-  if (termAt(log, commitIndex) !== currentTerm && !self.bug('change-before-own-commit')) return 'raft.change-refused-term';
+  if (termAt(log, commitIndex) !== currentTerm && !self.bug('change-before-own-commit')) {
+    return 'raft.change-refused-term';
+  }
   const different = differences(configuration, goal);
   if (goal.voters.length === 0) return 'raft.change-refused-nobody';
   if (different === 0 && configuration.learners.length === goal.learners.length) return 'raft.change-refused-same';
@@ -63,14 +91,29 @@ function differences(before: Configuration, after: Configuration): number {
 }
 
 /**
- * Section 4.2.1: a new server is sent the log before it has a vote, in rounds; each replicates what was there when it began. It is up
- * to date when a round took less than an election timeout: what is missing then cannot keep the cluster waiting for longer.
+ * Section 4.2.1: a new server is sent the log before it has a vote, in rounds; each replicates what was there when it
+ * began. It is up to date when a round took less than an election timeout: what is missing then cannot keep the cluster
+ * waiting for longer.
  */
 function catchUpNext(self: Process, state: State, waiting: readonly NodeId[], goal: Configuration): State {
   const [server, ...others] = waiting;
   if (server === undefined) return begin(self, changed(state, { catchingUp: null }), goal);
-  const catchingUp = { server, round: 1, target: state.log.lastIndex, startedAt: self.monotonic, waiting: others, goal };
-  self.note('raft.catch-up', { node: self.id, server, round: 1, rounds: self.config.catchUpRounds, target: catchingUp.target, limit: millisecondsOf(self.config.electionTimeoutMin) });
+  const catchingUp = {
+    server,
+    round: 1,
+    target: state.log.lastIndex,
+    startedAt: self.monotonic,
+    waiting: others,
+    goal,
+  };
+  self.note('raft.catch-up', {
+    node: self.id,
+    server,
+    round: 1,
+    rounds: self.config.catchUpRounds,
+    target: catchingUp.target,
+    limit: millisecondsOf(self.config.electionTimeoutMin),
+  });
   const next: State = changed(state, { catchingUp });
   return sendTo(self, changed(next, { progress: progressOf(self, next, state.progress) }), server);
 }
@@ -83,7 +126,14 @@ export function continueCatchUp(self: Process, state: State): State {
   const { electionTimeoutMin, electionTimeoutMax, catchUpRounds } = self.config;
   const took = self.monotonic - startedAt;
   const matchIndex = progress.find((follower) => follower.server === server)?.matchIndex ?? 0;
-  const args = { node: self.id, server, round, rounds: catchUpRounds, took: millisecondsOf(took), limit: millisecondsOf(electionTimeoutMin) };
+  const args = {
+    node: self.id,
+    server,
+    round,
+    rounds: catchUpRounds,
+    took: millisecondsOf(took),
+    limit: millisecondsOf(electionTimeoutMin),
+  };
   const isOver = matchIndex >= target && answered(state, server, startedAt);
   if (isOver && took < electionTimeoutMin) {
     self.note('raft.caught-up', { ...args, matchIndex, lastIndex: state.log.lastIndex });
@@ -91,7 +141,14 @@ export function continueCatchUp(self: Process, state: State): State {
   }
   if (isOver && round < catchUpRounds) {
     const next = { ...catchingUp, round: round + 1, target: state.log.lastIndex, startedAt: self.monotonic };
-    self.note('raft.catch-up', { node: self.id, server, round: next.round, rounds: catchUpRounds, target: next.target, limit: args.limit });
+    self.note('raft.catch-up', {
+      node: self.id,
+      server,
+      round: next.round,
+      rounds: catchUpRounds,
+      target: next.target,
+      limit: args.limit,
+    });
     return changed(state, { catchingUp: next });
   }
   if (!isOver && took <= catchUpRounds * electionTimeoutMax) return state;
@@ -116,9 +173,23 @@ function appendConfiguration(self: Process, state: State, configuration: Configu
   const { voters, votersOld } = configuration;
   const index = state.log.lastIndex + 1;
   const usesAtOnce = !self.bug('configuration-at-commit');
-  const args = { node: self.id, index, term: state.currentTerm, voters, servers: voters.length, majority: majorityOf(self, voters), ...(usesAtOnce ? {} : { form: 'later' }) };
-  if (votersOld.length > 0) self.note('raft.joint', { ...args, votersOld, serversOld: votersOld.length, majorityOld: majorityOf(self, votersOld) });
-  else self.note('raft.configuration', args);
+  const args = {
+    node: self.id,
+    index,
+    term: state.currentTerm,
+    voters,
+    servers: voters.length,
+    majority: majorityOf(self, voters),
+    ...(usesAtOnce ? {} : { form: 'later' }),
+  };
+  if (votersOld.length > 0) {
+    self.note('raft.joint', {
+      ...args,
+      votersOld,
+      serversOld: votersOld.length,
+      majorityOld: majorityOf(self, votersOld),
+    });
+  } else self.note('raft.configuration', args);
   const used: State = usesAtOnce ? changed(state, { configuration, configurationIndex: index }) : state;
   const next: State = changed(used, { progress: progressOf(self, used, state.progress) });
   const appended = appendOwn(self, next, { term: state.currentTerm, kind: 'configuration', configuration });
@@ -127,8 +198,8 @@ function appendConfiguration(self: Process, state: State, configuration: Configu
 }
 
 /**
- * What a committed configuration is followed by: C_old,new by C_new (paper, section 6), and C_new by the end of a leader that is no
- * part of it (dissertation, section 4.2.2).
+ * What a committed configuration is followed by: C_old,new by C_new (paper, section 6), and C_new by the end of a
+ * leader that is no part of it (dissertation, section 4.2.2).
  */
 export function followConfiguration(self: Process, state: State): State {
   const { configuration, configurationIndex, commitIndex, log, snapshot } = state;
@@ -136,10 +207,17 @@ export function followConfiguration(self: Process, state: State): State {
   if (configuration.votersOld.length > 0) {
     // C_new may be in the log and not yet in use, where that rule is turned off: it follows once.
     const hasFollowed = configurationAt(self, log, snapshot, log.lastIndex).configurationIndex > configurationIndex;
-    return hasFollowed ? state : followConfiguration(self, appendConfiguration(self, state, { ...configuration, votersOld: [] }));
+    return hasFollowed
+      ? state
+      : followConfiguration(self, appendConfiguration(self, state, { ...configuration, votersOld: [] }));
   }
   if (isVoter(configuration, self.id)) return state;
-  self.note('raft.removed', { node: self.id, index: configurationIndex, term: state.currentTerm, servers: groupsOf(configuration)[0]?.length ?? 0 });
+  self.note('raft.removed', {
+    node: self.id,
+    index: configurationIndex,
+    term: state.currentTerm,
+    servers: groupsOf(configuration)[0]?.length ?? 0,
+  });
   return becomeFollower(self, state, state.currentTerm, null);
 }
 

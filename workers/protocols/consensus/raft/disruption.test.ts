@@ -48,8 +48,17 @@ describe('CheckQuorum', () => {
       interventions: actions([100, split(['S1', 'S2'], ['S3', 'S4', 'S5'])]),
     });
     const patient = { electionTimeoutMin: ms(1000), electionTimeoutMax: ms(1000) };
-    const withCheck = { ...scenario, processes: scenario.processes.map((spec) => ({ ...spec, config: { ...spec.config, ...patient, checkQuorum: true } })) };
-    const without = { ...scenario, processes: scenario.processes.map((spec) => ({ ...spec, config: { ...spec.config, ...patient } })) };
+    const withCheck = {
+      ...scenario,
+      processes: scenario.processes.map((spec) => ({
+        ...spec,
+        config: { ...spec.config, ...patient, checkQuorum: true },
+      })),
+    };
+    const without = {
+      ...scenario,
+      processes: scenario.processes.map((spec) => ({ ...spec, config: { ...spec.config, ...patient } })),
+    };
     const [lost] = notes(run(withCheck, 1200 * MILLISECOND), 'raft.quorum-lost');
     expect(lost).toMatchObject({ node: 'S1', args: { count: 2, servers: 5, majority: 3, timeout: 1000 } });
     expect(lost!.time).toBeGreaterThan(ms(1080));
@@ -64,7 +73,11 @@ describe('CheckQuorum', () => {
       server.takeSent();
       return server;
     };
-    const outcome = (server: Lone): unknown => [server.state.currentTerm, server.state.votedFor, server.takeSent().map(({ message }) => 'voteGranted' in message && message.voteGranted)];
+    const outcome = (server: Lone): unknown => [
+      server.state.currentTerm,
+      server.state.votedFor,
+      server.takeSent().map(({ message }) => 'voteGranted' in message && message.voteGranted),
+    ];
 
     test('within it', () => {
       const server = heard({ checkQuorum: true });
@@ -110,7 +123,9 @@ describe('Pre-Vote', () => {
     server.cluster.now = 1;
     const timer = server.timer('election');
     server.requestVote('S2', asked);
-    expect(server.takeSent()).toMatchObject([{ message: { kind: 'RequestVoteReply', preVote: true, voteGranted: true, term: 4 } }]);
+    expect(server.takeSent()).toMatchObject([
+      { message: { kind: 'RequestVoteReply', preVote: true, voteGranted: true, term: 4 } },
+    ]);
     expect([server.state.currentTerm, server.state.votedFor, server.timer('election')]).toEqual([3, null, timer]);
   });
   test('it is refused to a log that is behind, in an old term, and while a leader is heard', () => {
@@ -136,6 +151,11 @@ describe('Pre-Vote', () => {
     server.vote('S4');
     expect(server.state.role).toBe('pre-candidate');
     server.vote('S5', { preVote: true, term: 4 });
-    expect(server.state).toMatchObject({ role: 'candidate', currentTerm: 4, votedFor: 'S1', votes: [{ server: 'S1', granted: true }] });
+    expect(server.state).toMatchObject({
+      role: 'candidate',
+      currentTerm: 4,
+      votedFor: 'S1',
+      votes: [{ server: 'S1', granted: true }],
+    });
   });
 });

@@ -8,7 +8,10 @@ import { isQuorum, votesOf } from './quorum.ts';
 import { becomeLeader } from './replication.ts';
 import { changed, type Message, type State } from './state.ts';
 
-/** Why a server stands: nobody led for a whole election timeout, its last election came to nothing, somebody asked it to, it won its Pre-Votes, or its leader hands over. */
+/**
+ * Why a server stands: nobody led for a whole election timeout, its last election came to nothing, somebody asked it
+ * to, it won its Pre-Votes, or its leader hands over.
+ */
 type Cause = 'timeout' | 'again' | 'asked' | 'pre-votes' | 'transfer';
 
 /** Rules for Followers and Candidates: if the election timeout elapses, start an election (Figure 2). */
@@ -21,9 +24,14 @@ function stand(self: Process, state: State, cause: Cause): State {
   return self.config.preVote ? askForPreVotes(self, state, cause) : campaign(self, state, cause);
 }
 
-/** Somebody wants an election now. Where a leader may hold a lease by the word of this server, its own vote has to wait as any other. */
+/**
+ * Somebody wants an election now. Where a leader may hold a lease by the word of this server, its own vote has to wait
+ * as any other.
+ */
 export function standNow(self: Process, state: State): State {
-  if (state.role === 'leader' || self.config.reads !== 'lease' || !hasJustHeard(self, state)) return stand(self, state, 'asked');
+  if (state.role === 'leader' || self.config.reads !== 'lease' || !hasJustHeard(self, state)) {
+    return stand(self, state, 'asked');
+  }
   self.note('raft.campaign-refused', { node: self.id, ...promiseOf(self, state) });
   return state;
 }
@@ -32,15 +40,35 @@ export function standNow(self: Process, state: State): State {
 function askForPreVotes(self: Process, state: State, cause: Cause): State {
   resetElectionTimer(self);
   const after = withVote(changed(state, { role: 'pre-candidate', leaderId: null, votes: [] }), self.id, true);
-  self.note('raft.pre-election', { node: self.id, term: state.currentTerm + 1, currentTerm: state.currentTerm, ...formOf(cause) });
+  self.note('raft.pre-election', {
+    node: self.id,
+    term: state.currentTerm + 1,
+    currentTerm: state.currentTerm,
+    ...formOf(cause),
+  });
   return count(self, requestVotes(self, after, state.currentTerm + 1, true, false));
 }
 
-/** Rules for Candidates: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers. */
+/**
+ * Rules for Candidates: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other
+ * servers.
+ */
 export function campaign(self: Process, state: State, cause: Cause): State {
   resetElectionTimer(self);
   const term = state.currentTerm + 1;
-  const after = withVote(changed(state, { role: 'candidate', currentTerm: term, votedFor: self.id, leaderId: null, leaderHeardAt: null, votes: [], syncing: unsynced(self, state) }), self.id, true);
+  const after = withVote(
+    changed(state, {
+      role: 'candidate',
+      currentTerm: term,
+      votedFor: self.id,
+      leaderId: null,
+      leaderHeardAt: null,
+      votes: [],
+      syncing: unsynced(self, state),
+    }),
+    self.id,
+    true,
+  );
   self.note('raft.election', { node: self.id, term, was: state.currentTerm, ...formOf(cause) });
   return count(self, requestVotes(self, after, term, false, cause === 'transfer'));
 }
@@ -52,10 +80,22 @@ function formOf(cause: Cause): { readonly form?: Cause } {
 
 function requestVotes(self: Process, state: State, term: number, preVote: boolean, transfer: boolean): State {
   const { log, configuration } = state;
-  const message: Message = { kind: 'RequestVote', term, candidateId: self.id, lastLogIndex: log.lastIndex, lastLogTerm: lastTerm(log), preVote, transfer };
+  const message: Message = {
+    kind: 'RequestVote',
+    term,
+    candidateId: self.id,
+    lastLogIndex: log.lastIndex,
+    lastLogTerm: lastTerm(log),
+    preVote,
+    transfer,
+  };
   const { learners } = configuration;
   const others = membersOf(configuration).filter((server) => server !== self.id && !learners.includes(server));
-  return sendAll(self, state, others.map((to) => ({ to, message, background: false })));
+  return sendAll(
+    self,
+    state,
+    others.map((to) => ({ to, message, background: false })),
+  );
 }
 
 function withVote(state: State, server: NodeId, granted: boolean): State {
@@ -71,7 +111,12 @@ export function count(self: Process, state: State): State {
 }
 
 /** An answer. The term of a granted Pre-Vote is the one that was asked about; of all other answers, the voter's own. */
-export function receiveRequestVoteReply(self: Process, state: State, from: NodeId, message: Extract<Message, { kind: 'RequestVoteReply' }>): State {
+export function receiveRequestVoteReply(
+  self: Process,
+  state: State,
+  from: NodeId,
+  message: Extract<Message, { kind: 'RequestVoteReply' }>,
+): State {
   const asked = message.preVote ? 'pre-candidate' : 'candidate';
   const term = message.preVote && message.voteGranted ? state.currentTerm + 1 : state.currentTerm;
   if (state.role !== asked || message.term !== term) {

@@ -21,7 +21,9 @@ describe('State', () => {
 
   test('Volatile state on leaders (Reinitialized after election): nextIndex[] is leader last log index + 1, matchIndex[] is 0', () => {
     const { state } = new Lone({ terms: [1, 1, 2] }).elect();
-    expect(state.progress.map(({ server, nextIndex, matchIndex }) => [server, nextIndex, matchIndex])).toEqual(others.map((server) => [server, 4, 0]));
+    expect(state.progress.map(({ server, nextIndex, matchIndex }) => [server, nextIndex, matchIndex])).toEqual(
+      others.map((server) => [server, 4, 0]),
+    );
   });
 });
 
@@ -51,8 +53,8 @@ describe('RequestVote RPC: Receiver implementation', () => {
       expect(lastReply(server)).toMatchObject({ voteGranted: false });
       expect(server.state.votedFor).toBe('S3');
     });
-    // §5.4.1: "If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs
-    // end with the same term, then whichever log is longer is more up-to-date."
+    // §5.4.1: "If the logs have last entries with different terms, then the log with the later term is more up-to-date.
+    // If the logs end with the same term, then whichever log is longer is more up-to-date."
     test.each([
       [2, 9, false],
       [4, 1, true],
@@ -142,7 +144,11 @@ describe('Rules for Servers: All Servers', () => {
       expect(server.state).toMatchObject({ role: 'follower', currentTerm: 7, progress: [] });
       expect(server.timer('heartbeat')).toBeNull();
       expect(server.timer('election')).not.toBeNull();
-      expect(server.takeTold()).toContainEqual({ kind: 'stepped-down', term: 7, leader: expect.toBeOneOf([null, 'S4']) });
+      expect(server.takeTold()).toContainEqual({
+        kind: 'stepped-down',
+        term: 7,
+        leader: expect.toBeOneOf([null, 'S4']),
+      });
     });
   });
 });
@@ -185,9 +191,22 @@ describe('Rules for Servers: Candidates (§5.2)', () => {
     const server = new Lone({ terms: [1, 3], currentTerm: 4 });
     server.takeSent();
     server.expire('election');
-    expect(server.state).toMatchObject({ role: 'candidate', currentTerm: 5, votedFor: 'S1', votes: [{ server: 'S1', granted: true }] });
+    expect(server.state).toMatchObject({
+      role: 'candidate',
+      currentTerm: 5,
+      votedFor: 'S1',
+      votes: [{ server: 'S1', granted: true }],
+    });
     expect(server.timer('election')).not.toBeNull();
-    const message = { kind: 'RequestVote', term: 5, candidateId: 'S1', lastLogIndex: 2, lastLogTerm: 3, preVote: false, transfer: false };
+    const message = {
+      kind: 'RequestVote',
+      term: 5,
+      candidateId: 'S1',
+      lastLogIndex: 2,
+      lastLogTerm: 3,
+      preVote: false,
+      transfer: false,
+    };
     expect(server.takeSent()).toEqual(others.map((to) => ({ to, message })));
   });
 
@@ -227,7 +246,9 @@ describe('Rules for Servers: Leaders', () => {
     const server = new Lone({ terms: [1, 1] }).elect();
     const empty = { term: 2, leaderId: 'S1', prevLogIndex: 2, prevLogTerm: 1, entries: [], leaderCommit: 0 };
     expect(appends(server)).toMatchObject(others.map((to) => ({ to, message: empty })));
-    expect(server.timer('heartbeat')! - server.cluster.now).toBe(server.cluster.server('S1').self.config.heartbeatInterval);
+    expect(server.timer('heartbeat')! - server.cluster.now).toBe(
+      server.cluster.server('S1').self.config.heartbeatInterval,
+    );
     server.expire('heartbeat');
     expect(appends(server)).toMatchObject(others.map((to) => ({ to, message: empty })));
     expect(server.timer('heartbeat')).not.toBeNull();
@@ -263,7 +284,10 @@ describe('Rules for Servers: Leaders', () => {
       const fresh = { prevLogIndex: 2, prevLogTerm: 1, entries: [{ term: 2, kind: 'command', data: 'x←3' }] };
       expect(appends(server)).toMatchObject([{ to: 'S2', message: fresh }]);
       server.expire('heartbeat');
-      expect(appends(server)).toMatchObject([{ to: 'S2', message: { prevLogIndex: 3, entries: [] } }, ...['S3', 'S4', 'S5'].map((to) => ({ to, message: fresh }))]);
+      expect(appends(server)).toMatchObject([
+        { to: 'S2', message: { prevLogIndex: 3, entries: [] } },
+        ...['S3', 'S4', 'S5'].map((to) => ({ to, message: fresh })),
+      ]);
     });
     test('at most `entriesMax` at a time, the rest with each answer', () => {
       const server = new Lone({ terms: [1, 1, 1, 1, 1] }, { entriesMax: 2 }).elect();
@@ -292,7 +316,9 @@ describe('Rules for Servers: Leaders', () => {
       server.takeSent();
       server.reply('S2', { success: false, matchIndex: 3, conflictIndex: 3 });
       expect(server.state.progress[0]).toMatchObject({ nextIndex: 3 });
-      expect(appends(server)).toMatchObject([{ to: 'S2', message: { prevLogIndex: 2, prevLogTerm: 1, entries: [{ term: 4 }] } }]);
+      expect(appends(server)).toMatchObject([
+        { to: 'S2', message: { prevLogIndex: 2, prevLogTerm: 1, entries: [{ term: 4 }] } },
+      ]);
     });
     test('the follower names the entry before, without the optimization', () => {
       const server = new Lone({ terms: [1, 2, 2, 2] }, { conflictBackup: false });

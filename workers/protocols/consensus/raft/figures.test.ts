@@ -6,16 +6,31 @@ import { notes, run, violations } from '../../routing/testing/run.ts';
 import { campaign, actions, join, ms, propose, split, stateOf, termsOf, withLogs } from './testing/scripted.ts';
 
 describe('Figure 7: "When the leader at the top comes to power, it is possible that any of scenarios (a–f) could occur in follower logs"', () => {
-  const logs = { leader: '1114455666', a: '111445566', b: '1114', c: '11144556666', d: '111445566677', e: '1114444', f: '11122233333' };
+  const logs = {
+    leader: '1114455666',
+    a: '111445566',
+    b: '1114',
+    c: '11144556666',
+    d: '111445566677',
+    e: '1114444',
+    f: '11122233333',
+  };
   const scenario = withLogs(logs, 7, { workload: [campaign(0, 'leader'), propose(10, 'leader')] });
 
-  test.each([true, false])('after one proposal in term 8 all logs are the leader’s (conflictBackup: %s)', (conflictBackup) => {
-    const processes = scenario.processes.map((spec) => ({ ...spec, config: { ...spec.config, conflictBackup } }));
-    const done = run({ ...scenario, processes }, SECOND);
-    expect(Object.keys(logs).map((server) => termsOf(done, server))).toEqual(Object.keys(logs).map(() => '11144556668'));
-    expect(Object.keys(logs).map((server) => stateOf(done, server).commitIndex)).toEqual(Object.keys(logs).map(() => 11));
-    expect(violations(done)).toEqual([]);
-  });
+  test.each([true, false])(
+    'after one proposal in term 8 all logs are the leader’s (conflictBackup: %s)',
+    (conflictBackup) => {
+      const processes = scenario.processes.map((spec) => ({ ...spec, config: { ...spec.config, conflictBackup } }));
+      const done = run({ ...scenario, processes }, SECOND);
+      expect(Object.keys(logs).map((server) => termsOf(done, server))).toEqual(
+        Object.keys(logs).map(() => '11144556668'),
+      );
+      expect(Object.keys(logs).map((server) => stateOf(done, server).commitIndex)).toEqual(
+        Object.keys(logs).map(() => 11),
+      );
+      expect(violations(done)).toEqual([]);
+    },
+  );
 
   test('c and d refuse their votes: their logs are more up to date', () => {
     const done = run(scenario, SECOND);
@@ -26,7 +41,8 @@ describe('Figure 7: "When the leader at the top comes to power, it is possible t
   test('f refuses seven times entry by entry, and twice where the leader goes back by whole terms (end of section 5.3)', () => {
     const refusals = (conflictBackup: boolean): number => {
       const processes = scenario.processes.map((spec) => ({ ...spec, config: { ...spec.config, conflictBackup } }));
-      return notes(run({ ...scenario, processes }, SECOND), 'raft.back-up').filter(({ args }) => args['from'] === 'f').length;
+      return notes(run({ ...scenario, processes }, SECOND), 'raft.back-up').filter(({ args }) => args['from'] === 'f')
+        .length;
     };
     expect(refusals(false)).toBe(7);
     expect(refusals(true)).toBe(2);
@@ -62,7 +78,11 @@ describe('Figure 8: "A time sequence showing why a leader cannot determine commi
     interventions: actions([time, { kind: 'crash', node: 'S1' }], [time + 1, { kind: 'restart', node: 'S5' }]),
   });
   const story = (more: Partial<Scenario>): Scenario =>
-    withLogs(start, 2, { workload: [...untilC.workload, ...(more.workload ?? [])], interventions: [...untilC.interventions, ...(more.interventions ?? [])], bugs: more.bugs ?? [] });
+    withLogs(start, 2, {
+      workload: [...untilC.workload, ...(more.workload ?? [])],
+      interventions: [...untilC.interventions, ...(more.interventions ?? [])],
+      bugs: more.bugs ?? [],
+    });
 
   test('(b) S5 holds another entry at index 2, of term 3', () => {
     const done = run(story({}), ms(24));
@@ -72,8 +92,18 @@ describe('Figure 8: "A time sequence showing why a leader cannot determine commi
   test('(c) the entry of term 2 is on a majority, but it is not committed', () => {
     const done = run(story({}), ms(80));
     expect(['S1', 'S2', 'S3', 'S4'].map((server) => termsOf(done, server))).toEqual(['12', '12', '12', '1']);
-    expect([stateOf(done, 'S1').role, stateOf(done, 'S1').currentTerm, stateOf(done, 'S1').commitIndex]).toEqual(['leader', 4, 0]);
-    expect(notes(done, 'raft.commit-waits').at(-1)?.args).toMatchObject({ node: 'S1', index: 2, term: 2, count: 3, currentTerm: 4 });
+    expect([stateOf(done, 'S1').role, stateOf(done, 'S1').currentTerm, stateOf(done, 'S1').commitIndex]).toEqual([
+      'leader',
+      4,
+      0,
+    ]);
+    expect(notes(done, 'raft.commit-waits').at(-1)?.args).toMatchObject({
+      node: 'S1',
+      index: 2,
+      term: 2,
+      count: 3,
+      currentTerm: 4,
+    });
   });
 
   test('(d) S5 can be elected with votes from S2, S3 and S4, and overwrite the entry', () => {
@@ -87,15 +117,25 @@ describe('Figure 8: "A time sequence showing why a leader cannot determine commi
     const { workload, interventions } = thenD(80);
     const done = run(story({ workload: [propose(70, 'S1'), ...workload], interventions }), ms(200));
     expect(['S2', 'S3'].map((server) => termsOf(done, server))).toEqual(['124', '124']);
-    expect(notes(done, 'raft.commit').map(({ node, args }) => [node, args['index'], args['term']])).toEqual([['S1', 3, 4]]);
-    expect(notes(done, 'raft.vote-refused-log').filter(({ args }) => args['for'] === 'S5').map(({ node }) => node)).toEqual(expect.arrayContaining(['S2', 'S3']));
+    expect(notes(done, 'raft.commit').map(({ node, args }) => [node, args['index'], args['term']])).toEqual([
+      ['S1', 3, 4],
+    ]);
+    expect(
+      notes(done, 'raft.vote-refused-log')
+        .filter(({ args }) => args['for'] === 'S5')
+        .map(({ node }) => node),
+    ).toEqual(expect.arrayContaining(['S2', 'S3']));
     expect(stateOf(done, 'S5').role).toBe('candidate');
     expect(violations(done)).toEqual([]);
   });
 
   test('(d) with the rule off: what S1 committed and applied is overwritten, and the checks say so', () => {
     const done = run(story({ ...thenD(80), bugs: ['commit-old-terms'] }), ms(200));
-    expect(notes(done, 'raft.commit').find(({ node }) => node === 'S1')?.args).toMatchObject({ index: 2, term: 2, currentTerm: 4 });
+    expect(notes(done, 'raft.commit').find(({ node }) => node === 'S1')?.args).toMatchObject({
+      index: 2,
+      term: 2,
+      currentTerm: 4,
+    });
     const broken = violations(done).map((line) => line.split(' ')[0]);
     expect(broken).toContain('raft.leader-completeness');
     expect(broken).toContain('raft.state-machine-safety');

@@ -14,16 +14,26 @@ export function resetElectionTimer(self: Process): Nanoseconds {
 }
 
 /**
- * Whether it has heard from a leader within the minimum election timeout. Until that is over it votes for nobody (dissertation, section
- * 4.2.3), and a leader's lease rests on it (section 6.4.1): so it holds whatever newer term is learnt of meanwhile.
+ * Whether it has heard from a leader within the minimum election timeout. Until that is over it votes for nobody
+ * (dissertation, section 4.2.3), and a leader's lease rests on it (section 6.4.1): so it holds whatever newer term is
+ * learnt of meanwhile.
  */
 export function hasJustHeard(self: Process, { leaderHeardAt }: State): boolean {
   return leaderHeardAt !== null && self.monotonic - leaderHeardAt < self.config.electionTimeoutMin;
 }
 
-/** What a server that votes for nobody waits for, as its note says it: since when it has heard from no leader, or since when it runs again. */
-export function promiseOf(self: Process, { leaderHeardAt, recoveredAt }: State): { readonly since: number; readonly timeout: number; readonly form?: 'recovered' } {
-  const promise = { since: millisecondsOf(self.monotonic - (leaderHeardAt ?? self.monotonic)), timeout: millisecondsOf(self.config.electionTimeoutMin) };
+/**
+ * What a server that votes for nobody waits for, as its note says it: since when it has heard from no leader, or since
+ * when it runs again.
+ */
+export function promiseOf(
+  self: Process,
+  { leaderHeardAt, recoveredAt }: State,
+): { readonly since: number; readonly timeout: number; readonly form?: 'recovered' } {
+  const promise = {
+    since: millisecondsOf(self.monotonic - (leaderHeardAt ?? self.monotonic)),
+    timeout: millisecondsOf(self.config.electionTimeoutMin),
+  };
   return leaderHeardAt !== null && leaderHeardAt === recoveredAt ? { ...promise, form: 'recovered' } : promise;
 }
 
@@ -55,7 +65,9 @@ function resign(self: Process, state: State, term: number, leader: NodeId | null
   tellAbove(self, { kind: 'stepped-down', term, leader });
 }
 
-/** Rules for All Servers: a message of a higher term makes a follower of whoever gets it (paper, Figure 2; section 5.1). */
+/**
+ * Rules for All Servers: a message of a higher term makes a follower of whoever gets it (paper, Figure 2; section 5.1).
+ */
 export function meetHigherTerm(self: Process, state: State, from: NodeId, term: number): State {
   const args = { node: self.id, from, term, was: state.currentTerm };
   if (state.role === 'leader') self.note('raft.step-down', args);

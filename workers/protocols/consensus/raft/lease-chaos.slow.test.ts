@@ -1,4 +1,5 @@
-// Hunting finds a stale read inside a lease by chance, with the faults that everybody gets. The story itself: stale-read.test.ts.
+// Hunting finds a stale read inside a lease by chance, with the faults that everybody gets. The story itself:
+// stale-read.test.ts.
 import { expect, test, vi } from 'vitest';
 import { huntSeed } from '../../../checks/hunt.ts';
 import { applySettings } from '../../../formats/settings.ts';
@@ -9,13 +10,21 @@ import { leaseChaos } from '../scenarios/lease-chaos.ts';
 // Some 60 ms a seed, and a busy machine takes its time.
 vi.setConfig({ testTimeout: 300_000 });
 
-/** The first of all seeds from 1 on that shows it. After a change of faults or of the scenario it may be another: `netsplit hunt raft-lease-chaos --bug promise-ends-with-term`. */
+/**
+ * The first of all seeds from 1 on that shows it. After a change of faults or of the scenario it may be another:
+ * `netsplit hunt raft-lease-chaos --bug promise-ends-with-term`.
+ */
 const FIRST = 144;
 
-const outcome = (seed: number, bugs: readonly string[]) => huntSeed({ scenario: applySettings(leaseChaos, { bugs }, registry), registry, faults: survivableFaults }, seed).outcome;
+const outcome = (seed: number, bugs: readonly string[]) =>
+  huntSeed({ scenario: applySettings(leaseChaos, { bugs }, registry), registry, faults: survivableFaults }, seed)
+    .outcome;
 
 test(`raft-lease-chaos with promise-ends-with-term: seed ${FIRST} breaks raft.lease-holds`, () => {
-  expect(outcome(FIRST, ['promise-ends-with-term'])).toMatchObject({ result: 'violation', invariant: 'raft.lease-holds' });
+  expect(outcome(FIRST, ['promise-ends-with-term'])).toMatchObject({
+    result: 'violation',
+    invariant: 'raft.lease-holds',
+  });
 });
 
 test('raft-lease-chaos as it is: nothing in 40 seeds, that one among them', () => {

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { append, compactTo, emptyLog, entryAt, firstDifference, slice, truncateAfter, type Log } from './log.ts';
 import type { Entry } from './state.ts';
 
-const entries = (count: number, term: number): Entry[] => Array.from({ length: count }, (_item, at) => ({ term, kind: 'command', data: `${term}.${at}` }));
+const entries = (count: number, term: number): Entry[] =>
+  Array.from({ length: count }, (_item, at) => ({ term, kind: 'command', data: `${term}.${at}` }));
 
 /** The same answer by looking at each index. */
 function slowDifference(a: Log, b: Log): number {
@@ -46,7 +47,11 @@ test('after any appending, truncating and compacting, a log holds what a plain l
           snapshotIndex += gone;
           list = list.slice(gone);
         }
-        expect(content(log)).toEqual({ snapshot: [snapshotIndex, snapshotTerm], entries: list, beyond: [undefined, undefined] });
+        expect(content(log)).toEqual({
+          snapshot: [snapshotIndex, snapshotTerm],
+          entries: list,
+          beyond: [undefined, undefined],
+        });
         expect(log.lastIndex).toBe(snapshotIndex + list.length);
       }
     }),
@@ -61,7 +66,10 @@ describe('the first difference of two logs', () => {
         const start = append(emptyLog, entries(common, 1));
         const a = append(start, entries(more, 2));
         const b = append(start, entries(other, 3));
-        const [one, two] = [compactTo(a, Math.min(compactedA, a.lastIndex)), compactTo(b, Math.min(compactedB, b.lastIndex))];
+        const [one, two] = [
+          compactTo(a, Math.min(compactedA, a.lastIndex)),
+          compactTo(b, Math.min(compactedB, b.lastIndex)),
+        ];
         expect(firstDifference(one, two)).toBe(slowDifference(one, two));
       }),
     );

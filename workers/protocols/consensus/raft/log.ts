@@ -1,6 +1,7 @@
 /**
- * A server's log as a value: full chunks that are shared by all states that hold them, and a tail, so that appending an entry copies
- * the tail and not the log. Indices begin at 1 (paper, Figure 2); what a snapshot has replaced is gone from the front.
+ * A server's log as a value: full chunks that are shared by all states that hold them, and a tail, so that appending an
+ * entry copies the tail and not the log. Indices begin at 1 (paper, Figure 2); what a snapshot has replaced is gone
+ * from the front.
  */
 import { appended } from '../../../model/list.ts';
 import type { Entry } from './state.ts';
@@ -39,7 +40,10 @@ function chunkAt(log: Log, place: number): readonly Entry[] {
   return log.chunks[Math.floor(place / CHUNK)] ?? log.tail;
 }
 
-/** The term of the entry at an index; 0 at index 0; undefined where it is not known (beyond the end, or within a snapshot). */
+/**
+ * The term of the entry at an index; 0 at index 0; undefined where it is not known (beyond the end, or within a
+ * snapshot).
+ */
 export function termAt(log: Log, index: number): number | undefined {
   return index === log.snapshotIndex ? log.snapshotTerm : entryAt(log, index)?.term;
 }
@@ -58,7 +62,14 @@ export function append(log: Log, entries: readonly Entry[]): Log {
   if (whole === 0) return { snapshotIndex, snapshotTerm, firstIndex, chunks: log.chunks, tail: added, lastIndex };
   const full: (readonly Entry[])[] = [];
   for (let at = 0; at < whole; at += CHUNK) full.push(added.slice(at, at + CHUNK));
-  return { snapshotIndex, snapshotTerm, firstIndex, chunks: log.chunks.concat(full), tail: added.slice(whole), lastIndex };
+  return {
+    snapshotIndex,
+    snapshotTerm,
+    firstIndex,
+    chunks: log.chunks.concat(full),
+    tail: added.slice(whole),
+    lastIndex,
+  };
 }
 
 /** The log up to and with `index`; everything after it is dropped. */
@@ -78,7 +89,14 @@ export function compactTo(log: Log, index: number): Log {
   const whole = Math.min(Math.floor((index + 1 - log.firstIndex) / CHUNK), log.chunks.length);
   const firstIndex = log.firstIndex + whole * CHUNK;
   if (index === log.lastIndex) return logAfterSnapshot(index, term);
-  return { snapshotIndex: index, snapshotTerm: term, firstIndex, chunks: log.chunks.slice(whole), tail: log.tail, lastIndex: log.lastIndex };
+  return {
+    snapshotIndex: index,
+    snapshotTerm: term,
+    firstIndex,
+    chunks: log.chunks.slice(whole),
+    tail: log.tail,
+    lastIndex: log.lastIndex,
+  };
 }
 
 /** At most `count` entries from `from` on. */
@@ -93,8 +111,8 @@ export function slice(log: Log, from: number, count: number): readonly Entry[] {
 
 /**
  * The first index after both snapshots at which two logs do not hold the very same entry; where one is the other's
- * beginning, the index after the shorter one. Entries are compared by identity. A chunk is made once, at the end of one log: logs that
- * share one share all before it, so a log and what was appended to it are compared by one look.
+ * beginning, the index after the shorter one. Entries are compared by identity. A chunk is made once, at the end of one
+ * log: logs that share one share all before it, so a log and what was appended to it are compared by one look.
  */
 export function firstDifference(a: Log, b: Log): number {
   const start = Math.max(a.snapshotIndex, b.snapshotIndex) + 1;
@@ -102,7 +120,12 @@ export function firstDifference(a: Log, b: Log): number {
   let index = start;
   if ((a.firstIndex - b.firstIndex) % CHUNK === 0) {
     const whole = Math.min(a.firstIndex + a.chunks.length * CHUNK, b.firstIndex + b.chunks.length * CHUNK);
-    if (whole - CHUNK >= start && chunkAt(a, whole - CHUNK - a.firstIndex) === chunkAt(b, whole - CHUNK - b.firstIndex)) index = whole;
+    if (
+      whole - CHUNK >= start &&
+      chunkAt(a, whole - CHUNK - a.firstIndex) === chunkAt(b, whole - CHUNK - b.firstIndex)
+    ) {
+      index = whole;
+    }
   }
   while (index <= end && entryAt(a, index) === entryAt(b, index)) index++;
   return index;

@@ -1,4 +1,7 @@
-/** Who belongs to the cluster: a server always uses the newest configuration in its log, committed or not (dissertation, section 4.1). */
+/**
+ * Who belongs to the cluster: a server always uses the newest configuration in its log, committed or not (dissertation,
+ * section 4.1).
+ */
 import type { NodeId } from '../../../model/topology.ts';
 import { entryAt, type Log } from './log.ts';
 import type { Process } from './persistence.ts';
@@ -7,7 +10,11 @@ import type { Config, Configuration, Draft, Progress, Snapshot, State } from './
 
 /** The configuration with which the cluster was founded: it stands before the first entry of the log. */
 export function firstConfiguration(self: Pick<Process, 'peers'>, { voters, learners }: Config): Configuration {
-  return { voters: voters.length > 0 ? voters : self.peers.filter((peer) => !learners.includes(peer)), votersOld: [], learners };
+  return {
+    voters: voters.length > 0 ? voters : self.peers.filter((peer) => !learners.includes(peer)),
+    votersOld: [],
+    learners,
+  };
 }
 
 type Standing = Pick<State, 'configuration' | 'configurationIndex'>;
@@ -27,17 +34,29 @@ export function withConfigurationFrom(self: Process, state: Draft, firstNew: num
   if (self.bug('configuration-at-commit')) return state;
   const { log, configurationIndex } = state;
   for (let at = log.lastIndex; at >= firstNew; at--) {
-    if (entryAt(log, at)?.kind === 'configuration') return using(self, state, configurationAt(self, log, state.snapshot, at));
+    if (entryAt(log, at)?.kind === 'configuration') {
+      return using(self, state, configurationAt(self, log, state.snapshot, at));
+    }
   }
-  return configurationIndex < firstNew ? state : using(self, state, configurationAt(self, log, state.snapshot, firstNew - 1));
+  return configurationIndex < firstNew
+    ? state
+    : using(self, state, configurationAt(self, log, state.snapshot, firstNew - 1));
 }
 
 function using(self: Process, state: Draft, standing: Standing): Draft {
   const { voters, votersOld } = standing.configuration;
-  const args = { node: self.id, index: standing.configurationIndex, was: state.configurationIndex, voters, servers: voters.length, majority: majorityOf(self, voters) };
+  const args = {
+    node: self.id,
+    index: standing.configurationIndex,
+    was: state.configurationIndex,
+    voters,
+    servers: voters.length,
+    majority: majorityOf(self, voters),
+  };
   if (standing.configurationIndex < state.configurationIndex) self.note('raft.configuration-back', args);
-  else if (votersOld.length > 0) self.note('raft.joint-used', { ...args, votersOld, majorityOld: majorityOf(self, votersOld) });
-  else self.note('raft.configuration-used', args);
+  else if (votersOld.length > 0) {
+    self.note('raft.joint-used', { ...args, votersOld, majorityOld: majorityOf(self, votersOld) });
+  } else self.note('raft.configuration-used', args);
   return Object.assign(state, standing);
 }
 
@@ -57,15 +76,24 @@ export function isVoter({ voters, votersOld }: Configuration, server: NodeId): b
 }
 
 /**
- * Whether a server may stand for election. One that has been removed still may while that is not known to be committed, because
- * its vote can be needed until then (dissertation, section 4.2.2).
+ * Whether a server may stand for election. One that has been removed still may while that is not known to be committed,
+ * because its vote can be needed until then (dissertation, section 4.2.2).
  */
 export function mayCampaign({ configuration, configurationIndex, commitIndex }: State, server: NodeId): boolean {
-  return isVoter(configuration, server) || (configurationIndex > commitIndex && !configuration.learners.includes(server));
+  return (
+    isVoter(configuration, server) || (configurationIndex > commitIndex && !configuration.learners.includes(server))
+  );
 }
 
-/** What a leader keeps of the other members, and of those that it is catching up to be members: what it knew of them, or nothing yet (paper, Figure 2, "Volatile state on leaders"). */
-export function progressOf(self: Process, { configuration, log, catchingUp }: State, known: readonly Progress[]): readonly Progress[] {
+/**
+ * What a leader keeps of the other members, and of those that it is catching up to be members: what it knew of them, or
+ * nothing yet (paper, Figure 2, "Volatile state on leaders").
+ */
+export function progressOf(
+  self: Process,
+  { configuration, log, catchingUp }: State,
+  known: readonly Progress[],
+): readonly Progress[] {
   const members = membersOf(configuration);
   return (catchingUp === null ? members : [...new Set([...members, ...catchingUp.goal.voters])])
     .filter((server) => server !== self.id)

@@ -23,7 +23,9 @@ function newestTerms(log: Log): readonly number[] {
   const known = terms.get(log);
   if (known) return known;
   const made: number[] = [];
-  for (let index = Math.max(log.snapshotIndex + 1, log.lastIndex - STRIP + 1); index <= log.lastIndex; index++) made.push(entryAt(log, index)!.term);
+  for (let index = Math.max(log.snapshotIndex + 1, log.lastIndex - STRIP + 1); index <= log.lastIndex; index++) {
+    made.push(entryAt(log, index)!.term);
+  }
   terms.set(log, made);
   return made;
 }
@@ -43,7 +45,12 @@ function saysOf(state: State): TextRef | null {
 function hearsMajority({ progress, round, configuration, leaderId }: State): boolean {
   if (round <= ROUNDS_MISSED) return true;
   const since = round - ROUNDS_MISSED;
-  return isQuorum(rules, configuration, (server) => server === leaderId || progress.some((follower) => follower.server === server && follower.round > since));
+  return isQuorum(
+    rules,
+    configuration,
+    (server) =>
+      server === leaderId || progress.some((follower) => follower.server === server && follower.round > since),
+  );
 }
 
 function project(state: State): View {
@@ -72,11 +79,26 @@ function listed(name: string, nodes: readonly NodeId[]): Field[] {
 }
 
 /** What is there only at times: another configuration than the first, a snapshot, and what a leader has begun. */
-function passingFields({ currentTerm, commitIndex, configuration, configurationIndex, snapshot, arriving, transferTo, catchingUp, reads }: State): Field[] {
-  const fields: Field[] = configurationIndex === 0 ? [] : [...listed('votersOld', configuration.votersOld), ...listed('voters', configuration.voters)];
+function passingFields({
+  currentTerm,
+  commitIndex,
+  configuration,
+  configurationIndex,
+  snapshot,
+  arriving,
+  transferTo,
+  catchingUp,
+  reads,
+}: State): Field[] {
+  const fields: Field[] =
+    configurationIndex === 0
+      ? []
+      : [...listed('votersOld', configuration.votersOld), ...listed('voters', configuration.voters)];
   fields.push(...listed('learners', configuration.learners));
   if (snapshot) fields.push({ name: 'lastIncludedIndex', value: String(snapshot.lastIncludedIndex) });
-  if (arriving?.term === currentTerm && arriving.lastIncludedIndex > commitIndex) fields.push({ name: 'offset', value: String(arriving.offset) });
+  if (arriving?.term === currentTerm && arriving.lastIncludedIndex > commitIndex) {
+    fields.push({ name: 'offset', value: String(arriving.offset) });
+  }
   if (transferTo !== null) fields.push(named('transferTo', transferTo));
   if (catchingUp) fields.push(named('catchingUp', catchingUp.server));
   if (reads.length > 0) fields.push({ name: 'readIndex', value: reads.map(({ index }) => index).join(', ') });
@@ -131,7 +153,12 @@ function progressPanel(progress: readonly Progress[]): Panel {
       ...(sending ? [{ title: 'raft.column.snapshot', align: 'end' } as const] : []),
     ],
     rows: progress.map(({ server, nextIndex, matchIndex, snapshotOffset }) => ({
-      cells: [{ value: server, node: server }, { value: nextIndex }, { value: matchIndex }, ...(sending ? [{ value: snapshotOffset }] : [])],
+      cells: [
+        { value: server, node: server },
+        { value: nextIndex },
+        { value: matchIndex },
+        ...(sending ? [{ value: snapshotOffset }] : []),
+      ],
     })),
   };
 }
@@ -144,7 +171,12 @@ function votesPanel({ votes, configuration: { voters, votersOld } }: State): Pan
     columns: [{ title: 'raft.column.server' }, { title: 'raft.column.vote' }],
     rows: [...new Set([...voters, ...votersOld])].map((server) => {
       const vote = votes.find((candidate) => candidate.server === server);
-      return { cells: [{ value: server, node: server }, { value: vote ? (vote.granted ? '✓' : '✗') : '…', style: vote?.granted ? 'strong' : 'muted' }] };
+      return {
+        cells: [
+          { value: server, node: server },
+          { value: vote ? (vote.granted ? '✓' : '✗') : '…', style: vote?.granted ? 'strong' : 'muted' },
+        ],
+      };
     }),
   };
 }

@@ -1,4 +1,5 @@
-// Figure 2: "Persistent state on all servers (Updated on stable storage before responding to RPCs)", with a disk that takes its time.
+// Figure 2: "Persistent state on all servers (Updated on stable storage before responding to RPCs)", with a disk that
+// takes its time.
 import { describe, expect, test } from 'vitest';
 import type { AddressedIntervention } from '../../../model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
@@ -42,7 +43,9 @@ describe('a disk that takes 5 ms', () => {
     server.appendEntries('S2', { prevLogIndex: 1, prevLogTerm: 1, entries: [command(1)] });
     expect(server.timer('sync')).toBe(5 * MILLISECOND);
     server.expire('sync');
-    expect(server.takeSent().map(({ message }) => message.kind === 'AppendEntriesReply' && message.matchIndex)).toEqual([1, 2]);
+    expect(server.takeSent().map(({ message }) => message.kind === 'AppendEntriesReply' && message.matchIndex)).toEqual(
+      [1, 2],
+    );
     server.restart();
     expect(server.terms).toBe('11');
   });
@@ -84,7 +87,12 @@ test.each([1, 2, 3, 4, 5])('seed %i: power fails again and again, and nothing th
     return [at(time, { kind: 'crash', node, disk: 'synced' }), at(time + 60 * MILLISECOND, { kind: 'restart', node })];
   }).flat();
   const writes = Array.from({ length: 400 }, (_item, index) =>
-    servers.map((node) => ({ time: 150 * MILLISECOND + index * 15 * MILLISECOND, node, process: 'raft', request: { kind: 'propose', data: `x←${index}` } })),
+    servers.map((node) => ({
+      time: 150 * MILLISECOND + index * 15 * MILLISECOND,
+      node,
+      process: 'raft',
+      request: { kind: 'propose', data: `x←${index}` },
+    })),
   ).flat();
   const scenario = raftScenario({
     id: 'raft-test',

@@ -1,7 +1,7 @@
 /**
- * What survives a crash is written before anything that depends on it is said (paper, Figure 2: "Updated on stable storage
- * before responding to RPCs"). Where the disk takes its time, everything that is sent waits for it; a sync covers what was
- * written before it ends.
+ * What survives a crash is written before anything that depends on it is said (paper, Figure 2: "Updated on stable
+ * storage before responding to RPCs"). Where the disk takes its time, everything that is sent waits for it; a sync
+ * covers what was written before it ends.
  */
 import type { Self } from '../../../model/protocol.ts';
 import { millisecondsOf } from '../../../model/time.ts';
@@ -29,7 +29,10 @@ export function sendAll(self: Process, state: State, messages: readonly Outgoing
   return state;
 }
 
-/** Something that has to survive changes now. Its own vote and its own entries count for a server only when they are synced. */
+/**
+ * Something that has to survive changes now. Its own vote and its own entries count for a server only when they are
+ * synced.
+ */
 export function unsynced(self: Process, state: State): boolean {
   return state.syncing || self.config.syncDelay > 0;
 }
@@ -49,7 +52,11 @@ export function settle(self: Process, before: State, after: State): State {
 /** The disk has synced what was written: what waited for it goes out. */
 export function synced(self: Process, state: State): State {
   self.sync();
-  self.note('raft.synced', { node: self.id, messages: state.outbox.length, delay: millisecondsOf(self.config.syncDelay) });
+  self.note('raft.synced', {
+    node: self.id,
+    messages: state.outbox.length,
+    delay: millisecondsOf(self.config.syncDelay),
+  });
   const done = draftOf(state);
   done.syncing = false;
   return release(self, done);

@@ -21,7 +21,10 @@ import type { Config, Disk, Entry, Initial, Message, Request, State, Timer } fro
 import { continueTransfer, receiveTimeoutNow, transferExpired, transferLeadership } from './transfer.ts';
 import { receiveRequestVote } from './vote.ts';
 
-/** Raft (Ongaro, Ousterhout: "In Search of an Understandable Consensus Algorithm", extended version; Ongaro's dissertation). */
+/**
+ * Raft (Ongaro, Ousterhout: "In Search of an Understandable Consensus Algorithm", extended version; Ongaro's
+ * dissertation).
+ */
 export const raft: Protocol<Config, State, Message, Timer, Request> = {
   name: 'raft',
   behaviour: 3,
@@ -36,11 +39,18 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
     return conclude(self, before, expire(self, before, timer));
   },
   // What a snapshot holds is said by the process above, where there is one.
-  request: (self, state, request) => (request.kind === 'snapshot' && self.config.stateMachine !== '' ? state : conclude(self, state, answer(self, state, request))),
-  told: (self, state, layer, data) => (isRequest(layer, data) ? conclude(self, state, answer(self, state, data)) : state),
+  request: (self, state, request) =>
+    request.kind === 'snapshot' && self.config.stateMachine !== ''
+      ? state
+      : conclude(self, state, answer(self, state, request)),
+  told: (self, state, layer, data) =>
+    isRequest(layer, data) ? conclude(self, state, answer(self, state, data)) : state,
 };
 
-/** What a server has of itself when it starts: what survived, and nothing else (Figure 2: "When servers start up, they begin as followers"). */
+/**
+ * What a server has of itself when it starts: what survived, and nothing else (Figure 2: "When servers start up, they
+ * begin as followers").
+ */
 function start(self: Process, config: Config, disk: Disk | undefined): State {
   const kept = disk ?? founded(config.initial);
   const snapshotIndex = kept.snapshot?.lastIncludedIndex ?? 0;
@@ -74,7 +84,15 @@ function start(self: Process, config: Config, disk: Disk | undefined): State {
   };
   const timeout = millisecondsOf(resetElectionTimer(self));
   const { electionTimeoutMin: min, electionTimeoutMax: max } = config;
-  const args = { node: self.id, term: state.currentTerm, votedFor: state.votedFor, lastIndex: state.log.lastIndex, min: millisecondsOf(min), max: millisecondsOf(max), timeout };
+  const args = {
+    node: self.id,
+    term: state.currentTerm,
+    votedFor: state.votedFor,
+    lastIndex: state.log.lastIndex,
+    min: millisecondsOf(min),
+    max: millisecondsOf(max),
+    timeout,
+  };
   if (disk === undefined) self.persist(kept);
   if (kept.snapshot) tellAbove(self, { kind: 'restore', index: snapshotIndex, data: kept.snapshot.data });
   self.note(disk === undefined ? 'raft.start' : 'raft.recover', args);
@@ -92,11 +110,15 @@ function founded(initial: Initial | null): Disk {
   return { currentTerm, votedFor, log: append(emptyLog, entries), snapshot: null };
 }
 
-/** Rules for All Servers: whoever meets a higher term becomes a follower in it. A question that changes no term is asked first. */
+/**
+ * Rules for All Servers: whoever meets a higher term becomes a follower in it. A question that changes no term is asked
+ * first.
+ */
 function receive(self: Process, state: State, from: NodeId, message: Message): State {
   if (message.kind === 'RequestVote') return receiveRequestVote(self, state, from, message);
   const isPreVote = message.kind === 'RequestVoteReply' && message.preVote && message.voteGranted;
-  const current = message.term > state.currentTerm && !isPreVote ? meetHigherTerm(self, state, from, message.term) : state;
+  const current =
+    message.term > state.currentTerm && !isPreVote ? meetHigherTerm(self, state, from, message.term) : state;
   switch (message.kind) {
     case 'RequestVoteReply':
       return receiveRequestVoteReply(self, current, from, message);
@@ -127,13 +149,15 @@ function expire(self: Process, state: State, timer: Timer): State {
 }
 
 /**
- * What follows from an event beyond its own rule: what was applied may be compacted, and a leader that has learnt something may go on
- * with a change of members, with handing over, and with reads. Then what must survive is written.
+ * What follows from an event beyond its own rule: what was applied may be compacted, and a leader that has learnt
+ * something may go on with a change of members, with handing over, and with reads. Then what must survive is written.
  */
 function conclude(self: Process, before: State, after: State): State {
   let state = useCommitted(self, before, after);
   if (state.lastApplied !== before.lastApplied) state = compactIfDue(self, state);
-  if (state.role === 'leader') state = serveReads(self, followConfiguration(self, continueTransfer(self, before, continueCatchUp(self, state))));
+  if (state.role === 'leader') {
+    state = serveReads(self, followConfiguration(self, continueTransfer(self, before, continueCatchUp(self, state))));
+  }
   return settle(self, before, state);
 }
 

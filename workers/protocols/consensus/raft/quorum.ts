@@ -16,7 +16,11 @@ export function groupsOf({ voters, votersOld }: Configuration): readonly (readon
 }
 
 /** Whether those that have it are a majority (of each half of a joint configuration). */
-export function isQuorum(self: Pick<Process, 'bug'>, configuration: Configuration, has: (server: NodeId) => boolean): boolean {
+export function isQuorum(
+  self: Pick<Process, 'bug'>,
+  configuration: Configuration,
+  has: (server: NodeId) => boolean,
+): boolean {
   return groupsOf(configuration).every((voters) => countOf(voters, has) >= majorityOf(self, voters));
 }
 
@@ -27,9 +31,15 @@ function countOf(voters: readonly NodeId[], has: (server: NodeId) => boolean): n
 }
 
 /** The highest number that a majority (of each half of a joint configuration) has reached. */
-export function reachedByMajority(self: Pick<Process, 'bug'>, configuration: Configuration, numberOf: (server: NodeId) => number): number {
+export function reachedByMajority(
+  self: Pick<Process, 'bug'>,
+  configuration: Configuration,
+  numberOf: (server: NodeId) => number,
+): number {
   let reached = Infinity;
-  for (const voters of groupsOf(configuration)) reached = Math.min(reached, descending(voters, numberOf)[majorityOf(self, voters) - 1] ?? 0);
+  for (const voters of groupsOf(configuration)) {
+    reached = Math.min(reached, descending(voters, numberOf)[majorityOf(self, voters) - 1] ?? 0);
+  }
   return reached;
 }
 
@@ -56,13 +66,26 @@ export type Tally = {
   readonly serversOld?: number;
 };
 
-export function tallyOf(self: Pick<Process, 'bug'>, { voters, votersOld }: Configuration, has: (server: NodeId) => boolean): Tally {
+export function tallyOf(
+  self: Pick<Process, 'bug'>,
+  { voters, votersOld }: Configuration,
+  has: (server: NodeId) => boolean,
+): Tally {
   const tally = { count: countOf(voters, has), majority: majorityOf(self, voters), servers: voters.length };
   if (votersOld.length === 0) return tally;
-  return { ...tally, form: 'joint', countOld: countOf(votersOld, has), majorityOld: majorityOf(self, votersOld), serversOld: votersOld.length };
+  return {
+    ...tally,
+    form: 'joint',
+    countOld: countOf(votersOld, has),
+    majorityOld: majorityOf(self, votersOld),
+    serversOld: votersOld.length,
+  };
 }
 
-/** The arguments of a note with a tally after them. It changes them, because spreading is slow and this is done for every entry and every read. */
+/**
+ * The arguments of a note with a tally after them. It changes them, because spreading is slow and this is done for
+ * every entry and every read.
+ */
 export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tally): NoteArgs {
   if (tally.form) return { ...args, ...tally };
   args['count'] = tally.count;
@@ -77,7 +100,10 @@ export function neededOf(self: Pick<Process, 'bug' | 'id'>, configuration: Confi
 }
 
 /** How many voters are for a candidate. */
-export function votesOf(self: Pick<Process, 'bug'>, { configuration, votes }: Pick<State, 'configuration' | 'votes'>): Tally {
+export function votesOf(
+  self: Pick<Process, 'bug'>,
+  { configuration, votes }: Pick<State, 'configuration' | 'votes'>,
+): Tally {
   const granted = new Set(votes.filter((vote) => vote.granted).map((vote) => vote.server));
   return tallyOf(self, configuration, (server) => granted.has(server));
 }

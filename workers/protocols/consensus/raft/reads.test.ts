@@ -5,7 +5,8 @@ import type { Config } from './state.ts';
 import { Lone } from './testing/lone.ts';
 
 const others = ['S2', 'S3', 'S4', 'S5'] as const;
-const readable = (server: Lone): string[] => server.takeTold().flatMap((told) => (told.kind === 'readable' ? [told.ref] : []));
+const readable = (server: Lone): string[] =>
+  server.takeTold().flatMap((told) => (told.kind === 'readable' ? [told.ref] : []));
 
 /** A leader of term 1 that has committed its first entry. */
 function leader(config: Partial<Config> = {}, bugs: readonly string[] = []): Lone {
@@ -44,7 +45,9 @@ describe('ReadIndex: the steps of section 6.4', () => {
     test('a heartbeat goes to all', () => {
       const server = leader();
       server.request({ kind: 'read', ref: 'r' });
-      expect(server.takeSent()).toMatchObject(others.map((to) => ({ to, message: { kind: 'AppendEntries', round: 2 } })));
+      expect(server.takeSent()).toMatchObject(
+        others.map((to) => ({ to, message: { kind: 'AppendEntries', round: 2 } })),
+      );
     });
     test('one of four answers is not enough, two are', () => {
       const server = leader();
@@ -92,7 +95,12 @@ describe('ReadIndex: the steps of section 6.4', () => {
 
 describe('leases (section 6.4.1)', () => {
   const T = 100 * MILLISECOND;
-  const lease: Partial<Config> = { reads: 'lease', electionTimeoutMin: T, electionTimeoutMax: 2 * T, clockDriftBound: 100_000 };
+  const lease: Partial<Config> = {
+    reads: 'lease',
+    electionTimeoutMin: T,
+    electionTimeoutMax: 2 * T,
+    clockDriftBound: 100_000,
+  };
   /** A leader whose round of heartbeats began at 1 ms and was answered at 30 ms. */
   function holder(bugs: readonly string[] = []): Lone {
     const server = leader(lease, bugs);

@@ -23,7 +23,12 @@ export function read(self: Process, state: State, ref: string, unchecked = false
     return state;
   }
   if (!hasCommittedOwn(state)) {
-    self.note('raft.read-waits', { node: self.id, term: state.currentTerm, commitIndex: state.commitIndex, committedTerm: termAt(state.log, state.commitIndex) ?? 0 });
+    self.note('raft.read-waits', {
+      node: self.id,
+      term: state.currentTerm,
+      commitIndex: state.commitIndex,
+      committedTerm: termAt(state.log, state.commitIndex) ?? 0,
+    });
     return changed(state, { reads: [...state.reads, { ref, index: 0, round: NO_ROUND }] });
   }
   if (self.config.reads === 'lease') {
@@ -41,7 +46,10 @@ function hasCommittedOwn({ log, commitIndex, currentTerm }: State): boolean {
 /** Steps 2 and 3: the read index is the commit index now; a round of heartbeats shows that nobody else leads. */
 function ask(self: Process, state: State, refs: readonly string[]): State {
   const round = state.round + 1;
-  self.note('raft.read-index', withTally({ node: self.id, index: state.commitIndex, round }, neededOf(self, state.configuration)));
+  self.note(
+    'raft.read-index',
+    withTally({ node: self.id, index: state.commitIndex, round }, neededOf(self, state.configuration)),
+  );
   const asking = draftOf(state);
   asking.reads = state.reads.concat(refs.map((ref): PendingRead => ({ ref, index: state.commitIndex, round })));
   return beginRound(self, asking, 'read');
@@ -53,7 +61,14 @@ export function serveReads(self: Process, state: State): State {
   const waiting = state.reads.filter(({ round }) => round === NO_ROUND);
   if (waiting.length > 0 && hasCommittedOwn(state)) {
     const reads = state.reads.filter(({ round }) => round !== NO_ROUND);
-    return serveReads(self, ask(self, changed(state, { reads }), waiting.map(({ ref }) => ref)));
+    return serveReads(
+      self,
+      ask(
+        self,
+        changed(state, { reads }),
+        waiting.map(({ ref }) => ref),
+      ),
+    );
   }
   const ready = state.reads.filter((pending) => isReady(self, state, pending));
   if (ready.length === 0) return state;
@@ -68,7 +83,11 @@ export function serveReads(self: Process, state: State): State {
 }
 
 function isReady(self: Process, state: State, { index, round }: PendingRead): boolean {
-  return round !== NO_ROUND && state.lastApplied >= index && isQuorum(self, state.configuration, (server) => hasAnswered(self, state, server, round));
+  return (
+    round !== NO_ROUND &&
+    state.lastApplied >= index &&
+    isQuorum(self, state.configuration, (server) => hasAnswered(self, state, server, round))
+  );
 }
 
 function hasAnswered(self: Process, { progress }: State, server: NodeId, round: number): boolean {
@@ -78,15 +97,21 @@ function hasAnswered(self: Process, { progress }: State, server: NodeId, round: 
 function readInLease(self: Process, state: State, ref: string, left: Nanoseconds): State {
   const { clockDriftBound, electionTimeoutMin } = self.config;
   const drift = self.bug('lease-ignores-drift') ? 0 : clockDriftBound / 10_000;
-  self.note('raft.read-lease', { node: self.id, index: state.commitIndex, left: millisecondsOf(left), timeout: millisecondsOf(electionTimeoutMin), drift });
+  self.note('raft.read-lease', {
+    node: self.id,
+    index: state.commitIndex,
+    left: millisecondsOf(left),
+    timeout: millisecondsOf(electionTimeoutMin),
+    drift,
+  });
   tellAbove(self, { kind: 'readable', ref });
   return state;
 }
 
 /**
- * Until when nobody else can have been elected, by this server's clock: a majority has heard of this leader no earlier than when the
- * newest round that it acknowledged began, and refuses votes for an election timeout of its own, perhaps faster, clock. Somebody who
- * was told to stand at once is not held back by that, so then there is no lease.
+ * Until when nobody else can have been elected, by this server's clock: a majority has heard of this leader no earlier
+ * than when the newest round that it acknowledged began, and refuses votes for an election timeout of its own, perhaps
+ * faster, clock. Somebody who was told to stand at once is not held back by that, so then there is no lease.
  */
 function leaseEnd(self: Process, state: State): Nanoseconds {
   if (state.timeoutNowSent) return -Infinity;

@@ -16,14 +16,31 @@ import { changed, draftOf, type Entry, type Message, type Progress, type State }
 type AppendEntries = Extract<Message, { kind: 'AppendEntries' }>;
 type Reply = Extract<Message, { kind: 'AppendEntriesReply' }>;
 
-/** Upon election: send to each server at once, and prevent election timeouts from then on. A blank entry lets it commit what was before (section 8). */
+/**
+ * Upon election: send to each server at once, and prevent election timeouts from then on. A blank entry lets it commit
+ * what was before (section 8).
+ */
 export function becomeLeader(self: Process, state: State): State {
   self.note('raft.leader', { node: self.id, term: state.currentTerm, ...votesOf(self, state) });
   self.clearTimer('election');
-  const leading: State = changed(state, { role: 'leader', leaderId: self.id, votes: [], round: 0, rounds: [], progress: progressOf(self, state, []) });
+  const leading: State = changed(state, {
+    role: 'leader',
+    leaderId: self.id,
+    votes: [],
+    round: 0,
+    rounds: [],
+    progress: progressOf(self, state, []),
+  });
   const log = self.config.noOp ? append(leading.log, [{ term: leading.currentTerm, kind: 'no-op' }]) : leading.log;
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
-  return advanceCommit(self, beginRound(self, changed(leading, { log, syncing: log === state.log ? state.syncing : unsynced(self, state) }), 'election'));
+  return advanceCommit(
+    self,
+    beginRound(
+      self,
+      changed(leading, { log, syncing: log === state.log ? state.syncing : unsynced(self, state) }),
+      'election',
+    ),
+  );
 }
 
 /** Repeats what has not been acknowledged, or says that the leader is there. */
@@ -31,19 +48,27 @@ export function heartbeatExpired(self: Process, state: State): State {
   if (state.role !== 'leader') return state;
   if (self.config.checkQuorum && !hearsMajority(self, state)) return loseQuorum(self, state);
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
-  self.note('raft.heartbeat-sent', { node: self.id, term: state.currentTerm, servers: state.progress.length, interval: millisecondsOf(self.config.heartbeatInterval) });
+  self.note('raft.heartbeat-sent', {
+    node: self.id,
+    term: state.currentTerm,
+    servers: state.progress.length,
+    interval: millisecondsOf(self.config.heartbeatInterval),
+  });
   return beginRound(self, state, 'heartbeat');
 }
 
 /**
- * Asks all others at once whether they still follow: at an election, by a heartbeat, or because somebody reads. Rounds that began longer
- * ago than the shortest election timeout prove nothing any more, and are forgotten.
+ * Asks all others at once whether they still follow: at an election, by a heartbeat, or because somebody reads. Rounds
+ * that began longer ago than the shortest election timeout prove nothing any more, and are forgotten.
  */
 export function beginRound(self: Process, state: State, reason: 'election' | 'heartbeat' | 'read'): State {
   const since = self.monotonic - self.config.electionTimeoutMin;
   const begun = draftOf(state);
   begun.round = state.round + 1;
-  begun.rounds = appended(state.rounds.filter(({ at }) => at > since), { round: begun.round, at: self.monotonic });
+  begun.rounds = appended(
+    state.rounds.filter(({ at }) => at > since),
+    { round: begun.round, at: self.monotonic },
+  );
   return replicate(self, begun, reason);
 }
 
@@ -56,9 +81,16 @@ function hearsMajority(self: Process, { configuration, progress }: State): boole
 
 function loseQuorum(self: Process, state: State): State {
   const { electionTimeoutMax } = self.config;
-  const answered = new Set(state.progress.filter(({ heardAt }) => heardAt >= self.monotonic - electionTimeoutMax).map(({ server }) => server));
+  const answered = new Set(
+    state.progress.filter(({ heardAt }) => heardAt >= self.monotonic - electionTimeoutMax).map(({ server }) => server),
+  );
   const heard = tallyOf(self, state.configuration, (server) => server === self.id || answered.has(server));
-  self.note('raft.quorum-lost', { node: self.id, term: state.currentTerm, timeout: millisecondsOf(electionTimeoutMax), ...heard });
+  self.note('raft.quorum-lost', {
+    node: self.id,
+    term: state.currentTerm,
+    timeout: millisecondsOf(electionTimeoutMax),
+    ...heard,
+  });
   return becomeFollower(self, state, state.currentTerm, null);
 }
 
@@ -73,7 +105,10 @@ export function propose(self: Process, state: State, data: Json, ref: string | u
   }
   const after = appendOwn(self, state, { term: state.currentTerm, kind: 'command', data });
   const { lastIndex: index } = after.log;
-  self.note('raft.propose', withTally({ node: self.id, index, term: after.currentTerm }, neededOf(self, after.configuration)));
+  self.note(
+    'raft.propose',
+    withTally({ node: self.id, index, term: after.currentTerm }, neededOf(self, after.configuration)),
+  );
   if (ref !== undefined) tellAbove(self, { kind: 'proposed', ref, index, term: after.currentTerm });
   return after;
 }
@@ -99,10 +134,17 @@ function replicate(self: Process, state: State, reason: 'election' | 'heartbeat'
 }
 
 /**
- * If last log index ≥ nextIndex for a follower: AppendEntries with the entries from nextIndex on; otherwise it is a heartbeat.
- * Where the logs are known to agree, nextIndex moves on at once, and messages follow each other without waiting.
+ * If last log index ≥ nextIndex for a follower: AppendEntries with the entries from nextIndex on; otherwise it is a
+ * heartbeat. Where the logs are known to agree, nextIndex moves on at once, and messages follow each other without
+ * waiting.
  */
-function putMessage(self: Process, state: State, follower: Progress, messages: Outgoing[], background: boolean): Progress {
+function putMessage(
+  self: Process,
+  state: State,
+  follower: Progress,
+  messages: Outgoing[],
+  background: boolean,
+): Progress {
   const { log } = state;
   const prevLogIndex = follower.nextIndex - 1;
   const prevLogTerm = termAt(log, prevLogIndex);
@@ -122,21 +164,40 @@ function putMessage(self: Process, state: State, follower: Progress, messages: O
           round: state.round,
         };
   messages.push({ to: follower.server, message, background: background || message.entries.length === 0 });
-  return follower.probing || message.entries.length === 0 ? follower : withNextIndex(follower, follower.nextIndex + message.entries.length);
+  return follower.probing || message.entries.length === 0
+    ? follower
+    : withNextIndex(follower, follower.nextIndex + message.entries.length);
 }
 
 /** Written out as `draftOf` is: this is done for every entry and follower. */
-function withNextIndex({ server, matchIndex, heardAt, round, snapshotOffset, probing }: Progress, nextIndex: number): Progress {
+function withNextIndex(
+  { server, matchIndex, heardAt, round, snapshotOffset, probing }: Progress,
+  nextIndex: number,
+): Progress {
   return { server, nextIndex, matchIndex, heardAt, round, snapshotOffset, probing };
 }
 
-/** If the entry before is gone, only a snapshot can help: one chunk, and the next one when it is acknowledged (section 7). */
-function putSnapshot(self: Process, state: State, follower: Progress, messages: Outgoing[], background: boolean): Progress {
+/**
+ * If the entry before is gone, only a snapshot can help: one chunk, and the next one when it is acknowledged (section
+ * 7).
+ */
+function putSnapshot(
+  self: Process,
+  state: State,
+  follower: Progress,
+  messages: Outgoing[],
+  background: boolean,
+): Progress {
   const { snapshot } = state;
   if (snapshot === null) return follower;
   const message = installSnapshot(self, state, snapshot, follower.snapshotOffset ?? 0);
   if (follower.snapshotOffset === null) {
-    const args = { index: message.lastIncludedIndex, nextIndex: follower.nextIndex, bytes: bytesOf(snapshot), chunk: self.config.snapshotChunk };
+    const args = {
+      index: message.lastIncludedIndex,
+      nextIndex: follower.nextIndex,
+      bytes: bytesOf(snapshot),
+      chunk: self.config.snapshotChunk,
+    };
     self.note('raft.snapshot-needed', { node: self.id, to: follower.server, ...args });
   }
   messages.push({ to: follower.server, message, background });
@@ -146,7 +207,8 @@ function putSnapshot(self: Process, state: State, follower: Progress, messages: 
 export function receiveAppendEntriesReply(self: Process, state: State, from: NodeId, reply: Reply): State {
   const place = placeOf(state, from);
   const known = state.progress[place];
-  // An answer of round 0 is to what this server sent when it led an older term: it neither follows now, nor has it compared logs.
+  // An answer of round 0 is to what this server sent when it led an older term: it neither follows now, nor has it
+  // compared logs.
   if (state.role !== 'leader' || reply.term < state.currentTerm || !known || reply.round === 0) {
     self.note('raft.reply-late', { node: self.id, from, term: reply.term, currentTerm: state.currentTerm });
     return state;
@@ -171,23 +233,41 @@ function agreed(self: Process, state: State, place: number, known: Progress, rep
   const lacks = !follower.probing && follower.nextIndex <= state.log.lastIndex;
   const after = lacks ? sendNext(self, state, place, follower) : withProgress(state, place, follower);
   if (matchIndex === known.matchIndex) {
-    self.note('raft.answered', { node: self.id, from: known.server, term: state.currentTerm, index: matchIndex, round: follower.round });
+    self.note('raft.answered', {
+      node: self.id,
+      from: known.server,
+      term: state.currentTerm,
+      index: matchIndex,
+      round: follower.round,
+    });
     return after;
   }
-  self.note('raft.matched', { node: self.id, from: known.server, index: matchIndex, was: known.matchIndex, lastIndex: state.log.lastIndex, behind: state.log.lastIndex - matchIndex });
+  self.note('raft.matched', {
+    node: self.id,
+    from: known.server,
+    index: matchIndex,
+    was: known.matchIndex,
+    lastIndex: state.log.lastIndex,
+    behind: state.log.lastIndex - matchIndex,
+  });
   return matchIndex > state.commitIndex ? advanceCommit(self, after) : after;
 }
 
 /**
- * If AppendEntries fails because of log inconsistency: decrement nextIndex and retry. What was sent meanwhile is refused as well, and
- * that is no news. A refusal of what the follower once had can only mean that it has lost it.
+ * If AppendEntries fails because of log inconsistency: decrement nextIndex and retry. What was sent meanwhile is
+ * refused as well, and that is no news. A refusal of what the follower once had can only mean that it has lost it.
  */
 function refused(self: Process, state: State, place: number, known: Progress, reply: Reply): State {
   const heard: Progress = { ...known, heardAt: self.monotonic, round: Math.max(known.round, reply.round) };
   const prevLogIndex = reply.matchIndex;
   const isNews = heard.probing ? prevLogIndex === heard.nextIndex - 1 : prevLogIndex >= heard.matchIndex;
   if (!isNews) {
-    self.note('raft.reply-late', { node: self.id, from: heard.server, term: reply.term, currentTerm: state.currentTerm });
+    self.note('raft.reply-late', {
+      node: self.id,
+      from: heard.server,
+      term: reply.term,
+      currentTerm: state.currentTerm,
+    });
     return withProgress(state, place, heard);
   }
   const matchIndex = heard.probing ? Math.min(heard.matchIndex, reply.conflictIndex - 1) : heard.matchIndex;

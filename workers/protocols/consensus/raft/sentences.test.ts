@@ -12,22 +12,36 @@ function said(server: Lone, happens: () => void): string[] {
 describe('S1 stands for election', () => {
   test('because it heard from no leader, and again because it did not win', () => {
     const server = new Lone({ currentTerm: 1 });
-    expect(said(server, () => server.expire('election'))).toEqual(['S1 heard from no leader for a whole election timeout, so it became a candidate in term 2.']);
-    expect(said(server, () => server.expire('election'))).toEqual(['S1 did not win the election of term 2 in time, so it started a new one in term 3.']);
+    expect(said(server, () => server.expire('election'))).toEqual([
+      'S1 heard from no leader for a whole election timeout, so it became a candidate in term 2.',
+    ]);
+    expect(said(server, () => server.expire('election'))).toEqual([
+      'S1 did not win the election of term 2 in time, so it started a new one in term 3.',
+    ]);
   });
   test('because somebody asked for it', () => {
     const server = new Lone({ currentTerm: 1 });
-    expect(said(server, () => server.request({ kind: 'campaign' }))).toEqual(['S1 was told to start an election, so it became a candidate in term 2.']);
+    expect(said(server, () => server.request({ kind: 'campaign' }))).toEqual([
+      'S1 was told to start an election, so it became a candidate in term 2.',
+    ]);
   });
   test('because its leader hands over', () => {
     const server = new Lone({ currentTerm: 1 });
-    expect(said(server, () => server.receive('S2', { kind: 'TimeoutNow', term: 1, leaderId: 'S2' }))).toEqual(['The leader told S1 to take over, so it at once became a candidate in term 2.']);
+    expect(said(server, () => server.receive('S2', { kind: 'TimeoutNow', term: 1, leaderId: 'S2' }))).toEqual([
+      'The leader told S1 to take over, so it at once became a candidate in term 2.',
+    ]);
   });
   test('after a Pre-Vote, which has the same causes', () => {
     const server = new Lone({ currentTerm: 1 }, { preVote: true });
-    expect(said(server, () => server.expire('election'))).toEqual(['S1 heard from no leader for a whole election timeout, so it asks the others if they would vote for it.']);
-    expect(said(server, () => server.expire('election'))).toEqual(['S1 did not win a majority in time, so it asks the others again if they would vote for it.']);
-    expect(said(server, () => server.request({ kind: 'campaign' }))).toEqual(['S1 was told to start an election. First it asks the others if they would vote for it.']);
+    expect(said(server, () => server.expire('election'))).toEqual([
+      'S1 heard from no leader for a whole election timeout, so it asks the others if they would vote for it.',
+    ]);
+    expect(said(server, () => server.expire('election'))).toEqual([
+      'S1 did not win a majority in time, so it asks the others again if they would vote for it.',
+    ]);
+    expect(said(server, () => server.request({ kind: 'campaign' }))).toEqual([
+      'S1 was told to start an election. First it asks the others if they would vote for it.',
+    ]);
     const won = said(server, () => {
       for (const voter of ['S2', 'S3']) server.vote(voter, { term: 2, preVote: true });
     });
@@ -40,21 +54,29 @@ describe('S1 refuses its vote', () => {
   test('because it has just heard from a leader', () => {
     const server = new Lone({ currentTerm: 1 }, { checkQuorum: true });
     server.appendEntries('S2');
-    expect(said(server, () => server.requestVote('S3', asked))).toEqual(['S1 refused to vote for S3, because it has just heard from a leader. Its term does not change.']);
+    expect(said(server, () => server.requestVote('S3', asked))).toEqual([
+      'S1 refused to vote for S3, because it has just heard from a leader. Its term does not change.',
+    ]);
   });
   test('because it has just restarted', () => {
     const server = new Lone({ currentTerm: 1 }, { checkQuorum: true });
     server.restart();
-    expect(said(server, () => server.requestVote('S3', asked))).toEqual(['S1 has just restarted and may have heard from a leader before, so it refused to vote for S3.']);
+    expect(said(server, () => server.requestVote('S3', asked))).toEqual([
+      'S1 has just restarted and may have heard from a leader before, so it refused to vote for S3.',
+    ]);
   });
   test('because it has voted for itself', () => {
     const server = new Lone({ currentTerm: 1 });
     server.expire('election');
-    expect(said(server, () => server.requestVote('S3'))).toEqual(['S1 refused to vote for S3: it has already voted for itself in term 2.']);
+    expect(said(server, () => server.requestVote('S3'))).toEqual([
+      'S1 refused to vote for S3: it has already voted for itself in term 2.',
+    ]);
   });
 });
 
 test('with a rule turned off, what is said is what happens then', () => {
   const server = new Lone({ terms: [1, 1] }, {}, ['truncate-on-stale-append']);
-  expect(said(server, () => server.appendEntries('S2', { prevLogIndex: 1, prevLogTerm: 1 })).at(-1)).toBe('S1 deleted all entries after those that S2 sent, though none of them conflicted.');
+  expect(said(server, () => server.appendEntries('S2', { prevLogIndex: 1, prevLogTerm: 1 })).at(-1)).toBe(
+    'S1 deleted all entries after those that S2 sent, though none of them conflicted.',
+  );
 });

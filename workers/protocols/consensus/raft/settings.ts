@@ -1,7 +1,10 @@
 import { defaultsOf, type Requests, type Settings } from '../../../model/setting.ts';
 import { DAY, MILLISECOND } from '../../../model/time.ts';
 
-/** Every optional part of the algorithm is a setting. Timeouts are those that the paper's section 9.3 recommends; a heartbeat every half of the shortest. */
+/**
+ * Every optional part of the algorithm is a setting. Timeouts are those that the paper's section 9.3 recommends; a
+ * heartbeat every half of the shortest.
+ */
 export const raftSettings = {
   /** Voters of the first configuration; empty: every node that runs Raft. */
   voters: { type: 'node', list: true, default: [] },
@@ -13,7 +16,10 @@ export const raftSettings = {
   heartbeatInterval: { type: 'duration', default: 75 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
   /** Ask whether an election could be won before the term is raised (dissertation, section 9.6). */
   preVote: { type: 'boolean', default: false },
-  /** A leader that hears of no majority for an election timeout steps down; a follower that hears of one refuses votes (6.2, 4.2.3). */
+  /**
+   * A leader that hears of no majority for an election timeout steps down; a follower that hears of one refuses votes
+   * (6.2, 4.2.3).
+   */
   checkQuorum: { type: 'boolean', default: false },
   /** A new leader commits a blank entry of its own term (paper, section 8). */
   noOp: { type: 'boolean', default: true },
@@ -21,7 +27,9 @@ export const raftSettings = {
   conflictBackup: { type: 'boolean', default: true },
   /** Most entries in one AppendEntries. */
   entriesMax: { type: 'integer', default: 64, minimum: 1, maximum: 1_000_000 },
-  /** How members change: one at a time (dissertation, section 4.2), or any number by joint consensus (paper, section 6). */
+  /**
+   * How members change: one at a time (dissertation, section 4.2), or any number by joint consensus (paper, section 6).
+   */
   membership: { type: 'text', choices: ['single', 'joint'], default: 'single' },
   /** Rounds of replication in which a new server must catch up (dissertation, section 4.2.1). */
   catchUpRounds: { type: 'integer', default: 10, minimum: 1, maximum: 1_000_000 },
@@ -53,7 +61,10 @@ export const raftSettings = {
 
 export const raftDefaults = defaultsOf(raftSettings);
 
-/** What may be asked of a server, by a person, a scenario, or the process above (`told`). `ref` comes back with the answer. */
+/**
+ * What may be asked of a server, by a person, a scenario, or the process above (`told`). `ref` comes back with the
+ * answer.
+ */
 export const raftRequests = {
   propose: { data: { type: 'json' }, ref: { type: 'text', optional: true } },
   /** `unchecked`: whoever takes itself for the leader answers at once, though another one may have been elected. */

@@ -13,7 +13,14 @@ const lengthOfAny = grpcLengths(raftService);
 /** Half of all messages are replies to AppendEntries. */
 export function sizeOf(message: Message): number {
   if (message.kind !== 'AppendEntriesReply') return lengthOfAny(message);
-  return grpcLengthOfNumbers(message.term, Number(message.success), message.matchIndex, message.conflictTerm, message.conflictIndex, message.round);
+  return grpcLengthOfNumbers(
+    message.term,
+    Number(message.success),
+    message.matchIndex,
+    message.conflictTerm,
+    message.conflictIndex,
+    message.round,
+  );
 }
 
 /** Length of a value's JSON in UTF-8. */

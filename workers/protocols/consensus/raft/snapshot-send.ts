@@ -1,4 +1,7 @@
-/** InstallSnapshot, as the leader sees it: one chunk at a time, repeated by the heartbeat (paper, section 7 and Figure 13). */
+/**
+ * InstallSnapshot, as the leader sees it: one chunk at a time, repeated by the heartbeat (paper, section 7 and Figure
+ * 13).
+ */
 import type { NodeId } from '../../../model/topology.ts';
 import type { Process } from './persistence.ts';
 import { sendTo } from './replication.ts';
@@ -18,11 +21,21 @@ export function receiveInstallSnapshotReply(self: Process, state: State, from: N
   const follower = heard(self, known, reply);
   if (reply.done) return finished(self, state, follower, reply.lastIncludedIndex);
   const was = known.snapshotOffset ?? 0;
-  self.note(reply.offset > was ? 'raft.snapshot-next' : 'raft.snapshot-resume', { node: self.id, to: from, index: snapshot.lastIncludedIndex, offset: reply.offset, was, bytes: bytesOf(snapshot) });
+  self.note(reply.offset > was ? 'raft.snapshot-next' : 'raft.snapshot-resume', {
+    node: self.id,
+    to: from,
+    index: snapshot.lastIncludedIndex,
+    offset: reply.offset,
+    was,
+    bytes: bytesOf(snapshot),
+  });
   return sendTo(self, withProgress(state, { ...follower, snapshotOffset: reply.offset }), from);
 }
 
-/** Whether it says something new of the snapshot that is being sent. That less of it is there than was known is true only in a newer round: otherwise the answer is old. */
+/**
+ * Whether it says something new of the snapshot that is being sent. That less of it is there than was known is true
+ * only in a newer round: otherwise the answer is old.
+ */
 function isNews({ lastIncludedIndex }: Snapshot, { snapshotOffset, round }: Progress, reply: Reply): boolean {
   if (snapshotOffset === null || reply.lastIncludedIndex !== lastIncludedIndex) return false;
   return reply.done || reply.offset > snapshotOffset || (reply.offset < snapshotOffset && reply.round > round);
@@ -35,10 +48,22 @@ function heard(self: Process, known: Progress, { round }: Reply): Progress {
 /** The follower has the whole snapshot: what comes after it is sent as entries again. */
 function finished(self: Process, state: State, follower: Progress, index: number): State {
   const matchIndex = Math.max(follower.matchIndex, index);
-  self.note('raft.snapshot-sent', { node: self.id, to: follower.server, index, next: matchIndex + 1, lastIndex: state.log.lastIndex });
-  return sendTo(self, withProgress(state, { ...follower, matchIndex, nextIndex: matchIndex + 1, snapshotOffset: null, probing: true }), follower.server);
+  self.note('raft.snapshot-sent', {
+    node: self.id,
+    to: follower.server,
+    index,
+    next: matchIndex + 1,
+    lastIndex: state.log.lastIndex,
+  });
+  return sendTo(
+    self,
+    withProgress(state, { ...follower, matchIndex, nextIndex: matchIndex + 1, snapshotOffset: null, probing: true }),
+    follower.server,
+  );
 }
 
 function withProgress(state: State, follower: Progress): State {
-  return changed(state, { progress: state.progress.map((other) => (other.server === follower.server ? follower : other)) });
+  return changed(state, {
+    progress: state.progress.map((other) => (other.server === follower.server ? follower : other)),
+  });
 }

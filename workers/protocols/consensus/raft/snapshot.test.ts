@@ -145,7 +145,11 @@ describe('InstallSnapshot RPC: Receiver implementation', () => {
     const server = new Lone({ currentTerm: 2 });
     chunk(server, last(0));
     expect(server.takeTold()).toContainEqual({ kind: 'restore', index: 5, data: 'state' });
-    expect([server.state.commitIndex, server.state.lastApplied, server.state.configuration]).toEqual([5, 5, configuration]);
+    expect([server.state.commitIndex, server.state.lastApplied, server.state.configuration]).toEqual([
+      5,
+      5,
+      configuration,
+    ]);
   });
 
   test('a snapshot counts as hearing from the leader: the election timer begins again', () => {
@@ -181,7 +185,11 @@ describe('a server takes snapshots independently, covering just the committed en
     server.request({ kind: 'remove-server', server: 'S5' });
     server.request({ kind: 'snapshot', index: 5, data: null });
     expect(server.state.configuration.votersOld).toHaveLength(5);
-    expect(server.state.snapshot?.configuration).toEqual({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'], votersOld: [], learners: [] });
+    expect(server.state.snapshot?.configuration).toEqual({
+      voters: ['S1', 'S2', 'S3', 'S4', 'S5'],
+      votersOld: [],
+      learners: [],
+    });
   });
   test('what is not applied is not in it', () => {
     const server = leader();
@@ -218,14 +226,31 @@ describe('the leader sends a snapshot to followers that are too far behind', () 
   }
   /** The first chunk goes out. */
   const begin = (server: Lone): void => server.expire('heartbeat');
-  const toS4 = (server: Lone): Chunk[] => server.takeSent().flatMap(({ to, message }) => (to === 'S4' && message.kind === 'InstallSnapshot' ? [message] : []));
-  const answer = (server: Lone, offset: number, more: Partial<Extract<Message, { kind: 'InstallSnapshotReply' }>> = {}): void =>
-    server.receive('S4', { kind: 'InstallSnapshotReply', term: 1, lastIncludedIndex: 4, offset, done: false, round: server.state.round, ...more });
+  const toS4 = (server: Lone): Chunk[] =>
+    server
+      .takeSent()
+      .flatMap(({ to, message }) => (to === 'S4' && message.kind === 'InstallSnapshot' ? [message] : []));
+  const answer = (
+    server: Lone,
+    offset: number,
+    more: Partial<Extract<Message, { kind: 'InstallSnapshotReply' }>> = {},
+  ): void =>
+    server.receive('S4', {
+      kind: 'InstallSnapshotReply',
+      term: 1,
+      lastIncludedIndex: 4,
+      offset,
+      done: false,
+      round: server.state.round,
+      ...more,
+    });
 
   test('when it has already discarded the next log entry that it needs to send', () => {
     const server = leader();
     begin(server);
-    expect(toS4(server)).toMatchObject([{ offset: 0, bytes: 10, data: null, done: false, lastIncludedIndex: 4, lastIncludedTerm: 1 }]);
+    expect(toS4(server)).toMatchObject([
+      { offset: 0, bytes: 10, data: null, done: false, lastIncludedIndex: 4, lastIncludedTerm: 1 },
+    ]);
   });
   test('in chunks, each when the one before is acknowledged; the last one carries the content', () => {
     const server = leader();
@@ -284,13 +309,18 @@ describe('the leader sends a snapshot to followers that are too far behind', () 
     const server = leader();
     begin(server);
     server.reply('S4', { matchIndex: 5, round: server.state.round });
-    expect(server.state.progress.find((follower) => follower.server === 'S4')).toMatchObject({ nextIndex: 6, snapshotOffset: null });
+    expect(server.state.progress.find((follower) => follower.server === 'S4')).toMatchObject({
+      nextIndex: 6,
+      snapshotOffset: null,
+    });
   });
   test('who is receiving it answers the rounds of heartbeats too: a read does not wait for its end', () => {
     const server = leader();
     begin(server);
     answer(server, 10);
-    expect(server.state.progress.find((follower) => follower.server === 'S4')).toMatchObject({ round: server.state.round });
+    expect(server.state.progress.find((follower) => follower.server === 'S4')).toMatchObject({
+      round: server.state.round,
+    });
   });
   test('an acknowledgement that comes twice sends nothing twice', () => {
     const server = leader();
@@ -306,13 +336,22 @@ describe('the leader sends a snapshot to followers that are too far behind', () 
     server.takeSent();
     answer(server, 22, { done: true });
     const entries: readonly Entry[] = [command(1, 'c5')];
-    expect(server.takeSent()).toMatchObject([{ to: 'S4', message: { kind: 'AppendEntries', prevLogIndex: 4, prevLogTerm: 1, entries } }]);
-    expect(server.state.progress.find((follower) => follower.server === 'S4')).toMatchObject({ matchIndex: 4, snapshotOffset: null });
+    expect(server.takeSent()).toMatchObject([
+      { to: 'S4', message: { kind: 'AppendEntries', prevLogIndex: 4, prevLogTerm: 1, entries } },
+    ]);
+    expect(server.state.progress.find((follower) => follower.server === 'S4')).toMatchObject({
+      matchIndex: 4,
+      snapshotOffset: null,
+    });
   });
   test('it is not replaced while somebody is receiving it', () => {
     const server = leader();
     begin(server);
-    server.cluster.servers.get('S1')!.self.config = { ...server.cluster.servers.get('S1')!.self.config, snapshotThreshold: 1, stateMachine: '' };
+    server.cluster.servers.get('S1')!.self.config = {
+      ...server.cluster.servers.get('S1')!.self.config,
+      snapshotThreshold: 1,
+      stateMachine: '',
+    };
     server.request({ kind: 'propose', data: 'c6' });
     server.reply('S2', { matchIndex: 6 });
     server.reply('S3', { matchIndex: 6 });

@@ -14,7 +14,10 @@ export type Config = ConfigOf<typeof raftSettings>;
 /** What is on the disk at the first start, for a scenario that begins in the middle of a story. */
 export type Initial = NonNullable<Config['initial']>;
 
-/** Who belongs to the cluster. In a joint configuration (C_old,new) `votersOld` holds the voters of C_old; otherwise it is empty. */
+/**
+ * Who belongs to the cluster. In a joint configuration (C_old,new) `votersOld` holds the voters of C_old; otherwise it
+ * is empty.
+ */
 export type Configuration = {
   readonly voters: readonly NodeId[];
   readonly votersOld: readonly NodeId[];
@@ -54,7 +57,12 @@ export type Message =
       /** The leader itself wants this election (dissertation, section 3.10): a voter does not defend it. */
       readonly transfer: boolean;
     }
-  | { readonly kind: 'RequestVoteReply'; readonly term: number; readonly voteGranted: boolean; readonly preVote: boolean }
+  | {
+      readonly kind: 'RequestVoteReply';
+      readonly term: number;
+      readonly voteGranted: boolean;
+      readonly preVote: boolean;
+    }
   | {
       readonly kind: 'AppendEntries';
       readonly term: number;
@@ -63,7 +71,10 @@ export type Message =
       readonly prevLogTerm: number;
       readonly entries: readonly Entry[];
       readonly leaderCommit: number;
-      /** Which round of heartbeats it belongs to: replies tell a read or a lease that the leader led when the round began. */
+      /**
+       * Which round of heartbeats it belongs to: replies tell a read or a lease that the leader led when the round
+       * began.
+       */
       readonly round: number;
     }
   | {
@@ -72,7 +83,10 @@ export type Message =
       readonly success: boolean;
       /** On success the last index known to equal the leader's; otherwise `prevLogIndex` of the request. */
       readonly matchIndex: number;
-      /** On refusal: the term of the conflicting entry (0: there is none) and the first index that the leader should try. */
+      /**
+       * On refusal: the term of the conflicting entry (0: there is none) and the first index that the leader should
+       * try.
+       */
       readonly conflictTerm: number;
       readonly conflictIndex: number;
       /** The round that is answered; 0 for a message of an older term, which proves nothing to who leads now. */
@@ -136,14 +150,20 @@ export type Progress = {
   readonly round: number;
   /** Bytes of the snapshot that it has; null when it is sent entries. */
   readonly snapshotOffset: number | null;
-  /** Where its log agrees is not known: one AppendEntries at a time, repeated by the heartbeat. Otherwise they follow each other without waiting. */
+  /**
+   * Where its log agrees is not known: one AppendEntries at a time, repeated by the heartbeat. Otherwise they follow
+   * each other without waiting.
+   */
   readonly probing: boolean;
 };
 
 /** A read waiting for its round of heartbeats and for its index to be applied (dissertation, section 6.4). */
 export type PendingRead = { readonly ref: string; readonly index: number; readonly round: number };
 
-/** One round of sending a new server what was in the log when the round began; who comes after it, and what configuration all are for. */
+/**
+ * One round of sending a new server what was in the log when the round began; who comes after it, and what
+ * configuration all are for.
+ */
 export type CatchUp = {
   readonly server: NodeId;
   readonly round: number;
@@ -171,11 +191,16 @@ export type State = Disk & {
   readonly reads: readonly PendingRead[];
   /** When this server last heard from a leader of its term (own clock); null: never since it started. */
   readonly leaderHeardAt: Nanoseconds | null;
-  /** When it was last started with something on its disk (own clock): until it hears from a leader, `leaderHeardAt` is that time. */
+  /**
+   * When it was last started with something on its disk (own clock): until it hears from a leader, `leaderHeardAt` is
+   * that time.
+   */
   readonly recoveredAt: Nanoseconds | null;
   /** To whom leadership is being handed (dissertation, section 3.10). */
   readonly transferTo: NodeId | null;
-  /** This leader has told somebody to stand at once: an election may come at any time, whatever others have promised. */
+  /**
+   * This leader has told somebody to stand at once: an election may come at any time, whatever others have promised.
+   */
   readonly timeoutNowSent: boolean;
   /** A server being caught up before it is added (dissertation, section 4.2.1). */
   readonly catchingUp: CatchUp | null;
@@ -190,7 +215,10 @@ export type State = Disk & {
 /** A state that nobody has seen yet. */
 export type Draft = { -readonly [Field in keyof State]: State[Field] };
 
-/** A copy to be changed. It is written out key by key because this is done for every message, and spreading costs ten times as much. */
+/**
+ * A copy to be changed. It is written out key by key because this is done for every message, and spreading costs ten
+ * times as much.
+ */
 export function draftOf(state: State): Draft {
   return {
     currentTerm: state.currentTerm,
@@ -220,8 +248,8 @@ export function draftOf(state: State): Draft {
 }
 
 /**
- * A copy with other values in some fields. All states have one shape, because all are made here: after a spread an object has a shape of its
- * own, and every later look at it takes longer.
+ * A copy with other values in some fields. All states have one shape, because all are made here: after a spread an
+ * object has a shape of its own, and every later look at it takes longer.
  */
 export function changed(state: State, fields: Partial<State>): Draft {
   return Object.assign(draftOf(state), fields);

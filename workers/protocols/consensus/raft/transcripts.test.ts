@@ -1,5 +1,5 @@
-// Golden transcripts: transcripts/*.txt. When one changes on purpose, read what changed, say why in the commit, and write it anew:
-//   npx vitest run workers/protocols/consensus/raft/transcripts.test.ts -u
+// Golden transcripts: transcripts/*.txt. When one changes on purpose, read what changed, say why in the commit, and
+// write it anew: npx vitest run workers/protocols/consensus/raft/transcripts.test.ts -u
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';

@@ -77,7 +77,12 @@ describe('the target', () => {
     const server = target();
     server.receive('S2', { kind: 'TimeoutNow', term: 1, leaderId: 'S2' });
     expect([server.state.role, server.state.currentTerm]).toEqual(['candidate', 2]);
-    expect(server.takeSent()[0]!.message).toMatchObject({ kind: 'RequestVote', term: 2, preVote: false, transfer: true });
+    expect(server.takeSent()[0]!.message).toMatchObject({
+      kind: 'RequestVote',
+      term: 2,
+      preVote: false,
+      transfer: true,
+    });
   });
   test('not for a leader of an older term', () => {
     const server = target();

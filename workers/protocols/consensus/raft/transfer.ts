@@ -9,14 +9,26 @@ import { changed, type State } from './state.ts';
 /** The leader takes no more proposals until the target leads, or an election timeout has passed. */
 export function transferLeadership(self: Process, state: State, to: NodeId): State {
   const matchIndex = matchIndexOf(state, to);
-  if (state.role !== 'leader' || state.transferTo !== null || matchIndex === undefined || !isVoter(state.configuration, to)) {
+  if (
+    state.role !== 'leader' ||
+    state.transferTo !== null ||
+    matchIndex === undefined ||
+    !isVoter(state.configuration, to)
+  ) {
     const form = state.role !== 'leader' ? {} : { form: state.transferTo === null ? 'target' : 'busy' };
     self.note('raft.transfer-refused', { node: self.id, to, term: state.currentTerm, ...form });
     return state;
   }
   const { electionTimeoutMax } = self.config;
   self.setTimer('transfer', electionTimeoutMax, true);
-  self.note('raft.transfer', { node: self.id, to, matchIndex, lastIndex: state.log.lastIndex, behind: state.log.lastIndex - matchIndex, limit: millisecondsOf(electionTimeoutMax) });
+  self.note('raft.transfer', {
+    node: self.id,
+    to,
+    matchIndex,
+    lastIndex: state.log.lastIndex,
+    behind: state.log.lastIndex - matchIndex,
+    limit: millisecondsOf(electionTimeoutMax),
+  });
   return changed(state, { transferTo: to });
 }
 
@@ -25,7 +37,11 @@ function matchIndexOf({ progress }: State, server: NodeId): number | undefined {
 }
 
 function isReady(state: State): boolean {
-  return state.role === 'leader' && state.transferTo !== null && matchIndexOf(state, state.transferTo) === state.log.lastIndex;
+  return (
+    state.role === 'leader' &&
+    state.transferTo !== null &&
+    matchIndexOf(state, state.transferTo) === state.log.lastIndex
+  );
 }
 
 /** As soon as the target has the whole log, it is told to stand: once, because it would begin a second election. */
@@ -33,13 +49,22 @@ export function continueTransfer(self: Process, before: State, state: State): St
   const { transferTo: to } = state;
   if (to === null || !isReady(state) || isReady(before)) return state;
   self.note('raft.timeout-now-sent', { node: self.id, to, term: state.currentTerm, lastIndex: state.log.lastIndex });
-  return send(self, changed(state, { timeoutNowSent: true }), to, { kind: 'TimeoutNow', term: state.currentTerm, leaderId: self.id });
+  return send(self, changed(state, { timeoutNowSent: true }), to, {
+    kind: 'TimeoutNow',
+    term: state.currentTerm,
+    leaderId: self.id,
+  });
 }
 
 /** "If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer." */
 export function transferExpired(self: Process, state: State): State {
   if (state.role !== 'leader' || state.transferTo === null) return state;
-  self.note('raft.transfer-aborted', { node: self.id, to: state.transferTo, term: state.currentTerm, limit: millisecondsOf(self.config.electionTimeoutMax) });
+  self.note('raft.transfer-aborted', {
+    node: self.id,
+    to: state.transferTo,
+    term: state.currentTerm,
+    limit: millisecondsOf(self.config.electionTimeoutMax),
+  });
   return changed(state, { transferTo: null });
 }
 

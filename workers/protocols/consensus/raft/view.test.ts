@@ -12,8 +12,10 @@ import type { Message } from './state.ts';
 import { texts } from './text.en.ts';
 
 const known: { readonly [key: string]: string } = texts;
-const panel = (server: Lone, id: string): Panel | undefined => raftView.panels(server.state).find((candidate) => candidate.id === id);
-const rows = (found: Panel | undefined): unknown => (found?.kind === 'table' ? found.rows.map(({ cells }) => cells.map(({ value }) => value)) : null);
+const panel = (server: Lone, id: string): Panel | undefined =>
+  raftView.panels(server.state).find((candidate) => candidate.id === id);
+const rows = (found: Panel | undefined): unknown =>
+  found?.kind === 'table' ? found.rows.map(({ cells }) => cells.map(({ value }) => value)) : null;
 
 describe('beside the node', () => {
   test('a follower: term, role, log strip, and its election timer as a ring', () => {
@@ -33,9 +35,15 @@ describe('beside the node', () => {
   test('a candidate says how many votes it has of those it needs', () => {
     const server = new Lone({ currentTerm: 1 });
     server.expire('election');
-    expect(raftView.project(server.state).says).toEqual({ key: 'raft.says.votes', args: { count: 1, majority: 3, servers: 5 } });
+    expect(raftView.project(server.state).says).toEqual({
+      key: 'raft.says.votes',
+      args: { count: 1, majority: 3, servers: 5 },
+    });
     server.vote('S3');
-    expect(raftView.project(server.state).says).toEqual({ key: 'raft.says.votes', args: { count: 2, majority: 3, servers: 5 } });
+    expect(raftView.project(server.state).says).toEqual({
+      key: 'raft.says.votes',
+      args: { count: 2, majority: 3, servers: 5 },
+    });
   });
 
   test('a leader has no ring, and says so when no majority has answered three rounds of heartbeats', () => {
@@ -56,7 +64,10 @@ describe('in the inspector', () => {
     const server = new Lone({}, { voters: ['S1', 'S2', 'S3', 'S5'], noOp: true, snapshotChunk: 1 }).elect();
     const stateFields = (): unknown => {
       const found = panel(server, 'state');
-      return found?.kind === 'fields' && found.fields.slice(5).map(({ name, value, nodes }) => [name, nodes?.map(({ node }) => node).join(' ') ?? value]);
+      return (
+        found?.kind === 'fields' &&
+        found.fields.slice(5).map(({ name, value, nodes }) => [name, nodes?.map(({ node }) => node).join(' ') ?? value])
+      );
     };
     expect(stateFields()).toEqual([]);
     server.reply('S2', { matchIndex: 1 });
@@ -64,7 +75,12 @@ describe('in the inspector', () => {
     server.request({ kind: 'add-learner', server: 'S4' });
     server.request({ kind: 'transfer', to: 'S3' });
     server.request({ kind: 'snapshot', index: 1, data: 'x' });
-    expect(stateFields()).toEqual([['voters', 'S1 S2 S3 S5'], ['learners', 'S4'], ['lastIncludedIndex', '1'], ['transferTo', 'S3']]);
+    expect(stateFields()).toEqual([
+      ['voters', 'S1 S2 S3 S5'],
+      ['learners', 'S4'],
+      ['lastIncludedIndex', '1'],
+      ['transferTo', 'S3'],
+    ]);
     server.reply('S5', { success: false, matchIndex: 0, conflictIndex: 1 });
     server.expire('heartbeat');
     expect(rows(panel(server, 'progress'))).toEqual(expect.arrayContaining([['S5', 1, 0, 0]]));
@@ -73,7 +89,9 @@ describe('in the inspector', () => {
     const server = new Lone({ terms: [1, 2] });
     server.requestVote('S4', { term: 5, lastLogIndex: 2, lastLogTerm: 2 });
     const found = panel(server, 'state');
-    expect(found?.kind === 'fields' && found.fields.map(({ name, value, nodes }) => [name, nodes?.[0]?.node ?? value])).toEqual([
+    expect(
+      found?.kind === 'fields' && found.fields.map(({ name, value, nodes }) => [name, nodes?.[0]?.node ?? value]),
+    ).toEqual([
       ['currentTerm', '5'],
       ['votedFor', 'S4'],
       ['commitIndex', '0'],
@@ -99,30 +117,64 @@ describe('in the inspector', () => {
     const leader = new Lone({ terms: [1, 1] }).elect();
     leader.request({ kind: 'propose', data: 'x' });
     leader.reply('S3', { matchIndex: 3 });
-    expect(rows(panel(leader, 'progress'))).toEqual([['S2', 3, 0], ['S3', 4, 3], ['S4', 3, 0], ['S5', 3, 0]]);
+    expect(rows(panel(leader, 'progress'))).toEqual([
+      ['S2', 3, 0],
+      ['S3', 4, 3],
+      ['S4', 3, 0],
+      ['S5', 3, 0],
+    ]);
     const candidate = new Lone({ currentTerm: 1 });
     candidate.expire('election');
     candidate.vote('S2', { voteGranted: false });
-    expect(rows(panel(candidate, 'votes'))).toEqual([['S1', '✓'], ['S2', '✗'], ['S3', '…'], ['S4', '…'], ['S5', '…']]);
+    expect(rows(panel(candidate, 'votes'))).toEqual([
+      ['S1', '✓'],
+      ['S2', '✗'],
+      ['S3', '…'],
+      ['S4', '…'],
+      ['S5', '…'],
+    ]);
   });
 
   test('titles and columns are texts', () => {
     const servers = [new Lone({ terms: [1] }).elect(), new Lone({ terms: [1] })];
     servers[1]!.expire('election');
     const panels = servers.flatMap(({ state }) => raftView.panels(state));
-    const keys = panels.flatMap((found) => [found.title.key, ...(found.aside ? [found.aside.key] : []), ...(found.kind === 'table' ? found.columns.map(({ title }) => title) : [])]);
+    const keys = panels.flatMap((found) => [
+      found.title.key,
+      ...(found.aside ? [found.aside.key] : []),
+      ...(found.kind === 'table' ? found.columns.map(({ title }) => title) : []),
+    ]);
     expect(Object.keys(known)).toEqual(expect.arrayContaining(keys));
   });
 });
 
 describe('messages', () => {
-  const append: Message = { kind: 'AppendEntries', term: 1, leaderId: 'S1', prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0, round: 1 };
-  const vote: Message = { kind: 'RequestVote', term: 5, candidateId: 'S4', lastLogIndex: 7, lastLogTerm: 4, preVote: false, transfer: false };
+  const append: Message = {
+    kind: 'AppendEntries',
+    term: 1,
+    leaderId: 'S1',
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    entries: [],
+    leaderCommit: 0,
+    round: 1,
+  };
+  const vote: Message = {
+    kind: 'RequestVote',
+    term: 5,
+    candidateId: 'S4',
+    lastLogIndex: 7,
+    lastLogTerm: 4,
+    preVote: false,
+    transfer: false,
+  };
 
   test('entries are bars, a heartbeat is small, a refusal is struck', () => {
     expect(raftView.marks?.({ ...append, entries: [commandEntry(1), commandEntry(1)] })).toEqual({ entries: 2 });
     expect(raftView.marks?.(append)).toEqual({ small: true });
-    expect(raftView.marks?.({ kind: 'RequestVoteReply', term: 1, voteGranted: false, preVote: false })).toEqual({ refused: true });
+    expect(raftView.marks?.({ kind: 'RequestVoteReply', term: 1, voteGranted: false, preVote: false })).toEqual({
+      refused: true,
+    });
     expect(raftView.marks?.({ kind: 'RequestVoteReply', term: 1, voteGranted: true, preVote: false })).toEqual({});
     expect(raftView.marks?.(vote)).toEqual({});
   });
@@ -132,18 +184,31 @@ describe('messages', () => {
     expect(sizeOf({ ...append, entries: [commandEntry(1, 'x←3')] }) - sizeOf(append)).toBe(6 + 7);
   });
 
-  test.each(['', 'x ← 3', '中文', '𝕏', { key: 'ключ', value: ['😀', null, 1.5] }])('the JSON of %j is as long as its UTF-8', (data) => {
-    expect(jsonSize(data)).toBe(new TextEncoder().encode(JSON.stringify(data)).length);
-  });
+  test.each(['', 'x ← 3', '中文', '𝕏', { key: 'ключ', value: ['😀', null, 1.5] }])(
+    'the JSON of %j is as long as its UTF-8',
+    (data) => {
+      expect(jsonSize(data)).toBe(new TextEncoder().encode(JSON.stringify(data)).length);
+    },
+  );
 
   test.each([
     ['a string as it is', 'x←3', 'x←3'],
-    ['a put', { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'put', key: 'x', value: '3' } }, 'x ← 3'],
+    [
+      'a put',
+      { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'put', key: 'x', value: '3' } },
+      'x ← 3',
+    ],
     ['a get', { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'get', key: 'x' } }, 'x ?'],
-    ['a compare-and-set', { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'cas', key: 'x', expected: null, value: '3' } }, 'x ← 3 (∅)'],
+    [
+      'a compare-and-set',
+      { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'cas', key: 'x', expected: null, value: '3' } },
+      'x ← 3 (∅)',
+    ],
     ['a client', { kind: 'register', client: 'C1', sequence: 0 }, '+ C1'],
     ['anything else as JSON', { a: 1 }, '{"a":1}'],
-  ])('%s', (_what, data, text) => expect([commandText, commandLabel].map((write) => write({ term: 1, kind: 'command', data }))).toEqual([text, text]));
+  ])('%s', (_what, data, text) =>
+    expect([commandText, commandLabel].map((write) => write({ term: 1, kind: 'command', data }))).toEqual([text, text]),
+  );
 
   test('a record with a kind is JSON in notes, and shorter in panels', () => {
     const entry = { term: 1, kind: 'command', data: { kind: 'leader', partition: 'orders-0', epoch: 2 } } as const;
@@ -154,19 +219,26 @@ describe('messages', () => {
 
 describe('every note has the slots that are declared, and no others', () => {
   test.each(consensusScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_id, scenario) => {
-    const written = run(scenario, Math.min(scenario.horizon, scenario.opening.time + 3 * SECOND, 20 * SECOND)).events.flatMap(({ effects }) =>
+    const written = run(
+      scenario,
+      Math.min(scenario.horizon, scenario.opening.time + 3 * SECOND, 20 * SECOND),
+    ).events.flatMap(({ effects }) =>
       effects.flatMap((effect) => (effect.kind === 'note' && effect.key.startsWith('raft.') ? [effect] : [])),
     );
     expect(written.length).toBeGreaterThan(10);
     for (const { key, args } of written) {
       const { slots, forms } = raftView.notes[key]!;
       const { form, ...filled } = args;
-      expect([key, ...slots, ...(typeof form === 'string' ? forms![form]! : [])].sort()).toEqual([key, ...Object.keys(filled)].sort());
+      expect([key, ...slots, ...(typeof form === 'string' ? forms![form]! : [])].sort()).toEqual(
+        [key, ...Object.keys(filled)].sort(),
+      );
     }
   });
 });
 
 test('times in notes are milliseconds to a tenth', () => {
-  const [started] = run(consensusScenarios[0]!, MILLISECOND).events.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'note' && effect.key === 'raft.start' ? [effect.args] : [])));
+  const [started] = run(consensusScenarios[0]!, MILLISECOND).events.flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.kind === 'note' && effect.key === 'raft.start' ? [effect.args] : [])),
+  );
   expect(Number.isInteger(Number(started?.['timeout']) * 10)).toBe(true);
 });

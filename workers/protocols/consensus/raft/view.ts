@@ -3,7 +3,10 @@ import { server } from '../nodes.ts';
 import { raftAsks, requestText } from './asks.ts';
 import type { Message } from './state.ts';
 
-/** Slots of notes about a vote, about a change of members, and about how many voters have something; in a joint configuration the last are filled for both halves. */
+/**
+ * Slots of notes about a vote, about a change of members, and about how many voters have something; in a joint
+ * configuration the last are filled for both halves.
+ */
 const vote = ['node', 'for', 'term', 'currentTerm', 'votedFor', 'lastLogIndex', 'lastLogTerm', 'lastIndex', 'lastTerm'];
 const change = ['node', 'to', 'term', 'index', 'commitIndex', 'committedTerm'];
 const tally = ['count', 'majority', 'servers'];
@@ -57,7 +60,11 @@ export const raftLooks: ProtocolLooks<Message> = {
     'raft.recover': { weight: 82, slots: ['node', 'term', 'votedFor', 'lastIndex', 'min', 'max', 'timeout'] },
     'raft.pre-election': { weight: 80, slots: ['node', 'term', 'currentTerm'], forms: { again: [], asked: [] } },
     'raft.campaign-refused': { weight: 79, slots: ['node', 'since', 'timeout'], forms: { recovered: [] } },
-    'raft.election': { weight: 86, slots: ['node', 'term', 'was'], forms: { again: [], asked: [], 'pre-votes': [], transfer: [] } },
+    'raft.election': {
+      weight: 86,
+      slots: ['node', 'term', 'was'],
+      forms: { again: [], asked: [], 'pre-votes': [], transfer: [] },
+    },
     'raft.leader': { weight: 95, slots: ['node', 'term', ...tally], forms: joint },
     'raft.vote': { weight: 60, slots: vote },
     'raft.vote-again': { weight: 58, slots: vote },
@@ -66,7 +73,11 @@ export const raftLooks: ProtocolLooks<Message> = {
     'raft.vote-refused-voted': { weight: 66, slots: vote },
     'raft.vote-refused-itself': { weight: 66, slots: vote },
     'raft.vote-refused-log': { weight: 74, slots: vote },
-    'raft.vote-refused-leader': { weight: 73, slots: ['node', 'for', 'term', 'currentTerm', 'since', 'timeout'], forms: { recovered: [] } },
+    'raft.vote-refused-leader': {
+      weight: 73,
+      slots: ['node', 'for', 'term', 'currentTerm', 'since', 'timeout'],
+      forms: { recovered: [] },
+    },
     'raft.vote-refused-leading': { weight: 73, slots: ['node', 'for', 'term', 'currentTerm'] },
     'raft.vote-received': { weight: 62, slots: ['node', 'from', 'term', ...tally], forms: joint },
     'raft.pre-vote-received': { weight: 58, slots: ['node', 'from', 'term', ...tally], forms: joint },
@@ -85,18 +96,47 @@ export const raftLooks: ProtocolLooks<Message> = {
     'raft.propose-refused-transfer': { weight: 52, slots: ['node', 'to', 'term'] },
     'raft.append': { weight: 46, slots: ['node', 'leader', 'prevLogIndex', 'prevLogTerm', 'first', 'last', 'count'] },
     'raft.append-known': { weight: 30, slots: ['node', 'leader', 'first', 'last', 'count'] },
-    'raft.truncate': { weight: 84, slots: ['node', 'leader', 'prevLogIndex', 'prevLogTerm', 'first', 'last', 'count', 'deleted', 'mine', 'term', 'gone'], forms: { stale: [] } },
+    'raft.truncate': {
+      weight: 84,
+      slots: [
+        'node',
+        'leader',
+        'prevLogIndex',
+        'prevLogTerm',
+        'first',
+        'last',
+        'count',
+        'deleted',
+        'mine',
+        'term',
+        'gone',
+      ],
+      forms: { stale: [] },
+    },
     'raft.append-refused-term': { weight: 68, slots: ['node', 'leader', 'term', 'currentTerm'] },
-    'raft.append-refused-gap': { weight: 67, slots: ['node', 'leader', 'prevLogIndex', 'prevLogTerm', 'lastIndex', 'mine', 'conflictTerm', 'conflictIndex'] },
-    'raft.append-refused-term-differs': { weight: 69, slots: ['node', 'leader', 'prevLogIndex', 'prevLogTerm', 'lastIndex', 'mine', 'conflictTerm', 'conflictIndex'] },
-    'raft.back-up': { weight: 64, slots: ['node', 'from', 'was', 'nextIndex', 'conflictTerm', 'conflictIndex', 'skipped'] },
+    'raft.append-refused-gap': {
+      weight: 67,
+      slots: ['node', 'leader', 'prevLogIndex', 'prevLogTerm', 'lastIndex', 'mine', 'conflictTerm', 'conflictIndex'],
+    },
+    'raft.append-refused-term-differs': {
+      weight: 69,
+      slots: ['node', 'leader', 'prevLogIndex', 'prevLogTerm', 'lastIndex', 'mine', 'conflictTerm', 'conflictIndex'],
+    },
+    'raft.back-up': {
+      weight: 64,
+      slots: ['node', 'from', 'was', 'nextIndex', 'conflictTerm', 'conflictIndex', 'skipped'],
+    },
     'raft.matched': { weight: 40, slots: ['node', 'from', 'index', 'was', 'lastIndex', 'behind'] },
     'raft.answered': { weight: 4, slots: ['node', 'from', 'term', 'index', 'round'] },
     'raft.synced': { weight: 20, slots: ['node', 'messages', 'delay'] },
     'raft.reply-late': { weight: 16, slots: ['node', 'from', 'term', 'currentTerm'] },
     'raft.commit': { weight: 79, slots: ['node', 'index', 'term', 'was', 'currentTerm', ...tally], forms: joint },
     'raft.commit-waits': { weight: 78, slots: ['node', 'index', 'term', 'was', 'currentTerm', ...tally], forms: joint },
-    'raft.commit-learned': { weight: 50, slots: ['node', 'leader', 'index', 'was', 'leaderCommit', 'verified'], forms: { unclamped: [] } },
+    'raft.commit-learned': {
+      weight: 50,
+      slots: ['node', 'leader', 'index', 'was', 'leaderCommit', 'verified'],
+      forms: { unclamped: [] },
+    },
     'raft.apply': { weight: 42, slots: ['node', 'index', 'term', 'command'] },
     'raft.snapshot': { weight: 72, slots: ['node', 'index', 'term', 'entries', 'left', 'bytes'] },
     'raft.snapshot-needed': { weight: 76, slots: ['node', 'to', 'index', 'nextIndex', 'bytes', 'chunk'] },
@@ -118,12 +158,26 @@ export const raftLooks: ProtocolLooks<Message> = {
     'raft.change-refused-nobody': { weight: 50, slots: change },
     'raft.change-refused-many': { weight: 67, slots: change },
     'raft.catch-up': { weight: 71, slots: ['node', 'server', 'round', 'rounds', 'target', 'limit'] },
-    'raft.caught-up': { weight: 73, slots: ['node', 'server', 'round', 'rounds', 'took', 'limit', 'matchIndex', 'lastIndex'] },
+    'raft.caught-up': {
+      weight: 73,
+      slots: ['node', 'server', 'round', 'rounds', 'took', 'limit', 'matchIndex', 'lastIndex'],
+    },
     'raft.catch-up-failed': { weight: 78, slots: ['node', 'server', 'round', 'rounds', 'took', 'limit'] },
-    'raft.configuration': { weight: 85, slots: ['node', 'index', 'term', 'voters', 'servers', 'majority'], forms: { later: [] } },
-    'raft.joint': { weight: 88, slots: ['node', 'index', 'term', 'voters', 'servers', 'majority', 'votersOld', 'serversOld', 'majorityOld'], forms: { later: [] } },
+    'raft.configuration': {
+      weight: 85,
+      slots: ['node', 'index', 'term', 'voters', 'servers', 'majority'],
+      forms: { later: [] },
+    },
+    'raft.joint': {
+      weight: 88,
+      slots: ['node', 'index', 'term', 'voters', 'servers', 'majority', 'votersOld', 'serversOld', 'majorityOld'],
+      forms: { later: [] },
+    },
     'raft.configuration-used': { weight: 70, slots: ['node', 'index', 'was', 'voters', 'servers', 'majority'] },
-    'raft.joint-used': { weight: 72, slots: ['node', 'index', 'was', 'voters', 'servers', 'majority', 'votersOld', 'majorityOld'] },
+    'raft.joint-used': {
+      weight: 72,
+      slots: ['node', 'index', 'was', 'voters', 'servers', 'majority', 'votersOld', 'majorityOld'],
+    },
     'raft.configuration-back': { weight: 83, slots: ['node', 'index', 'was', 'voters', 'servers', 'majority'] },
     'raft.removed': { weight: 91, slots: ['node', 'index', 'term', 'servers'] },
     'raft.transfer': { weight: 80, slots: ['node', 'to', 'matchIndex', 'lastIndex', 'behind', 'limit'] },

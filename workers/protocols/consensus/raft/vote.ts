@@ -22,11 +22,14 @@ export function receiveRequestVote(self: Process, state: State, from: NodeId, me
 }
 
 /**
- * Within the minimum election timeout of hearing from a leader, a server neither raises its term nor grants a vote (dissertation, section
- * 4.2.3), so that who was cut off cannot depose a leader that works. An election that the leader itself asked for is not meant (3.10).
+ * Within the minimum election timeout of hearing from a leader, a server neither raises its term nor grants a vote
+ * (dissertation, section 4.2.3), so that who was cut off cannot depose a leader that works. An election that the leader
+ * itself asked for is not meant (3.10).
  */
 function defendsLeader(self: Process, state: State, { preVote, transfer, term }: RequestVote): boolean {
-  if (transfer || term < state.currentTerm || !(self.config.checkQuorum || self.config.reads === 'lease' || preVote)) return false;
+  if (transfer || term < state.currentTerm || !(self.config.checkQuorum || self.config.reads === 'lease' || preVote)) {
+    return false;
+  }
   const isNewer = term > state.currentTerm;
   if (state.role === 'leader') return isNewer;
   // It may have learnt of this very term since, and not voted in it.
@@ -38,7 +41,12 @@ function defend(self: Process, state: State, from: NodeId, message: RequestVote)
   const args = { node: self.id, for: from, term: message.term, currentTerm: state.currentTerm };
   if (state.role === 'leader') self.note('raft.vote-refused-leading', args);
   else self.note('raft.vote-refused-leader', { ...args, ...promiseOf(self, state) });
-  return send(self, state, from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted: false, preVote: message.preVote });
+  return send(self, state, from, {
+    kind: 'RequestVoteReply',
+    term: state.currentTerm,
+    voteGranted: false,
+    preVote: message.preVote,
+  });
 }
 
 /** Grants a Pre-Vote where it would grant a vote in that term. It changes nothing. */
@@ -50,15 +58,35 @@ function answerPreVote(self: Process, state: State, from: NodeId, message: Reque
   return send(self, state, from, { kind: 'RequestVoteReply', term, voteGranted: refusal === null, preVote: true });
 }
 
-/** The rule by which the vote is refused, as a key of a note; null where it is granted (Figure 2, "RequestVote RPC", 1 and 2). */
+/**
+ * The rule by which the vote is refused, as a key of a note; null where it is granted (Figure 2, "RequestVote RPC", 1
+ * and 2).
+ */
 function whyNot(self: Process, { currentTerm, votedFor, log }: State, message: RequestVote): string | null {
   if (message.term < currentTerm) return 'raft.vote-refused-term';
-  if (votedFor !== null && votedFor !== message.candidateId) return votedFor === self.id ? 'raft.vote-refused-itself' : 'raft.vote-refused-voted';
+  if (votedFor !== null && votedFor !== message.candidateId) {
+    return votedFor === self.id ? 'raft.vote-refused-itself' : 'raft.vote-refused-voted';
+  }
   const mine = lastTerm(log);
-  const upToDate = message.lastLogTerm > mine || (message.lastLogTerm === mine && message.lastLogIndex >= log.lastIndex);
+  const upToDate =
+    message.lastLogTerm > mine || (message.lastLogTerm === mine && message.lastLogIndex >= log.lastIndex);
   return upToDate ? null : 'raft.vote-refused-log';
 }
 
-function argsOf(self: Process, { currentTerm, votedFor, log }: State, { candidateId, term, lastLogIndex, lastLogTerm }: RequestVote) {
-  return { node: self.id, for: candidateId, term, currentTerm, votedFor, lastLogIndex, lastLogTerm, lastIndex: log.lastIndex, lastTerm: lastTerm(log) };
+function argsOf(
+  self: Process,
+  { currentTerm, votedFor, log }: State,
+  { candidateId, term, lastLogIndex, lastLogTerm }: RequestVote,
+) {
+  return {
+    node: self.id,
+    for: candidateId,
+    term,
+    currentTerm,
+    votedFor,
+    lastLogIndex,
+    lastLogTerm,
+    lastIndex: log.lastIndex,
+    lastTerm: lastTerm(log),
+  };
 }

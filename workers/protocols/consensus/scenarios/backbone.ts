@@ -4,7 +4,11 @@ import { campaignAt, happens, proposals, raftOn, raftScenario, timingParameters 
 
 /** One server a region, none of them next to another. */
 const servers = ['SNVA', 'DNVR', 'HSTN', 'CHIN', 'WASH'] as const;
-const timing = { electionTimeoutMin: 200 * MILLISECOND, electionTimeoutMax: 400 * MILLISECOND, heartbeatInterval: 80 * MILLISECOND };
+const timing = {
+  electionTimeoutMin: 200 * MILLISECOND,
+  electionTimeoutMax: 400 * MILLISECOND,
+  heartbeatInterval: 80 * MILLISECOND,
+};
 const START = 12 * SECOND;
 
 /** Raft on top of Link-State routing: a fibre is cut, and the routers and the servers react, each in their own way. */
@@ -13,7 +17,8 @@ export const backbone = raftScenario({
   text: {
     en: {
       title: 'Raft over a backbone',
-      watch: 'Five Raft servers in five cities, connected by a network with Link-State routing. At 14 s the fibre Denver–Kansas City is cut.',
+      watch:
+        'Five Raft servers in five cities, connected by a network with Link-State routing. At 14 s the fibre Denver–Kansas City is cut.',
       try: 'See which heartbeats are lost before the routers have recomputed their routes. Then set “initial SPF delay” to 1 s: now an election timeout expires.',
     },
     zh: {
@@ -24,11 +29,11 @@ export const backbone = raftScenario({
   },
   topology: abilene.topology,
   processes: [{ protocol: 'link-state', nodes: 'all', config: {} }, raftOn(servers, { ...timing, preVote: true })],
-  parameters: [
-    ...timingParameters,
-    { maximum: 60 * SECOND, sets: [{ protocol: 'link-state', config: 'spfInitial' }] },
+  parameters: [...timingParameters, { maximum: 60 * SECOND, sets: [{ protocol: 'link-state', config: 'spfInitial' }] }],
+  workload: [
+    campaignAt(200 * MILLISECOND, 'CHIN'),
+    ...proposals('CHIN', START + 500 * MILLISECOND, 250 * MILLISECOND, 20),
   ],
-  workload: [campaignAt(200 * MILLISECOND, 'CHIN'), ...proposals('CHIN', START + 500 * MILLISECOND, 250 * MILLISECOND, 20)],
   interventions: [happens('fibre', 14 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' })],
   horizon: 30 * SECOND,
   opening: { time: 13.9 * SECOND, speed: 0.02, select: 'CHIN' },

@@ -3,7 +3,13 @@ import type { ParameterDraft } from '../../../model/parameter.ts';
 import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../model/scenario.ts';
 import type { Settings } from '../../../model/setting.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
-import { DEFAULT_DETECTION, defaultDirection, type LinkDirection, type LinkSpec, type NodeId } from '../../../model/topology.ts';
+import {
+  DEFAULT_DETECTION,
+  defaultDirection,
+  type LinkDirection,
+  type LinkSpec,
+  type NodeId,
+} from '../../../model/topology.ts';
 import { scenarioOf, type ScenarioDraft } from '../../scenario.ts';
 import { linkStateSettings } from '../../routing/link-state/settings.ts';
 import { kvSettings } from '../kv/settings.ts';
@@ -20,7 +26,14 @@ export function serversOf(count: number): readonly NodeId[] {
 /** Between any two of the nodes a link, `S1-S2`: 5 ms and up to 2 ms more unless told otherwise. */
 export function meshOf(nodes: readonly NodeId[], direction: Partial<LinkDirection> = {}): readonly LinkSpec[] {
   const full = { ...defaultDirection, latency: 5 * MILLISECOND, jitter: 2 * MILLISECOND, ...direction };
-  return nodes.flatMap((a, at) => nodes.slice(at + 1).map((b): LinkSpec => ({ id: `${a}-${b}`, ends: [a, b], directions: [full, full], detection: DEFAULT_DETECTION })));
+  return nodes.flatMap((a, at) =>
+    nodes.slice(at + 1).map((b): LinkSpec => ({
+      id: `${a}-${b}`,
+      ends: [a, b],
+      directions: [full, full],
+      detection: DEFAULT_DETECTION,
+    })),
+  );
 }
 
 /** Raft on these servers, which are the voters. */
@@ -42,7 +55,9 @@ export function raftScenario(draft: Draft): Scenario {
 }
 
 /** The times that can be set before any run of Raft. */
-export const timingParameters = raftParameters('electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval').map((draft): ParameterDraft => ({ ...draft, maximum: 60 * SECOND }));
+export const timingParameters = raftParameters('electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval').map(
+  (draft): ParameterDraft => ({ ...draft, maximum: 60 * SECOND }),
+);
 
 /** Parameters that set these settings of Raft. */
 export function raftParameters(...names: readonly (keyof Config)[]): readonly ParameterDraft[] {
@@ -55,7 +70,13 @@ export function campaignAt(time: Nanoseconds, node: NodeId): WorkloadRequest {
 }
 
 /** A client that writes `x ← 1`, `x ← 2` and so on, one every `interval`. */
-export function proposals(node: NodeId, start: Nanoseconds, interval: Nanoseconds, count: number, first = 1): readonly WorkloadRequest[] {
+export function proposals(
+  node: NodeId,
+  start: Nanoseconds,
+  interval: Nanoseconds,
+  count: number,
+  first = 1,
+): readonly WorkloadRequest[] {
   return Array.from({ length: count }, (_item, index) => ({
     time: start + index * interval,
     node,
@@ -70,7 +91,11 @@ export function clientsOf(count: number): readonly NodeId[] {
 }
 
 /** Links between all servers, and from each client to each server. */
-export function clientMesh(servers: readonly NodeId[], clients: readonly NodeId[], direction: Partial<LinkDirection> = {}): readonly LinkSpec[] {
+export function clientMesh(
+  servers: readonly NodeId[],
+  clients: readonly NodeId[],
+  direction: Partial<LinkDirection> = {},
+): readonly LinkSpec[] {
   return meshOf([...servers, ...clients], direction).filter(({ ends }) => servers.includes(ends[0]));
 }
 
@@ -86,5 +111,11 @@ export const clientParameters: readonly ParameterDraft[] = [
   { name: 'requests', sets: [{ protocol: 'kv', config: 'count' }] },
   { name: 'loop', sets: [{ protocol: 'kv', config: 'loop' }] },
   { name: 'sessions', sets: [{ protocol: 'kv', config: 'sessions' }] },
-  { name: 'reads', sets: [{ protocol: 'kv', config: 'reads' }, { protocol: 'raft', config: 'reads' }] },
+  {
+    name: 'reads',
+    sets: [
+      { protocol: 'kv', config: 'reads' },
+      { protocol: 'raft', config: 'reads' },
+    ],
+  },
 ];

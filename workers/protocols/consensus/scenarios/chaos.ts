@@ -1,10 +1,29 @@
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { clientMesh, clientParameters, clientsOf, kvOn, nodesOf, raftOn, raftParameters, raftScenario, serversOf, timingParameters } from './build.ts';
+import {
+  clientMesh,
+  clientParameters,
+  clientsOf,
+  kvOn,
+  nodesOf,
+  raftOn,
+  raftParameters,
+  raftScenario,
+  serversOf,
+  timingParameters,
+} from './build.ts';
 
 const servers = serversOf(5);
 const clients = clientsOf(3);
 // They go on for as long as faults come (checks/faults.ts): trouble after the last request shows nothing.
-const workload = { interval: 40 * MILLISECOND, count: 80, keys: ['x', 'y'], gets: 2, puts: 2, compareAndSets: 1, timeout: 200 * MILLISECOND };
+const workload = {
+  interval: 40 * MILLISECOND,
+  count: 80,
+  keys: ['x', 'y'],
+  gets: 2,
+  puts: 2,
+  compareAndSets: 1,
+  timeout: 200 * MILLISECOND,
+};
 
 /** Five servers and three clients that read and write two keys: what the search for bugs disturbs. */
 export const chaos = raftScenario({
@@ -12,7 +31,8 @@ export const chaos = raftScenario({
   text: {
     en: {
       title: 'Chaos, and a store that stays one',
-      watch: 'Three clients read and write two keys, replicated on five servers. Whichever servers and links fail, the clients must see one consistent store.',
+      watch:
+        'Three clients read and write two keys, replicated on five servers. Whichever servers and links fail, the clients must see one consistent store.',
       try: 'Crash the leader or cut links, and see the clients retry. Then use “Find a bug…” to test a thousand seeds with random faults.',
     },
     zh: {
@@ -21,7 +41,10 @@ export const chaos = raftScenario({
       try: '让领导者崩溃或切断链路，观察客户端重试。再用“找出错误…”，以随机故障测试一千个种子。',
     },
   },
-  topology: { nodes: nodesOf([...servers, ...clients]), links: clientMesh(servers, clients, { latency: 2 * MILLISECOND, jitter: 3 * MILLISECOND }) },
+  topology: {
+    nodes: nodesOf([...servers, ...clients]),
+    links: clientMesh(servers, clients, { latency: 2 * MILLISECOND, jitter: 3 * MILLISECOND }),
+  },
   processes: [raftOn(servers, { stateMachine: 'kv', snapshotThreshold: 40 }), kvOn(servers, clients, workload)],
   parameters: [...timingParameters, ...raftParameters('preVote', 'checkQuorum'), ...clientParameters],
   horizon: 8 * SECOND,

@@ -1,5 +1,16 @@
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { campaignAt, happens, meshOf, nodesOf, proposals, raftOn, raftParameters, raftScenario, serversOf, timingParameters } from './build.ts';
+import {
+  campaignAt,
+  happens,
+  meshOf,
+  nodesOf,
+  proposals,
+  raftOn,
+  raftParameters,
+  raftScenario,
+  serversOf,
+  timingParameters,
+} from './build.ts';
 
 const servers = serversOf(5);
 const links = meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND });
@@ -16,13 +27,17 @@ const story = {
   opening: { time: 2.9 * SECOND, speed: 0.05, select: 'S5' },
 } as const;
 
-/** A server that was cut off comes back with a high term and brings down a leader that did nothing wrong (dissertation, section 4.2.3). */
+/**
+ * A server that was cut off comes back with a high term and brings down a leader that did nothing wrong (dissertation,
+ * section 4.2.3).
+ */
 export const disruptive = raftScenario({
   id: 'raft-disruptive',
   text: {
     en: {
       title: 'A disruptive server',
-      watch: 'S5 is cut off at 1 s, and each failed election raises its term. Its links are restored at 3 s: the higher term makes a healthy leader step down.',
+      watch:
+        'S5 is cut off at 1 s, and each failed election raises its term. Its links are restored at 3 s: the higher term makes a healthy leader step down.',
       try: 'Watch S1 step down although it can reach every server. Then turn PreVote on in the settings.',
     },
     zh: {
@@ -42,12 +57,14 @@ export const preVote = raftScenario({
   text: {
     en: {
       title: 'The disruptive server, asked first',
-      watch: 'S5 is cut off until 3 s. In run A it asks whether it could win before it raises its term (PreVote), so the leader stays. In run B it makes S1 step down.',
+      watch:
+        'S5 is cut off until 3 s. In run A it asks whether it could win before it raises its term (PreVote), so the leader stays. In run B it makes S1 step down.',
       try: 'Follow S5 when its links are restored at 3 s: in run A its term is still 1, so it accepts the next heartbeat and follows S1 again.',
     },
     zh: {
       title: '用预投票避免扰乱',
-      watch: 'S5 在 3 s 之前被隔离。运行 A 启用了预投票（PreVote）：S5 先询问自己能否当选，再提高任期，恢复连接后不会扰乱集群。运行 B 里它迫使 S1 退位。',
+      watch:
+        'S5 在 3 s 之前被隔离。运行 A 启用了预投票（PreVote）：S5 先询问自己能否当选，再提高任期，恢复连接后不会扰乱集群。运行 B 里它迫使 S1 退位。',
       try: '在运行 A 中跟踪 S5 在 3 s 链路恢复后的过程：它的任期仍是 1，收到下一次心跳后就重新跟随 S1。',
     },
   },

@@ -9,7 +9,8 @@ export const election = raftScenario({
   text: {
     en: {
       title: 'How a leader is elected',
-      watch: 'Five servers start without a leader. The ring around a server is its election timer: the server whose timer runs out first asks for votes.',
+      watch:
+        'Five servers start without a leader. The ring around a server is its election timer: the server whose timer runs out first asks for votes.',
       try: 'Step through the election and count the votes. Then crash the leader and see who is elected next.',
     },
     zh: {

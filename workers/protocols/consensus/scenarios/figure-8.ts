@@ -15,10 +15,19 @@ const logs: readonly (readonly [server: string, terms: readonly number[]])[] = [
   ['S5', [1]],
 ];
 /** Nobody stands for election but those whom the story calls. */
-const timing = { electionTimeoutMin: 60 * SECOND, electionTimeoutMax: 60 * SECOND, heartbeatInterval: 200 * MILLISECOND };
+const timing = {
+  electionTimeoutMin: 60 * SECOND,
+  electionTimeoutMax: 60 * SECOND,
+  heartbeatInterval: 200 * MILLISECOND,
+};
 
 function serverWith([server, terms]: (typeof logs)[number]): ProcessSpec {
-  const initial = { currentTerm: 2, votedFor: null, terms, commands: terms.map((term) => (term === 1 ? 'x ← 1' : 'x ← 2')) };
+  const initial = {
+    currentTerm: 2,
+    votedFor: null,
+    terms,
+    commands: terms.map((term) => (term === 1 ? 'x ← 1' : 'x ← 2')),
+  };
   return { protocol: 'raft', nodes: [server], config: { voters: servers, ...timing, noOp: false, initial } };
 }
 
@@ -28,12 +37,14 @@ export const figure8 = raftScenario({
   text: {
     en: {
       title: 'Three copies, and still not committed',
-      watch: 'Figure 8 of the Raft paper: at 1.1 s S1, leader again, has its old entry on three of five servers. It is still not committed: S5 overwrites it later.',
+      watch:
+        'Figure 8 of the Raft paper: at 1.1 s S1, leader again, has its old entry on three of five servers. It is still not committed: S5 overwrites it later.',
       try: 'Look at S1’s log at 1.2 s, then at 1.9 s. Then turn the Figure 8 rule off in the settings (⋯), and see a committed entry lost.',
     },
     zh: {
       title: '有三份副本，仍未提交',
-      watch: 'Raft 论文的图 8：1.1 s 时，重新当选的 S1 已把旧条目复制到五台中的三台，但它仍未提交：之后 S5 会将它覆盖。',
+      watch:
+        'Raft 论文的图 8：1.1 s 时，重新当选的 S1 已把旧条目复制到五台中的三台，但它仍未提交：之后 S5 会将它覆盖。',
       try: '查看 S1 在 1.2 s 和 1.9 s 的日志。然后在设置（⋯）里关掉图 8 的规则，看一条已提交的条目怎样丢失。',
     },
   },

@@ -1,5 +1,16 @@
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { campaignAt, happens, meshOf, nodesOf, proposals, raftOn, raftParameters, raftScenario, serversOf, timingParameters } from './build.ts';
+import {
+  campaignAt,
+  happens,
+  meshOf,
+  nodesOf,
+  proposals,
+  raftOn,
+  raftParameters,
+  raftScenario,
+  serversOf,
+  timingParameters,
+} from './build.ts';
 
 const servers = serversOf(5);
 
@@ -9,7 +20,8 @@ export const leaderCrash = raftScenario({
   text: {
     en: {
       title: 'The leader crashes',
-      watch: 'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
+      watch:
+        'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
       try: 'Step back to before the crash and crash S1 yourself, a little earlier. Which entries survive?',
     },
     zh: {
@@ -21,8 +33,15 @@ export const leaderCrash = raftScenario({
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND }) },
   processes: [raftOn(servers)],
   parameters: [...timingParameters, ...raftParameters('preVote', 'noOp')],
-  workload: [campaignAt(10 * MILLISECOND, 'S1'), ...proposals('S1', 500 * MILLISECOND, 250 * MILLISECOND, 7), ...proposals('S1', 2010 * MILLISECOND, 250 * MILLISECOND, 1, 8)],
-  interventions: [happens('crash-1', 2020 * MILLISECOND, { kind: 'crash', node: 'S1' }), happens('restart-1', 4 * SECOND, { kind: 'restart', node: 'S1' })],
+  workload: [
+    campaignAt(10 * MILLISECOND, 'S1'),
+    ...proposals('S1', 500 * MILLISECOND, 250 * MILLISECOND, 7),
+    ...proposals('S1', 2010 * MILLISECOND, 250 * MILLISECOND, 1, 8),
+  ],
+  interventions: [
+    happens('crash-1', 2020 * MILLISECOND, { kind: 'crash', node: 'S1' }),
+    happens('restart-1', 4 * SECOND, { kind: 'restart', node: 'S1' }),
+  ],
   horizon: 10 * SECOND,
   opening: { time: 1.95 * SECOND, speed: 0.05, select: 'S1' },
 });

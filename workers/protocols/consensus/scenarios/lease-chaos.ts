@@ -1,16 +1,45 @@
 import type { WorkloadRequest } from '../../../model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { clientMesh, clientParameters, clientsOf, kvOn, nodesOf, raftOn, raftParameters, raftScenario, serversOf, timingParameters } from './build.ts';
+import {
+  clientMesh,
+  clientParameters,
+  clientsOf,
+  kvOn,
+  nodesOf,
+  raftOn,
+  raftParameters,
+  raftScenario,
+  serversOf,
+  timingParameters,
+} from './build.ts';
 
 const servers = serversOf(3);
 const clients = clientsOf(2);
-const timing = { electionTimeoutMin: 100 * MILLISECOND, electionTimeoutMax: 130 * MILLISECOND, heartbeatInterval: 50 * MILLISECOND };
+const timing = {
+  electionTimeoutMin: 100 * MILLISECOND,
+  electionTimeoutMax: 130 * MILLISECOND,
+  heartbeatInterval: 50 * MILLISECOND,
+};
 // Few writes: who misses one cannot be elected, and then no lease is put to the test.
-const work = { interval: 25 * MILLISECOND, count: 160, keys: ['x'], gets: 40, puts: 1, compareAndSets: 0, timeout: 100 * MILLISECOND, reads: 'lease' } as const;
+const work = {
+  interval: 25 * MILLISECOND,
+  count: 160,
+  keys: ['x'],
+  gets: 40,
+  puts: 1,
+  compareAndSets: 0,
+  timeout: 100 * MILLISECOND,
+  reads: 'lease',
+} as const;
 
 /** Every half second, for as long as faults come (checks/faults.ts), whoever leads hands over to the next server. */
 const handovers = Array.from({ length: 9 }, (_item, index) => (index + 1) * 500 * MILLISECOND).flatMap((time) =>
-  servers.map((node, at): WorkloadRequest => ({ time, node, process: 'raft', request: { kind: 'transfer', to: servers[(at + 1) % servers.length]! } })),
+  servers.map((node, at): WorkloadRequest => ({
+    time,
+    node,
+    process: 'raft',
+    request: { kind: 'transfer', to: servers[(at + 1) % servers.length]! },
+  })),
 );
 
 /** Leases that change hands often: what the search for bugs disturbs to find a stale read. */
@@ -19,7 +48,8 @@ export const leaseChaos = raftScenario({
   text: {
     en: {
       title: 'Leases that change hands',
-      watch: 'The leader changes every half second. Each answers reads locally while its lease lasts, and no read may be stale.',
+      watch:
+        'The leader changes every half second. Each answers reads locally while its lease lasts, and no read may be stale.',
       try: 'Turn off the rule that a server which has just heard from a leader does not vote (⋯). Then let “Find a bug…” look for a stale read.',
     },
     zh: {
@@ -28,9 +58,15 @@ export const leaseChaos = raftScenario({
       try: '到设置（⋯）里关掉“刚收到过领导者消息的服务器不投票”这条规则，再用“找出错误…”查找读到旧值的情况。',
     },
   },
-  topology: { nodes: nodesOf([...servers, ...clients]), links: clientMesh(servers, clients, { latency: MILLISECOND, jitter: MILLISECOND }) },
+  topology: {
+    nodes: nodesOf([...servers, ...clients]),
+    links: clientMesh(servers, clients, { latency: MILLISECOND, jitter: MILLISECOND }),
+  },
   // Clocks in a hunt run up to 10% fast or slow: (1 - 0.2) / 0.9 is less than 1 / 1.1.
-  processes: [raftOn(servers, { ...timing, stateMachine: 'kv', reads: 'lease', clockDriftBound: 200_000 }), kvOn(servers, clients, work)],
+  processes: [
+    raftOn(servers, { ...timing, stateMachine: 'kv', reads: 'lease', clockDriftBound: 200_000 }),
+    kvOn(servers, clients, work),
+  ],
   parameters: [...timingParameters, ...raftParameters('clockDriftBound'), ...clientParameters],
   workload: handovers,
   horizon: 8 * SECOND,

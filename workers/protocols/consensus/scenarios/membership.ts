@@ -1,10 +1,22 @@
 import type { JsonObject } from '../../../model/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { Request } from '../raft/state.ts';
-import { campaignAt, meshOf, nodesOf, proposals, raftParameters, raftScenario, serversOf, timingParameters } from './build.ts';
+import {
+  campaignAt,
+  meshOf,
+  nodesOf,
+  proposals,
+  raftParameters,
+  raftScenario,
+  serversOf,
+  timingParameters,
+} from './build.ts';
 
 const servers = serversOf(5);
-const topology = { nodes: nodesOf(servers), links: meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND }) };
+const topology = {
+  nodes: nodesOf(servers),
+  links: meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND }),
+};
 
 function asks(time: Nanoseconds, node: string, request: Request) {
   return { time, node, process: 'raft', request };
@@ -20,12 +32,14 @@ export const membership = raftScenario({
   text: {
     en: {
       title: 'Members come and go',
-      watch: 'Three servers at first. S4 joins at 2 s and S5 at 3 s, each after its log has caught up. At 4 s the leader S1 is asked to remove itself.',
+      watch:
+        'Three servers at first. S4 joins at 2 s and S5 at 3 s, each after its log has caught up. At 4 s the leader S1 is asked to remove itself.',
       try: 'Watch the majority grow from 2 to 3 as the new configuration enters the log. When does S1 step down, and why not earlier?',
     },
     zh: {
       title: '成员变更',
-      watch: '起初有三台服务器。S4 在 2 s、S5 在 3 s 请求加入，日志追上之后才成为成员。4 s 时，领导者 S1 被要求移除自己。',
+      watch:
+        '起初有三台服务器。S4 在 2 s、S5 在 3 s 请求加入，日志追上之后才成为成员。4 s 时，领导者 S1 被要求移除自己。',
       try: '观察新配置写入日志时，多数派怎样从 2 台变成 3 台。S1 什么时候退位？为什么不能更早？',
     },
   },
@@ -49,12 +63,14 @@ export const joint = raftScenario({
   text: {
     en: {
       title: 'Two majorities at once',
-      watch: 'At 2 s the members change from S1, S2, S3 to S3, S4, S5 at once. While C_old,new is in force, every decision needs a majority of both sets.',
+      watch:
+        'At 2 s the members change from S1, S2, S3 to S3, S4, S5 at once. While C_old,new is in force, every decision needs a majority of both sets.',
       try: 'Cut S4 and S5 off during the change: the old majority alone can no longer decide anything.',
     },
     zh: {
       title: '同时需要两个多数派',
-      watch: '2 s 时，成员从 S1、S2、S3 一次变更为 S3、S4、S5。C_old,new 生效期间，每个决定都需要新旧两组各自的多数派同意。',
+      watch:
+        '2 s 时，成员从 S1、S2、S3 一次变更为 S3、S4、S5。C_old,new 生效期间，每个决定都需要新旧两组各自的多数派同意。',
       try: '在变更过程中隔离 S4 和 S5：仅凭旧的多数派，无法再作出任何决定。',
     },
   },
@@ -76,7 +92,8 @@ export const transfer = raftScenario({
   text: {
     en: {
       title: 'Handing over',
-      watch: 'At 2 s S1 is asked to hand leadership to S3. It brings S3’s log up to date, then tells S3 to start an election at once.',
+      watch:
+        'At 2 s S1 is asked to hand leadership to S3. It brings S3’s log up to date, then tells S3 to start an election at once.',
       try: 'Compare with a crash: step back to before 2 s, crash S1 instead, and measure how long there is no leader.',
     },
     zh: {
@@ -88,16 +105,24 @@ export const transfer = raftScenario({
   topology,
   processes: started(servers),
   parameters: timingParameters,
-  workload: [campaignAt(10 * MILLISECOND, 'S1'), ...proposals('S1', 500 * MILLISECOND, 300 * MILLISECOND, 5), asks(2 * SECOND, 'S1', { kind: 'transfer', to: 'S3' })],
+  workload: [
+    campaignAt(10 * MILLISECOND, 'S1'),
+    ...proposals('S1', 500 * MILLISECOND, 300 * MILLISECOND, 5),
+    asks(2 * SECOND, 'S1', { kind: 'transfer', to: 'S3' }),
+  ],
   horizon: 6 * SECOND,
   opening: { time: 1.98 * SECOND, speed: 0.05, select: 'S3' },
 });
 
 const story = meshOf(servers, { latency: 20 * MILLISECOND, jitter: 0 });
 const between = (these: readonly string[], those: readonly string[]): string[] =>
-  story.filter(({ ends: [a, b] }) => (these.includes(a) && those.includes(b)) || (these.includes(b) && those.includes(a))).map(({ id }) => id);
-const cut = (time: Nanoseconds, id: string, links: readonly string[]) => ({ id, at: { time, done: 0, order: 0 }, do: { kind: 'partition', cuts: links.map((link) => ({ link })) } }) as const;
-const heal = (time: Nanoseconds, id: string, links: readonly string[]) => ({ id, at: { time, done: 0, order: 0 }, do: { kind: 'heal', links } }) as const;
+  story
+    .filter(({ ends: [a, b] }) => (these.includes(a) && those.includes(b)) || (these.includes(b) && those.includes(a)))
+    .map(({ id }) => id);
+const cut = (time: Nanoseconds, id: string, links: readonly string[]) =>
+  ({ id, at: { time, done: 0, order: 0 }, do: { kind: 'partition', cuts: links.map((link) => ({ link })) } }) as const;
+const heal = (time: Nanoseconds, id: string, links: readonly string[]) =>
+  ({ id, at: { time, done: 0, order: 0 }, do: { kind: 'heal', links } }) as const;
 
 /** Two leaders change the members of the same configuration in different ways (Ongaro on raft-dev, 10 July 2015). */
 export const bug2015 = raftScenario({
@@ -105,12 +130,14 @@ export const bug2015 = raftScenario({
   text: {
     en: {
       title: 'The bug of 2015',
-      watch: 'S1 adds S5 while the two are cut off from the rest. The new leader S2 is asked to remove S1. By a rule from 2015, it must first commit an entry of its own term.',
+      watch:
+        'S1 adds S5 while the two are cut off from the rest. The new leader S2 is asked to remove S1. By a rule from 2015, it must first commit an entry of its own term.',
       try: 'See S2 refuse at 1.6 s. Then turn that rule off in the settings (⋯): two disjoint majorities then decide independently.',
     },
     zh: {
       title: '2015 年发现的错误',
-      watch: 'S1 和 S5 被隔离时，S1 把 S5 加入集群；其他服务器选出的 S2 又被要求移除 S1。按 2015 年补充的规则，S2 必须先提交一条本任期的条目。',
+      watch:
+        'S1 和 S5 被隔离时，S1 把 S5 加入集群；其他服务器选出的 S2 又被要求移除 S1。按 2015 年补充的规则，S2 必须先提交一条本任期的条目。',
       try: '观察 S2 在 1.6 s 拒绝请求。再到设置（⋯）里关掉这条规则：两个没有交集的多数派会各自作出决定。',
     },
   },
@@ -119,7 +146,12 @@ export const bug2015 = raftScenario({
     {
       protocol: 'raft',
       nodes: servers,
-      config: { voters: ['S1', 'S2', 'S3', 'S4'], electionTimeoutMin: 60 * SECOND, electionTimeoutMax: 60 * SECOND, heartbeatInterval: 200 * MILLISECOND },
+      config: {
+        voters: ['S1', 'S2', 'S3', 'S4'],
+        electionTimeoutMin: 60 * SECOND,
+        electionTimeoutMax: 60 * SECOND,
+        heartbeatInterval: 200 * MILLISECOND,
+      },
     },
   ],
   workload: [

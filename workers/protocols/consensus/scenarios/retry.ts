@@ -1,11 +1,30 @@
 import type { Operation } from '../kv/state.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { WorkloadRequest } from '../../../model/scenario.ts';
-import { campaignAt, clientParameters, clientsOf, happens, kvOn, meshOf, nodesOf, raftOn, raftScenario, serversOf, timingParameters } from './build.ts';
+import {
+  campaignAt,
+  clientParameters,
+  clientsOf,
+  happens,
+  kvOn,
+  meshOf,
+  nodesOf,
+  raftOn,
+  raftScenario,
+  serversOf,
+  timingParameters,
+} from './build.ts';
 
 const servers = serversOf(3);
 const clients = clientsOf(2);
-const work = { gets: 0, puts: 0, compareAndSets: 0, keys: ['x'], interval: 10 * MILLISECOND, timeout: 400 * MILLISECOND };
+const work = {
+  gets: 0,
+  puts: 0,
+  compareAndSets: 0,
+  keys: ['x'],
+  interval: 10 * MILLISECOND,
+  timeout: 400 * MILLISECOND,
+};
 
 function asks(time: Nanoseconds, node: string, operation: Operation): WorkloadRequest {
   return { time, node, process: 'kv', request: { kind: 'operation', operation } };
@@ -17,7 +36,8 @@ export const retry = raftScenario({
   text: {
     en: {
       title: 'A client that asks twice',
-      watch: 'C1 changes x from 1 to 2, but the answer is lost at 1.52 s. C1 retries, and the store recognises the request by its session.',
+      watch:
+        'C1 changes x from 1 to 2, but the answer is lost at 1.52 s. C1 retries, and the store recognises the request by its session.',
       try: 'Turn “client sessions” off in the settings: the retry finds 2, so C1 is told that its change failed, yet C2 reads the changed value.',
     },
     zh: {
@@ -28,7 +48,10 @@ export const retry = raftScenario({
   },
   topology: { nodes: nodesOf([...servers, ...clients]), links: meshOf([...servers, ...clients]) },
   processes: [raftOn(servers, { stateMachine: 'kv' }), kvOn(servers, clients, work)],
-  parameters: [...timingParameters, ...clientParameters.filter(({ name }) => name === 'sessions' || name === 'requestTimeout')],
+  parameters: [
+    ...timingParameters,
+    ...clientParameters.filter(({ name }) => name === 'sessions' || name === 'requestTimeout'),
+  ],
   workload: [
     campaignAt(10 * MILLISECOND, 'S1'),
     asks(SECOND, 'C1', { op: 'put', key: 'x', value: '1' }),

@@ -9,7 +9,8 @@ export const small = raftScenario({
   text: {
     en: {
       title: 'Three servers, every order of events',
-      watch: 'Three servers elect a leader. “Try every order” (⋯) checks each way in which their messages and timeouts can interleave, with one crash at any moment.',
+      watch:
+        'Three servers elect a leader. “Try every order” (⋯) checks each way in which their messages and timeouts can interleave, with one crash at any moment.',
       try: 'In “Try every order” (⋯), turn off the rule that a vote is stored before it is answered: eight steps lead to two leaders in one term.',
     },
     zh: {

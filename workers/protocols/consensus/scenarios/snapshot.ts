@@ -1,12 +1,41 @@
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { campaignAt, clientsOf, happens, kvOn, meshOf, nodesOf, raftOn, raftScenario, serversOf, timingParameters } from './build.ts';
+import {
+  campaignAt,
+  clientsOf,
+  happens,
+  kvOn,
+  meshOf,
+  nodesOf,
+  raftOn,
+  raftScenario,
+  serversOf,
+  timingParameters,
+} from './build.ts';
 
 const servers = serversOf(3);
 const clients = clientsOf(1);
 const links = meshOf([...servers, ...clients], { latency: 10 * MILLISECOND, jitter: 2 * MILLISECOND });
 /** S3 has a slow link. */
-const thin = links.map((link) => (link.ends.includes('S3') ? { ...link, directions: [{ ...link.directions[0], bandwidth: 64_000 }, { ...link.directions[1], bandwidth: 64_000 }] as const } : link));
-const work = { start: 300 * MILLISECOND, interval: 20 * MILLISECOND, count: 60, gets: 0, puts: 1, compareAndSets: 0, keys: ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'] };
+const thin = links.map((link) =>
+  link.ends.includes('S3')
+    ? {
+        ...link,
+        directions: [
+          { ...link.directions[0], bandwidth: 64_000 },
+          { ...link.directions[1], bandwidth: 64_000 },
+        ] as const,
+      }
+    : link,
+);
+const work = {
+  start: 300 * MILLISECOND,
+  interval: 20 * MILLISECOND,
+  count: 60,
+  gets: 0,
+  puts: 1,
+  compareAndSets: 0,
+  keys: ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'],
+};
 
 /** A follower that was away so long that the entries it lacks have been compacted. */
 export const snapshot = raftScenario({
@@ -14,7 +43,8 @@ export const snapshot = raftScenario({
   text: {
     en: {
       title: 'Too far behind for the log',
-      watch: 'S3 is down from 0.5 to 4 s. By then the entries it lacks have been compacted, so the leader sends a snapshot in chunks over a slow link.',
+      watch:
+        'S3 is down from 0.5 to 4 s. By then the entries it lacks have been compacted, so the leader sends a snapshot in chunks over a slow link.',
       try: 'In the inspector of S1, watch the next index of S3 fall below the start of the log. Then cut S3 off during the transfer, and restore its links.',
     },
     zh: {
@@ -24,7 +54,10 @@ export const snapshot = raftScenario({
     },
   },
   topology: { nodes: nodesOf([...servers, ...clients]), links: thin },
-  processes: [raftOn(servers, { stateMachine: 'kv', snapshotThreshold: 20, snapshotChunk: 64, entriesMax: 4 }), kvOn(servers, clients, work)],
+  processes: [
+    raftOn(servers, { stateMachine: 'kv', snapshotThreshold: 20, snapshotChunk: 64, entriesMax: 4 }),
+    kvOn(servers, clients, work),
+  ],
   parameters: [
     ...timingParameters,
     { sets: [{ protocol: 'raft', config: 'snapshotThreshold' }], maximum: 100_000 },

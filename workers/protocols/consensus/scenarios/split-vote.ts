@@ -2,7 +2,11 @@ import { MILLISECOND, SECOND } from '../../../model/time.ts';
 import { meshOf, nodesOf, raftOn, raftScenario, serversOf, timingParameters } from './build.ts';
 
 const servers = serversOf(5);
-const timing = { electionTimeoutMin: 150 * MILLISECOND, electionTimeoutMax: 165 * MILLISECOND, heartbeatInterval: 75 * MILLISECOND };
+const timing = {
+  electionTimeoutMin: 150 * MILLISECOND,
+  electionTimeoutMax: 165 * MILLISECOND,
+  heartbeatInterval: 75 * MILLISECOND,
+};
 
 /** Timeouts with so little randomness that several servers ask at once. */
 export const splitVote = raftScenario({
@@ -10,7 +14,8 @@ export const splitVote = raftScenario({
   text: {
     en: {
       title: 'A split vote',
-      watch: 'The election timeouts differ by at most 15 ms, but a message takes 20 ms: several servers become candidates, and none gets three votes.',
+      watch:
+        'The election timeouts differ by at most 15 ms, but a message takes 20 ms: several servers become candidates, and none gets three votes.',
       try: 'Play until a term ends without a leader. Then set the longest election timeout to 300 ms in the settings and compare.',
     },
     zh: {

@@ -1,8 +1,22 @@
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { campaignAt, meshOf, nodesOf, proposals, raftOn, raftParameters, raftScenario, serversOf, timingParameters } from './build.ts';
+import {
+  campaignAt,
+  meshOf,
+  nodesOf,
+  proposals,
+  raftOn,
+  raftParameters,
+  raftScenario,
+  serversOf,
+  timingParameters,
+} from './build.ts';
 
 const servers = serversOf(5);
-const timing = { electionTimeoutMin: 300 * MILLISECOND, electionTimeoutMax: 600 * MILLISECOND, heartbeatInterval: 120 * MILLISECOND };
+const timing = {
+  electionTimeoutMin: 300 * MILLISECOND,
+  electionTimeoutMax: 600 * MILLISECOND,
+  heartbeatInterval: 120 * MILLISECOND,
+};
 
 /** A steady cluster with a client at its leader, to be split by hand. */
 export const wrongSide = raftScenario({
@@ -10,16 +24,21 @@ export const wrongSide = raftScenario({
   text: {
     en: {
       title: 'A leader on the wrong side',
-      watch: 'S1 leads and a client writes to it. From 6 s on, other clients write to S3, S4 and S5. Cut off with a minority, S1 still leads but commits nothing.',
+      watch:
+        'S1 leads and a client writes to it. From 6 s on, other clients write to S3, S4 and S5. Cut off with a minority, S1 still leads but commits nothing.',
       try: 'Take the scissors (or hold ⇧) and draw a line that separates S1 and S2 from the rest. See who is elected on the other side, then press “Heal” at the cut.',
     },
     zh: {
       title: '领导者落在少数派一侧',
-      watch: 'S1 是领导者，有客户端向它写入；6 s 起，其他客户端向 S3、S4 和 S5 写入。与少数派一起被隔离后，S1 仍是领导者，但无法提交任何条目。',
+      watch:
+        'S1 是领导者，有客户端向它写入；6 s 起，其他客户端向 S3、S4 和 S5 写入。与少数派一起被隔离后，S1 仍是领导者，但无法提交任何条目。',
       try: '拿起剪刀（或按住 ⇧）画一条线，把 S1 和 S2 与其余服务器隔开。看看另一侧选出了谁，再按切口处的“恢复”。',
     },
   },
-  topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 30 * MILLISECOND, jitter: 10 * MILLISECOND }) },
+  topology: {
+    nodes: nodesOf(servers),
+    links: meshOf(servers, { latency: 30 * MILLISECOND, jitter: 10 * MILLISECOND }),
+  },
   processes: [raftOn(servers, timing)],
   parameters: [...timingParameters, ...raftParameters('preVote', 'checkQuorum')],
   // Later other clients try the other servers, so that whoever leads then has something to commit.

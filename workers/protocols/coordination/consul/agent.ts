@@ -13,7 +13,20 @@ export function startAgent(self: Process): AgentState {
   const { readers, servers, lookInterval, syncInterval, lock } = self.config;
   const role = readers.includes(self.id) ? 'reader' : 'instance';
   const server = self.random(servers.length);
-  const state: AgentState = { role, server, gone: [], number: 0, asking: null, tasks: [], found: [], works: true, passing: true, registered: null, session: null, holds: false };
+  const state: AgentState = {
+    role,
+    server,
+    gone: [],
+    number: 0,
+    asking: null,
+    tasks: [],
+    found: [],
+    works: true,
+    passing: true,
+    registered: null,
+    session: null,
+    holds: false,
+  };
   if (role === 'reader') {
     self.setTimer('look', lookInterval);
     return state;
@@ -72,7 +85,17 @@ export function receiveAtAgent(self: Process, before: AgentState, message: Messa
   if (message.kind !== 'Answer' || message.number !== before.number || asking === null) return before;
   self.clearTimer('timeout');
   const state = { ...before, asking: null };
-  if (isMode(asking)) return ask(self, found(self, state, { mode: asking, status: message.status, nodes: message.status === 'OK' ? message.nodes : [], index: message.index }));
+  if (isMode(asking)) {
+    return ask(
+      self,
+      found(self, state, {
+        mode: asking,
+        status: message.status,
+        nodes: message.status === 'OK' ? message.nodes : [],
+        index: message.index,
+      }),
+    );
+  }
   if (message.status === 'NO_LEADER') {
     // Nothing can be written without a leader: another try a little later.
     self.setTimer('retry', self.config.timeout);
@@ -83,7 +106,9 @@ export function receiveAtAgent(self: Process, before: AgentState, message: Messa
     case 'register':
       return ask(self, { ...state, registered: state.passing });
     case 'acquire':
-      if (ok !== state.holds) self.note('consul.lock', { node: self.id, key: self.config.lock, ...(ok ? {} : { form: 'refused' }) });
+      if (ok !== state.holds) {
+        self.note('consul.lock', { node: self.id, key: self.config.lock, ...(ok ? {} : { form: 'refused' }) });
+      }
       return ask(self, { ...state, holds: ok });
     case 'renew':
       if (ok) return ask(self, state);
@@ -98,8 +123,19 @@ function found(self: Process, state: AgentState, result: Found): AgentState {
   const last = state.found.find(({ mode }) => mode === result.mode);
   const isNew = last?.status !== result.status || joinNames(last.nodes) !== joinNames(result.nodes);
   const form = result.status === 'OK' ? undefined : result.status === 'SILENCE' ? 'silence' : 'no-leader';
-  self.note(isNew ? 'consul.found' : 'consul.found-again', { node: self.id, mode: result.mode, nodes: result.nodes, index: result.index, ...(isNew && form && { form }) });
-  return { ...state, found: modes.flatMap((mode) => (mode === result.mode ? [result] : state.found.filter((each) => each.mode === mode))) };
+  self.note(isNew ? 'consul.found' : 'consul.found-again', {
+    node: self.id,
+    mode: result.mode,
+    nodes: result.nodes,
+    index: result.index,
+    ...(isNew && form && { form }),
+  });
+  return {
+    ...state,
+    found: modes.flatMap((mode) =>
+      mode === result.mode ? [result] : state.found.filter((each) => each.mode === mode),
+    ),
+  };
 }
 
 /** No answer: the next server may do better. */
@@ -108,10 +144,15 @@ function giveUp(self: Process, before: AgentState): AgentState {
   if (asking === null) return before;
   const state = { ...before, asking: null, server: before.server + 1 };
   self.note('consul.timeout', { node: self.id, server: serverOf(self, before), next: serverOf(self, state) });
-  return isMode(asking) ? ask(self, found(self, state, { mode: asking, status: 'SILENCE', nodes: [], index: 0 })) : ask(self, state, asking);
+  return isMode(asking)
+    ? ask(self, found(self, state, { mode: asking, status: 'SILENCE', nodes: [], index: 0 }))
+    : ask(self, state, asking);
 }
 
-/** The agent looks at its program every interval; or the program reports several times within its TTL, and its silence counts. */
+/**
+ * The agent looks at its program every interval; or the program reports several times within its TTL, and its silence
+ * counts.
+ */
 function planCheck(self: Process, { works }: AgentState): void {
   const { check, checkInterval } = self.config;
   self.setTimer('check', check === 'ttl' && works ? Math.ceil(checkInterval / REPORTS) : checkInterval);
@@ -120,7 +161,11 @@ function planCheck(self: Process, { works }: AgentState): void {
 function checked(self: Process, before: AgentState): AgentState {
   planCheck(self, before);
   if (before.passing === before.works) return before;
-  self.note('consul.check', { node: self.id, interval: self.config.checkInterval / 1e9, form: before.works ? 'passing' : 'critical' });
+  self.note('consul.check', {
+    node: self.id,
+    interval: self.config.checkInterval / 1e9,
+    form: before.works ? 'passing' : 'critical',
+  });
   return ask(self, { ...before, passing: before.works }, 'register');
 }
 

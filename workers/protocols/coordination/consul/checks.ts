@@ -12,7 +12,8 @@ type Reads = { readonly newest: number; readonly began: Table<number> };
 /** A consistent read knows of everything that had happened when it began. */
 const consistentReads: Invariant = {
   name: 'consul.consistent',
-  source: 'Consul, Consistency Modes: consistent is strongly consistent, because the leader verifies with a quorum that it still leads; Ongaro, dissertation, section 6.4',
+  source:
+    'Consul, Consistency Modes: consistent is strongly consistent, because the leader verifies with a quorum that it still leads; Ongaro, dissertation, section 6.4',
   sense: 'always',
   on: ['consul.catalogue', 'consul.verify', 'consul.read'],
   initial: { newest: 0, began: emptyTable<number>() },
@@ -25,7 +26,9 @@ const consistentReads: Invariant = {
       if (effect.key === 'consul.verify') began = tableSet(began, joinNames([String(client), String(node)]), newest);
       if (effect.key === 'consul.read' && form === 'consistent') {
         const known = tableGet(began, joinNames([String(client), String(node)])) ?? 0;
-        if (Number(index) < known) broken({ node: String(node), client: String(client), index: Number(index), newest: known });
+        if (Number(index) < known) {
+          broken({ node: String(node), client: String(client), index: Number(index), newest: known });
+        }
       }
     }
     return { newest, began };
@@ -36,10 +39,14 @@ const consistentReads: Invariant = {
 const DRIFT = 0.8;
 
 /**
- * The newest place of the log that was looked at; when the session that held each key ended, and at which place; and for each session that
- * wants a key, how far the log was when the leader let it through.
+ * The newest place of the log that was looked at; when the session that held each key ended, and at which place; and
+ * for each session that wants a key, how far the log was when the leader let it through.
  */
-type Endings = { readonly newest: number; readonly ended: Table<{ readonly time: Nanoseconds; readonly index: number }>; readonly asked: Table<number> };
+type Endings = {
+  readonly newest: number;
+  readonly ended: Table<{ readonly time: Nanoseconds; readonly index: number }>;
+  readonly asked: Table<number>;
+};
 
 /** What the leader lets through to the log: it has looked at the delay then. */
 function letThrough(effect: Effect): string | null {
@@ -49,8 +56,9 @@ function letThrough(effect: Effect): string | null {
 }
 
 /**
- * Whoever lost a lock with its session has time to notice before somebody else gets it. Consul looks at the delay before it writes to
- * the log, because it runs by one server's clock: a request that was in the log's queue when the session ended still gets the lock.
+ * Whoever lost a lock with its session has time to notice before somebody else gets it. Consul looks at the delay
+ * before it writes to the log, because it runs by one server's clock: a request that was in the log's queue when the
+ * session ended still gets the lock.
  */
 const delayed: Invariant = {
   name: 'consul.lock-delay',
@@ -64,15 +72,21 @@ const delayed: Invariant = {
       const wish = letThrough(effect);
       if (wish !== null) asked = tableSet(asked, wish, newest);
       // Every server applies the log, some of them again after a restart: the first one counts.
-      if (effect.kind !== 'note' || !(effect.key === 'consul.session-ended' || effect.key === 'consul.locked')) continue;
+      if (effect.kind !== 'note' || !(effect.key === 'consul.session-ended' || effect.key === 'consul.locked')) {
+        continue;
+      }
       const { node, keys, key, session, index } = effect.args;
       if (Number(index) <= newest) continue;
-      if (Array.isArray(keys)) ended = keys.reduce((all, each) => tableSet(all, String(each), { time, index: Number(index) }), ended);
-      else {
+      if (Array.isArray(keys)) {
+        ended = keys.reduce((all, each) => tableSet(all, String(each), { time, index: Number(index) }), ended);
+      } else {
         const { lockDelay } = look.config(String(node), 'consul') as Config;
         const end = tableGet(ended, String(key));
-        const wasKnown = end !== undefined && end.index <= (tableGet(asked, joinNames([String(session), String(key)])) ?? 0);
-        if (wasKnown && time - end.time < DRIFT * lockDelay) broken({ key: String(key), session: String(session), seconds: Math.floor((time - end.time) / 1e9) });
+        const wasKnown =
+          end !== undefined && end.index <= (tableGet(asked, joinNames([String(session), String(key)])) ?? 0);
+        if (wasKnown && time - end.time < DRIFT * lockDelay) {
+          broken({ key: String(key), session: String(session), seconds: Math.floor((time - end.time) / 1e9) });
+        }
       }
       newest = Number(index);
     }
@@ -101,6 +115,12 @@ const unanswered: Metric = {
 export const consulMetrics: readonly Metric[] = [lookups, unanswered];
 
 export const consulBugs: readonly BugSwitch[] = [
-  { name: 'consul-trusts-the-leader', rule: 'Consul, Consistency Modes: before a consistent read the leader asks a majority whether it still leads' },
-  { name: 'consul-no-lock-delay', rule: 'Consul, Sessions: the locks of a session that has ended are held back for the lock-delay' },
+  {
+    name: 'consul-trusts-the-leader',
+    rule: 'Consul, Consistency Modes: before a consistent read the leader asks a majority whether it still leads',
+  },
+  {
+    name: 'consul-no-lock-delay',
+    rule: 'Consul, Sessions: the locks of a session that has ended are held back for the lock-delay',
+  },
 ];

@@ -18,7 +18,8 @@ function found({ kernel }: Run, reader: string, mode: Mode): string {
   return last.status === 'OK' ? last.nodes.join() : last.status;
 }
 
-const answers = (done: Run, reader: string): readonly string[] => (['default', 'consistent', 'stale'] as const).map((mode) => found(done, reader, mode));
+const answers = (done: Run, reader: string): readonly string[] =>
+  (['default', 'consistent', 'stale'] as const).map((mode) => found(done, reader, mode));
 
 describe('on both sides of a cut (Consistency Modes)', () => {
   test('without a leader only stale reads are answered, from what was known before', () => {
@@ -30,7 +31,11 @@ describe('on both sides of a cut (Consistency Modes)', () => {
   test('the rows of “On one clock” end with the same answers', () => {
     const { folds, world, look } = run(splitRegistry, 30 * SECOND).kernel;
     const last = folds.chartReading(world, look).activity!.map(({ name, spans }) => [name, spans.at(-1)!.text]);
-    expect(Object.fromEntries(last)).toMatchObject({ 'app1 default': '', 'app1 stale': 'web1, web2', 'app2 consistent': 'web2' });
+    expect(Object.fromEntries(last)).toMatchObject({
+      'app1 default': '',
+      'app1 stale': 'web1, web2',
+      'app2 consistent': 'web2',
+    });
   });
 
   test('a leader that does not notice answers default reads from an old catalogue, and consistent ones not at all', () => {
@@ -45,7 +50,9 @@ describe('on both sides of a cut (Consistency Modes)', () => {
 });
 
 describe('health checks', () => {
-  const known = (done: Run, member: string): number => notes(done, 'consul.catalogue').find(({ args }) => args['member'] === member && args['form'] === 'critical')!.time / SECOND;
+  const known = (done: Run, member: string): number =>
+    notes(done, 'consul.catalogue').find(({ args }) => args['member'] === member && args['form'] === 'critical')!.time /
+    SECOND;
 
   test('an agent finds a broken program with its next check', () => {
     // Checks every 5 s from the start; it breaks at 3 s.
@@ -58,13 +65,18 @@ describe('health checks', () => {
 
   test('a machine that fails is found by gossip, whatever its checks had said', () => {
     const done = run(serviceGone, 40 * SECOND);
-    expect(notes(done, 'consul.catalogue').some(({ args }) => args['member'] === 'web2' && args['form'] === 'dead')).toBe(true);
+    expect(
+      notes(done, 'consul.catalogue').some(({ args }) => args['member'] === 'web2' && args['form'] === 'dead'),
+    ).toBe(true);
     expect(found(done, 'app', 'default')).toBe('web3');
   });
 });
 
 describe('sessions and locks', () => {
-  const locked = (done: Run) => notes(done, 'consul.lock').filter(({ args }) => args['form'] === undefined).map(({ node, time }) => ({ node, time }));
+  const locked = (done: Run) =>
+    notes(done, 'consul.lock')
+      .filter(({ args }) => args['form'] === undefined)
+      .map(({ node, time }) => ({ node, time }));
 
   test('after a session has ended its lock is held back for the lock-delay', () => {
     const done = run(lockDelay, 60 * SECOND);
@@ -75,14 +87,23 @@ describe('sessions and locks', () => {
 
   test('without a lock-delay, a holder that is cut off and its successor both believe that they hold the lock', () => {
     const cuts = ['S1-db1', 'S2-db1', 'S3-db1', 'db1-db2'].map((link) => ({ link }));
-    const { kernel } = run({ ...withSettings(lockDelay, { lockDelay: 0 }), interventions: [] }, 25 * SECOND, [at(8 * SECOND, { kind: 'partition', cuts })]);
-    expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toContainEqual(expect.objectContaining({ id: 'holders', findings: [{ key: 'consul.chart.believe', args: { nodes: ['db1', 'db2'], count: 2 } }, expect.anything()] }));
+    const { kernel } = run({ ...withSettings(lockDelay, { lockDelay: 0 }), interventions: [] }, 25 * SECOND, [
+      at(8 * SECOND, { kind: 'partition', cuts }),
+    ]);
+    expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toContainEqual(
+      expect.objectContaining({
+        id: 'holders',
+        findings: [{ key: 'consul.chart.believe', args: { nodes: ['db1', 'db2'], count: 2 } }, expect.anything()],
+      }),
+    );
   });
 
   test('a session that nobody renews ends after twice its TTL', () => {
     const cut = ['S1', 'S2', 'S3'].map((server) => ({ link: `${server}-db1` }));
     // db2 still hears from db1, so gossip does not take it for dead.
-    const done = run({ ...lockDelay, interventions: [] }, 60 * SECOND, [at(8 * SECOND, { kind: 'partition', cuts: cut })]);
+    const done = run({ ...lockDelay, interventions: [] }, 60 * SECOND, [
+      at(8 * SECOND, { kind: 'partition', cuts: cut }),
+    ]);
     const ended = notes(done, 'consul.session-ended')[0]!.time / SECOND;
     expect(ended).toBeGreaterThan(8 + 2 * 4 - 2.1);
     expect(ended).toBeLessThan(8 + 2 * 4 + 3);
@@ -90,7 +111,11 @@ describe('sessions and locks', () => {
 });
 
 test('each rule that is turned off is missed by a check', () => {
-  const broken = (scenario: Scenario, bug: string): readonly string[] => [...new Set(violations(run({ ...scenario, bugs: [bug] }, 40 * SECOND)).map((violation) => violation.split(' ')[0]!))];
-  expect(broken(withSettings(splitRegistry, { checkQuorum: false }), 'consul-trusts-the-leader')).toEqual(['consul.consistent']);
+  const broken = (scenario: Scenario, bug: string): readonly string[] => [
+    ...new Set(violations(run({ ...scenario, bugs: [bug] }, 40 * SECOND)).map((violation) => violation.split(' ')[0]!)),
+  ];
+  expect(broken(withSettings(splitRegistry, { checkQuorum: false }), 'consul-trusts-the-leader')).toEqual([
+    'consul.consistent',
+  ]);
   expect(broken(lockDelay, 'consul-no-lock-delay')).toEqual(['consul.lock-delay']);
 });

@@ -16,7 +16,12 @@ function catalogueRow({ store }: ServerState): Queue {
   tableForEach(instances, ({ passing, present }, node) => {
     if (cells.length < CELLS_MAX) cells.push({ text: node, state: passing && present ? 'waits' : 'over' });
   });
-  return { name: '', cells, length: instances.size, says: { key: 'consul.says.healthy', args: { healthy: usable(store).length } } };
+  return {
+    name: '',
+    cells,
+    length: instances.size,
+    says: { key: 'consul.says.healthy', args: { healthy: usable(store).length } },
+  };
 }
 
 /** Each lock with its holder; an empty row while its lock-delay keeps it from everybody. */
@@ -30,24 +35,47 @@ function lockRows({ store: { locks, sessions }, delays }: ServerState): readonly
 
 function foundRow({ mode, status, nodes }: Found): Queue {
   const cells = nodes.slice(0, CELLS_MAX).map((text): QueueCell => ({ text, state: 'waits' }));
-  return { name: mode, cells, length: nodes.length, ...(status !== 'OK' && { says: { key: status === 'SILENCE' ? 'consul.says.silence' : 'consul.says.no-leader' } }) };
+  return {
+    name: mode,
+    cells,
+    length: nodes.length,
+    ...(status !== 'OK' && { says: { key: status === 'SILENCE' ? 'consul.says.silence' : 'consul.says.no-leader' } }),
+  };
 }
 
 function project(state: State): View {
-  if (state.role === 'server') return { glyph: 'server', queues: [catalogueRow(state), ...lockRows(state)], numbers: { instances: state.store.instances.size, usable: usable(state.store).length, index: state.index } };
-  if (state.role === 'reader') return { glyph: 'reader', queues: state.found.map(foundRow), numbers: { asked: state.number } };
-  return { glyph: 'instance', ...(state.works ? state.holds && { role: 'holder' } : { role: 'unhealthy' }), numbers: { asked: state.number } };
+  if (state.role === 'server') {
+    return {
+      glyph: 'server',
+      queues: [catalogueRow(state), ...lockRows(state)],
+      numbers: { instances: state.store.instances.size, usable: usable(state.store).length, index: state.index },
+    };
+  }
+  if (state.role === 'reader') {
+    return { glyph: 'reader', queues: state.found.map(foundRow), numbers: { asked: state.number } };
+  }
+  return {
+    glyph: 'instance',
+    ...(state.works ? state.holds && { role: 'holder' } : { role: 'unhealthy' }),
+    numbers: { asked: state.number },
+  };
 }
 
 function cataloguePanel({ store: { instances }, index }: ServerState): Panel {
   const rows: { readonly cells: readonly Cell[] }[] = [];
-  tableForEach(instances, ({ passing, present }, node) => rows.push({ cells: [{ value: node, node }, { value: passing ? '✓' : '✗' }, { value: present ? '✓' : '✗' }] }));
+  tableForEach(instances, ({ passing, present }, node) =>
+    rows.push({ cells: [{ value: node, node }, { value: passing ? '✓' : '✗' }, { value: present ? '✓' : '✗' }] }),
+  );
   return {
     kind: 'table',
     id: 'catalogue',
     title: { key: 'consul.panel.catalogue' },
     aside: { key: 'consul.panel.index', args: { index } },
-    columns: [{ title: 'consul.column.instance' }, { title: 'consul.column.check' }, { title: 'consul.column.machine' }],
+    columns: [
+      { title: 'consul.column.instance' },
+      { title: 'consul.column.check' },
+      { title: 'consul.column.machine' },
+    ],
     rows: rows.slice(0, ROWS_MAX),
   };
 }
@@ -58,11 +86,19 @@ function locksPanel({ store: { locks, sessions } }: ServerState): Panel {
     id: 'locks',
     title: { key: 'consul.panel.locks' },
     columns: [{ title: 'consul.column.key' }, { title: 'consul.column.session' }, { title: 'consul.column.holder' }],
-    rows: tableKeys(locks).slice(0, ROWS_MAX).map((key) => {
-      const session = tableGet(locks, key)!;
-      const holder = tableGet(sessions, session);
-      return { cells: [{ value: key, style: 'code' as const }, { value: session, style: 'code' as const }, holder === undefined ? { value: null } : { value: holder, node: holder }] };
-    }),
+    rows: tableKeys(locks)
+      .slice(0, ROWS_MAX)
+      .map((key) => {
+        const session = tableGet(locks, key)!;
+        const holder = tableGet(sessions, session);
+        return {
+          cells: [
+            { value: key, style: 'code' as const },
+            { value: session, style: 'code' as const },
+            holder === undefined ? { value: null } : { value: holder, node: holder },
+          ],
+        };
+      }),
   };
 }
 
@@ -71,8 +107,18 @@ function foundPanel({ found }: AgentState): Panel {
     kind: 'table',
     id: 'found',
     title: { key: 'consul.panel.found' },
-    columns: [{ title: 'consul.column.mode' }, { title: 'consul.column.answer' }, { title: 'consul.column.index', align: 'end' }],
-    rows: found.map(({ mode, status, nodes, index }) => ({ cells: [{ value: mode, style: 'code' }, { value: status === 'OK' ? nodes.join(', ') || '∅' : status, style: status === 'OK' ? 'strong' : 'muted' }, { value: status === 'OK' ? index : null }] })),
+    columns: [
+      { title: 'consul.column.mode' },
+      { title: 'consul.column.answer' },
+      { title: 'consul.column.index', align: 'end' },
+    ],
+    rows: found.map(({ mode, status, nodes, index }) => ({
+      cells: [
+        { value: mode, style: 'code' },
+        { value: status === 'OK' ? nodes.join(', ') || '∅' : status, style: status === 'OK' ? 'strong' : 'muted' },
+        { value: status === 'OK' ? index : null },
+      ],
+    })),
   };
 }
 
@@ -80,7 +126,9 @@ export const consulView: ProtocolView<State, Message> = {
   ...consulLooks,
   project,
   panels(state) {
-    if (state.role === 'server') return [cataloguePanel(state), ...(state.store.sessions.size > 0 ? [locksPanel(state)] : [])];
+    if (state.role === 'server') {
+      return [cataloguePanel(state), ...(state.store.sessions.size > 0 ? [locksPanel(state)] : [])];
+    }
     return state.role === 'reader' ? [foundPanel(state)] : [];
   },
 };

@@ -17,16 +17,20 @@ export const consul: Protocol<Config, State, Message, Timer, Request> = {
   settling: () => 0,
   size: grpcLengths(consulService),
   start: (self, { servers }) => (servers.includes(self.id) ? startServer(self) : startAgent(self)),
-  receive: (self, state, from, message) => (state.role === 'server' ? receiveAtServer(self, state, from, message) : receiveAtAgent(self, state, message)),
+  receive: (self, state, from, message) =>
+    state.role === 'server' ? receiveAtServer(self, state, from, message) : receiveAtAgent(self, state, message),
   expire(self, state, timer) {
     if (state.role !== 'server') return expireAtAgent(self, state, timer);
     return timer === 'reconcile' ? reconcile(self, state) : watchSessions(self, state);
   },
-  request: (self, state, { kind }) => (state.role === 'server' ? state : changeProgram(self, state, kind === 'recover')),
+  request: (self, state, { kind }) =>
+    state.role === 'server' ? state : changeProgram(self, state, kind === 'recover'),
   told(self, state, layer, data) {
     if (layer === 'gossip') {
       const { member, standing } = data as { readonly member: NodeId; readonly standing: Standing };
-      return state.role === 'server' ? toldByGossip(self, state, member, standing) : hearOfMember(self, state, member, standing === 'dead' || standing === 'left');
+      return state.role === 'server'
+        ? toldByGossip(self, state, member, standing)
+        : hearOfMember(self, state, member, standing === 'dead' || standing === 'left');
     }
     return state.role === 'server' && layer === 'raft' ? toldByRaft(self, state, data as Told) : state;
   },

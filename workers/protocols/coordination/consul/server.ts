@@ -1,6 +1,14 @@
 /** A server: it passes on what only the leader may answer, and applies what Raft has committed. */
 import type { Json } from '../../../model/json.ts';
-import { emptyTable, tableForEach, tableFrom, tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
+import {
+  emptyTable,
+  tableForEach,
+  tableFrom,
+  tableGet,
+  tableKeys,
+  tableRemove,
+  tableSet,
+} from '../../../model/table.ts';
 import { SECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import type { Told } from '../../consensus/raft/state.ts';
@@ -18,14 +26,28 @@ const TTLS = 2;
 
 export function startServer(self: Process): ServerState {
   if (self.config.lock !== '') self.setTimer('sessions', SECOND, true);
-  return { role: 'server', store: emptyStore, index: 0, pending: [], refs: 0, members: emptyTable(), renewed: emptyTable(), delays: emptyTable() };
+  return {
+    role: 'server',
+    store: emptyStore,
+    index: 0,
+    pending: [],
+    refs: 0,
+    members: emptyTable(),
+    renewed: emptyTable(),
+    delays: emptyTable(),
+  };
 }
 
 function propose(self: Process, command: Command, ref: string): void {
   self.tell(LOG, { kind: 'propose', data: command, ref });
 }
 
-function answer(self: Process, { from, asked: { number, client } }: Pick<Pending, 'from' | 'asked'>, status: Status, { store, index }: ServerState): void {
+function answer(
+  self: Process,
+  { from, asked: { number, client } }: Pick<Pending, 'from' | 'asked'>,
+  status: Status,
+  { store, index }: ServerState,
+): void {
   self.send(from, { kind: 'Answer', number, client, status, index, nodes: usable(store) });
 }
 
@@ -36,22 +58,43 @@ export function receiveAtServer(self: Process, state: ServerState, from: NodeId,
     return state;
   }
   if (message.kind === 'Read' && message.mode === 'stale') {
-    self.note('consul.read', { node: self.id, client: message.client, index: state.index, nodes: usable(state.store), form: 'stale' });
+    self.note('consul.read', {
+      node: self.id,
+      client: message.client,
+      index: state.index,
+      nodes: usable(state.store),
+      form: 'stale',
+    });
     answer(self, { from, asked: message }, 'OK', state);
     return state;
   }
   const ref = String(state.refs + 1);
-  if (message.kind === 'Read' && message.mode === 'consistent') self.note('consul.verify', { node: self.id, client: message.client });
+  if (message.kind === 'Read' && message.mode === 'consistent') {
+    self.note('consul.verify', { node: self.id, client: message.client });
+  }
   if (message.kind === 'Write' && message.command.kind !== 'acquire') propose(self, message.command, ref);
-  else self.tell(LOG, { kind: 'read', ref, unchecked: message.kind === 'Renew' || (message.kind === 'Read' && (message.mode === 'default' || self.bug('consul-trusts-the-leader'))) });
+  else {
+    self.tell(LOG, {
+      kind: 'read',
+      ref,
+      unchecked:
+        message.kind === 'Renew' ||
+        (message.kind === 'Read' && (message.mode === 'default' || self.bug('consul-trusts-the-leader'))),
+    });
+  }
   return { ...state, refs: state.refs + 1, pending: [...state.pending, { ref, from, asked: message }] };
 }
 
 /**
- * Somebody wants a lock, and all that was committed before is known here. The delay runs by a server's own clock, so it is looked at before
- * anything is proposed: what is in the log means the same to all.
+ * Somebody wants a lock, and all that was committed before is known here. The delay runs by a server's own clock, so it
+ * is looked at before anything is proposed: what is in the log means the same to all.
  */
-function lock(self: Process, state: ServerState, pending: Pending, command: Extract<Command, { kind: 'acquire' }>): ServerState {
+function lock(
+  self: Process,
+  state: ServerState,
+  pending: Pending,
+  command: Extract<Command, { kind: 'acquire' }>,
+): ServerState {
   const left = (tableGet(state.delays, command.key) ?? 0) - self.monotonic;
   if (left <= 0 || self.bug('consul-no-lock-delay')) {
     propose(self, command, pending.ref);
@@ -79,14 +122,22 @@ function passOn(self: Process, state: ServerState, { from, asked }: Pending, lea
 
 function readable(self: Process, state: ServerState, pending: Pending): ServerState {
   const { asked } = pending;
-  if (asked.kind === 'Write') return asked.command.kind === 'acquire' ? lock(self, state, pending, asked.command) : state;
+  if (asked.kind === 'Write') {
+    return asked.command.kind === 'acquire' ? lock(self, state, pending, asked.command) : state;
+  }
   const after = without(state, pending.ref);
   if (asked.kind === 'Renew') {
     const isKnown = tableGet(state.store.sessions, asked.session) !== undefined;
     answer(self, pending, isKnown ? 'OK' : 'REFUSED', state);
     return isKnown ? { ...after, renewed: tableSet(state.renewed, asked.session, self.monotonic) } : after;
   }
-  self.note('consul.read', { node: self.id, client: asked.client, index: state.index, nodes: usable(state.store), form: asked.mode });
+  self.note('consul.read', {
+    node: self.id,
+    client: asked.client,
+    index: state.index,
+    nodes: usable(state.store),
+    form: asked.mode,
+  });
   answer(self, pending, 'OK', state);
   return after;
 }
@@ -98,17 +149,50 @@ function isCommand(data: Json): data is Command {
 /** Sessions that are gone now: their keys are held back from now on. */
 function heldBack(self: Process, before: ServerState, ended: readonly string[]): ServerState['delays'] {
   const until = self.monotonic + self.config.lockDelay;
-  return ended.flatMap((session) => heldBy(before.store, session)).reduce((all, key) => tableSet(all, key, until), before.delays);
+  return ended
+    .flatMap((session) => heldBy(before.store, session))
+    .reduce((all, key) => tableSet(all, key, until), before.delays);
 }
 
 function applied(self: Process, before: ServerState, index: number, command: Command): ServerState {
   const { store, ok } = apply(before.store, command);
-  const ended = command.kind === 'end-session' ? [command.session] : command.kind === 'member' && command.standing !== 'alive' ? sessionsOf(before.store, command.node) : [];
-  let state: ServerState = { ...before, store, index, delays: heldBack(self, before, ended), renewed: ended.reduce((all, session) => tableRemove(all, session), before.renewed) };
-  if (command.kind === 'session') state = { ...state, renewed: tableSet(state.renewed, command.session, self.monotonic) };
-  if (command.kind === 'member' || command.kind === 'register') self.note('consul.catalogue', { node: self.id, member: command.node, index, nodes: usable(store), form: command.kind === 'register' ? (command.passing ? 'passing' : 'critical') : command.standing });
-  for (const session of ended) self.note('consul.session-ended', { node: self.id, session, keys: heldBy(before.store, session), delay: self.config.lockDelay / SECOND, index });
-  if (command.kind === 'acquire' && ok) self.note('consul.locked', { node: self.id, session: command.session, key: command.key, index });
+  const ended =
+    command.kind === 'end-session'
+      ? [command.session]
+      : command.kind === 'member' && command.standing !== 'alive'
+        ? sessionsOf(before.store, command.node)
+        : [];
+  let state: ServerState = {
+    ...before,
+    store,
+    index,
+    delays: heldBack(self, before, ended),
+    renewed: ended.reduce((all, session) => tableRemove(all, session), before.renewed),
+  };
+  if (command.kind === 'session') {
+    state = { ...state, renewed: tableSet(state.renewed, command.session, self.monotonic) };
+  }
+  if (command.kind === 'member' || command.kind === 'register') {
+    self.note('consul.catalogue', {
+      node: self.id,
+      member: command.node,
+      index,
+      nodes: usable(store),
+      form: command.kind === 'register' ? (command.passing ? 'passing' : 'critical') : command.standing,
+    });
+  }
+  for (const session of ended) {
+    self.note('consul.session-ended', {
+      node: self.id,
+      session,
+      keys: heldBy(before.store, session),
+      delay: self.config.lockDelay / SECOND,
+      index,
+    });
+  }
+  if (command.kind === 'acquire' && ok) {
+    self.note('consul.locked', { node: self.id, session: command.session, key: command.key, index });
+  }
   const asked = state.pending.find((each) => each.asked.kind === 'Write' && isSame(each.asked.command, command));
   if (!asked) return state;
   answer(self, asked, ok ? 'OK' : 'REFUSED', state);
@@ -149,7 +233,9 @@ export function reconcile(self: Process, state: ServerState): ServerState {
   let members = state.members;
   tableForEach(state.members, (standing, node) => {
     const known = tableGet(state.store.instances, node);
-    const agrees = (!known || (standing !== 'left' && known.present === (standing === 'alive'))) && (standing === 'alive' || sessionsOf(state.store, node).length === 0);
+    const agrees =
+      (!known || (standing !== 'left' && known.present === (standing === 'alive'))) &&
+      (standing === 'alive' || sessionsOf(state.store, node).length === 0);
     if (agrees) members = tableRemove(members, node);
     else propose(self, { kind: 'member', node, standing }, OWN);
   });
@@ -166,7 +252,15 @@ export function watchSessions(self: Process, state: ServerState): ServerState {
 
 /** Whoever leads ends the sessions that nobody has renewed; with anybody else they would have their whole time. */
 function judgeSessions(self: Process, state: ServerState, leads: boolean): ServerState {
-  if (!leads) return { ...state, renewed: tableFrom(tableKeys(state.renewed), tableKeys(state.renewed).map(() => self.monotonic)) };
+  if (!leads) {
+    return {
+      ...state,
+      renewed: tableFrom(
+        tableKeys(state.renewed),
+        tableKeys(state.renewed).map(() => self.monotonic),
+      ),
+    };
+  }
   tableForEach(state.renewed, (at, session) => {
     if (self.monotonic - at > TTLS * self.config.sessionTtl) propose(self, { kind: 'end-session', session }, OWN);
   });

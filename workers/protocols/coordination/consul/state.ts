@@ -23,10 +23,35 @@ export type Status = 'OK' | 'REFUSED' | 'NO_LEADER';
 
 /** What is asked goes to any server, which passes on to the leader what only that may answer. */
 export type Message =
-  | { readonly kind: 'Write'; readonly number: number; readonly client: NodeId; readonly forwarded: boolean; readonly command: Command }
-  | { readonly kind: 'Read'; readonly number: number; readonly client: NodeId; readonly forwarded: boolean; readonly mode: Mode }
-  | { readonly kind: 'Renew'; readonly number: number; readonly client: NodeId; readonly forwarded: boolean; readonly session: string }
-  | { readonly kind: 'Answer'; readonly number: number; readonly client: NodeId; readonly status: Status; readonly index: number; readonly nodes: readonly NodeId[] };
+  | {
+      readonly kind: 'Write';
+      readonly number: number;
+      readonly client: NodeId;
+      readonly forwarded: boolean;
+      readonly command: Command;
+    }
+  | {
+      readonly kind: 'Read';
+      readonly number: number;
+      readonly client: NodeId;
+      readonly forwarded: boolean;
+      readonly mode: Mode;
+    }
+  | {
+      readonly kind: 'Renew';
+      readonly number: number;
+      readonly client: NodeId;
+      readonly forwarded: boolean;
+      readonly session: string;
+    }
+  | {
+      readonly kind: 'Answer';
+      readonly number: number;
+      readonly client: NodeId;
+      readonly status: Status;
+      readonly index: number;
+      readonly nodes: readonly NodeId[];
+    };
 
 export type Asked = Exclude<Message, { kind: 'Answer' }>;
 
@@ -52,13 +77,21 @@ export type ServerState = {
   readonly refs: number;
   /** What gossip on this node says of others where that is not what the catalogue says yet. */
   readonly members: Table<'alive' | 'dead' | 'left'>;
-  /** When this server last heard of each session, and until when a key whose session has ended is held back: by its own clock. */
+  /**
+   * When this server last heard of each session, and until when a key whose session has ended is held back: by its own
+   * clock.
+   */
   readonly renewed: Table<Nanoseconds>;
   readonly delays: Table<Nanoseconds>;
 };
 
 /** What a reader was last told in each mode. */
-export type Found = { readonly mode: Mode; readonly status: Status | 'SILENCE'; readonly nodes: readonly NodeId[]; readonly index: number };
+export type Found = {
+  readonly mode: Mode;
+  readonly status: Status | 'SILENCE';
+  readonly nodes: readonly NodeId[];
+  readonly index: number;
+};
 
 export type Task = 'register' | 'session' | 'renew' | 'acquire' | Mode;
 

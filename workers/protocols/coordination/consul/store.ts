@@ -33,7 +33,13 @@ export function apply(store: Store, command: Command): { readonly store: Store; 
   switch (command.kind) {
     case 'register': {
       const present = tableGet(store.instances, command.node)?.present ?? true;
-      return { store: { ...store, instances: tableSet<Instance>(store.instances, command.node, { passing: command.passing, present }) }, ok: true };
+      return {
+        store: {
+          ...store,
+          instances: tableSet<Instance>(store.instances, command.node, { passing: command.passing, present }),
+        },
+        ok: true,
+      };
     }
     case 'member': {
       const { node, standing } = command;
@@ -41,7 +47,10 @@ export function apply(store: Store, command: Command): { readonly store: Store; 
       const after = standing === 'alive' ? store : sessionsOf(store, node).reduce(withoutSession, store);
       const known = tableGet(after.instances, node);
       if (!known) return { store: after, ok: true };
-      const instances = standing === 'left' ? tableRemove(after.instances, node) : tableSet(after.instances, node, { ...known, present: standing === 'alive' });
+      const instances =
+        standing === 'left'
+          ? tableRemove(after.instances, node)
+          : tableSet(after.instances, node, { ...known, present: standing === 'alive' });
       return { store: { ...after, instances }, ok: true };
     }
     case 'session':
@@ -51,7 +60,9 @@ export function apply(store: Store, command: Command): { readonly store: Store; 
     case 'acquire': {
       const { key, session } = command;
       const holder = tableGet(store.locks, key);
-      if (tableGet(store.sessions, session) === undefined || (holder !== undefined && holder !== session)) return { store, ok: false };
+      if (tableGet(store.sessions, session) === undefined || (holder !== undefined && holder !== session)) {
+        return { store, ok: false };
+      }
       return { store: { ...store, locks: tableSet(store.locks, key, session) }, ok: true };
     }
   }

@@ -6,41 +6,54 @@ export const texts = {
   'consul.program.sentence': 'The service on <n>{node}</n> has failed; its machine is still running.',
   'consul.program.sentence_recovered': 'The service on <n>{node}</n> has recovered.',
   'consul.check.sentence': 'The agent on <n>{node}</n> ran its health check.',
-  'consul.check.sentence_passing': 'The health check on <n>{node}</n> passes again, and the agent reports this to the servers.',
-  'consul.check.sentence_critical': 'The health check on <n>{node}</n> fails, and the agent reports this to the servers.',
+  'consul.check.sentence_passing':
+    'The health check on <n>{node}</n> passes again, and the agent reports this to the servers.',
+  'consul.check.sentence_critical':
+    'The health check on <n>{node}</n> fails, and the agent reports this to the servers.',
   'consul.check.why': '<v>time between two checks</v>= <b>{interval}</b> s',
   'consul.sync.sentence': '<n>{node}</n> compares its services with the catalogue (anti-entropy).',
   'consul.catalogue.sentence': '<n>{node}</n> updates its catalogue entry for <n>{member}</n>.',
   'consul.catalogue.sentence_passing': '<n>{node}</n> lists <n>{member}</n> as healthy.',
-  'consul.catalogue.sentence_critical': '<n>{node}</n> marks <n>{member}</n> as critical, so lookups no longer return it.',
+  'consul.catalogue.sentence_critical':
+    '<n>{node}</n> marks <n>{member}</n> as critical, so lookups no longer return it.',
   'consul.catalogue.sentence_alive': '<n>{node}</n> lists the machine <n>{member}</n> as alive.',
-  'consul.catalogue.sentence_dead': '<n>{node}</n> lists the machine <n>{member}</n> as failed: gossip has declared it dead.',
-  'consul.catalogue.sentence_left': '<n>{node}</n> removes <n>{member}</n> from the catalogue: it has left the cluster.',
+  'consul.catalogue.sentence_dead':
+    '<n>{node}</n> lists the machine <n>{member}</n> as failed: gossip has declared it dead.',
+  'consul.catalogue.sentence_left':
+    '<n>{node}</n> removes <n>{member}</n> from the catalogue: it has left the cluster.',
   'consul.catalogue.why': '<v>index</v>= <b>{index}</b>; <v>healthy instances</v>= <b>{nodes}</b>',
   'consul.verify.sentence': 'Before it answers <n>{client}</n>, <n>{node}</n> confirms that it is still the leader.',
   'consul.read.sentence': '<n>{node}</n> answers <n>{client}</n> from its catalogue.',
-  'consul.read.sentence_default': '<n>{node}</n> answers <n>{client}</n> at once, assuming that it is still the leader.',
-  'consul.read.sentence_consistent': '<n>{node}</n> answers <n>{client}</n>, now that a majority has confirmed its leadership.',
+  'consul.read.sentence_default':
+    '<n>{node}</n> answers <n>{client}</n> at once, assuming that it is still the leader.',
+  'consul.read.sentence_consistent':
+    '<n>{node}</n> answers <n>{client}</n>, now that a majority has confirmed its leadership.',
   'consul.read.sentence_stale': '<n>{node}</n> answers <n>{client}</n> from its local copy, without asking the leader.',
   'consul.read.why': '<v>index</v>= <b>{index}</b>; <v>healthy instances</v>= <b>{nodes}</b>',
-  'consul.forward.sentence': '<n>{node}</n> is not the leader, so it forwards the request of <n>{client}</n> to <n>{leader}</n>.',
-  'consul.no-leader.sentence': '<n>{node}</n> is not the leader and cannot forward the request, so <n>{client}</n> gets an error.',
+  'consul.forward.sentence':
+    '<n>{node}</n> is not the leader, so it forwards the request of <n>{client}</n> to <n>{leader}</n>.',
+  'consul.no-leader.sentence':
+    '<n>{node}</n> is not the leader and cannot forward the request, so <n>{client}</n> gets an error.',
   'consul.found.sentence': 'The <b>{mode}</b> read by <n>{node}</n> returns a new result.',
   'consul.found.sentence_no-leader': 'The <b>{mode}</b> read by <n>{node}</n> fails: the server cannot reach a leader.',
   'consul.found.sentence_silence': 'The <b>{mode}</b> read by <n>{node}</n> times out.',
   'consul.found.why': '<v>healthy instances</v>= <b>{nodes}</b>; <v>index</v>= <b>{index}</b>',
   'consul.found-again.sentence': 'The <b>{mode}</b> read by <n>{node}</n> has the same outcome as the previous one.',
   'consul.found-again.why': '<v>healthy instances</v>= <b>{nodes}</b>; <v>index</v>= <b>{index}</b>',
-  'consul.timeout.sentence': '<n>{node}</n> gets no answer from <n>{server}</n> in time. Its next request goes to <n>{next}</n>.',
+  'consul.timeout.sentence':
+    '<n>{node}</n> gets no answer from <n>{server}</n> in time. Its next request goes to <n>{next}</n>.',
   'consul.lock.sentence': '<n>{node}</n> has the lock on <b>{key}</b>.',
   'consul.lock.sentence_refused': '<n>{node}</n> no longer holds the lock on <b>{key}</b>.',
   'consul.locked.sentence': '<n>{node}</n> gives the lock on <b>{key}</b> to the session <b>{session}</b>.',
   'consul.locked.why': '<v>index</v>= <b>{index}</b>',
-  'consul.delayed.sentence': '<n>{node}</n> refuses <n>{client}</n> the lock on <b>{key}</b>: the previous holder may still believe it has it.',
+  'consul.delayed.sentence':
+    '<n>{node}</n> refuses <n>{client}</n> the lock on <b>{key}</b>: the previous holder may still believe it has it.',
   'consul.delayed.why': '<v>lock-delay, left</v>= <b>{left}</b> s',
-  'consul.session-ended.sentence': '<n>{node}</n> ends the session <b>{session}</b> and releases any locks that it holds.',
+  'consul.session-ended.sentence':
+    '<n>{node}</n> ends the session <b>{session}</b> and releases any locks that it holds.',
   'consul.session-ended.why': '<v>lock-delay</v>= <b>{delay}</b> s; locks released: <b>{keys}</b>',
-  'consul.session-lost.sentence': '<n>{node}</n> learns that its session has ended, so it holds no lock on <b>{key}</b>.',
+  'consul.session-lost.sentence':
+    '<n>{node}</n> learns that its session has ended, so it holds no lock on <b>{key}</b>.',
   'consul.timer.check.next': '{node} runs its health check',
   'consul.timer.sync.next': '{node} syncs its services with the catalogue',
   'consul.timer.look.next': '{node} looks the service up',
@@ -59,7 +72,8 @@ export const texts = {
   'consul.chart.nobody': 'No running instance holds the lock',
   'consul.chart.believe_one': '{nodes} believes that it holds the lock',
   'consul.chart.believe_other': '{nodes} believe that they hold the lock',
-  'consul.chart.delay': 'The last holder’s session ended at {ended} s. With the lock-delay, the lock is free from {ended} + {delay} = <b>{free} s</b>.',
+  'consul.chart.delay':
+    'The last holder’s session ended at {ended} s. With the lock-delay, the lock is free from {ended} + {delay} = <b>{free} s</b>.',
   'consul.panel.catalogue': 'Catalogue',
   'consul.panel.index': 'index {index}',
   'consul.panel.locks': 'Locks',
@@ -81,9 +95,11 @@ export const texts = {
   'ask.break-program': 'Break its program',
   'ask.repair-program': 'Repair its program',
   'invariant.consul.consistent': 'A consistent read sees every earlier write',
-  'invariant.consul.consistent.broken': '<n>{node}</n> answered <n>{client}</n> with the state at index {index}, although entry {newest} had already been applied.',
+  'invariant.consul.consistent.broken':
+    '<n>{node}</n> answered <n>{client}</n> with the state at index {index}, although entry {newest} had already been applied.',
   'invariant.consul.lock-delay': 'A lock is free only some time after its session has ended',
-  'invariant.consul.lock-delay.broken': 'Session {session} acquired {key} only {seconds} s after the previous holder’s session ended.',
+  'invariant.consul.lock-delay.broken':
+    'Session {session} acquired {key} only {seconds} s after the previous holder’s session ended.',
   'rule.consul-trusts-the-leader': 'Before a consistent read the leader asks a majority',
   'rule.consul-no-lock-delay': 'Locks of an ended session are held back for a while',
   'metric.lookups': 'Times the service was looked up',

@@ -36,7 +36,8 @@ export const texts = {
   'consul.lock.sentence_refused': '<n>{node}</n> 不再持有 <b>{key}</b> 的锁。',
   'consul.locked.sentence': '<n>{node}</n> 把 <b>{key}</b> 的锁给了会话 <b>{session}</b>。',
   'consul.locked.why': '<v>日志索引</v>= <b>{index}</b>',
-  'consul.delayed.sentence': '<n>{node}</n> 暂不把 <b>{key}</b> 的锁给 <n>{client}</n>：上一个持有者可能还以为自己持有锁。',
+  'consul.delayed.sentence':
+    '<n>{node}</n> 暂不把 <b>{key}</b> 的锁给 <n>{client}</n>：上一个持有者可能还以为自己持有锁。',
   'consul.delayed.why': '<v>lock-delay 还剩</v> <b>{left}</b> s',
   'consul.session-ended.sentence': '<n>{node}</n> 结束会话 <b>{session}</b>，并释放它持有的锁。',
   'consul.session-ended.why': '<v>lock-delay</v>= <b>{delay}</b> s；释放的锁：<b>{keys}</b>',
@@ -58,7 +59,8 @@ export const texts = {
   'consul.chart.instances': '实例',
   'consul.chart.nobody': '运行中的实例都没有持有锁',
   'consul.chart.believe_other': '{nodes} 认为自己持有锁',
-  'consul.chart.delay': '上一个持有者的会话在 {ended} s 结束。加上 lock-delay，锁从 {ended} + {delay} = <b>{free} s</b> 起才能再被获取。',
+  'consul.chart.delay':
+    '上一个持有者的会话在 {ended} s 结束。加上 lock-delay，锁从 {ended} + {delay} = <b>{free} s</b> 起才能再被获取。',
   'consul.panel.catalogue': '目录',
   'consul.panel.index': '日志索引 {index}',
   'consul.panel.locks': '锁',
@@ -80,7 +82,8 @@ export const texts = {
   'ask.break-program': '让它的程序出故障',
   'ask.repair-program': '修好它的程序',
   'invariant.consul.consistent': '一致读能看到此前的所有写入',
-  'invariant.consul.consistent.broken': '<n>{node}</n> 用日志索引 {index} 处的状态答复了 <n>{client}</n>，而第 {newest} 条日志此前已经应用。',
+  'invariant.consul.consistent.broken':
+    '<n>{node}</n> 用日志索引 {index} 处的状态答复了 <n>{client}</n>，而第 {newest} 条日志此前已经应用。',
   'invariant.consul.lock-delay': '会话结束后，过一段时间锁才能再被获取',
   'invariant.consul.lock-delay.broken': '上一个持有者的会话结束才 {seconds} s，会话 {session} 就拿到了 {key}。',
   'rule.consul-trusts-the-leader': '一致读之前，领导者先问多数派',

@@ -7,7 +7,13 @@ const asked = ['node', 'client'];
 function called(message: Message): string {
   switch (message.kind) {
     case 'Write':
-      return { register: 'Catalog.Register', member: 'Catalog.Register', session: 'Session.Apply', 'end-session': 'Session.Apply', acquire: 'KVS.Apply' }[message.command.kind];
+      return {
+        register: 'Catalog.Register',
+        member: 'Catalog.Register',
+        session: 'Session.Apply',
+        'end-session': 'Session.Apply',
+        acquire: 'KVS.Apply',
+      }[message.command.kind];
     case 'Read':
       return 'Health.ServiceNodes';
     case 'Renew':
@@ -38,17 +44,35 @@ export const consulLooks: ProtocolLooks<Message> = {
   marks: (message) => (message.kind === 'Answer' && message.status !== 'OK' ? { refused: true } : {}),
   roles: { unhealthy: { look: 'dashed', hue: 'orange' }, holder: { look: 'solid', hue: 'violet' } },
   asks: [
-    { id: 'break-program', fields: [], offered: ({ glyph, role }) => glyph === 'instance' && role !== 'unhealthy', request: () => ({ kind: 'fail' }) },
-    { id: 'repair-program', fields: [], offered: ({ role }) => role === 'unhealthy', request: () => ({ kind: 'recover' }) },
+    {
+      id: 'break-program',
+      fields: [],
+      offered: ({ glyph, role }) => glyph === 'instance' && role !== 'unhealthy',
+      request: () => ({ kind: 'fail' }),
+    },
+    {
+      id: 'repair-program',
+      fields: [],
+      offered: ({ role }) => role === 'unhealthy',
+      request: () => ({ kind: 'recover' }),
+    },
   ],
   requestText: (request) => (request as { readonly kind: string }).kind,
   notes: {
     'consul.program': { weight: 88, slots: ['node'], forms: { recovered: [] } },
     'consul.check': { weight: 84, slots: ['node', 'interval'], forms: { passing: [], critical: [] } },
     'consul.sync': { weight: 30, slots: ['node'] },
-    'consul.catalogue': { weight: 76, slots: ['node', 'member', 'index', 'nodes'], forms: { passing: [], critical: [], alive: [], dead: [], left: [] } },
+    'consul.catalogue': {
+      weight: 76,
+      slots: ['node', 'member', 'index', 'nodes'],
+      forms: { passing: [], critical: [], alive: [], dead: [], left: [] },
+    },
     'consul.verify': { weight: 28, slots: asked },
-    'consul.read': { weight: 48, slots: [...asked, 'index', 'nodes'], forms: { default: [], consistent: [], stale: [] } },
+    'consul.read': {
+      weight: 48,
+      slots: [...asked, 'index', 'nodes'],
+      forms: { default: [], consistent: [], stale: [] },
+    },
     'consul.forward': { weight: 34, slots: [...asked, 'leader'] },
     'consul.no-leader': { weight: 58, slots: asked },
     'consul.found': { weight: 82, slots: ['node', 'mode', 'nodes', 'index'], forms: { 'no-leader': [], silence: [] } },

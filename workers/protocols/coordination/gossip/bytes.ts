@@ -1,4 +1,7 @@
-/** Messages as memberlist and Serf write them, uncompressed. What is sent in an exchange stands in a datagram here; memberlist opens a connection for it. */
+/**
+ * Messages as memberlist and Serf write them, uncompressed. What is sent in an exchange stands in a datagram here;
+ * memberlist opens a connection for it.
+ */
 import type { Carriage, MessageBytes } from '../../../model/bytes.ts';
 import type { JsonObject } from '../../../model/json.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -6,7 +9,19 @@ import { isChecked } from './size.ts';
 import type { Entry, Message, Rumour, Standing } from './state.ts';
 
 const PORT = 7946;
-const types = { Ping: 0, IndirectPing: 1, Ack: 2, suspect: 3, alive: 4, dead: 5, PushPull: 6, compound: 7, user: 8, Nack: 11, checked: 12 } as const;
+const types = {
+  Ping: 0,
+  IndirectPing: 1,
+  Ack: 2,
+  suspect: 3,
+  alive: 4,
+  dead: 5,
+  PushPull: 6,
+  compound: 7,
+  user: 8,
+  Nack: 11,
+  checked: 12,
+} as const;
 const [LEAVE, EVENT] = [0, 3];
 const states: { readonly [standing in Standing]: number } = { alive: 0, suspect: 1, dead: 2, left: 3 };
 /** Versions of memberlist's protocol and of Serf's: lowest, highest, spoken. */
@@ -18,14 +33,24 @@ type Address = (node: NodeId) => JsonObject;
 function rumourFields(rumour: Rumour, address: Address): JsonObject {
   switch (rumour.kind) {
     case 'alive':
-      return { type: types.alive, body: { Addr: address(rumour.node), Incarnation: rumour.incarnation, Meta, Node: rumour.node, Port: PORT, Vsn } };
+      return {
+        type: types.alive,
+        body: { Addr: address(rumour.node), Incarnation: rumour.incarnation, Meta, Node: rumour.node, Port: PORT, Vsn },
+      };
     case 'suspect':
     case 'dead':
-      return { type: types[rumour.kind], body: { From: rumour.from, Incarnation: rumour.incarnation, Node: rumour.node } };
+      return {
+        type: types[rumour.kind],
+        body: { From: rumour.from, Incarnation: rumour.incarnation, Node: rumour.node },
+      };
     case 'leave':
       return { type: types.user, serfType: LEAVE, body: { LTime: rumour.time, Node: rumour.node, Prune: false } };
     case 'event':
-      return { type: types.user, serfType: EVENT, body: { CC: true, LTime: rumour.time, Name: rumour.name, Payload: '' } };
+      return {
+        type: types.user,
+        serfType: EVENT,
+        body: { CC: true, LTime: rumour.time, Name: rumour.name, Payload: '' },
+      };
   }
 }
 
@@ -38,20 +63,50 @@ function firstFields(message: Exclude<Message, { kind: 'Gossip' }>, address: Add
   const type = types[message.kind];
   switch (message.kind) {
     case 'Ping':
-      return { type, body: { Node: message.node, SeqNo: message.number, SourceAddr: address(message.source), SourceNode: message.source, SourcePort: PORT } };
+      return {
+        type,
+        body: {
+          Node: message.node,
+          SeqNo: message.number,
+          SourceAddr: address(message.source),
+          SourceNode: message.source,
+          SourcePort: PORT,
+        },
+      };
     case 'IndirectPing':
-      return { type, body: { Nack: message.nack, Node: message.node, Port: PORT, SeqNo: message.number, SourceAddr: address(message.source), SourceNode: message.source, SourcePort: PORT, Target: address(message.node) } };
+      return {
+        type,
+        body: {
+          Nack: message.nack,
+          Node: message.node,
+          Port: PORT,
+          SeqNo: message.number,
+          SourceAddr: address(message.source),
+          SourceNode: message.source,
+          SourcePort: PORT,
+          Target: address(message.node),
+        },
+      };
     case 'Ack':
       return { type, body: { Payload: null, SeqNo: message.number } };
     case 'Nack':
       return { type, body: { SeqNo: message.number } };
     case 'PushPull':
-      return { type, body: { Join: message.join, Nodes: message.members.length, UserStateLen: 0 }, nodes: message.members.map((entry) => entryFields(entry, address)) };
+      return {
+        type,
+        body: { Join: message.join, Nodes: message.members.length, UserStateLen: 0 },
+        nodes: message.members.map((entry) => entryFields(entry, address)),
+      };
   }
 }
 
 function fieldsOf(message: Message, addressOf: Carriage['addressOf']): JsonObject {
-  const address: Address = (node) => ({ hex: addressOf(node).split('.').map((part) => Number(part).toString(16).padStart(2, '0')).join('') });
+  const address: Address = (node) => ({
+    hex: addressOf(node)
+      .split('.')
+      .map((part) => Number(part).toString(16).padStart(2, '0'))
+      .join(''),
+  });
   const rumours = 'rumours' in message ? message.rumours.map((rumour) => rumourFields(rumour, address)) : [];
   const messages = message.kind === 'Gossip' ? rumours : [firstFields(message, address), ...rumours];
   const whole = messages.length === 1 ? messages[0]! : { type: types.compound, messages };

@@ -1,4 +1,7 @@
-/** How many know a rumour after how many rounds, beside what the formula expects; and how often members accuse each other. */
+/**
+ * How many know a rumour after how many rounds, beside what the formula expects; and how often members accuse each
+ * other.
+ */
 import type { ChartFold } from '../../../model/chart.ts';
 import type { Look } from '../../../model/invariant.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
@@ -16,17 +19,27 @@ const HEARD_MAX = 1000;
 const ROUNDS_MAX = 50;
 const ROUNDS_SHOWN = 5;
 
-/** When round 0 ended: rounds follow the members' timers, so the first one is when the second member hears the rumour. */
+/**
+ * When round 0 ended: rounds follow the members' timers, so the first one is when the second member hears the rumour.
+ */
 function originOf({ began, heard }: Rumour, { gossipInterval }: Config): Nanoseconds {
   return Math.min(began, (heard[1] ?? Infinity) - gossipInterval);
 }
 
 /** What the formula expects after each round that has passed. */
-function expectedPoints(rumour: Rumour, config: Config, members: number, time: Nanoseconds): readonly (readonly [Nanoseconds, number])[] {
+function expectedPoints(
+  rumour: Rumour,
+  config: Config,
+  members: number,
+  time: Nanoseconds,
+): readonly (readonly [Nanoseconds, number])[] {
   const { gossipInterval, gossipNodes } = config;
   const origin = originOf(rumour, config);
   const rounds = Math.min(ROUNDS_MAX, Math.floor((time - origin) / gossipInterval));
-  return Array.from({ length: rounds + 1 }, (_item, round) => [Math.max(rumour.began, origin + round * gossipInterval), expectedShare(round, members, gossipNodes)]);
+  return Array.from({ length: rounds + 1 }, (_item, round) => [
+    Math.max(rumour.began, origin + round * gossipInterval),
+    expectedShare(round, members, gossipNodes),
+  ]);
 }
 
 /** The formula with the numbers of this run, up to the round in which the last member heard the rumour. */
@@ -45,7 +58,9 @@ function findingsOf(rumour: Rumour, config: Config, members: number, time: Nanos
 
 function configOf(look: Look): { readonly config: Config; readonly members: number } | null {
   const members = look.nodes.filter((node) => look.config(node, 'gossip') !== undefined);
-  return members[0] === undefined ? null : { config: look.config(members[0], 'gossip') as Config, members: members.length };
+  return members[0] === undefined
+    ? null
+    : { config: look.config(members[0], 'gossip') as Config, members: members.length };
 }
 
 export const rumourCharts: ChartFold = {
@@ -58,7 +73,9 @@ export const rumourCharts: ChartFold = {
       if (effect.kind !== 'note' || effect.key !== 'gossip.event') continue;
       const event = String(effect.args['event']);
       if (effect.args['form'] === 'own') rumour = { event, began: time, heard: [time] };
-      else if (rumour?.event === event && rumour.heard.length < HEARD_MAX) rumour = { ...rumour, heard: [...rumour.heard, time] };
+      else if (rumour?.event === event && rumour.heard.length < HEARD_MAX) {
+        rumour = { ...rumour, heard: [...rumour.heard, time] };
+      }
     }
     return rumour;
   },
@@ -75,11 +92,18 @@ export const rumourCharts: ChartFold = {
           id: 'rumour',
           title: { key: 'gossip.chart.rumour', args: { event: rumour.event } },
           unit: 'part',
-          period: { from: rumour.began, until: Math.max(rumour.heard.at(-1)!, rumour.began + ROUNDS_SHOWN * config.gossipInterval) },
+          period: {
+            from: rumour.began,
+            until: Math.max(rumour.heard.at(-1)!, rumour.began + ROUNDS_SHOWN * config.gossipInterval),
+          },
           findings: findingsOf(rumour, config, members, time),
           lines: [
             { name: 'measured', title: { key: 'gossip.chart.measured' }, points: measured },
-            { name: 'expected', title: { key: 'gossip.chart.expected' }, points: expectedPoints(rumour, config, members, time) },
+            {
+              name: 'expected',
+              title: { key: 'gossip.chart.expected' },
+              points: expectedPoints(rumour, config, members, time),
+            },
           ],
         },
       ],
@@ -88,21 +112,48 @@ export const rumourCharts: ChartFold = {
   },
 };
 
-/** Suspicions that members raised and deaths that they declared themselves, added up: what Lifeguard is meant to keep low. */
+/**
+ * Suspicions that members raised and deaths that they declared themselves, added up: what Lifeguard is meant to keep
+ * low.
+ */
 export const accusationChart: ChartFold = {
   name: 'gossip.accusations',
   on: ['gossip.suspect', 'gossip.dead'],
-  initial: [{ name: 'suspect', points: [[0, 0]] }, { name: 'dead', points: [[0, 0]] }],
+  initial: [
+    { name: 'suspect', points: [[0, 0]] },
+    { name: 'dead', points: [[0, 0]] },
+  ],
   step: (value, { effects, time }) =>
-    effects.reduce((curves, effect) => {
-      const curve = effect.kind === 'note' && effect.args['form'] === 'own' ? curves.find(({ name }) => effect.key === `gossip.${name}`) : undefined;
-      return curve ? withPoint(curves, curve.name, [time, curve.points.at(-1)![1] + 1]) : curves;
-    }, value as readonly Curve[]),
+    effects.reduce(
+      (curves, effect) => {
+        const curve =
+          effect.kind === 'note' && effect.args['form'] === 'own'
+            ? curves.find(({ name }) => effect.key === `gossip.${name}`)
+            : undefined;
+        return curve ? withPoint(curves, curve.name, [time, curve.points.at(-1)![1] + 1]) : curves;
+      },
+      value as readonly Curve[],
+    ),
   read(value) {
-    const lines = (value as readonly Curve[]).map((curve) => ({ ...curve, title: { key: `gossip.chart.${curve.name}` } }));
+    const lines = (value as readonly Curve[]).map((curve) => ({
+      ...curve,
+      title: { key: `gossip.chart.${curve.name}` },
+    }));
     if (lines.every(({ points }) => points.length === 1)) return { charts: [], warnings: [] };
     const [suspicions = 0, deaths = 0] = lines.map(({ points }) => points.at(-1)![1]);
     const findings = [{ key: 'gossip.chart.totals', args: { suspicions, deaths } }];
-    return { charts: [{ kind: 'lines', id: 'accusations', title: { key: 'gossip.chart.accusations' }, unit: 'count', lines, findings }], warnings: [] };
+    return {
+      charts: [
+        {
+          kind: 'lines',
+          id: 'accusations',
+          title: { key: 'gossip.chart.accusations' },
+          unit: 'count',
+          lines,
+          findings,
+        },
+      ],
+      warnings: [],
+    };
   },
 };

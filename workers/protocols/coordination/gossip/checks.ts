@@ -15,27 +15,51 @@ function membersOf(look: Look): readonly NodeId[] {
 
 /** Nothing is cut or lossy between machines that run. */
 function isWhole(look: Look): boolean {
-  return look.links.every(({ id, ends: [a, b], directions }) => !look.isUp(a) || !look.isUp(b) || (look.carries(id, a) && look.carries(id, b) && directions.every(({ loss }) => loss === 0)));
+  return look.links.every(
+    ({ id, ends: [a, b], directions }) =>
+      !look.isUp(a) ||
+      !look.isUp(b) ||
+      (look.carries(id, a) && look.carries(id, b) && directions.every(({ loss }) => loss === 0)),
+  );
 }
 
-/** Everybody has probed everybody (2n − 1 periods), some of them while they doubted themselves, and suspicions have run out. */
+/**
+ * Everybody has probed everybody (2n − 1 periods), some of them while they doubted themselves, and suspicions have run
+ * out.
+ */
 function detectionMax(config: Config, members: number): Nanoseconds {
   const { probeInterval, suspicionMult, suspicionMaxTimeoutMult, awarenessMaxMultiplier } = config;
-  return (2 * members - 1 + 2 * awarenessMaxMultiplier) * probeInterval + suspicionMaxTimeoutMult * suspicionTimeout(suspicionMult, members, probeInterval);
+  return (
+    (2 * members - 1 + 2 * awarenessMaxMultiplier) * probeInterval +
+    suspicionMaxTimeoutMult * suspicionTimeout(suspicionMult, members, probeInterval)
+  );
 }
 
-/** Attempts after which it would be a wonder if nobody had tried: in each interval one is made on average, so e^−20 remain. */
+/**
+ * Attempts after which it would be a wonder if nobody had tried: in each interval one is made on average, so e^−20
+ * remain.
+ */
 const ATTEMPTS = 20;
 
 function returnMax(config: Config, members: number): Nanoseconds {
   return ATTEMPTS * config.reconnectInterval + 2 * exchangeInterval(config.pushPullInterval, members);
 }
 
-/** Since when nothing was done to the run, when what came of it is judged (found once, for that takes a look at all members), and whether it was. */
+/**
+ * Since when nothing was done to the run, when what came of it is judged (found once, for that takes a look at all
+ * members), and whether it was.
+ */
 type Calm = { readonly since: Nanoseconds; readonly due: Nanoseconds | null; readonly judged: boolean };
 
-/** A statement about what members hold of each other, judged once each time when nothing has happened for long enough. */
-function inTheEnd(name: string, source: string, patience: (config: Config, members: number) => Nanoseconds, isWrong: (holder: State, member: NodeId, look: Look) => boolean): Invariant {
+/**
+ * A statement about what members hold of each other, judged once each time when nothing has happened for long enough.
+ */
+function inTheEnd(
+  name: string,
+  source: string,
+  patience: (config: Config, members: number) => Nanoseconds,
+  isWrong: (holder: State, member: NodeId, look: Look) => boolean,
+): Invariant {
   return {
     name,
     source,
@@ -44,14 +68,23 @@ function inTheEnd(name: string, source: string, patience: (config: Config, membe
     initial: { since: 0, due: null, judged: false },
     step(before, { input, time, effects }: TapeEvent, look, broken) {
       const calm = before as Calm;
-      if (input.kind !== 'timer' || effects.some((effect) => effect.kind === 'note' && effect.key === 'gossip.away')) return { since: time, due: null, judged: false };
+      if (input.kind !== 'timer' || effects.some((effect) => effect.kind === 'note' && effect.key === 'gossip.away')) {
+        return { since: time, due: null, judged: false };
+      }
       if (calm.judged || (calm.due !== null && time < calm.due)) return calm;
       const members = membersOf(look);
-      if (calm.due === null) return members[0] === undefined ? calm : { ...calm, due: calm.since + patience(look.config(members[0], 'gossip') as Config, members.length) };
+      if (calm.due === null) {
+        return members[0] === undefined
+          ? calm
+          : { ...calm, due: calm.since + patience(look.config(members[0], 'gossip') as Config, members.length) };
+      }
       if (isWhole(look)) {
         for (const node of members) {
           const holder = look.isUp(node) ? stateOf(look, node) : undefined;
-          const member = holder?.phase === 'member' ? members.find((other) => other !== node && isWrong(holder, other, look)) : undefined;
+          const member =
+            holder?.phase === 'member'
+              ? members.find((other) => other !== node && isWrong(holder, other, look))
+              : undefined;
           if (member !== undefined) broken({ node, member, seconds: Math.floor((time - calm.since) / 1e9) });
         }
       }
@@ -65,7 +98,8 @@ const isHere = (look: Look, member: NodeId): boolean => look.isUp(member) && sta
 /** What is said of a member is ordered by numbers that only it may raise. */
 const incarnationsRise: Invariant = {
   name: 'gossip.incarnations',
-  source: 'Das, Gupta, Motivala: SWIM (DSN 2002), section 4.2: an incarnation number is only ever raised, and newer ones override older ones',
+  source:
+    'Das, Gupta, Motivala: SWIM (DSN 2002), section 4.2: an incarnation number is only ever raised, and newer ones override older ones',
   sense: 'always',
   on: ['gossip.alive', 'gossip.suspect', 'gossip.dead'],
   initial: null,
@@ -73,7 +107,9 @@ const incarnationsRise: Invariant = {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'gossip.alive') continue;
       const { node, member, incarnation, was } = effect.args;
-      if (Number(incarnation) < Number(was)) broken({ node: String(node), member: String(member), incarnation: Number(incarnation), was: Number(was) });
+      if (Number(incarnation) < Number(was)) {
+        broken({ node: String(node), member: String(member), incarnation: Number(incarnation), was: Number(was) });
+      }
     }
     return value;
   },
@@ -103,14 +139,23 @@ const falseDeaths: Metric = {
   name: 'declaredDead',
   on: ['gossip.dead'],
   initial: 0,
-  step: (value, { effects }) => Number(value) + effects.filter((effect) => effect.kind === 'note' && effect.key === 'gossip.dead' && effect.args['form'] === 'own').length,
+  step: (value, { effects }) =>
+    Number(value) +
+    effects.filter((effect) => effect.kind === 'note' && effect.key === 'gossip.dead' && effect.args['form'] === 'own')
+      .length,
   read: (value) => Number(value),
 };
 
 export const gossipMetrics: readonly Metric[] = [falseDeaths];
 
 export const gossipBugs: readonly BugSwitch[] = [
-  { name: 'gossip-believes-older-news', rule: 'SWIM, section 4.2: what is said of an older incarnation changes nothing' },
-  { name: 'gossip-refutes-with-the-same-number', rule: 'SWIM, section 4.2: whoever is suspected answers with a higher incarnation' },
+  {
+    name: 'gossip-believes-older-news',
+    rule: 'SWIM, section 4.2: what is said of an older incarnation changes nothing',
+  },
+  {
+    name: 'gossip-refutes-with-the-same-number',
+    rule: 'SWIM, section 4.2: whoever is suspected answers with a higher incarnation',
+  },
   { name: 'gossip-suspects-anew', rule: 'SWIM, section 4.2: a suspicion runs out a fixed time after it began' },
 ];

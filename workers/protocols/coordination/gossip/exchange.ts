@@ -32,7 +32,9 @@ export function askToJoin(self: Process, state: State): void {
 
 export function planExchange(self: Process, { phases, members }: State): void {
   const { pushPullInterval } = self.config;
-  if (pushPullInterval > 0) self.setTimer('exchange', untilNext(self, phases.exchange, exchangeInterval(pushPullInterval, members.size)));
+  if (pushPullInterval > 0) {
+    self.setTimer('exchange', untilNext(self, phases.exchange, exchangeInterval(pushPullInterval, members.size)));
+  }
 }
 
 /** It is time for another exchange. */
@@ -54,7 +56,8 @@ export function reconnect(self: Process, state: State): State {
   const failed = state.order.filter((node) => tableGet(state.members, node)!.standing === 'dead');
   if (failed.length === 0) return state;
   self.setTimer('reconnect', untilNext(self, state.phases.reconnect, self.config.reconnectInterval));
-  const present = state.order.filter((node) => ['alive', 'suspect'].includes(tableGet(state.members, node)!.standing)).length + 1;
+  const present =
+    state.order.filter((node) => ['alive', 'suspect'].includes(tableGet(state.members, node)!.standing)).length + 1;
   if (self.random(present) >= failed.length) return state;
   const node = failed[self.random(failed.length)]!;
   self.note('gossip.reconnect', { node: self.id, member: node, failed: failed.length });
@@ -63,8 +66,15 @@ export function reconnect(self: Process, state: State): State {
 }
 
 /** Who is held for dead by one is only suspected by the other: it may know better. */
-export function merge(self: Process, before: State, from: NodeId, { answer, join: joins, members }: Extract<Message, { kind: 'PushPull' }>): State {
-  if (!answer) self.send(from, { kind: 'PushPull', join: joins, answer: true, members: entriesOf(before) }, wayOut(self));
+export function merge(
+  self: Process,
+  before: State,
+  from: NodeId,
+  { answer, join: joins, members }: Extract<Message, { kind: 'PushPull' }>,
+): State {
+  if (!answer) {
+    self.send(from, { kind: 'PushPull', join: joins, answer: true, members: entriesOf(before) }, wayOut(self));
+  }
   const wasAlone = before.members.size === 1;
   let state = before;
   let changed = 0;

@@ -9,10 +9,23 @@ import { confirmed, suspicionOf, watch } from './suspicions.ts';
 const EVENTS_MAX = 512;
 
 /** Keeps what it now holds of a member, and tells it on. */
-function believe(self: Process, state: State, node: NodeId, { incarnation, standing, leaves }: Omit<Member, 'since'>, from: NodeId, rumour: Rumour): State {
-  if (self.config.above !== '' && tableGet(state.members, node)?.standing !== standing) self.tell(self.config.above, { member: node, standing });
+function believe(
+  self: Process,
+  state: State,
+  node: NodeId,
+  { incarnation, standing, leaves }: Omit<Member, 'since'>,
+  from: NodeId,
+  rumour: Rumour,
+): State {
+  if (self.config.above !== '' && tableGet(state.members, node)?.standing !== standing) {
+    self.tell(self.config.above, { member: node, standing });
+  }
   const members = tableSet(state.members, node, { incarnation, standing, since: self.monotonic, leaves });
-  return spread(self, learnt({ ...state, members }, { item: node, version: versionIn(incarnation, standing), from }), rumour);
+  return spread(
+    self,
+    learnt({ ...state, members }, { item: node, version: versionIn(incarnation, standing), from }),
+    rumour,
+  );
 }
 
 /** Says that it is alive after all: only a higher incarnation, which nobody else may choose, outdoes what was said. */
@@ -21,36 +34,87 @@ function refute(self: Process, state: State, accused: number, from: NodeId): Sta
   const incarnation = self.bug('gossip-refutes-with-the-same-number') ? was : Math.max(was, accused) + 1;
   const health = self.config.lifeguard ? Math.min(self.config.awarenessMaxMultiplier - 1, state.health + 1) : 0;
   self.note('gossip.refute', { node: self.id, from, incarnation, was });
-  return believe(self, { ...state, health }, self.id, { incarnation, standing: 'alive', leaves: false }, self.id, { kind: 'alive', node: self.id, incarnation });
+  return believe(self, { ...state, health }, self.id, { incarnation, standing: 'alive', leaves: false }, self.id, {
+    kind: 'alive',
+    node: self.id,
+    incarnation,
+  });
 }
 
 function hearAlive(self: Process, state: State, rumour: Extract<Rumour, { kind: 'alive' }>, from: NodeId): State {
   const { node, incarnation } = rumour;
   const known = tableGet(state.members, node);
-  if (node === self.id) return state.phase === 'member' && incarnation > known!.incarnation ? refute(self, state, incarnation, from) : state;
-  if (known && incarnation <= known.incarnation && !(self.bug('gossip-believes-older-news') && incarnation < known.incarnation)) return state;
-  const form = !known ? 'new' : known.standing === 'suspect' ? 'refuted' : known.standing === 'alive' ? 'again' : 'back';
+  if (node === self.id) {
+    return state.phase === 'member' && incarnation > known!.incarnation
+      ? refute(self, state, incarnation, from)
+      : state;
+  }
+  if (
+    known &&
+    incarnation <= known.incarnation &&
+    !(self.bug('gossip-believes-older-news') && incarnation < known.incarnation)
+  ) {
+    return state;
+  }
+  const form = !known
+    ? 'new'
+    : known.standing === 'suspect'
+      ? 'refuted'
+      : known.standing === 'alive'
+        ? 'again'
+        : 'back';
   self.note('gossip.alive', { node: self.id, member: node, from, incarnation, was: known?.incarnation ?? 0, form });
   const order = known ? state.order : state.order.toSpliced(self.random(state.order.length + 1), 0, node);
   const suspicions = tableRemove(state.suspicions, node);
-  return believe(self, { ...state, order, suspicions }, node, { incarnation, standing: 'alive', leaves: false }, from, rumour);
+  return believe(
+    self,
+    { ...state, order, suspicions },
+    node,
+    { incarnation, standing: 'alive', leaves: false },
+    from,
+    rumour,
+  );
 }
 
-export function hearSuspect(self: Process, state: State, rumour: Extract<Rumour, { kind: 'suspect' | 'dead' }>, from: NodeId): State {
+export function hearSuspect(
+  self: Process,
+  state: State,
+  rumour: Extract<Rumour, { kind: 'suspect' | 'dead' }>,
+  from: NodeId,
+): State {
   const { node, incarnation } = rumour;
   const known = tableGet(state.members, node);
   if (!known || incarnation < known.incarnation) return state;
   if (known.standing === 'suspect') return confirmed(self, state, rumour);
   if (known.standing !== 'alive') return state;
   if (node === self.id) return state.phase === 'member' ? refute(self, state, incarnation, from) : state;
-  if (self.config.suspicionMult === 0) return hearDead(self, state, { kind: 'dead', node, incarnation, from: self.id }, from);
+  if (self.config.suspicionMult === 0) {
+    return hearDead(self, state, { kind: 'dead', node, incarnation, from: self.id }, from);
+  }
   const suspicion = suspicionOf(self, state, rumour.from);
-  self.note('gossip.suspect', { node: self.id, member: node, from: rumour.from, incarnation, timeout: (suspicion.until - suspicion.began) / 1e6, ...(rumour.from === self.id && { form: 'own' }) });
-  const after = believe(self, state, node, { ...known, incarnation, standing: 'suspect' }, from, { kind: 'suspect', node, incarnation, from: rumour.from });
+  self.note('gossip.suspect', {
+    node: self.id,
+    member: node,
+    from: rumour.from,
+    incarnation,
+    timeout: (suspicion.until - suspicion.began) / 1e6,
+    ...(rumour.from === self.id && { form: 'own' }),
+  });
+  const after = believe(self, state, node, { ...known, incarnation, standing: 'suspect' }, from, {
+    kind: 'suspect',
+    node,
+    incarnation,
+    from: rumour.from,
+  });
   return watch(self, { ...after, suspicions: tableSet(after.suspicions, node, suspicion) });
 }
 
-export function hearDead(self: Process, state: State, rumour: Extract<Rumour, { kind: 'suspect' | 'dead' }>, from: NodeId): State {
+export function hearDead(
+  self: Process,
+  state: State,
+  rumour: Extract<Rumour, { kind: 'suspect' | 'dead' }>,
+  from: NodeId,
+): State {
   const { node, incarnation } = rumour;
   const known = tableGet(state.members, node);
   if (!known || incarnation < known.incarnation || known.standing === 'dead' || known.standing === 'left') return state;
@@ -59,8 +123,17 @@ export function hearDead(self: Process, state: State, rumour: Extract<Rumour, { 
   const standing = rumour.from === node || known.leaves ? 'left' : 'dead';
   const form = standing === 'left' ? 'left' : rumour.from === self.id ? 'own' : 'told';
   self.note('gossip.dead', { node: self.id, member: node, from: rumour.from, incarnation, form });
-  if (standing === 'dead') self.setTimer('reconnect', untilNext(self, state.phases.reconnect, self.config.reconnectInterval));
-  return believe(self, { ...state, suspicions: tableRemove(state.suspicions, node) }, node, { incarnation, standing, leaves: false }, from, { kind: 'dead', node, incarnation, from: rumour.from });
+  if (standing === 'dead') {
+    self.setTimer('reconnect', untilNext(self, state.phases.reconnect, self.config.reconnectInterval));
+  }
+  return believe(
+    self,
+    { ...state, suspicions: tableRemove(state.suspicions, node) },
+    node,
+    { incarnation, standing, leaves: false },
+    from,
+    { kind: 'dead', node, incarnation, from: rumour.from },
+  );
 }
 
 /** A member says that it will go. */
@@ -71,12 +144,21 @@ function hearLeave(self: Process, state: State, rumour: Extract<Rumour, { kind: 
   return spread(self, { ...state, members: tableSet(state.members, rumour.node, { ...known, leaves: true }) }, rumour);
 }
 
-export function hearEvent(self: Process, state: State, rumour: Extract<Rumour, { kind: 'event' }>, from: NodeId): State {
+export function hearEvent(
+  self: Process,
+  state: State,
+  rumour: Extract<Rumour, { kind: 'event' }>,
+  from: NodeId,
+): State {
   const name = eventName(rumour);
   if (state.events.includes(name)) return state;
   self.note('gossip.event', { node: self.id, event: name, from, ...(from === self.id && { form: 'own' }) });
   const after = learnt(state, { item: name, version: 1, from });
-  return spread(self, { ...after, time: Math.max(state.time, rumour.time), events: [...state.events, name].slice(-EVENTS_MAX) }, rumour);
+  return spread(
+    self,
+    { ...after, time: Math.max(state.time, rumour.time), events: [...state.events, name].slice(-EVENTS_MAX) },
+    rumour,
+  );
 }
 
 export function hear(self: Process, state: State, rumour: Rumour, from: NodeId): State {

@@ -24,7 +24,14 @@ function project({ id, phase, news, health, queue, members }: State): View {
       knows: news.map(({ item, version }) => [item, version] as const),
       hearsay: { from: from === id ? null : from, doubted: suspect, gone: dead },
     }),
-    numbers: { alive: members.size - suspect.length - dead.length - left.length, suspected: suspect.length, dead: dead.length, left: left.length, health, toTell: queue.length },
+    numbers: {
+      alive: members.size - suspect.length - dead.length - left.length,
+      suspected: suspect.length,
+      dead: dead.length,
+      left: left.length,
+      health,
+      toTell: queue.length,
+    },
   };
 }
 
@@ -36,7 +43,12 @@ function membersPanel(state: State): Panel {
   tableForEach(state.members, ({ standing, incarnation }, node) => {
     const confirmations = tableGet(state.suspicions, node)?.from.length;
     rows.push({
-      cells: [{ value: node, node }, { value: standing, style: 'code' }, { value: incarnation }, { value: confirmations ?? null }],
+      cells: [
+        { value: node, node },
+        { value: standing, style: 'code' },
+        { value: incarnation },
+        { value: confirmations ?? null },
+      ],
       highlight: standing === 'suspect',
       weight: weights[standing],
     });
@@ -46,8 +58,16 @@ function membersPanel(state: State): Panel {
     id: 'members',
     title: { key: 'gossip.panel.members' },
     aside: { key: 'gossip.panel.count', args: { members: state.members.size } },
-    columns: [{ title: 'gossip.column.member' }, { title: 'gossip.column.standing' }, { title: 'gossip.column.incarnation', align: 'end' }, { title: 'gossip.column.accusers', align: 'end' }],
-    rows: rows.toSorted((a, b) => a.weight - b.weight).slice(0, ROWS_MAX).map(({ cells, highlight }) => ({ cells, highlight })),
+    columns: [
+      { title: 'gossip.column.member' },
+      { title: 'gossip.column.standing' },
+      { title: 'gossip.column.incarnation', align: 'end' },
+      { title: 'gossip.column.accusers', align: 'end' },
+    ],
+    rows: rows
+      .toSorted((a, b) => a.weight - b.weight)
+      .slice(0, ROWS_MAX)
+      .map(({ cells, highlight }) => ({ cells, highlight })),
   };
 }
 
@@ -56,10 +76,20 @@ function rumoursPanel({ queue, news }: State): Panel {
     kind: 'table',
     id: 'rumours',
     title: { key: 'gossip.panel.rumours' },
-    columns: [{ title: 'gossip.column.rumour' }, { title: 'gossip.column.from' }, { title: 'gossip.column.told', align: 'end' }],
+    columns: [
+      { title: 'gossip.column.rumour' },
+      { title: 'gossip.column.from' },
+      { title: 'gossip.column.told', align: 'end' },
+    ],
     rows: queue.slice(0, ROWS_MAX).map(({ about, rumour, times }) => {
       const from = news.find(({ item }) => item === about)?.from;
-      return { cells: [{ value: rumour.kind === 'event' ? about : `${rumour.kind} ${rumour.node}`, style: 'code' }, from === undefined ? { value: null } : { value: from, node: from }, { value: times }] };
+      return {
+        cells: [
+          { value: rumour.kind === 'event' ? about : `${rumour.kind} ${rumour.node}`, style: 'code' },
+          from === undefined ? { value: null } : { value: from, node: from },
+          { value: times },
+        ],
+      };
     }),
   };
 }

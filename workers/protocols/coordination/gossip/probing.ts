@@ -60,9 +60,15 @@ export function probeNext(self: Process, before: State): State {
   const state: State = { ...chosen, number, probe: { number, node, sentAt: self.monotonic, helpers: [], nacks: 0 } };
   const { standing, incarnation } = tableGet(state.members, node)!;
   self.note('gossip.probe', { node: self.id, member: node });
-  if (standing === 'alive' || !lifeguard) return send(self, state, node, { kind: 'Ping', number, node, source: self.id });
+  if (standing === 'alive' || !lifeguard) {
+    return send(self, state, node, { kind: 'Ping', number, node, source: self.id });
+  }
   // A suspect is the first who has to hear of it.
-  self.send(node, { kind: 'Ping', number, node, source: self.id, rumours: [{ kind: 'suspect', node, incarnation, from: self.id }] }, wayOut(self));
+  self.send(
+    node,
+    { kind: 'Ping', number, node, source: self.id, rumours: [{ kind: 'suspect', node, incarnation, from: self.id }] },
+    wayOut(self),
+  );
   return state;
 }
 
@@ -71,9 +77,22 @@ export function askOthers(self: Process, before: State): State {
   const { probe } = before;
   if (probe === null) return before;
   const { number, node } = probe;
-  const helpers = someOf(self, before, self.config.indirectChecks, (other) => other !== node && tableGet(before.members, other)!.standing === 'alive');
+  const helpers = someOf(
+    self,
+    before,
+    self.config.indirectChecks,
+    (other) => other !== node && tableGet(before.members, other)!.standing === 'alive',
+  );
   let state: State = { ...before, probe: { ...probe, helpers } };
-  for (const helper of helpers) state = send(self, state, helper, { kind: 'IndirectPing', number, node, source: self.id, nack: self.config.lifeguard });
+  for (const helper of helpers) {
+    state = send(self, state, helper, {
+      kind: 'IndirectPing',
+      number,
+      node,
+      source: self.id,
+      nack: self.config.lifeguard,
+    });
+  }
   self.note('gossip.indirect', { node: self.id, member: node, helpers, timeout: self.config.probeTimeout / 1e6 });
   return state;
 }
@@ -92,12 +111,21 @@ export function judge(self: Process, before: State): State {
 }
 
 /** Somebody asks whether a third one is there. */
-export function tryFor(self: Process, state: State, { number: asked, node, source, nack }: Extract<Message, { kind: 'IndirectPing' }>): State {
+export function tryFor(
+  self: Process,
+  state: State,
+  { number: asked, node, source, nack }: Extract<Message, { kind: 'IndirectPing' }>,
+): State {
   const number = state.number + 1;
   const until = self.monotonic + self.config.probeTimeout;
   if (state.relays.length === 0) self.setTimer('relay', self.config.probeTimeout);
   self.note('gossip.relay', { node: self.id, member: node, source });
-  return send(self, { ...state, number, relays: [...state.relays, { number, node, source, asked, until, nack }] }, node, { kind: 'Ping', number, node, source: self.id });
+  return send(
+    self,
+    { ...state, number, relays: [...state.relays, { number, node, source, asked, until, nack }] },
+    node,
+    { kind: 'Ping', number, node, source: self.id },
+  );
 }
 
 /** Tells those who asked that it got no answer either. */
@@ -117,11 +145,18 @@ export function acknowledged(self: Process, state: State, number: number): State
   if (state.probe?.number === number) {
     self.clearTimer('timeout');
     self.clearTimer('verdict');
-    self.note('gossip.answered', { node: self.id, member: state.probe.node, took: (self.monotonic - state.probe.sentAt) / 1e6 });
+    self.note('gossip.answered', {
+      node: self.id,
+      member: state.probe.node,
+      took: (self.monotonic - state.probe.sentAt) / 1e6,
+    });
     return { ...state, probe: null, health: Math.max(0, state.health - 1) };
   }
   const relay = state.relays.find((each) => each.number === number);
   if (!relay) return state;
   self.note('gossip.relayed', { node: self.id, member: relay.node, source: relay.source });
-  return send(self, { ...state, relays: state.relays.filter((each) => each !== relay) }, relay.source, { kind: 'Ack', number: relay.asked });
+  return send(self, { ...state, relays: state.relays.filter((each) => each !== relay) }, relay.source, {
+    kind: 'Ack',
+    number: relay.asked,
+  });
 }

@@ -25,7 +25,10 @@ function begin(self: Process, others: readonly NodeId[]): State {
   const state: State = {
     id: self.id,
     phase: 'member',
-    members: tableFrom(ids, ids.map(() => present)),
+    members: tableFrom(
+      ids,
+      ids.map(() => present),
+    ),
     order: others,
     next: others.length,
     number: 0,
@@ -38,7 +41,12 @@ function begin(self: Process, others: readonly NodeId[]): State {
     time: 0,
     events: [],
     news: [],
-    phases: { probe: together(probeInterval), gossip: together(gossipInterval), exchange: from(pushPullInterval), reconnect: from(reconnectInterval) },
+    phases: {
+      probe: together(probeInterval),
+      gossip: together(gossipInterval),
+      exchange: from(pushPullInterval),
+      reconnect: from(reconnectInterval),
+    },
   };
   self.setTimer('probe', untilNext(self, state.phases.probe, probeInterval));
   planExchange(self, state);
@@ -50,7 +58,11 @@ function gossip(self: Process, before: State): State {
   const { gossipNodes, gossipToTheDeadTime, gossipInterval } = self.config;
   const listens = (node: NodeId): boolean => {
     const { standing, since } = tableGet(before.members, node)!;
-    return standing === 'alive' || standing === 'suspect' || (standing === 'dead' && self.monotonic - since <= gossipToTheDeadTime);
+    return (
+      standing === 'alive' ||
+      standing === 'suspect' ||
+      (standing === 'dead' && self.monotonic - since <= gossipToTheDeadTime)
+    );
   };
   let state = before;
   const told: NodeId[] = [];
@@ -85,7 +97,16 @@ function leave(self: Process, state: State): State {
   return spread(self, { ...state, phase: 'leaving', time }, { kind: 'leave', node: self.id, time });
 }
 
-const timers: readonly Timer[] = ['probe', 'timeout', 'verdict', 'relay', 'gossip', 'suspicion', 'exchange', 'reconnect'];
+const timers: readonly Timer[] = [
+  'probe',
+  'timeout',
+  'verdict',
+  'relay',
+  'gossip',
+  'suspicion',
+  'exchange',
+  'reconnect',
+];
 
 function away(self: Process, state: State): State {
   for (const timer of timers) self.clearTimer(timer);
@@ -99,7 +120,9 @@ function condemn(self: Process, before: State): State {
   for (const { keys, values } of before.suspicions.chunks) {
     for (const [at, node] of keys.entries()) {
       const { incarnation } = tableGet(state.members, node)!;
-      if (values[at]!.until <= self.monotonic) state = hearDead(self, state, { kind: 'dead', node, incarnation, from: self.id }, self.id);
+      if (values[at]!.until <= self.monotonic) {
+        state = hearDead(self, state, { kind: 'dead', node, incarnation, from: self.id }, self.id);
+      }
     }
   }
   return watch(self, state);
@@ -114,7 +137,9 @@ function answer(self: Process, state: State, from: NodeId, message: Message): St
     case 'Ack':
       return acknowledged(self, state, message.number);
     case 'Nack':
-      return state.probe?.number === message.number ? { ...state, probe: { ...state.probe, nacks: state.probe.nacks + 1 } } : state;
+      return state.probe?.number === message.number
+        ? { ...state, probe: { ...state.probe, nacks: state.probe.nacks + 1 } }
+        : state;
     case 'Gossip':
       return state;
     case 'PushPull':
@@ -132,7 +157,12 @@ export const gossipProtocol: Protocol<Config, State, Message, Timer, Request> = 
 
   start(self) {
     // Whoever is there from the beginning is a member already; others, and those who return, join.
-    if (self.monotonic === 0) return begin(self, self.peers.filter((node) => node !== self.id));
+    if (self.monotonic === 0) {
+      return begin(
+        self,
+        self.peers.filter((node) => node !== self.id),
+      );
+    }
     const state = begin(self, []);
     askToJoin(self, state);
     return state;
@@ -171,7 +201,9 @@ export const gossipProtocol: Protocol<Config, State, Message, Timer, Request> = 
   request(self, state, request) {
     switch (request.kind) {
       case 'event':
-        return state.phase === 'left' ? state : hearEvent(self, state, { kind: 'event', name: request.name, time: state.time + 1 }, self.id);
+        return state.phase === 'left'
+          ? state
+          : hearEvent(self, state, { kind: 'event', name: request.name, time: state.time + 1 }, self.id);
       case 'leave':
         return leave(self, state);
       case 'join': {

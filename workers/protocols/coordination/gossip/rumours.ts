@@ -26,8 +26,13 @@ export function untilNext(self: Process, phase: Nanoseconds, interval: Nanosecon
 /** Tells a rumour from now on. */
 export function spread(self: Process, state: State, rumour: Rumour): State {
   const about = aboutOf(rumour);
-  if (state.queue.length === 0) self.setTimer('gossip', untilNext(self, state.phases.gossip, self.config.gossipInterval));
-  const queue = [...state.queue.filter((told) => told.about !== about), { about, rumour, times: 0, order: state.queued }];
+  if (state.queue.length === 0) {
+    self.setTimer('gossip', untilNext(self, state.phases.gossip, self.config.gossipInterval));
+  }
+  const queue = [
+    ...state.queue.filter((told) => told.about !== about),
+    { about, rumour, times: 0, order: state.queued },
+  ];
   return { ...state, queue, queued: state.queued + 1 };
 }
 
@@ -40,7 +45,12 @@ export function taken(self: Process, state: State): { readonly state: State; rea
   const chosen = new Set<string>();
   let room = ROOM;
   const rumours: Rumour[] = [];
-  const waiting = state.queue.length === 1 ? state.queue : state.queue.toSorted((a, b) => a.times - b.times || sizeOfRumour(b.rumour) - sizeOfRumour(a.rumour) || b.order - a.order);
+  const waiting =
+    state.queue.length === 1
+      ? state.queue
+      : state.queue.toSorted(
+          (a, b) => a.times - b.times || sizeOfRumour(b.rumour) - sizeOfRumour(a.rumour) || b.order - a.order,
+        );
   for (const { about, rumour } of waiting) {
     const size = LENGTH + sizeOfRumour(rumour);
     if (size > room) continue;
@@ -48,7 +58,9 @@ export function taken(self: Process, state: State): { readonly state: State; rea
     chosen.add(about);
     rumours.push(rumour);
   }
-  const queue = state.queue.flatMap((told) => (!chosen.has(told.about) ? [told] : told.times + 1 < limit ? [{ ...told, times: told.times + 1 }] : []));
+  const queue = state.queue.flatMap((told) =>
+    !chosen.has(told.about) ? [told] : told.times + 1 < limit ? [{ ...told, times: told.times + 1 }] : [],
+  );
   return { state: { ...state, queue }, rumours };
 }
 

@@ -3,7 +3,10 @@ import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
 
 const interval = { type: 'duration', minimum: MILLISECOND, maximum: DAY } as const;
 
-/** What can be set of a member. Names and defaults are those of memberlist for a local network, and those of Serf above it. */
+/**
+ * What can be set of a member. Names and defaults are those of memberlist for a local network, and those of Serf above
+ * it.
+ */
 export const gossipSettings = {
   /** How often a member asks another one whether it is there, and how long it waits before it asks others to try. */
   probeInterval: { ...interval, default: SECOND },
@@ -11,13 +14,19 @@ export const gossipSettings = {
   /** How many others are asked to try. */
   indirectChecks: { type: 'integer', default: 3, minimum: 0, maximum: 100 },
 
-  /** A suspicion lasts at least `suspicionMult` × log10 of the members probe intervals; with 0, whoever does not answer is dead at once. */
+  /**
+   * A suspicion lasts at least `suspicionMult` × log10 of the members probe intervals; with 0, whoever does not answer
+   * is dead at once.
+   */
   suspicionMult: { type: 'integer', default: 4, minimum: 0, maximum: 100 },
   /** As long as nobody else confirms it, it lasts so many times as long. */
   suspicionMaxTimeoutMult: { type: 'integer', default: 6, minimum: 1, maximum: 100 },
   /** A member that gets no answers at all gives others up to so many times as long. */
   awarenessMaxMultiplier: { type: 'integer', default: 8, minimum: 1, maximum: 100 },
-  /** The three additions to SWIM that Lifeguard makes: local health, suspicions that shorten, and telling a suspect first. */
+  /**
+   * The three additions to SWIM that Lifeguard makes: local health, suspicions that shorten, and telling a suspect
+   * first.
+   */
   lifeguard: { type: 'boolean', default: true },
 
   /** How often rumours are told, and to how many members each time. */

@@ -5,11 +5,15 @@ import type { Message, Rumour } from './state.ts';
 
 /** A byte for the type of a message and one for the number of its fields, which have names. */
 const [TYPE, MAP] = [1, 1];
-const named = (...names: readonly string[]): number => TYPE + MAP + names.reduce((sum, name) => sum + 1 + name.length, 0);
+const named = (...names: readonly string[]): number =>
+  TYPE + MAP + names.reduce((sum, name) => sum + 1 + name.length, 0);
 
 const [ADDRESS, PORT, VERSIONS, NO_TAGS, FLAG] = [5, 3, 7, 3, 1];
 const PING = named('Node', 'SeqNo', 'SourceAddr', 'SourceNode', 'SourcePort') + ADDRESS + PORT;
-const INDIRECT = named('Nack', 'Node', 'Port', 'SeqNo', 'SourceAddr', 'SourceNode', 'SourcePort', 'Target') + FLAG + 2 * (ADDRESS + PORT);
+const INDIRECT =
+  named('Nack', 'Node', 'Port', 'SeqNo', 'SourceAddr', 'SourceNode', 'SourcePort', 'Target') +
+  FLAG +
+  2 * (ADDRESS + PORT);
 const ACK = named('Payload', 'SeqNo') + FLAG;
 const NACK = named('SeqNo');
 const ALIVE = named('Addr', 'Incarnation', 'Meta', 'Node', 'Port', 'Vsn') + ADDRESS + NO_TAGS + PORT + VERSIONS;
@@ -17,7 +21,14 @@ const ACCUSED = named('From', 'Incarnation', 'Node');
 const LEAVE = TYPE + named('LTime', 'Node', 'Prune') + FLAG;
 const EVENT = TYPE + named('CC', 'LTime', 'Name', 'Payload') + 2 * FLAG;
 /** An entry of an exchange has no type. */
-const ENTRY = named('Addr', 'Incarnation', 'Meta', 'Name', 'Port', 'State', 'Vsn') - TYPE + ADDRESS + NO_TAGS + PORT + FLAG + VERSIONS;
+const ENTRY =
+  named('Addr', 'Incarnation', 'Meta', 'Name', 'Port', 'State', 'Vsn') -
+  TYPE +
+  ADDRESS +
+  NO_TAGS +
+  PORT +
+  FLAG +
+  VERSIONS;
 const EXCHANGE = named('Join', 'Nodes', 'UserStateLen') + 2 * FLAG;
 /** Of several messages in one packet: their number, and a length for each. */
 const [COMPOUND, LENGTH] = [2, 2];
@@ -64,13 +75,20 @@ function sizeOfFirst(message: Message): number {
     case 'Nack':
       return NACK + numberSize(message.number);
     case 'PushPull':
-      return EXCHANGE + numberSize(message.members.length) + message.members.reduce((sum, [node, incarnation]) => sum + ENTRY + numberSize(incarnation) + textSize(node), 0);
+      return (
+        EXCHANGE +
+        numberSize(message.members.length) +
+        message.members.reduce((sum, [node, incarnation]) => sum + ENTRY + numberSize(incarnation) + textSize(node), 0)
+      );
     case 'Gossip':
       return 0;
   }
 }
 
-/** memberlist adds a checksum where it has looked the receiver up: when it gossips, and when it tells a suspect of the suspicion. */
+/**
+ * memberlist adds a checksum where it has looked the receiver up: when it gossips, and when it tells a suspect of the
+ * suspicion.
+ */
 export function isChecked(message: Message): boolean {
   if (message.kind === 'Gossip') return true;
   if (message.kind !== 'Ping' || message.rumours.length !== 1) return false;

@@ -32,13 +32,35 @@ export type Entry = readonly [node: NodeId, incarnation: number, standing: Stand
 
 /** Every message may bring rumours along. */
 export type Message =
-  | { readonly kind: 'Ping'; readonly number: number; readonly node: NodeId; readonly source: NodeId; readonly rumours: readonly Rumour[] }
-  | { readonly kind: 'IndirectPing'; readonly number: number; readonly node: NodeId; readonly source: NodeId; readonly nack: boolean; readonly rumours: readonly Rumour[] }
+  | {
+      readonly kind: 'Ping';
+      readonly number: number;
+      readonly node: NodeId;
+      readonly source: NodeId;
+      readonly rumours: readonly Rumour[];
+    }
+  | {
+      readonly kind: 'IndirectPing';
+      readonly number: number;
+      readonly node: NodeId;
+      readonly source: NodeId;
+      readonly nack: boolean;
+      readonly rumours: readonly Rumour[];
+    }
   | { readonly kind: 'Ack' | 'Nack'; readonly number: number; readonly rumours: readonly Rumour[] }
   | { readonly kind: 'Gossip'; readonly rumours: readonly Rumour[] }
   | { readonly kind: 'PushPull'; readonly join: boolean; readonly answer: boolean; readonly members: readonly Entry[] };
 
-export type Timer = 'probe' | 'timeout' | 'verdict' | 'relay' | 'gossip' | 'suspicion' | 'exchange' | 'reconnect' | 'away';
+export type Timer =
+  | 'probe'
+  | 'timeout'
+  | 'verdict'
+  | 'relay'
+  | 'gossip'
+  | 'suspicion'
+  | 'exchange'
+  | 'reconnect'
+  | 'away';
 
 /** A rumour that is still to be told. One about the same thing replaces it. */
 export type Told = { readonly about: string; readonly rumour: Rumour; readonly times: number; readonly order: number };
@@ -55,7 +77,14 @@ export type Probe = {
 };
 
 /** A probe for somebody else: under which number it was sent, and under which it was asked for. */
-export type Relay = { readonly number: number; readonly node: NodeId; readonly source: NodeId; readonly asked: number; readonly until: Nanoseconds; readonly nack: boolean };
+export type Relay = {
+  readonly number: number;
+  readonly node: NodeId;
+  readonly source: NodeId;
+  readonly asked: number;
+  readonly until: Nanoseconds;
+  readonly nack: boolean;
+};
 
 export type Suspicion = {
   /** Whoever said so first, and all who have confirmed it since. */
@@ -93,7 +122,12 @@ export type State = {
   /** Newest last. */
   readonly news: readonly News[];
   /** When the periodic tasks of this member fall: the first time of each. */
-  readonly phases: { readonly probe: Nanoseconds; readonly gossip: Nanoseconds; readonly exchange: Nanoseconds; readonly reconnect: Nanoseconds };
+  readonly phases: {
+    readonly probe: Nanoseconds;
+    readonly gossip: Nanoseconds;
+    readonly exchange: Nanoseconds;
+    readonly reconnect: Nanoseconds;
+  };
 };
 
 export type Process = Self<Config, Message, Timer>;

@@ -17,14 +17,34 @@ export function suspicionOf(self: Process, { members }: State, from: NodeId): Su
 }
 
 /** Somebody says the same. Only so many members count, each of them once. */
-export function confirmed(self: Process, state: State, { node, incarnation, from }: Extract<Rumour, { kind: 'suspect' | 'dead' }>): State {
+export function confirmed(
+  self: Process,
+  state: State,
+  { node, incarnation, from }: Extract<Rumour, { kind: 'suspect' | 'dead' }>,
+): State {
   const suspicion = tableGet(state.suspicions, node)!;
-  if (self.bug('gossip-suspects-anew')) return watch(self, { ...state, suspicions: tableSet(state.suspicions, node, { ...suspicion, until: self.monotonic + suspicion.longest }) });
+  if (self.bug('gossip-suspects-anew')) {
+    return watch(self, {
+      ...state,
+      suspicions: tableSet(state.suspicions, node, { ...suspicion, until: self.monotonic + suspicion.longest }),
+    });
+  }
   if (suspicion.from.length > suspicion.wanted || suspicion.from.includes(from)) return state;
   const all = [...suspicion.from, from];
   const lasts = shortened(all.length - 1, suspicion.wanted, suspicion.shortest, suspicion.longest);
-  self.note('gossip.confirm', { node: self.id, member: node, from, count: all.length - 1, wanted: suspicion.wanted, timeout: lasts / 1e6, left: Math.max(0, suspicion.began + lasts - self.monotonic) / 1e6 });
-  const after = { ...state, suspicions: tableSet(state.suspicions, node, { ...suspicion, from: all, until: suspicion.began + lasts }) };
+  self.note('gossip.confirm', {
+    node: self.id,
+    member: node,
+    from,
+    count: all.length - 1,
+    wanted: suspicion.wanted,
+    timeout: lasts / 1e6,
+    left: Math.max(0, suspicion.began + lasts - self.monotonic) / 1e6,
+  });
+  const after = {
+    ...state,
+    suspicions: tableSet(state.suspicions, node, { ...suspicion, from: all, until: suspicion.began + lasts }),
+  };
   return watch(self, spread(self, after, { kind: 'suspect', node, incarnation, from }));
 }
 

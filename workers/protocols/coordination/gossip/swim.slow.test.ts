@@ -17,7 +17,9 @@ test('measured over many runs, the share that knows a rumour follows the formula
   for (let seed = 1; seed <= RUNS; seed++) {
     const heard = notes(run({ ...rumours, seed }, 2100 * MILLISECOND), 'gossip.event').map(({ time }) => time);
     // Rounds begin at 1.2 s, 1.4 s and so on, and what is told in one has arrived before the next.
-    for (const round of sums.keys()) sums[round]! += heard.filter((time) => time <= (1100 + 200 * round) * MILLISECOND).length / 30 / RUNS;
+    for (const round of sums.keys()) {
+      sums[round]! += heard.filter((time) => time <= (1100 + 200 * round) * MILLISECOND).length / 30 / RUNS;
+    }
   }
   for (const [round, share] of sums.entries()) {
     expect(share, `round ${round}`).toBeGreaterThan(expectedShare(round, 30, 3) - 0.03);
@@ -39,6 +41,7 @@ test('a crash is probed after e / (e − 1) = 1.58 periods on average (SWIM, sec
 
 test.each(gossipBugs.map(({ name }) => name))('a hunt finds what goes wrong without the rule %s', (name) => {
   const hunt = { scenario: { ...gossipChaos, bugs: [name] }, registry, faults: faultKinds };
-  const finds = (seed: number): boolean => seed <= 60 && (huntSeed(hunt, seed).outcome.result !== 'fine' || finds(seed + 1));
+  const finds = (seed: number): boolean =>
+    seed <= 60 && (huntSeed(hunt, seed).outcome.result !== 'fine' || finds(seed + 1));
   expect(finds(1)).toBe(true);
 });

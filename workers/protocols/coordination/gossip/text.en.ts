@@ -7,18 +7,25 @@ export const texts = {
   'gossip.probe.sentence': '<n>{node}</n> pings <n>{member}</n> to check that it is alive.',
   'gossip.answered.sentence': '<n>{member}</n> answered the ping from <n>{node}</n>.',
   'gossip.answered.why': '<v>round trip</v>= <b>{took}</b> ms',
-  'gossip.indirect.sentence': '<n>{node}</n> gets no answer from <n>{member}</n>, so it looks for other members to ping it indirectly.',
+  'gossip.indirect.sentence':
+    '<n>{node}</n> gets no answer from <n>{member}</n>, so it looks for other members to ping it indirectly.',
   'gossip.indirect.why': '<v>nothing for</v> <b>{timeout}</b> ms; <v>asked</v>= <b>{helpers}</b>',
   'gossip.relay.sentence': '<n>{node}</n> pings <n>{member}</n> on behalf of <n>{source}</n>.',
   'gossip.relayed.sentence': '<n>{member}</n> answered, and <n>{node}</n> forwards the ack to <n>{source}</n>.',
   'gossip.nack.sentence': '<n>{node}</n> tells <n>{source}</n> that it got no answer from <n>{member}</n> either.',
-  'gossip.unanswered.sentence': '<n>{node}</n> has received no answer from <n>{member}</n>, either directly or through other members.',
-  'gossip.unanswered.why': '<v>nacks</v>= <b>{nacks}</b> of <b>{helpers}</b>; <v>local health penalty</v>= <b>{health}</b>',
-  'gossip.suspect.sentence': '<n>{node}</n> hears that <n>{from}</n> suspects <n>{member}</n>, and suspects it as well.',
+  'gossip.unanswered.sentence':
+    '<n>{node}</n> has received no answer from <n>{member}</n>, either directly or through other members.',
+  'gossip.unanswered.why':
+    '<v>nacks</v>= <b>{nacks}</b> of <b>{helpers}</b>; <v>local health penalty</v>= <b>{health}</b>',
+  'gossip.suspect.sentence':
+    '<n>{node}</n> hears that <n>{from}</n> suspects <n>{member}</n>, and suspects it as well.',
   'gossip.suspect.sentence_own': '<n>{node}</n> suspects <n>{member}</n>, and tells the others.',
-  'gossip.suspect.why': '<n>{member}</n> has <b>{timeout}</b> ms to refute it (with Lifeguard, less if others agree); <v>incarnation</v>= <b>{incarnation}</b>',
-  'gossip.confirm.sentence': '<n>{member}</n> is now also suspected by <n>{from}</n>, so <n>{node}</n> shortens the suspicion timeout.',
-  'gossip.confirm.why': '<v>confirmations</v>= <b>{count}</b> of <b>{wanted}</b>; <v>in all</v> <b>{timeout}</b> ms, <v>left</v> <b>{left}</b> ms',
+  'gossip.suspect.why':
+    '<n>{member}</n> has <b>{timeout}</b> ms to refute it (with Lifeguard, less if others agree); <v>incarnation</v>= <b>{incarnation}</b>',
+  'gossip.confirm.sentence':
+    '<n>{member}</n> is now also suspected by <n>{from}</n>, so <n>{node}</n> shortens the suspicion timeout.',
+  'gossip.confirm.why':
+    '<v>confirmations</v>= <b>{count}</b> of <b>{wanted}</b>; <v>in all</v> <b>{timeout}</b> ms, <v>left</v> <b>{left}</b> ms',
   'gossip.dead.sentence': '<n>{node}</n> hears that <n>{from}</n> has declared <n>{member}</n> dead.',
   'gossip.dead.sentence_own': 'No refutation has arrived in time: <n>{node}</n> declares <n>{member}</n> dead.',
   'gossip.dead.sentence_told': '<n>{node}</n> hears that <n>{from}</n> has declared <n>{member}</n> dead.',
@@ -30,8 +37,10 @@ export const texts = {
   'gossip.alive.sentence_again': '<n>{node}</n> hears that <n>{member}</n> is alive, with a higher incarnation number.',
   'gossip.alive.sentence_back': '<n>{member}</n> is back, and <n>{node}</n> marks it as alive again.',
   'gossip.alive.why': '<v>incarnation</v>= <b>{incarnation}</b> > <b>{was}</b>; <v>told by</v> <n>{from}</n>',
-  'gossip.refute.sentence': '<n>{node}</n> hears an outdated or false report about itself, and refutes it by announcing that it is alive.',
-  'gossip.refute.why': '<v>incarnation</v>= <b>{was}</b> + 1 = <b>{incarnation}</b>, which overrides that report; <v>heard from</v> <n>{from}</n>',
+  'gossip.refute.sentence':
+    '<n>{node}</n> hears an outdated or false report about itself, and refutes it by announcing that it is alive.',
+  'gossip.refute.why':
+    '<v>incarnation</v>= <b>{was}</b> + 1 = <b>{incarnation}</b>, which overrides that report; <v>heard from</v> <n>{from}</n>',
   'gossip.event.sentence': '<n>{node}</n> learns of the event “<b>{event}</b>” from <n>{from}</n>.',
   'gossip.event.sentence_own': '<n>{node}</n> broadcasts an event to all members: <b>{event}</b>.',
   'gossip.tell.sentence': '<n>{node}</n> gossips its updates to a few members chosen at random.',
@@ -72,7 +81,8 @@ export const texts = {
   'gossip.chart.expected': 'expected by the formula',
   'gossip.chart.reached': '{heard} of {members} reached after {time} ms',
   'gossip.chart.formula': 'Serf’s model without losses: <b>1 / (1 + (n + 1) · exp(−k r / 2))</b>',
-  'gossip.chart.sum': 'With n = {members} members and fan-out k = {fanout}, the model predicts that <b>{share}%</b> know it after round r = {round}.',
+  'gossip.chart.sum':
+    'With n = {members} members and fan-out k = {fanout}, the model predicts that <b>{share}%</b> know it after round r = {round}.',
   'gossip.chart.accusations': 'Failure detection, totals so far',
   'gossip.chart.suspect': 'suspicions raised',
   'gossip.chart.dead': 'declared dead',
@@ -84,7 +94,8 @@ export const texts = {
   'ask.gossip.join': 'Join the cluster',
   'ask.field.rumour': 'text',
   'invariant.gossip.incarnations': 'A member’s incarnation number never decreases',
-  'invariant.gossip.incarnations.broken': '<n>{node}</n> lowered the incarnation number of <n>{member}</n> from {was} to {incarnation}.',
+  'invariant.gossip.incarnations.broken':
+    '<n>{node}</n> lowered the incarnation number of <n>{member}</n> from {was} to {incarnation}.',
   'invariant.gossip.complete': 'Every member detects a failure in time',
   'invariant.gossip.complete.broken': 'After {seconds} s <n>{node}</n> has still not marked <n>{member}</n> as dead.',
   'invariant.gossip.alive': 'A running, reachable member is eventually seen as alive',

@@ -13,12 +13,15 @@ export const texts = {
   'gossip.relayed.sentence': '<n>{node}</n> 收到 <n>{member}</n> 的回应，并转发给 <n>{source}</n>。',
   'gossip.nack.sentence': '<n>{node}</n> 告诉 <n>{source}</n>：自己也没有收到 <n>{member}</n> 的回应。',
   'gossip.unanswered.sentence': '<n>{node}</n> 对 <n>{member}</n> 的直接探测和间接探测都没有得到回应。',
-  'gossip.unanswered.why': '<v>收到的 nack</v>= <b>{helpers}</b> 个中的 <b>{nacks}</b> 个；<v>本地健康扣分</v>= <b>{health}</b>',
+  'gossip.unanswered.why':
+    '<v>收到的 nack</v>= <b>{helpers}</b> 个中的 <b>{nacks}</b> 个；<v>本地健康扣分</v>= <b>{health}</b>',
   'gossip.suspect.sentence': '<n>{node}</n> 得知 <n>{from}</n> 怀疑 <n>{member}</n>，也开始怀疑它。',
   'gossip.suspect.sentence_own': '<n>{node}</n> 开始怀疑 <n>{member}</n>，并告诉其他成员。',
-  'gossip.suspect.why': '<n>{member}</n> 有 <b>{timeout}</b> ms 可以反驳（启用 Lifeguard 时，怀疑者越多时间越短）；<v>incarnation</v>= <b>{incarnation}</b>',
+  'gossip.suspect.why':
+    '<n>{member}</n> 有 <b>{timeout}</b> ms 可以反驳（启用 Lifeguard 时，怀疑者越多时间越短）；<v>incarnation</v>= <b>{incarnation}</b>',
   'gossip.confirm.sentence': '<n>{from}</n> 也怀疑 <n>{member}</n>，于是 <n>{node}</n> 缩短怀疑超时。',
-  'gossip.confirm.why': '<v>证实</v>= <b>{wanted}</b> 次中的 <b>{count}</b> 次；<v>总共</v> <b>{timeout}</b> ms，<v>还剩</v> <b>{left}</b> ms',
+  'gossip.confirm.why':
+    '<v>证实</v>= <b>{wanted}</b> 次中的 <b>{count}</b> 次；<v>总共</v> <b>{timeout}</b> ms，<v>还剩</v> <b>{left}</b> ms',
   'gossip.dead.sentence': '<n>{node}</n> 得知 <n>{from}</n> 已判定 <n>{member}</n> 失效。',
   'gossip.dead.sentence_own': '<n>{node}</n> 没有在期限内收到反驳，判定 <n>{member}</n> 失效。',
   'gossip.dead.sentence_told': '<n>{node}</n> 得知 <n>{from}</n> 已判定 <n>{member}</n> 失效。',
@@ -31,7 +34,8 @@ export const texts = {
   'gossip.alive.sentence_back': '<n>{member}</n> 已恢复，<n>{node}</n> 重新把它标记为存活。',
   'gossip.alive.why': '<v>incarnation</v>= <b>{incarnation}</b> > <b>{was}</b>；<v>消息来自</v> <n>{from}</n>',
   'gossip.refute.sentence': '<n>{node}</n> 收到关于自己的过时或错误消息，于是反驳：广播自己仍然存活。',
-  'gossip.refute.why': '<v>incarnation</v>= <b>{was}</b> + 1 = <b>{incarnation}</b>，可覆盖那条消息；<v>消息来自</v> <n>{from}</n>',
+  'gossip.refute.why':
+    '<v>incarnation</v>= <b>{was}</b> + 1 = <b>{incarnation}</b>，可覆盖那条消息；<v>消息来自</v> <n>{from}</n>',
   'gossip.event.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知事件 <b>{event}</b>。',
   'gossip.event.sentence_own': '<n>{node}</n> 向所有成员广播事件：<b>{event}</b>。',
   'gossip.tell.sentence': '<n>{node}</n> 随机选几个成员，把新消息告诉它们。',
@@ -72,7 +76,8 @@ export const texts = {
   'gossip.chart.expected': '公式预期',
   'gossip.chart.reached': '{time} ms 后，{members} 个成员中有 {heard} 个收到',
   'gossip.chart.formula': 'Serf 的模型（不计丢包）：<b>1 / (1 + (n + 1) · exp(−k r / 2))</b>',
-  'gossip.chart.sum': '成员数 n = {members}，扇出 k = {fanout}，模型预计第 r = {round} 轮后有 <b>{share}%</b> 的成员收到。',
+  'gossip.chart.sum':
+    '成员数 n = {members}，扇出 k = {fanout}，模型预计第 r = {round} 轮后有 <b>{share}%</b> 的成员收到。',
   'gossip.chart.accusations': '故障检测（累计）',
   'gossip.chart.suspect': '发起怀疑',
   'gossip.chart.dead': '判定失效',
@@ -84,7 +89,8 @@ export const texts = {
   'ask.gossip.join': '加入集群',
   'ask.field.rumour': '内容',
   'invariant.gossip.incarnations': '每个成员的 incarnation 编号只增不减',
-  'invariant.gossip.incarnations.broken': '<n>{node}</n> 把 <n>{member}</n> 的 incarnation 编号从 {was} 退回到了 {incarnation}。',
+  'invariant.gossip.incarnations.broken':
+    '<n>{node}</n> 把 <n>{member}</n> 的 incarnation 编号从 {was} 退回到了 {incarnation}。',
   'invariant.gossip.complete': '每个成员都能及时发现故障',
   'invariant.gossip.complete.broken': '过了 {seconds} s，<n>{node}</n> 仍未判定 <n>{member}</n> 失效。',
   'invariant.gossip.alive': '运行中且可达的成员最终会被视为存活',

@@ -17,7 +17,12 @@ export function suspicionTimeout(mult: number, members: number, interval: Nanose
 }
 
 /** How long it lasts after so many confirmations (Lifeguard, section IV-B): the first shorten it most. */
-export function shortened(confirmations: number, wanted: number, shortest: Nanoseconds, longest: Nanoseconds): Nanoseconds {
+export function shortened(
+  confirmations: number,
+  wanted: number,
+  shortest: Nanoseconds,
+  longest: Nanoseconds,
+): Nanoseconds {
   if (wanted < 1) return shortest;
   const part = ln(confirmations + 1) / ln(wanted + 1);
   const left = longest - part * (longest - shortest);

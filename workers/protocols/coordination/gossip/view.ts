@@ -22,14 +22,25 @@ export const gossipLooks: ProtocolLooks<Message> = {
     PushPull: { shape: 'hexagon', hue: 'teal' },
   },
   carries: carried,
-  marks: (message) => ('rumours' in message && message.kind !== 'Gossip' ? (message.rumours.length > 0 ? { entries: message.rumours.length } : { small: true }) : {}),
+  marks: (message) =>
+    'rumours' in message && message.kind !== 'Gossip'
+      ? message.rumours.length > 0
+        ? { entries: message.rumours.length }
+        : { small: true }
+      : {},
   roles: { leaving: { look: 'dashed', hue: 'slate' }, left: { look: 'open', hue: 'slate' } },
   asks: [
-    { id: 'gossip.event', fields: [{ name: 'rumour', kind: 'text' }], offered: ({ role }) => role !== 'left', request: ({ rumour }) => ({ kind: 'event', name: rumour || 'hello' }) },
+    {
+      id: 'gossip.event',
+      fields: [{ name: 'rumour', kind: 'text' }],
+      offered: ({ role }) => role !== 'left',
+      request: ({ rumour }) => ({ kind: 'event', name: rumour || 'hello' }),
+    },
     { id: 'gossip.leave', fields: [], offered: ({ role }) => role === undefined, request: () => ({ kind: 'leave' }) },
     { id: 'gossip.join', fields: [], offered: ({ role }) => role === 'left', request: () => ({ kind: 'join' }) },
   ],
-  requestText: (request) => (request as { readonly kind: string; readonly name?: string }).name ?? (request as { readonly kind: string }).kind,
+  requestText: (request) =>
+    (request as { readonly kind: string; readonly name?: string }).name ?? (request as { readonly kind: string }).kind,
   notes: {
     'gossip.probe': { weight: 6, slots: about },
     'gossip.answered': { weight: 5, slots: [...about, 'took'] },
@@ -41,7 +52,11 @@ export const gossipLooks: ProtocolLooks<Message> = {
     'gossip.suspect': { weight: 74, slots: [...about, 'from', 'incarnation', 'timeout'], forms: { own: [] } },
     'gossip.confirm': { weight: 66, slots: [...about, 'from', 'count', 'wanted', 'timeout', 'left'] },
     'gossip.dead': { weight: 78, slots: [...about, 'from', 'incarnation'], forms: { own: [], told: [], left: [] } },
-    'gossip.alive': { weight: 70, slots: [...about, 'from', 'incarnation', 'was'], forms: { new: [], refuted: [], again: [], back: [] } },
+    'gossip.alive': {
+      weight: 70,
+      slots: [...about, 'from', 'incarnation', 'was'],
+      forms: { new: [], refuted: [], again: [], back: [] },
+    },
     'gossip.refute': { weight: 92, slots: ['node', 'from', 'incarnation', 'was'] },
     'gossip.event': { weight: 64, slots: ['node', 'event', 'from'], forms: { own: [] } },
     'gossip.tell': { weight: 20, slots: ['node', 'to', 'left'] },

@@ -27,11 +27,31 @@ export const servers = ['S1', 'S2', 'S3'] as const;
 const network = { latency: 5 * MILLISECOND, jitter: 2 * MILLISECOND };
 
 /** The times of Raft in Consul: a second without a leader, and a leader that hears nothing of the others gives up. */
-const timing = { electionTimeoutMin: SECOND, electionTimeoutMax: 2 * SECOND, heartbeatInterval: 100 * MILLISECOND, checkQuorum: true, preVote: true };
+const timing = {
+  electionTimeoutMin: SECOND,
+  electionTimeoutMax: 2 * SECOND,
+  heartbeatInterval: 100 * MILLISECOND,
+  checkQuorum: true,
+  preVote: true,
+};
 
-export function registryScenario({ id, en, zh, readers, instances, config = {}, gossip = {}, raft = {}, parameters, workload = [], ...rest }: Draft): Scenario {
+export function registryScenario({
+  id,
+  en,
+  zh,
+  readers,
+  instances,
+  config = {},
+  gossip = {},
+  raft = {},
+  parameters,
+  workload = [],
+  ...rest
+}: Draft): Scenario {
   const nodes = [...readers, ...servers, ...instances];
-  const drafts = parameters.map((draft): ParameterDraft => (typeof draft === 'string' ? { sets: [{ protocol: 'consul', config: draft }] } : draft));
+  const drafts = parameters.map((draft): ParameterDraft =>
+    typeof draft === 'string' ? { sets: [{ protocol: 'consul', config: draft }] } : draft,
+  );
   return scenarioOf(
     {
       id,
@@ -47,11 +67,17 @@ export function registryScenario({ id, en, zh, readers, instances, config = {}, 
       workload: [campaignAt(10 * MILLISECOND, 'S1'), ...workload],
       ...rest,
     },
-    new Map<string, Settings>([['gossip', gossipSettings], ['raft', raftSettings], ['consul', consulSettings]]),
+    new Map<string, Settings>([
+      ['gossip', gossipSettings],
+      ['raft', raftSettings],
+      ['consul', consulSettings],
+    ]),
   );
 }
 
 /** The cuts that leave these nodes alone with each other. */
 export function cutsAround(nodes: readonly NodeId[], inside: readonly NodeId[]): readonly { readonly link: string }[] {
-  return meshOf(nodes).filter(({ ends: [a, b] }) => inside.includes(a) !== inside.includes(b)).map(({ id }) => ({ link: id }));
+  return meshOf(nodes)
+    .filter(({ ends: [a, b] }) => inside.includes(a) !== inside.includes(b))
+    .map(({ id }) => ({ link: id }));
 }

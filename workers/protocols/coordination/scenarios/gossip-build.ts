@@ -18,7 +18,11 @@ type Draft = {
   /** Settings that can be chosen before a run, by their names; or more than that. */
   readonly parameters: readonly (keyof typeof gossipSettings | ParameterDraft)[];
   readonly direction?: Partial<LinkDirection>;
-  readonly workload?: readonly { readonly time: number; readonly node: NodeId; readonly request: WorkloadRequest['request'] }[];
+  readonly workload?: readonly {
+    readonly time: number;
+    readonly node: NodeId;
+    readonly request: WorkloadRequest['request'];
+  }[];
 } & Partial<Pick<Scenario, 'seed' | 'interventions' | 'horizon' | 'opening'>>;
 
 const namesOf = (members: number): readonly NodeId[] => Array.from({ length: members }, (_item, at) => `m${at + 1}`);
@@ -31,14 +35,31 @@ export function deafen(members: number, deaf: NodeId): Intervention {
 
 /** It hears again. */
 export function undeafen(members: number, deaf: NodeId): Intervention {
-  return { kind: 'heal', links: meshOf(namesOf(members)).filter(({ ends }) => ends.includes(deaf)).map(({ id }) => id) };
+  return {
+    kind: 'heal',
+    links: meshOf(namesOf(members))
+      .filter(({ ends }) => ends.includes(deaf))
+      .map(({ id }) => id),
+  };
 }
 
 /** Members `m1` to `mN`, each of which can reach each. */
-export function gossipScenario({ id, en, zh, members, config = {}, parameters, direction, workload = [], ...rest }: Draft): Scenario {
+export function gossipScenario({
+  id,
+  en,
+  zh,
+  members,
+  config = {},
+  parameters,
+  direction,
+  workload = [],
+  ...rest
+}: Draft): Scenario {
   const nodes = namesOf(members);
   const links = meshOf(nodes, { latency: 20 * MILLISECOND, jitter: 10 * MILLISECOND, ...direction });
-  const drafts = parameters.map((draft): ParameterDraft => (typeof draft === 'string' ? { sets: [{ protocol: 'gossip', config: draft }] } : draft));
+  const drafts = parameters.map((draft): ParameterDraft =>
+    typeof draft === 'string' ? { sets: [{ protocol: 'gossip', config: draft }] } : draft,
+  );
   return scenarioOf(
     {
       id,

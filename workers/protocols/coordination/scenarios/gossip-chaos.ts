@@ -6,16 +6,25 @@ export const gossipChaos = gossipScenario({
   id: 'coordination-gossip-chaos',
   en: {
     title: 'Gossip under fire',
-    watch: 'Six members probe each other five times a second. Crash them, cut them off and bring them back: half a minute after the last fault all must agree on who is alive.',
+    watch:
+      'Six members probe each other five times a second. Crash them, cut them off and bring them back: half a minute after the last fault all must agree on who is alive.',
     try: 'Split the cluster in two, wait until each side has declared the other dead, and then heal the links.',
   },
   zh: {
     title: '连连出错时的 gossip',
-    watch: '六个成员每秒互相探测五次。可以让它们崩溃或断网，再恢复：最后一次故障过去半分钟后，所有成员对谁存活的判断必须一致。',
+    watch:
+      '六个成员每秒互相探测五次。可以让它们崩溃或断网，再恢复：最后一次故障过去半分钟后，所有成员对谁存活的判断必须一致。',
     try: '画一条线把集群切成两半，等两边都判定对方失效，再恢复链路。',
   },
   members: 6,
-  config: { probeInterval: 200 * MILLISECOND, probeTimeout: 100 * MILLISECOND, gossipInterval: 50 * MILLISECOND, pushPullInterval: 2 * SECOND, reconnectInterval: SECOND, gossipToTheDeadTime: 2 * SECOND },
+  config: {
+    probeInterval: 200 * MILLISECOND,
+    probeTimeout: 100 * MILLISECOND,
+    gossipInterval: 50 * MILLISECOND,
+    pushPullInterval: 2 * SECOND,
+    reconnectInterval: SECOND,
+    gossipToTheDeadTime: 2 * SECOND,
+  },
   direction: { latency: 2 * MILLISECOND, jitter: 2 * MILLISECOND },
   parameters: ['probeInterval', 'probeTimeout', 'suspicionMult', 'lifeguard', 'pushPullInterval', 'reconnectInterval'],
   workload: [{ time: SECOND, node: 'm1', request: { kind: 'event', name: 'hello' } }],

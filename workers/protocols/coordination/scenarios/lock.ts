@@ -6,7 +6,8 @@ export const lock = zookeeperScenario({
   id: 'coordination-lock',
   en: {
     title: 'A lock and its waiting line',
-    watch: 'Each program creates an ephemeral sequential node, and the lowest number holds the lock. The others each watch the node just before their own, so a release wakes only one.',
+    watch:
+      'Each program creates an ephemeral sequential node, and the lowest number holds the lock. The others each watch the node just before their own, so a release wakes only one.',
     try: 'Crash the program that has the lock. Its node stays until its session has ended; only then does the next one get the lock.',
   },
   zh: {
@@ -16,7 +17,12 @@ export const lock = zookeeperScenario({
   },
   clients: ['A', 'B', 'C', 'D'],
   storage: 'storage',
-  config: { recipe: 'lock', begins: [1.2 * SECOND, 1.6 * SECOND, 2 * SECOND, 2.4 * SECOND], keeps: [6 * SECOND], rests: [4 * SECOND] },
+  config: {
+    recipe: 'lock',
+    begins: [1.2 * SECOND, 1.6 * SECOND, 2 * SECOND, 2.4 * SECOND],
+    keeps: [6 * SECOND],
+    rests: [4 * SECOND],
+  },
   parameters: ['sessionTimeout', 'keeps', 'rests', 'watches', 'fencing'],
   horizon: 60 * SECOND,
   opening: { time: 5.5 * SECOND, speed: 1, select: 'S3' },

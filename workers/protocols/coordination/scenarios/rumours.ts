@@ -6,17 +6,25 @@ export const rumours = gossipScenario({
   id: 'coordination-rumours',
   en: {
     title: 'A rumour among thirty',
-    watch: 'At 1.1 s m1 starts a rumour. Every 200 ms, each member that knows it tells three others at random. The chart compares its spread with the formula.',
+    watch:
+      'At 1.1 s m1 starts a rumour. Every 200 ms, each member that knows it tells three others at random. The chart compares its spread with the formula.',
     try: 'In the settings, let each member tell one other per round instead of three. How many more rounds does the rumour need?',
   },
   zh: {
     title: '三十个成员之间的传闻',
-    watch: '1.1 s 时，m1 有一条消息要让所有成员知道。每轮 200 ms，知道的成员各自随机告诉三个成员。图表把实际的传播比例与公式对照。',
+    watch:
+      '1.1 s 时，m1 有一条消息要让所有成员知道。每轮 200 ms，知道的成员各自随机告诉三个成员。图表把实际的传播比例与公式对照。',
     try: '在设置里把每轮通知的成员数从三个改成一个。传遍集群要多用几轮？',
   },
   members: 30,
   config: { stagger: false },
-  parameters: ['gossipNodes', 'gossipInterval', 'retransmitMult', 'stagger', { sets: [{ protocol: 'link', config: 'loss' }] }],
+  parameters: [
+    'gossipNodes',
+    'gossipInterval',
+    'retransmitMult',
+    'stagger',
+    { sets: [{ protocol: 'link', config: 'loss' }] },
+  ],
   workload: [{ time: 1100 * MILLISECOND, node: 'm1', request: { kind: 'event', name: 'deploy' } }],
   horizon: 20 * SECOND,
   opening: { time: 1080 * MILLISECOND, speed: 0.1 },

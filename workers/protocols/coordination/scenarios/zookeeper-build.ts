@@ -26,9 +26,21 @@ const DISTANCE = 150 * MILLISECOND;
 const servers: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
 /** Every program is linked to every server and to the storage, and servers to each other. */
-export function zookeeperScenario({ id, en, zh, far = [], observers = [], clients, storage, config, parameters, ...rest }: Draft): Scenario {
+export function zookeeperScenario({
+  id,
+  en,
+  zh,
+  far = [],
+  observers = [],
+  clients,
+  storage,
+  config,
+  parameters,
+  ...rest
+}: Draft): Scenario {
   const all = [...servers, ...observers];
-  const between = (a: NodeId, b: NodeId) => link(a, b, { latency: far.includes(a) === far.includes(b) ? 2 * MILLISECOND : DISTANCE, bandwidth: 1_000_000_000 });
+  const between = (a: NodeId, b: NodeId) =>
+    link(a, b, { latency: far.includes(a) === far.includes(b) ? 2 * MILLISECOND : DISTANCE, bandwidth: 1_000_000_000 });
   const links = [
     ...(storage === undefined ? [] : clients.map((client) => between(storage, client))),
     ...clients.flatMap((client) => all.map((server) => between(client, server))),
@@ -36,11 +48,32 @@ export function zookeeperScenario({ id, en, zh, far = [], observers = [], client
   ];
   const processes = [
     { protocol: 'tcp', nodes: 'all', config: { carries: ['zookeeper'], nagle: false } },
-    { protocol: 'zookeeper', nodes: 'all', config: { servers, ...(observers.length > 0 && { observers }), clients, ...(storage !== undefined && { storage }), ...config } },
+    {
+      protocol: 'zookeeper',
+      nodes: 'all',
+      config: {
+        servers,
+        ...(observers.length > 0 && { observers }),
+        clients,
+        ...(storage !== undefined && { storage }),
+        ...config,
+      },
+    },
   ] as const;
   const drafts = parameters.map((name): ParameterDraft => ({ sets: [{ protocol: 'zookeeper', config: name }] }));
   return scenarioOf(
-    { id, family: 'coordination', text: { en, zh }, topology: { nodes: nodesOf([...(storage === undefined ? [] : [storage]), ...clients, ...all]), links }, processes, parameters: drafts, ...rest },
-    new Map<string, Settings>([['tcp', tcpSettings], ['zookeeper', zookeeperSettings]]),
+    {
+      id,
+      family: 'coordination',
+      text: { en, zh },
+      topology: { nodes: nodesOf([...(storage === undefined ? [] : [storage]), ...clients, ...all]), links },
+      processes,
+      parameters: drafts,
+      ...rest,
+    },
+    new Map<string, Settings>([
+      ['tcp', tcpSettings],
+      ['zookeeper', zookeeperSettings],
+    ]),
   );
 }

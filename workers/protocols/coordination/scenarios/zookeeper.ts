@@ -10,7 +10,8 @@ const herd = zookeeperScenario({
   id: 'coordination-herd',
   en: {
     title: 'The herd: everybody wakes for one lock',
-    watch: 'Every waiting program watches the whole queue. Each release notifies all of them, and all read the queue again, although only one can get the lock.',
+    watch:
+      'Every waiting program watches the whole queue. Each release notifies all of them, and all read the queue again, although only one can get the lock.',
     try: 'Count the programs that a release wakes. Then, in the settings, let each watch only the one before it, and count again.',
   },
   zh: {
@@ -30,7 +31,8 @@ const session = zookeeperScenario({
   id: 'coordination-session',
   en: {
     title: 'A session ends',
-    watch: 'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A’s node stays until its session expires. Then B is notified.',
+    watch:
+      'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A’s node stays until its session expires. Then B is notified.',
     try: 'Shorten the session timeout. The lock is free sooner, but a slow network now ends sessions of programs that are alive.',
   },
   zh: {
@@ -51,7 +53,8 @@ const leader = zookeeperScenario({
   id: 'coordination-leader',
   en: {
     title: 'Programs elect their leader',
-    watch: 'The program with the lowest sequence number leads. A loses power at 6 s; when its session expires, its node is deleted and the next in the queue takes over.',
+    watch:
+      'The program with the lowest sequence number leads. A loses power at 6 s; when its session expires, its node is deleted and the next in the queue takes over.',
     try: 'Now crash the leader of the ZooKeeper servers. The programs keep their leader, because their sessions survive.',
   },
   zh: {
@@ -72,7 +75,8 @@ const asleep = zookeeperScenario({
   id: 'coordination-fencing',
   en: {
     title: 'Asleep with the lock',
-    watch: 'A pauses for 14 s while holding the lock. Its session expires and B gets the lock. When A resumes and writes, the storage rejects its outdated fencing token.',
+    watch:
+      'A pauses for 14 s while holding the lock. Its session expires and B gets the lock. When A resumes and writes, the storage rejects its outdated fencing token.',
     try: 'In the settings, turn off “storage compares tokens”: A now overwrites B’s data, and the lock cannot prevent it.',
   },
   zh: {
@@ -94,12 +98,14 @@ const oldRead = zookeeperScenario({
   id: 'coordination-old-read',
   en: {
     title: 'Close by, and out of date',
-    watch: 'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O and gets stale values. From 6.5 s on it calls sync first and gets the latest one.',
+    watch:
+      'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O and gets stale values. From 6.5 s on it calls sync first and gets the latest one.',
     try: 'Click “old values read” at the top left. Then compare how long a read takes with sync: the newest value has to come from far away.',
   },
   zh: {
     title: '离得近，却过时了',
-    watch: 'writer 每秒把计数器加一。reader 与它相隔 150 ms，从附近的观察者 O 读取，得到的是旧值。从 6.5 s 起，它先调用 sync，读到的就是最新值。',
+    watch:
+      'writer 每秒把计数器加一。reader 与它相隔 150 ms，从附近的观察者 O 读取，得到的是旧值。从 6.5 s 起，它先调用 sync，读到的就是最新值。',
     try: '点左上角的“读到旧值”。再看加上 sync 后读一次要多久：最新值需要从远处传来。',
   },
   clients: ['writer', 'reader'],
@@ -117,7 +123,10 @@ const aside = ['S1-S3', 'S2-S3', 'writer-S3'];
 const moves = [
   happens('slow clock', 2 * SECOND, { kind: 'set-clock', node: 'S3', drift: -900_000 }),
   happens('apart', 3 * SECOND, { kind: 'partition', cuts: [...aside, 'reader-S3'].map((cut) => ({ link: cut })) }),
-  happens('reader leaves', 6 * SECOND, { kind: 'partition', cuts: ['reader-S1', 'reader-S2'].map((cut) => ({ link: cut })) }),
+  happens('reader leaves', 6 * SECOND, {
+    kind: 'partition',
+    cuts: ['reader-S1', 'reader-S2'].map((cut) => ({ link: cut })),
+  }),
   happens('reader arrives', 6 * SECOND, { kind: 'heal', links: ['reader-S3'] }),
   happens('whole', 12 * SECOND, { kind: 'heal', links: [...aside, 'reader-S1', 'reader-S2'] }),
 ];
@@ -127,16 +136,26 @@ const oldLeader = zookeeperScenario({
   id: 'coordination-old-leader',
   en: {
     title: 'It still believes that it leads',
-    watch: 'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
+    watch:
+      'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
     try: 'Select S3 and set the drift of its clock to 0. How soon does it notice that it has no followers?',
   },
   zh: {
     title: '它还以为自己是领导者',
-    watch: '3 s 时，领导者 S3 被隔离。它的时钟走得慢，S2 当选很久之后它仍未退位。6 s 起 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
+    watch:
+      '3 s 时，领导者 S3 被隔离。它的时钟走得慢，S2 当选很久之后它仍未退位。6 s 起 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
     try: '选中 S3，把它的时钟漂移设为 0。它多久才发现自己没有跟随者？',
   },
   clients: ['writer', 'reader'],
-  config: { recipe: 'number', path: '/count', connectTo: ['S1', 'S2'], begins: [600 * MILLISECOND], tickTime: 200 * MILLISECOND, sessionTimeout: SECOND, writeInterval: 200 * MILLISECOND },
+  config: {
+    recipe: 'number',
+    path: '/count',
+    connectTo: ['S1', 'S2'],
+    begins: [600 * MILLISECOND],
+    tickTime: 200 * MILLISECOND,
+    sessionTimeout: SECOND,
+    writeInterval: 200 * MILLISECOND,
+  },
   parameters: ['writeInterval', 'sessionTimeout', 'tickTime', 'syncLimit'],
   interventions: moves,
   horizon: 20 * SECOND,

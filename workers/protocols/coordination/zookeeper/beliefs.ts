@@ -11,15 +11,35 @@ import type { ClientState, Config, ServerState, State } from './state.ts';
 type Row = readonly [about: string, believed: Cell['value'], truth: Cell['value']];
 
 /** @param line the names of the nodes that wait, the lowest number first */
-function rowsOf(node: NodeId, { work: { step, own, ahead }, session }: ClientState, { database }: ServerState, line: readonly string[], recipe: Config['recipe']): readonly Row[] {
+function rowsOf(
+  node: NodeId,
+  { work: { step, own, ahead }, session }: ClientState,
+  { database }: ServerState,
+  line: readonly string[],
+  recipe: Config['recipe'],
+): readonly Row[] {
   const [first] = line;
   const holder = first === undefined ? 'zookeeper.belief.nobody' : ownerOf(first);
   const about = `zookeeper.belief.${recipe}`;
-  const open: Row = ['zookeeper.belief.session', 'zookeeper.belief.open', tableGet(database.sessions, session) ? 'zookeeper.belief.open' : 'zookeeper.belief.expired'];
-  if (step === 'holds') return [[about, node, holder], open, ['zookeeper.belief.token', numberOf(own), first === undefined ? '–' : numberOf(first)]];
+  const open: Row = [
+    'zookeeper.belief.session',
+    'zookeeper.belief.open',
+    tableGet(database.sessions, session) ? 'zookeeper.belief.open' : 'zookeeper.belief.expired',
+  ];
+  if (step === 'holds') {
+    return [
+      [about, node, holder],
+      open,
+      ['zookeeper.belief.token', numberOf(own), first === undefined ? '–' : numberOf(first)],
+    ];
+  }
   const isFirst = first !== undefined && numberOf(first) === numberOf(own);
   const another = 'zookeeper.belief.another';
-  return [[about, another, isFirst || first === undefined ? holder : another], open, ['zookeeper.belief.ahead', ahead, line.filter((name) => numberOf(name) < numberOf(own)).length]];
+  return [
+    [about, another, isFirst || first === undefined ? holder : another],
+    open,
+    ['zookeeper.belief.ahead', ahead, line.filter((name) => numberOf(name) < numberOf(own)).length],
+  ];
 }
 
 function tableOf(rows: readonly Row[]): Panel {
@@ -27,30 +47,66 @@ function tableOf(rows: readonly Row[]): Panel {
     kind: 'table',
     id: 'beliefs',
     title: { key: 'zookeeper.panel.beliefs' },
-    columns: [{ title: 'zookeeper.column.about' }, { title: 'zookeeper.column.believed' }, { title: 'zookeeper.column.truth' }],
-    rows: rows.map(([about, believed, truth]) => ({ highlight: believed !== truth, cells: [{ value: about }, { value: believed }, { value: truth, ...(believed !== truth && { style: 'strong' as const }) }] })),
+    columns: [
+      { title: 'zookeeper.column.about' },
+      { title: 'zookeeper.column.believed' },
+      { title: 'zookeeper.column.truth' },
+    ],
+    rows: rows.map(([about, believed, truth]) => ({
+      highlight: believed !== truth,
+      cells: [
+        { value: about },
+        { value: believed },
+        { value: truth, ...(believed !== truth && { style: 'strong' as const }) },
+      ],
+    })),
   };
 }
 
 function expiryOf({ heard, timeout, ends }: NoteArgs): Panel {
-  const fields = [['zookeeper.field.heard', `${String(heard)} s`], ['zookeeper.field.timeout', `+ ${String(timeout)} s`], ['zookeeper.field.tick', `${String(ends)} s`]] as const;
-  return { kind: 'fields', id: 'expiry', title: { key: 'zookeeper.panel.expiry' }, fields: fields.map(([name, value]) => ({ name, value })) };
+  const fields = [
+    ['zookeeper.field.heard', `${String(heard)} s`],
+    ['zookeeper.field.timeout', `+ ${String(timeout)} s`],
+    ['zookeeper.field.tick', `${String(ends)} s`],
+  ] as const;
+  return {
+    kind: 'fields',
+    id: 'expiry',
+    title: { key: 'zookeeper.panel.expiry' },
+    fields: fields.map(([name, value]) => ({ name, value })),
+  };
 }
 
 /**
  * Of each program that has the lock or waits for it. True is what the server says that has delivered most.
  * @param expired the note of the last holder's session that has expired
  */
-export function beliefsIn(look: Look, { clients, path, recipe }: Config, expired: NoteArgs | null): readonly NodePanel[] {
+export function beliefsIn(
+  look: Look,
+  { clients, path, recipe }: Config,
+  expired: NoteArgs | null,
+): readonly NodePanel[] {
   const stateOf = (node: NodeId) => look.state(node, 'zookeeper') as State | undefined;
-  const [newest] = look.nodes.map(stateOf).filter((state) => state?.role === 'server').toSorted((a, b) => b.delivered - a.delivered);
+  const [newest] = look.nodes
+    .map(stateOf)
+    .filter((state) => state?.role === 'server')
+    .toSorted((a, b) => b.delivered - a.delivered);
   if (!newest) return [];
   const line = inOrder(tableGet(newest.database.nodes, path)?.children ?? []);
   return clients.flatMap((node) => {
     const state = stateOf(node);
     // A server that is behind what the program has seen cannot tell.
-    if (state?.role !== 'client' || !['holds', 'waits'].includes(state.work.step) || state.lastZxid > newest.delivered) return [];
-    const panels = [tableOf(rowsOf(node, state, newest, line, recipe)), ...(expired?.['session'] === state.session ? [expiryOf(expired)] : [])];
+    if (
+      state?.role !== 'client' ||
+      !['holds', 'waits'].includes(state.work.step) ||
+      state.lastZxid > newest.delivered
+    ) {
+      return [];
+    }
+    const panels = [
+      tableOf(rowsOf(node, state, newest, line, recipe)),
+      ...(expired?.['session'] === state.session ? [expiryOf(expired)] : []),
+    ];
     return panels.map((panel) => ({ node, panel }));
   });
 }

@@ -4,12 +4,67 @@ import type { JsonObject } from '../../../model/json.ts';
 import { tableKeys, tableValues } from '../../../model/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import { NO_SESSION } from './deliver.ts';
-import type { Answer, Asks, Change, Database, ErrorName, Message, Operation, SessionId, Stat, Transaction, Write, Zxid } from './state.ts';
+import type {
+  Answer,
+  Asks,
+  Change,
+  Database,
+  ErrorName,
+  Message,
+  Operation,
+  SessionId,
+  Stat,
+  Transaction,
+  Write,
+  Zxid,
+} from './state.ts';
 
-const types = { createSession: -10, closeSession: -11, error: -1, create: 1, delete: 2, exists: 3, getData: 4, setData: 5, getChildren: 8, sync: 9, ping: 11, multi: 14, setWatches: 101 } as const;
-const errors: { readonly [name in ErrorName]: number } = { OK: 0, RUNTIMEINCONSISTENCY: -2, BADARGUMENTS: -8, NONODE: -101, BADVERSION: -103, NOCHILDRENFOREPHEMERALS: -108, NODEEXISTS: -110, NOTEMPTY: -111, SESSIONEXPIRED: -112 };
+const types = {
+  createSession: -10,
+  closeSession: -11,
+  error: -1,
+  create: 1,
+  delete: 2,
+  exists: 3,
+  getData: 4,
+  setData: 5,
+  getChildren: 8,
+  sync: 9,
+  ping: 11,
+  multi: 14,
+  setWatches: 101,
+} as const;
+const errors: { readonly [name in ErrorName]: number } = {
+  OK: 0,
+  RUNTIMEINCONSISTENCY: -2,
+  BADARGUMENTS: -8,
+  NONODE: -101,
+  BADVERSION: -103,
+  NOCHILDRENFOREPHEMERALS: -108,
+  NODEEXISTS: -110,
+  NOTEMPTY: -111,
+  SESSIONEXPIRED: -112,
+};
 const events = { NodeCreated: 1, NodeDeleted: 2, NodeDataChanged: 3, NodeChildrenChanged: 4 } as const;
-const packets = { REQUEST: 1, PROPOSAL: 2, ACK: 3, COMMIT: 4, PING: 5, REVALIDATE: 6, SYNC: 7, INFORM: 8, NEWLEADER: 10, FOLLOWERINFO: 11, UPTODATE: 12, DIFF: 13, TRUNC: 14, SNAP: 15, OBSERVERINFO: 16, LEADERINFO: 17, ACKEPOCH: 18 } as const;
+const packets = {
+  REQUEST: 1,
+  PROPOSAL: 2,
+  ACK: 3,
+  COMMIT: 4,
+  PING: 5,
+  REVALIDATE: 6,
+  SYNC: 7,
+  INFORM: 8,
+  NEWLEADER: 10,
+  FOLLOWERINFO: 11,
+  UPTODATE: 12,
+  DIFF: 13,
+  TRUNC: 14,
+  SNAP: 15,
+  OBSERVERINFO: 16,
+  LEADERINFO: 17,
+  ACKEPOCH: 18,
+} as const;
 const standings = { LOOKING: 0, FOLLOWING: 1, LEADING: 2, OBSERVING: 3 } as const;
 
 /** Everybody may do everything. */
@@ -20,11 +75,14 @@ const hexOf = (session: SessionId): string => `0x${session}`;
 const millisecondsOf = (time: Nanoseconds): number => Math.round(time / MILLISECOND);
 const longOf = (zxid: Zxid): string => String(zxid);
 
-/** Bytes that a server makes of a session's number and a secret of its own (`ZooKeeperServer.generatePasswd`): the random numbers of Java that begin with both. */
+/**
+ * Bytes that a server makes of a session's number and a secret of its own (`ZooKeeperServer.generatePasswd`): the
+ * random numbers of Java that begin with both.
+ */
 function passwordOf(session: SessionId): string {
   if (session === NO_SESSION) return '00'.repeat(16);
   const [factor, step, mask] = [0x5deece66dn, 0xbn, (1n << 48n) - 1n];
-  let seed = ((BigInt(`0x${session}`) ^ 0xb3415c00n) ^ factor) & mask;
+  let seed = (BigInt(`0x${session}`) ^ 0xb3415c00n ^ factor) & mask;
   let text = '';
   for (let word = 0; word < 4; word++) {
     seed = (seed * factor + step) & mask;
@@ -49,9 +107,18 @@ function operationFields(operation: Operation | Exclude<Asks, { type: 'sync' }>)
     case 'setData':
       return writeFields(operation);
     case 'multi':
-      return { type: types.multi, operations: operation.operations.map((write) => ({ err: -1, ...writeFields(write) })) };
+      return {
+        type: types.multi,
+        operations: operation.operations.map((write) => ({ err: -1, ...writeFields(write) })),
+      };
     case 'setWatches':
-      return { type: types.setWatches, relativeZxid: longOf(operation.relativeZxid), dataWatches: operation.data, existWatches: operation.exist, childWatches: operation.child };
+      return {
+        type: types.setWatches,
+        relativeZxid: longOf(operation.relativeZxid),
+        dataWatches: operation.data,
+        existWatches: operation.exist,
+        childWatches: operation.child,
+      };
     case 'createSession':
       return { type: types.createSession, timeOut: millisecondsOf(operation.timeout) };
     case 'ping':
@@ -63,13 +130,29 @@ function operationFields(operation: Operation | Exclude<Asks, { type: 'sync' }>)
 }
 
 function statFields({ czxid, mzxid, pzxid, ctime, mtime, owner, ...rest }: Stat): JsonObject {
-  return { ...rest, czxid: longOf(czxid), mzxid: longOf(mzxid), pzxid: longOf(pzxid), ctime: longOf(millisecondsOf(ctime)), mtime: longOf(millisecondsOf(mtime)), aversion: 0, ephemeralOwner: hexOf(owner ?? NO_SESSION) };
+  return {
+    ...rest,
+    czxid: longOf(czxid),
+    mzxid: longOf(mzxid),
+    pzxid: longOf(pzxid),
+    ctime: longOf(millisecondsOf(ctime)),
+    mtime: longOf(millisecondsOf(mtime)),
+    aversion: 0,
+    ephemeralOwner: hexOf(owner ?? NO_SESSION),
+  };
 }
 
 function answerFields({ to, xid, zxid, error, path, data, stat, children, results }: Answer): JsonObject {
-  const said = { ...(path !== undefined && { path }), ...(data !== undefined && { data }), ...(children && { children }), ...(stat && { stat: statFields(stat) }) };
+  const said = {
+    ...(path !== undefined && { path }),
+    ...(data !== undefined && { data }),
+    ...(children && { children }),
+    ...(stat && { stat: statFields(stat) }),
+  };
   const each = results?.map((result) => ({
-    ...(result.error === 'OK' && results.every((other) => other.error === 'OK') ? { type: types[result.type], err: 0 } : { type: types.error, err: errors[result.error] }),
+    ...(result.error === 'OK' && results.every((other) => other.error === 'OK')
+      ? { type: types[result.type], err: 0 }
+      : { type: types.error, err: errors[result.error] }),
     ...(result.path !== undefined && { path: result.path }),
     ...(result.stat && { stat: statFields(result.stat) }),
   }));
@@ -98,13 +181,23 @@ function changeFields(change: Change): JsonObject {
 }
 
 function transactionFields({ zxid, session, cxid, time, change }: Transaction): JsonObject {
-  return { sessionId: hexOf(session), cxid, txnZxid: longOf(zxid), time: longOf(millisecondsOf(time)), txnType: types[change.type], ...changeFields(change) };
+  return {
+    sessionId: hexOf(session),
+    cxid,
+    txnZxid: longOf(zxid),
+    time: longOf(millisecondsOf(time)),
+    txnType: types[change.type],
+    ...changeFields(change),
+  };
 }
 
 function snapshotFields({ nodes, sessions }: Database): JsonObject {
   const paths = tableKeys(nodes);
   return {
-    sessions: tableValues(sessions).map(({ timeout }, at) => ({ sessionId: hexOf(tableKeys(sessions)[at]!), timeOut: millisecondsOf(timeout) })),
+    sessions: tableValues(sessions).map(({ timeout }, at) => ({
+      sessionId: hexOf(tableKeys(sessions)[at]!),
+      timeOut: millisecondsOf(timeout),
+    })),
     acls: [{ number: '1', acl }],
     nodes: tableValues(nodes).map(({ data, czxid, mzxid, pzxid, ctime, mtime, version, cversion, owner }, at) => ({
       path: paths[at] === '/' ? '' : paths[at]!,
@@ -127,7 +220,11 @@ type Packet = Extract<Message, { kind: keyof typeof packets }>;
 
 /** @param number of the server that says it */
 function packetFields(message: Packet, number: number): JsonObject {
-  const head = (zxid: Zxid, rest: JsonObject = {}): JsonObject => ({ type: packets[message.kind], zxid: longOf(zxid), ...rest });
+  const head = (zxid: Zxid, rest: JsonObject = {}): JsonObject => ({
+    type: packets[message.kind],
+    zxid: longOf(zxid),
+    ...rest,
+  });
   const EPOCH = 0x1_0000_0000;
   switch (message.kind) {
     case 'FOLLOWERINFO':
@@ -143,33 +240,71 @@ function packetFields(message: Packet, number: number): JsonObject {
     case 'INFORM':
       return head(message.transaction.zxid, transactionFields(message.transaction));
     case 'REQUEST': {
-      const { type, ...rest } = message.asks.type === 'sync' ? { type: types.sync, path: '' } : operationFields(message.asks);
+      const { type, ...rest } =
+        message.asks.type === 'sync' ? { type: types.sync, path: '' } : operationFields(message.asks);
       return head(-1, { sessionId: hexOf(message.session), cxid: message.cxid, requestType: type!, ...rest });
     }
     case 'SYNC':
       return head(0, { sessionId: hexOf(message.session), cxid: message.cxid });
     case 'PING':
-      return head(message.zxid, message.touched === null ? {} : { sessions: message.touched.map((session) => ({ sessionId: hexOf(session), timeOut: 0 })) });
+      return head(
+        message.zxid,
+        message.touched === null
+          ? {}
+          : { sessions: message.touched.map((session) => ({ sessionId: hexOf(session), timeOut: 0 })) },
+      );
     case 'REVALIDATE':
-      return head(-1, { sessionId: hexOf(message.session), ...(message.valid === null ? { timeOut: millisecondsOf(message.timeout) } : { valid: message.valid }) });
+      return head(-1, {
+        sessionId: hexOf(message.session),
+        ...(message.valid === null ? { timeOut: millisecondsOf(message.timeout) } : { valid: message.valid }),
+      });
     default:
       return head(message.zxid);
   }
 }
 
 function storageFields(message: Extract<Message, { kind: 'Write' | 'Written' }>): JsonObject {
-  if (message.kind === 'Write') return { method: 'PUT', uri: '/export', version: 'HTTP/1.1', headers: [['Host', 'storage'], ['Fencing-Token', String(message.token)], ['Content-Length', '0']] };
+  if (message.kind === 'Write') {
+    return {
+      method: 'PUT',
+      uri: '/export',
+      version: 'HTTP/1.1',
+      headers: [
+        ['Host', 'storage'],
+        ['Fencing-Token', String(message.token)],
+        ['Content-Length', '0'],
+      ],
+    };
+  }
   const { accepted } = message;
-  return { version: 'HTTP/1.1', code: accepted ? 204 : 412, phrase: accepted ? 'No Content' : 'Precondition Failed', headers: accepted ? [] : [['Content-Length', '0']] };
+  return {
+    version: 'HTTP/1.1',
+    code: accepted ? 204 : 412,
+    phrase: accepted ? 'No Content' : 'Precondition Failed',
+    headers: accepted ? [] : [['Content-Length', '0']],
+  };
 }
 
 /** @param number of the server that says it, where one does */
 export function fieldsOf(message: Message, number = 1): JsonObject {
   switch (message.kind) {
     case 'ConnectRequest':
-      return { protocolVersion: 0, lastZxidSeen: longOf(message.lastZxidSeen), timeOut: millisecondsOf(message.timeout), sessionId: hexOf(message.session), passwd: passwordOf(message.session), readOnly: false };
+      return {
+        protocolVersion: 0,
+        lastZxidSeen: longOf(message.lastZxidSeen),
+        timeOut: millisecondsOf(message.timeout),
+        sessionId: hexOf(message.session),
+        passwd: passwordOf(message.session),
+        readOnly: false,
+      };
     case 'ConnectResponse':
-      return { protocolVersion: 0, timeOut: millisecondsOf(message.timeout), sessionId: hexOf(message.session), passwd: passwordOf(message.session), readOnly: false };
+      return {
+        protocolVersion: 0,
+        timeOut: millisecondsOf(message.timeout),
+        sessionId: hexOf(message.session),
+        passwd: passwordOf(message.session),
+        readOnly: false,
+      };
     case 'Request':
       return { xid: message.xid, ...operationFields(message.operation) };
     case 'Response':
@@ -178,7 +313,15 @@ export function fieldsOf(message: Message, number = 1): JsonObject {
       return { xid: -1, zxid: '-1', err: 0, type: events[message.type], state: CONNECTED, path: message.path };
     case 'Notification': {
       const { standing, vote, round } = message;
-      return { state: standings[standing], leader: longOf(vote.number), zxid: longOf(vote.zxid), electionEpoch: longOf(round), peerEpoch: longOf(vote.epoch), version: 2, config: '' };
+      return {
+        state: standings[standing],
+        leader: longOf(vote.number),
+        zxid: longOf(vote.zxid),
+        electionEpoch: longOf(round),
+        peerEpoch: longOf(vote.epoch),
+        version: 2,
+        config: '',
+      };
     }
     case 'Write':
     case 'Written':
@@ -208,7 +351,22 @@ export function isAnswer(message: Message): boolean {
     case 'REVALIDATE':
       return message.valid !== null;
     default:
-      return ['ConnectResponse', 'Response', 'WatcherEvent', 'Written', 'LEADERINFO', 'DIFF', 'TRUNC', 'SNAP', 'PROPOSAL', 'COMMIT', 'INFORM', 'NEWLEADER', 'UPTODATE', 'SYNC'].includes(message.kind);
+      return [
+        'ConnectResponse',
+        'Response',
+        'WatcherEvent',
+        'Written',
+        'LEADERINFO',
+        'DIFF',
+        'TRUNC',
+        'SNAP',
+        'PROPOSAL',
+        'COMMIT',
+        'INFORM',
+        'NEWLEADER',
+        'UPTODATE',
+        'SYNC',
+      ].includes(message.kind);
   }
 }
 
@@ -217,5 +375,6 @@ export const zookeeperBytes: MessageBytes<Message> = {
   format: 'zookeeper',
   formatOf,
   isAnswer,
-  fields: (message, { from, config }) => fieldsOf(message, 1 + Math.max(0, ((config['servers'] as readonly string[] | undefined) ?? []).indexOf(from))),
+  fields: (message, { from, config }) =>
+    fieldsOf(message, 1 + Math.max(0, ((config['servers'] as readonly string[] | undefined) ?? []).indexOf(from))),
 };

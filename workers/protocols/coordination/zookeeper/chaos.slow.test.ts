@@ -16,7 +16,11 @@ test.each([
   ['zab-no-truncate', 'zookeeper.order', 10, 25],
   ['zab-election-blind', 'zookeeper.order', 29, 100],
 ])('hunting finds %s, which breaks %s, with one of the seeds %i to %i', (bug, invariant, first, last) => {
-  const hunt = { scenario: applySettings(scenarioOf('coordination-old-leader'), { bugs: [bug] }, registry), registry, faults: survivableFaults };
+  const hunt = {
+    scenario: applySettings(scenarioOf('coordination-old-leader'), { bugs: [bug] }, registry),
+    registry,
+    faults: survivableFaults,
+  };
   const seeds = Array.from({ length: last - first + 1 }, (_seed, at) => first + at);
   const seed = seeds.find((each) => huntSeed(hunt, each).outcome.result === 'violation');
   expect(seed).toBeDefined();
@@ -38,11 +42,21 @@ test('an observer answers from its own tree; sync() before a read has it catch u
   const read: (readonly [value: unknown, time: number])[] = [];
   while (kernel.world.time < 10 * SECOND) {
     const event = kernel.step();
-    for (const effect of event?.effects ?? []) if (effect.kind === 'note' && effect.key === 'zookeeper.got') read.push([effect.args['value'], event!.time]);
+    for (const effect of event?.effects ?? []) {
+      if (effect.kind === 'note' && effect.key === 'zookeeper.got') read.push([effect.args['value'], event!.time]);
+    }
   }
-  const old = kernel.world.losses.map(({ invariant, args, missing, time }) => [invariant, Number(args['newest']) - Number(args['value']), missing?.node, time]);
+  const old = kernel.world.losses.map(({ invariant, args, missing, time }) => [
+    invariant,
+    Number(args['newest']) - Number(args['value']),
+    missing?.node,
+    time,
+  ]);
   // Every read without sync() is one behind, and none with it.
-  const [before, after] = [read.filter(([, time]) => time < 6.5 * SECOND), read.filter(([, time]) => time > 6.5 * SECOND)];
+  const [before, after] = [
+    read.filter(([, time]) => time < 6.5 * SECOND),
+    read.filter(([, time]) => time > 6.5 * SECOND),
+  ];
   expect(old).toEqual(before.map(([, time]) => ['zookeeper.newest', 1, 'O', time]));
   expect([before.length, after.length]).toEqual([4, 3]);
 });

@@ -9,10 +9,18 @@ function readingAt(id: string, time: number) {
   const kernel = new Kernel({ scenario, seed: 1, registry, interventions: scenario.interventions });
   while (kernel.world.time < time && kernel.step());
   const { activity = [], warnings, sums, panels = [] } = kernel.folds.chartReading(kernel.world, kernel.look);
-  return { rows: new Map(activity.map((row) => [row.node, row])), sums, panels, warnings: warnings.map(({ key }) => key) };
+  return {
+    rows: new Map(activity.map((row) => [row.node, row])),
+    sums,
+    panels,
+    warnings: warnings.map(({ key }) => key),
+  };
 }
 
-const spansOf = (id: string, time: number, node: string) => readingAt(id, time).rows.get(node)!.spans.map(({ kind, text }) => `${kind} ${text}`.trim());
+const spansOf = (id: string, time: number, node: string) =>
+  readingAt(id, time)
+    .rows.get(node)!
+    .spans.map(({ kind, text }) => `${kind} ${text}`.trim());
 
 test('until its session ends it has the lock, then it only believes so, until it hears of it', () => {
   expect(spansOf('coordination-fencing', 15 * SECOND, 'A')).toEqual(['works 0']);
@@ -37,17 +45,23 @@ test.each([
   ['coordination-herd', 5.5, 5],
   ['coordination-lock', 7.5, 1],
 ])('in %s at %d s, the first release has woken %i programs', (id, seconds, count) => {
-  expect(readingAt(id, seconds * SECOND).sums).toMatchObject([{ key: 'zookeeper.sum.woken', args: { node: 'A', count } }]);
+  expect(readingAt(id, seconds * SECOND).sums).toMatchObject([
+    { key: 'zookeeper.sum.woken', args: { node: 'A', count } },
+  ]);
 });
 
 test('the storage refuses the token of whoever had the lock before', () => {
-  const refused = readingAt('coordination-fencing', 25 * SECOND).rows.get('storage')!.marks.filter(({ kind }) => kind === 'lost');
+  const refused = readingAt('coordination-fencing', 25 * SECOND)
+    .rows.get('storage')!
+    .marks.filter(({ kind }) => kind === 'lost');
   expect(refused.map(({ text }) => text)).toEqual(['0']);
 });
 
 /** The rows of a program's table: what it is about, what the program believes, and what is true. */
 function beliefsOf(seconds: number, program: string) {
-  const tables = readingAt('coordination-fencing', seconds * SECOND).panels.flatMap(({ node, panel }) => (node === program && panel.kind === 'table' ? panel.rows : []));
+  const tables = readingAt('coordination-fencing', seconds * SECOND).panels.flatMap(({ node, panel }) =>
+    node === program && panel.kind === 'table' ? panel.rows : [],
+  );
   return tables.map(({ cells }) => cells.map(({ value }) => String(value).replace('zookeeper.belief.', '')).join(' '));
 }
 

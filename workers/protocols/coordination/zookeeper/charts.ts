@@ -1,4 +1,7 @@
-/** Who has the lock, who only believes it, and who waits for it, on one clock; below them what the storage took from whom. */
+/**
+ * Who has the lock, who only believes it, and who waits for it, on one clock; below them what the storage took from
+ * whom.
+ */
 import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
 import type { NoteArgs } from '../../../model/event.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
@@ -29,16 +32,34 @@ const expire: Step = ({ rows }, args, time) => {
 };
 
 /** Where all watch the whole queue, a program that joins it wakes the others too: each is counted once. */
-const wake: Step = ({ released }, { node }) => (!released || released.woken.includes(String(node)) ? {} : { released: { ...released, woken: [...released.woken, String(node)] } });
+const wake: Step = ({ released }, { node }) =>
+  !released || released.woken.includes(String(node))
+    ? {}
+    : { released: { ...released, woken: [...released.woken, String(node)] } };
 
 const steps = new Map<string, Step>([
   ['zookeeper.wait', ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, 'waits') })],
-  ['zookeeper.lock', ({ rows }, { node, token }, time) => ({ rows: withSpan(rows, String(node), time, 'works', String(token)) })],
-  ['zookeeper.unlock', ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, null), released: { node: String(node), woken: [] }, expired: null })],
+  [
+    'zookeeper.lock',
+    ({ rows }, { node, token }, time) => ({ rows: withSpan(rows, String(node), time, 'works', String(token)) }),
+  ],
+  [
+    'zookeeper.unlock',
+    ({ rows }, { node }, time) => ({
+      rows: withSpan(rows, String(node), time, null),
+      released: { node: String(node), woken: [] },
+      expired: null,
+    }),
+  ],
   ['zookeeper.lock-lost', ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, null) })],
   ['zookeeper.expired', expire],
   ['zookeeper.told', wake],
-  ['zookeeper.store', ({ rows }, { node, form, token }, at) => ({ rows: withMark(rows, String(node), { kind: form === 'refused' ? 'lost' : 'sends', at, text: String(token) }) })],
+  [
+    'zookeeper.store',
+    ({ rows }, { node, form, token }, at) => ({
+      rows: withMark(rows, String(node), { kind: form === 'refused' ? 'lost' : 'sends', at, text: String(token) }),
+    }),
+  ],
 ]);
 
 function saysOf(row: SpanRow, recipe: Config['recipe'] | undefined): readonly TextRef[] {
@@ -50,7 +71,9 @@ function saysOf(row: SpanRow, recipe: Config['recipe'] | undefined): readonly Te
 
 function sumsOf({ released, expired }: Locks): readonly TextRef[] {
   if (expired) return [{ key: 'zookeeper.sum.expired', args: expired }];
-  return released && released.woken.length > 0 ? [{ key: 'zookeeper.sum.woken', args: { ...released, count: released.woken.length } }] : [];
+  return released && released.woken.length > 0
+    ? [{ key: 'zookeeper.sum.woken', args: { ...released, count: released.woken.length } }]
+    : [];
 }
 
 export const zookeeperCharts: readonly ChartFold[] = [
@@ -68,10 +91,24 @@ export const zookeeperCharts: readonly ChartFold[] = [
     read(value, _time, look) {
       const locks = value as Locks;
       const config = look.config(locks.rows[0]?.node ?? '', 'zookeeper') as Config | undefined;
-      const rows = (config ? [...config.clients, config.storage] : []).flatMap((node) => locks.rows.filter((row) => row.node === node));
-      const activity = rows.map((row): ActivityRow => ({ node: row.node, spans: row.spans, marks: row.marks, line: null, says: saysOf(row, config?.recipe) }));
+      const rows = (config ? [...config.clients, config.storage] : []).flatMap((node) =>
+        locks.rows.filter((row) => row.node === node),
+      );
+      const activity = rows.map((row): ActivityRow => ({
+        node: row.node,
+        spans: row.spans,
+        marks: row.marks,
+        line: null,
+        says: saysOf(row, config?.recipe),
+      }));
       const believing = rows.filter((row) => ['works', 'held'].includes(openSpan(row)?.kind ?? '') && !row.isDown);
-      return { charts: [], warnings: believing.length > 1 ? [{ key: 'zookeeper.two-believe' }] : [], activity, sums: sumsOf(locks), panels: config ? beliefsIn(look, config, locks.expired) : [] };
+      return {
+        charts: [],
+        warnings: believing.length > 1 ? [{ key: 'zookeeper.two-believe' }] : [],
+        activity,
+        sums: sumsOf(locks),
+        panels: config ? beliefsIn(look, config, locks.expired) : [],
+      };
     },
   },
   {
@@ -80,7 +117,27 @@ export const zookeeperCharts: readonly ChartFold[] = [
     on: ['zookeeper.wrote', 'zookeeper.got'],
     initial: [],
     step: (value, { time, effects }) =>
-      effects.reduce((curves, effect) => (effect.kind === 'note' && ['zookeeper.wrote', 'zookeeper.got'].includes(effect.key) ? withPoint(curves, String(effect.args['node']), [time, Number(effect.args['value'])]) : curves), value as readonly Curve[]),
-    read: (value) => ({ charts: (value as readonly Curve[]).length > 0 ? [{ kind: 'lines', id: 'values', title: { key: 'zookeeper.chart.values' }, unit: 'count', lines: value as readonly Curve[] }] : [], warnings: [] }),
+      effects.reduce(
+        (curves, effect) =>
+          effect.kind === 'note' && ['zookeeper.wrote', 'zookeeper.got'].includes(effect.key)
+            ? withPoint(curves, String(effect.args['node']), [time, Number(effect.args['value'])])
+            : curves,
+        value as readonly Curve[],
+      ),
+    read: (value) => ({
+      charts:
+        (value as readonly Curve[]).length > 0
+          ? [
+              {
+                kind: 'lines',
+                id: 'values',
+                title: { key: 'zookeeper.chart.values' },
+                unit: 'count',
+                lines: value as readonly Curve[],
+              },
+            ]
+          : [],
+      warnings: [],
+    }),
   },
 ];

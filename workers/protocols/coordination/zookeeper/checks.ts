@@ -39,12 +39,14 @@ const totalOrder: Invariant = {
 /** What each server has written last, as it has acknowledged it. */
 const lasts: Invariant = {
   name: 'zookeeper.durable',
-  source: 'Junqueira, Reed, Serafini: Zab (DSN 2011), section V: followers write to stable storage before they acknowledge, so a server that recovers still has it',
+  source:
+    'Junqueira, Reed, Serafini: Zab (DSN 2011), section V: followers write to stable storage before they acknowledge, so a server that recovers still has it',
   sense: 'always',
   on: ['start', 'zookeeper.write', 'zookeeper.truncate', 'zookeeper.restore'],
   initial: {},
   step(value, { node, process, input }, look, broken) {
-    const state = node === null || process !== 'zookeeper' ? undefined : (look.state(node, process) as State | undefined);
+    const state =
+      node === null || process !== 'zookeeper' ? undefined : (look.state(node, process) as State | undefined);
     if (node === null || state?.role !== 'server') return value;
     const [before = 0, last] = [lookUp(value as { readonly [server: NodeId]: Zxid }, node), lastOf(state.disk)];
     if (input.kind === 'start' && last < before) broken({ node, zxid: zxidText(before), last: zxidText(last) });
@@ -54,7 +56,8 @@ const lasts: Invariant = {
 
 const nodesEnd = ofState({
   name: 'zookeeper.ephemeral',
-  source: 'ZooKeeper Programmer’s Guide, "Ephemeral Nodes": they exist as long as the session that created them is active',
+  source:
+    'ZooKeeper Programmer’s Guide, "Ephemeral Nodes": they exist as long as the session that created them is active',
   on: ['zookeeper.deliver'],
   wrong(look) {
     for (const { node, state } of serversIn(look)) {
@@ -79,7 +82,9 @@ const lowestHasLock: Invariant = {
     const newest = serversIn(look).toSorted((a, b) => b.state.delivered - a.state.delivered)[0];
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.lock' || !newest) continue;
-      const numbers = (tableGet(newest.state.database.nodes, String(effect.args['path']))?.children ?? []).map(numberOf);
+      const numbers = (tableGet(newest.state.database.nodes, String(effect.args['path']))?.children ?? []).map(
+        numberOf,
+      );
       const lower = numbers.find((number) => number < Number(effect.args['token']));
       if (lower !== undefined) broken({ node, token: Number(effect.args['token']), lower });
     }
@@ -121,12 +126,21 @@ const neverBack: Invariant = {
   },
 };
 
-/** What is known of the number that one program writes: the newest that is committed, and since which event; who reads asks for at least `asked`. */
-type Counted = { readonly proposed: number; readonly newest: number; readonly from: number; readonly asked: { readonly [reader: NodeId]: number } };
+/**
+ * What is known of the number that one program writes: the newest that is committed, and since which event; who reads
+ * asks for at least `asked`.
+ */
+type Counted = {
+  readonly proposed: number;
+  readonly newest: number;
+  readonly from: number;
+  readonly asked: { readonly [reader: NodeId]: number };
+};
 
 const newestRead: Invariant = {
   name: 'zookeeper.newest',
-  source: 'ZooKeeper Programmer’s Guide, "Consistency Guarantees": two clients need not see the same at the same time; sync() before a read is for those who have to',
+  source:
+    'ZooKeeper Programmer’s Guide, "Consistency Guarantees": two clients need not see the same at the same time; sync() before a read is for those who have to',
   sense: 'always',
   on: ['zookeeper.propose', 'zookeeper.wrote', 'zookeeper.read-ask', 'zookeeper.got'],
   initial: { proposed: 0, newest: 0, from: 0, asked: {} },
@@ -136,18 +150,31 @@ const newestRead: Invariant = {
       if (effect.kind !== 'note') continue;
       const { node, value: number, server, change } = effect.args;
       const reader = String(node);
-      if (effect.key === 'zookeeper.propose' && String(change).startsWith('setData')) known = { ...known, proposed: event };
-      else if (effect.key === 'zookeeper.wrote') known = { ...known, newest: Number(number), from: known.proposed };
-      else if (effect.key === 'zookeeper.read-ask') known = { ...known, asked: { ...known.asked, [reader]: known.newest } };
-      else if (effect.key === 'zookeeper.got' && Number(number) < (lookUp(known.asked, reader) ?? 0)) {
-        broken({ node: reader, from: String(server), value: Number(number), newest: known.asked[reader]! }, { allowed: true, missing: { node: String(server), from: known.from } });
+      if (effect.key === 'zookeeper.propose' && String(change).startsWith('setData')) {
+        known = { ...known, proposed: event };
+      } else if (effect.key === 'zookeeper.wrote') known = { ...known, newest: Number(number), from: known.proposed };
+      else if (effect.key === 'zookeeper.read-ask') {
+        known = { ...known, asked: { ...known.asked, [reader]: known.newest } };
+      } else if (effect.key === 'zookeeper.got' && Number(number) < (lookUp(known.asked, reader) ?? 0)) {
+        broken(
+          { node: reader, from: String(server), value: Number(number), newest: known.asked[reader]! },
+          { allowed: true, missing: { node: String(server), from: known.from } },
+        );
       }
     }
     return known;
   },
 };
 
-export const zookeeperInvariants: readonly Invariant[] = [totalOrder, lasts, nodesEnd, lowestHasLock, noOldToken, neverBack, newestRead];
+export const zookeeperInvariants: readonly Invariant[] = [
+  totalOrder,
+  lasts,
+  nodesEnd,
+  lowestHasLock,
+  noOldToken,
+  neverBack,
+  newestRead,
+];
 
 export const zookeeperBugs: readonly BugSwitch[] = [
   { name: 'zab-half', rule: 'Zab, section III: a quorum is more than half of the servers' },
@@ -155,7 +182,13 @@ export const zookeeperBugs: readonly BugSwitch[] = [
   { name: 'zab-unwritten', rule: 'Zab, section V: a follower writes a proposal to its disk before it acknowledges it' },
   { name: 'zab-election-blind', rule: 'FastLeaderElection.java: the vote goes to the newest history' },
   { name: 'zookeeper-nodes-stay', rule: 'Programmer’s Guide: ephemeral nodes end with their session' },
-  { name: 'zookeeper-older-server', rule: 'Programmer’s Guide: a server refuses a client that has seen something newer' },
-  { name: 'lock-without-looking', rule: 'Recipes, "Locks", step 6: who is told looks again whether its number is the lowest' },
+  {
+    name: 'zookeeper-older-server',
+    rule: 'Programmer’s Guide: a server refuses a client that has seen something newer',
+  },
+  {
+    name: 'lock-without-looking',
+    rule: 'Recipes, "Locks", step 6: who is told looks again whether its number is the lowest',
+  },
   { name: 'lock-token-ignored', rule: 'The storage refuses tokens older than the newest one' },
 ];

@@ -1,4 +1,7 @@
-/** A program's connection to ZooKeeper and its session (`ClientCnxn.java`): it finds a server, says that it is there, and goes to another one when it hears nothing. */
+/**
+ * A program's connection to ZooKeeper and its session (`ClientCnxn.java`): it finds a server, says that it is there,
+ * and goes to another one when it hears nothing.
+ */
 import { emptyTable, tableForEach, tableRemove, tableSet } from '../../../model/table.ts';
 import { SECOND } from '../../../model/time.ts';
 import type { Wish } from '../../messaging/tcp/socket.ts';
@@ -23,7 +26,22 @@ export function startClient(self: Process): ClientState {
   self.setTimer('connect', valueFor(self, self.config.begins) ?? 0);
   const { sessionTimeout: timeout } = self.config;
   const work = { step: 'rests', own: '', before: '', ahead: 0, value: 0, refused: 0 } as const;
-  return { role: 'client', phase: 'away', server: '', connection: 0, session: NO_SESSION, timeout, lastZxid: 0, lastXid: 0, asked: [], heardAt: self.monotonic, sentAt: self.monotonic, watches: emptyTable(), work, paused: null };
+  return {
+    role: 'client',
+    phase: 'away',
+    server: '',
+    connection: 0,
+    session: NO_SESSION,
+    timeout,
+    lastZxid: 0,
+    lastXid: 0,
+    asked: [],
+    heardAt: self.monotonic,
+    sentAt: self.monotonic,
+    watches: emptyTable(),
+    work,
+    paused: null,
+  };
 }
 
 /** The next server of the list; at first the one that it was told, or any. */
@@ -37,10 +55,22 @@ function nextServer(self: Process, { server }: ClientState): string {
 export function connect(self: Process, before: ClientState): ClientState {
   const { session, lastZxid, timeout } = before;
   if (self.config.servers.length === 0) return before;
-  const state: ClientState = { ...before, phase: 'connecting', server: nextServer(self, before), connection: newConnection(self), heardAt: self.monotonic, sentAt: self.monotonic };
+  const state: ClientState = {
+    ...before,
+    phase: 'connecting',
+    server: nextServer(self, before),
+    connection: newConnection(self),
+    heardAt: self.monotonic,
+    sentAt: self.monotonic,
+  };
   const { server, connection } = state;
   tellTcp(self, 'open', server, connection);
-  say(self, lineOf(state), { kind: 'ConnectRequest', lastZxidSeen: lastZxid, timeout: session === NO_SESSION ? self.config.sessionTimeout : timeout, session });
+  say(self, lineOf(state), {
+    kind: 'ConnectRequest',
+    lastZxidSeen: lastZxid,
+    timeout: session === NO_SESSION ? self.config.sessionTimeout : timeout,
+    session,
+  });
   self.note('zookeeper.connect', { node: self.id, server, form: session === NO_SESSION ? null : 'again' });
   self.setTimer('silence', Math.ceil((2 * timeout) / 3));
   return { ...state, connection };
@@ -56,7 +86,12 @@ export function ask(self: Process, state: ClientState, operation: Operation, pur
   const xid = isPing ? -2 : operation.type === 'setWatches' ? -8 : state.lastXid + 1;
   say(self, lineOf(state), { kind: 'Request', xid, operation }, isPing);
   planPing(self, state);
-  return { ...state, lastXid: Math.max(xid, state.lastXid), sentAt: self.monotonic, asked: isPing ? state.asked : [...state.asked, { xid, operation, purpose }] };
+  return {
+    ...state,
+    lastXid: Math.max(xid, state.lastXid),
+    sentAt: self.monotonic,
+    asked: isPing ? state.asked : [...state.asked, { xid, operation, purpose }],
+  };
 }
 
 /** Half of two thirds of its time: an answer has as long again to arrive before it gives the server up. */
@@ -90,16 +125,35 @@ function watchAgain(self: Process, state: ClientState): ClientState {
  * The server answers its wish for a session.
  * @returns the state, and whether it is a new session: the old one and its nodes are gone then
  */
-export function welcomed(self: Process, before: ClientState, { session, timeout }: Extract<Message, { kind: 'ConnectResponse' }>): readonly [ClientState, 'new' | 'resumed' | 'expired'] {
+export function welcomed(
+  self: Process,
+  before: ClientState,
+  { session, timeout }: Extract<Message, { kind: 'ConnectResponse' }>,
+): readonly [ClientState, 'new' | 'resumed' | 'expired'] {
   if (session === NO_SESSION) {
     self.note('zookeeper.session-over', { node: self.id, server: before.server });
     tellTcp(self, 'close', before.server, before.connection);
     self.clearTimer('silence');
     self.setTimer('connect', 1 + self.random(PAUSE));
-    return [{ ...before, phase: 'away', session: NO_SESSION, timeout: self.config.sessionTimeout, watches: emptyTable(), asked: [] }, 'expired'];
+    return [
+      {
+        ...before,
+        phase: 'away',
+        session: NO_SESSION,
+        timeout: self.config.sessionTimeout,
+        watches: emptyTable(),
+        asked: [],
+      },
+      'expired',
+    ];
   }
   const isResumed = session === before.session;
-  self.note('zookeeper.connected', { node: self.id, server: before.server, timeout: secondsOf(timeout), form: isResumed ? 'resumed' : null });
+  self.note('zookeeper.connected', {
+    node: self.id,
+    server: before.server,
+    timeout: secondsOf(timeout),
+    form: isResumed ? 'resumed' : null,
+  });
   const state: ClientState = { ...before, phase: 'connected', session, timeout };
   planPing(self, state);
   return isResumed ? [watchAgain(self, state), 'resumed'] : [state, 'new'];
@@ -120,13 +174,20 @@ export function answered(before: ClientState, answer: Answer): readonly [ClientS
   if (!asked) return [{ ...before, lastZxid }, null];
   const { operation } = asked;
   const state: ClientState = { ...before, lastZxid, asked: before.asked.filter((other) => other !== asked) };
-  if (!('watch' in operation) || !operation.watch || (answer.error !== 'OK' && operation.type !== 'exists')) return [state, asked];
+  if (!('watch' in operation) || !operation.watch || (answer.error !== 'OK' && operation.type !== 'exists')) {
+    return [state, asked];
+  }
   const kind = operation.type === 'exists' && answer.error === 'OK' ? 'data' : kinds[operation.type];
   return [{ ...state, watches: tableSet(state.watches, `${kind} ${operation.path}`, kind) }, asked];
 }
 
 /** A watch fires once. */
 export function fired(state: ClientState, { type, path }: Extract<Message, { kind: 'WatcherEvent' }>): ClientState {
-  const gone = type === 'NodeChildrenChanged' ? ['child'] : type === 'NodeDeleted' ? ['data', 'exist', 'child'] : ['data', 'exist'];
+  const gone =
+    type === 'NodeChildrenChanged'
+      ? ['child']
+      : type === 'NodeDeleted'
+        ? ['data', 'exist', 'child']
+        : ['data', 'exist'];
   return { ...state, watches: gone.reduce((left, kind) => tableRemove(left, `${kind} ${path}`), state.watches) };
 }

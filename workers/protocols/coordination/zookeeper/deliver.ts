@@ -1,9 +1,35 @@
-/** What a server does with a committed transaction: it changes its tree, tells those who watch, and answers whoever asked. */
-import { tableDifferences, tableForEach, tableGet, tableKeys, tableRemove, tableSet, tableValues, type Table } from '../../../model/table.ts';
+/**
+ * What a server does with a committed transaction: it changes its tree, tells those who watch, and answers whoever
+ * asked.
+ */
+import {
+  tableDifferences,
+  tableForEach,
+  tableGet,
+  tableKeys,
+  tableRemove,
+  tableSet,
+  tableValues,
+  type Table,
+} from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { between, condensed } from './disk.ts';
 import { say, tellTcp } from './ensemble.ts';
-import type { Answer, Change, Connected, Database, EventType, Operation, Process, ServerState, SessionId, Transaction, Watches, Write, Zxid } from './state.ts';
+import type {
+  Answer,
+  Change,
+  Connected,
+  Database,
+  EventType,
+  Operation,
+  Process,
+  ServerState,
+  SessionId,
+  Transaction,
+  Watches,
+  Write,
+  Zxid,
+} from './state.ts';
 import { applied, statOf } from './tree.ts';
 import { zxidText } from './zxid.ts';
 
@@ -19,7 +45,10 @@ export function changeText(change: Change): string {
 }
 
 export function withConnection(state: ServerState, connected: Connected): ServerState {
-  return { ...state, connections: tableSet(state.connections, nameOfConnection(connected.node, connected.connection), connected) };
+  return {
+    ...state,
+    connections: tableSet(state.connections, nameOfConnection(connected.node, connected.connection), connected),
+  };
 }
 
 /** Nobody is told any more over a connection that is no more. */
@@ -32,12 +61,22 @@ export function withoutConnection(state: ServerState, { node, connection }: Conn
       const others = watchers.filter((watcher) => watcher !== name);
       return others.length > 0 ? tableSet(left, path, others) : tableRemove(left, path);
     }, watches);
-  return { ...state, connections: tableRemove(state.connections, name), watches: { data: without(state.watches.data), child: without(state.watches.child) } };
+  return {
+    ...state,
+    connections: tableRemove(state.connections, name),
+    watches: { data: without(state.watches.data), child: without(state.watches.child) },
+  };
 }
 
 // ── Watches ──
 
-function tellWatchers(self: Process, state: ServerState, watchers: readonly string[], type: EventType, path: string): void {
+function tellWatchers(
+  self: Process,
+  state: ServerState,
+  watchers: readonly string[],
+  type: EventType,
+  path: string,
+): void {
   for (const watcher of watchers) {
     const connected = tableGet(state.connections, watcher);
     if (!connected) continue;
@@ -75,12 +114,27 @@ function resultOf({ nodes }: Database, change: Change): Pick<Answer, 'path' | 's
 }
 
 function resultsOf(database: Database, writes: readonly Write[], change: Change): Answer['results'] {
-  if (change.type === 'multi') return change.changes.map((each, at) => ({ type: writes[at]!.type, error: 'OK', ...resultOf(database, each) }));
-  return change.type === 'error' && change.errors ? change.errors.map((error, at) => ({ type: writes[at]!.type, error })) : undefined;
+  if (change.type === 'multi') {
+    return change.changes.map((each, at) => ({ type: writes[at]!.type, error: 'OK', ...resultOf(database, each) }));
+  }
+  return change.type === 'error' && change.errors
+    ? change.errors.map((error, at) => ({ type: writes[at]!.type, error }))
+    : undefined;
 }
 
-export function answer(self: Process, connected: Connected, { xid, operation }: { readonly xid: number; readonly operation: Operation }, zxid: Zxid, result: Partial<Answer> = {}): void {
-  say(self, connected, { kind: 'Response', to: operation.type, xid, zxid, error: 'OK', ...result }, operation.type === 'ping');
+export function answer(
+  self: Process,
+  connected: Connected,
+  { xid, operation }: { readonly xid: number; readonly operation: Operation },
+  zxid: Zxid,
+  result: Partial<Answer> = {},
+): void {
+  say(
+    self,
+    connected,
+    { kind: 'Response', to: operation.type, xid, zxid, error: 'OK', ...result },
+    operation.type === 'ping',
+  );
 }
 
 /** The session exists now, or goes on: its client learns how long it may be silent. */
@@ -98,11 +152,14 @@ function reply(self: Process, state: ServerState, { session, cxid, zxid, change 
   const [first, ...waits] = connected.waits;
   const isAsked = connected.isBusy && first?.xid === cxid;
   if (isAsked) {
-    const results = first.operation.type === 'multi' ? resultsOf(state.database, first.operation.operations, change) : undefined;
+    const results =
+      first.operation.type === 'multi' ? resultsOf(state.database, first.operation.operations, change) : undefined;
     const error = change.type === 'error' && !results ? change.error : 'OK';
     answer(self, connected, first, zxid, { error, ...resultOf(state.database, change), ...(results && { results }) });
   }
-  if (change.type !== 'closeSession') return isAsked ? withConnection(state, { ...connected, isBusy: false, waits }) : state;
+  if (change.type !== 'closeSession') {
+    return isAsked ? withConnection(state, { ...connected, isBusy: false, waits }) : state;
+  }
   tellTcp(self, 'close', connected.node, connected.connection);
   return withoutConnection(state, connected);
 }
@@ -122,7 +179,14 @@ export function deliver(self: Process, before: ServerState, until: Zxid): Server
   for (const transaction of between(state.disk, state.delivered, until)) {
     const { zxid, session, cxid, change } = transaction;
     const { database, delivered } = state;
-    self.note('zookeeper.deliver', { node: self.id, zxid: zxidText(zxid), before: zxidText(delivered), session, cxid, change: changeText(change) });
+    self.note('zookeeper.deliver', {
+      node: self.id,
+      zxid: zxidText(zxid),
+      before: zxidText(delivered),
+      session,
+      cxid,
+      change: changeText(change),
+    });
     state = { ...state, database: applied(database, transaction, self.bug('zookeeper-nodes-stay')), delivered: zxid };
     state = reply(self, trigger(self, state, database), transaction);
   }

@@ -4,9 +4,18 @@ import type { Database, Disk, Process, ServerState, Transaction, Zxid } from './
 import { applied, emptyDatabase } from './tree.ts';
 import { logKey, zxidText } from './zxid.ts';
 
-export const emptyDisk: Disk = { acceptedEpoch: 0, currentEpoch: 0, snapshot: { zxid: 0, database: emptyDatabase }, log: emptyTable(), dropped: 0 };
+export const emptyDisk: Disk = {
+  acceptedEpoch: 0,
+  currentEpoch: 0,
+  snapshot: { zxid: 0, database: emptyDatabase },
+  log: emptyTable(),
+  dropped: 0,
+};
 
-/** So many committed transactions stay in the log behind a snapshot, for servers that have missed a few (`commitLogCount`). */
+/**
+ * So many committed transactions stay in the log behind a snapshot, for servers that have missed a few
+ * (`commitLogCount`).
+ */
 const KEPT = 500;
 
 /** The last transaction that was written. */
@@ -22,7 +31,10 @@ export function between({ log }: Disk, after: Zxid, until: Zxid): readonly Trans
 }
 
 export function replayed(disk: Disk, until: Zxid): Database {
-  return between(disk, disk.snapshot.zxid, until).reduce((database, transaction) => applied(database, transaction), disk.snapshot.database);
+  return between(disk, disk.snapshot.zxid, until).reduce(
+    (database, transaction) => applied(database, transaction),
+    disk.snapshot.database,
+  );
 }
 
 /** Writes it, so that it outlasts a loss of power. */
@@ -49,7 +61,14 @@ export function condensed(self: Process, state: ServerState): ServerState {
   if (between(disk, disk.snapshot.zxid, delivered).length < self.config.snapCount) return state;
   const old = tableValues(disk.log).filter(({ zxid }) => zxid <= delivered).length - KEPT;
   const transactions = tableValues(disk.log);
-  const shorter = old <= 0 ? disk : { ...disk, log: tableFrom(tableKeys(disk.log).slice(old), transactions.slice(old)), dropped: transactions[old - 1]!.zxid };
+  const shorter =
+    old <= 0
+      ? disk
+      : {
+          ...disk,
+          log: tableFrom(tableKeys(disk.log).slice(old), transactions.slice(old)),
+          dropped: transactions[old - 1]!.zxid,
+        };
   self.note('zookeeper.snapshot', { node: self.id, zxid: zxidText(delivered), nodes: database.nodes.size });
   return written(self, state, { ...shorter, snapshot: { zxid: delivered, database } });
 }

@@ -1,6 +1,7 @@
 /**
- * Fast leader election (`FastLeaderElection.java`): everybody votes for whoever has the newest history, and tells all others
- * when it changes its mind. Who sees a majority behind its vote waits a moment for a better one, and goes with it.
+ * Fast leader election (`FastLeaderElection.java`): everybody votes for whoever has the newest history, and tells all
+ * others when it changes its mind. Who sees a majority behind its vote waits a moment for a better one, and goes with
+ * it.
  */
 import { emptyTable, tableGet, tableSet, tableValues } from '../../../model/table.ts';
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
@@ -10,7 +11,10 @@ import { ELECTION, majorityOf, placeOf, say, tellTcp } from './ensemble.ts';
 import type { Config, Notification, Process, ServerState, Vote } from './state.ts';
 import { zxidText } from './zxid.ts';
 
-/** How long it waits for a better vote (`finalizeWait`), and at first for any (it doubles up to `maxNotificationInterval`). */
+/**
+ * How long it waits for a better vote (`finalizeWait`), and at first for any (it doubles up to
+ * `maxNotificationInterval`).
+ */
 const WAIT = 200 * MILLISECOND;
 const WAIT_MAX = 60 * SECOND;
 
@@ -23,7 +27,9 @@ function isBetter(self: Process, vote: Vote, other: Vote): boolean {
 export const nobody: Vote = { leader: '', number: 0, zxid: 0, epoch: 0 };
 
 function ownVote(self: Process, { disk, votes }: ServerState): Vote {
-  return votes ? { leader: self.id, number: placeOf(self.config, self.id), zxid: lastOf(disk), epoch: disk.currentEpoch } : nobody;
+  return votes
+    ? { leader: self.id, number: placeOf(self.config, self.id), zxid: lastOf(disk), epoch: disk.currentEpoch }
+    : nobody;
 }
 
 /** Tells one server, over the connection for votes. */
@@ -36,13 +42,27 @@ function tell(self: Process, state: ServerState, to: NodeId): ServerState {
 }
 
 function tellAll(self: Process, state: ServerState): ServerState {
-  return self.config.servers.filter((server) => server !== self.id).reduce((after, server) => tell(self, after, server), state);
+  return self.config.servers
+    .filter((server) => server !== self.id)
+    .reduce((after, server) => tell(self, after, server), state);
 }
 
 /** Begins a new round. */
 export function look(self: Process, before: ServerState): ServerState {
-  const state: ServerState = { ...before, standing: 'LOOKING', round: before.round + 1, vote: ownVote(self, before), heard: emptyTable(), patience: WAIT };
-  self.note('zookeeper.look', { node: self.id, round: state.round, zxid: zxidText(lastOf(state.disk)), epoch: state.disk.currentEpoch });
+  const state: ServerState = {
+    ...before,
+    standing: 'LOOKING',
+    round: before.round + 1,
+    vote: ownVote(self, before),
+    heard: emptyTable(),
+    patience: WAIT,
+  };
+  self.note('zookeeper.look', {
+    node: self.id,
+    round: state.round,
+    zxid: zxidText(lastOf(state.disk)),
+    epoch: state.disk.currentEpoch,
+  });
   self.setTimer('notify', WAIT, true);
   return settle(self, tellAll(self, state));
 }
@@ -59,7 +79,8 @@ export function supportOf({ heard, vote, round }: ServerState): number {
   return 1 + tableValues(heard).filter((other) => other.round === round && isSame(other.vote, vote)).length;
 }
 
-const isSame = (one: Vote, other: Vote): boolean => one.leader === other.leader && one.zxid === other.zxid && one.epoch === other.epoch;
+const isSame = (one: Vote, other: Vote): boolean =>
+  one.leader === other.leader && one.zxid === other.zxid && one.epoch === other.epoch;
 
 /** With a majority it waits for a better vote before it decides. */
 function settle(self: Process, state: ServerState): ServerState {
@@ -69,7 +90,15 @@ function settle(self: Process, state: ServerState): ServerState {
 }
 
 function takeVote(self: Process, state: ServerState, from: NodeId, { vote, round }: Notification): ServerState {
-  self.note('zookeeper.vote', { node: self.id, for: vote.leader, from, zxid: zxidText(vote.zxid), epoch: vote.epoch, was: state.vote.leader, mine: zxidText(state.vote.zxid) });
+  self.note('zookeeper.vote', {
+    node: self.id,
+    for: vote.leader,
+    from,
+    zxid: zxidText(vote.zxid),
+    epoch: vote.epoch,
+    was: state.vote.leader,
+    mine: zxidText(state.vote.zxid),
+  });
   return tellAll(self, { ...state, vote, round });
 }
 
@@ -80,26 +109,40 @@ function weigh(self: Process, before: ServerState, from: NodeId, notification: N
   if (round < before.round) return tell(self, before, from);
   const isLater = round > before.round;
   const state = isLater ? { ...before, round, vote: ownVote(self, before), heard: emptyTable<Notification>() } : before;
-  const after = isBetter(self, vote, state.vote) ? takeVote(self, state, from, notification) : isLater ? tellAll(self, state) : state;
+  const after = isBetter(self, vote, state.vote)
+    ? takeVote(self, state, from, notification)
+    : isLater
+      ? tellAll(self, state)
+      : state;
   return settle(self, { ...after, heard: tableSet(after.heard, from, notification) });
 }
 
 /** Who follows whom already, as far as it was heard: a leader that says so itself and has a majority. */
 function leaderOf(self: Process, { heard }: ServerState, { vote }: Notification): boolean {
-  const behind = tableValues(heard).filter((other) => other.standing !== 'LOOKING' && other.vote.leader === vote.leader && other.vote.epoch === vote.epoch);
+  const behind = tableValues(heard).filter(
+    (other) => other.standing !== 'LOOKING' && other.vote.leader === vote.leader && other.vote.epoch === vote.epoch,
+  );
   return tableGet(heard, vote.leader)?.standing === 'LEADING' && behind.length >= majorityOf(self);
 }
 
 /**
  * @param join what a server does that finds a leader
  */
-export function hearVote(self: Process, state: ServerState, from: NodeId, notification: Notification, join: (state: ServerState, vote: Vote) => ServerState): ServerState {
+export function hearVote(
+  self: Process,
+  state: ServerState,
+  from: NodeId,
+  notification: Notification,
+  join: (state: ServerState, vote: Vote) => ServerState,
+): ServerState {
   if (!isVoter(self.config, from)) return state.votes ? tell(self, state, from) : state;
   if (state.standing !== 'LOOKING') return notification.standing === 'LOOKING' ? tell(self, state, from) : state;
   if (notification.standing === 'LOOKING') return state.votes ? weigh(self, state, from, notification) : state;
   const after = { ...state, heard: tableSet(state.heard, from, notification) };
   if (!leaderOf(self, after, notification)) return settle(self, after);
-  return notification.vote.leader === self.id ? after : join({ ...after, round: notification.round }, notification.vote);
+  return notification.vote.leader === self.id
+    ? after
+    : join({ ...after, round: notification.round }, notification.vote);
 }
 
 export const isVoter = ({ servers }: Config, node: NodeId): boolean => servers.includes(node);

@@ -31,6 +31,11 @@ export function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', peer: N
 
 type Unsent<Sent> = Sent extends Line ? Omit<Sent, 'connection'> : never;
 
-export function say(self: Process, { node, connection }: Line & { readonly node: NodeId }, message: Unsent<Message>, isBackground = false): void {
+export function say(
+  self: Process,
+  { node, connection }: Line & { readonly node: NodeId },
+  message: Unsent<Message>,
+  isBackground = false,
+): void {
   self.send(node, extended(message, { connection }), undefined, isBackground);
 }

@@ -1,8 +1,18 @@
 /**
- * A leader: how it comes to one history with a majority (discovery and synchronisation), and how it adds to it (broadcast).
- * Junqueira, Reed, Serafini: "Zab: High-performance broadcast for primary-backup systems" (DSN 2011); packets as in `Leader.java`.
+ * A leader: how it comes to one history with a majority (discovery and synchronisation), and how it adds to it
+ * (broadcast). Junqueira, Reed, Serafini: "Zab: High-performance broadcast for primary-backup systems" (DSN 2011);
+ * packets as in `Leader.java`.
  */
-import { emptyTable, tableFirst, tableForEach, tableGet, tableKeys, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
+import {
+  emptyTable,
+  tableFirst,
+  tableForEach,
+  tableGet,
+  tableKeys,
+  tableRemove,
+  tableSet,
+  tableValues,
+} from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { changeText, deliver, synced } from './deliver.ts';
 import { between, lastOf, logged, replayed, written } from './disk.ts';
@@ -18,10 +28,25 @@ export type GiveUp = (state: ServerState, form: string) => ServerState;
 
 export function lead(self: Process, before: ServerState): ServerState {
   const { tickTime, initLimit } = self.config;
-  self.note('zookeeper.elected', { node: self.id, zxid: zxidText(lastOf(before.disk)), epoch: before.disk.currentEpoch, majority: majorityOf(self), servers: self.config.servers.length });
+  self.note('zookeeper.elected', {
+    node: self.id,
+    zxid: zxidText(lastOf(before.disk)),
+    epoch: before.disk.currentEpoch,
+    majority: majorityOf(self),
+    servers: self.config.servers.length,
+  });
   self.setTimer('patience', initLimit * tickTime);
   self.setTimer('tick', Math.ceil(tickTime / 2), true);
-  const reign: Reign = { stage: 'discovery', epoch: 0, learners: emptyTable(), last: 0, ahead: emptyDatabase, acknowledged: emptyTable(), syncs: [], sessions: emptyTable() };
+  const reign: Reign = {
+    stage: 'discovery',
+    epoch: 0,
+    learners: emptyTable(),
+    last: 0,
+    ahead: emptyDatabase,
+    acknowledged: emptyTable(),
+    syncs: [],
+    sessions: emptyTable(),
+  };
   return discover(self, { ...before, standing: 'LEADING', reign });
 }
 
@@ -44,7 +69,8 @@ function countOf({ learners }: Reign, isThere: (learner: Learner) => boolean): n
 function discover(self: Process, before: ServerState): ServerState {
   const { learners } = before.reign!;
   if (countOf(before.reign!, () => true) < majorityOf(self)) return before;
-  const epoch = 1 + Math.max(before.disk.acceptedEpoch, ...tableValues(learners).map(({ acceptedEpoch }) => acceptedEpoch));
+  const epoch =
+    1 + Math.max(before.disk.acceptedEpoch, ...tableValues(learners).map(({ acceptedEpoch }) => acceptedEpoch));
   self.note('zookeeper.epoch', { node: self.id, epoch, was: before.disk.acceptedEpoch });
   const state = withReign(written(self, before, { ...before.disk, acceptedEpoch: epoch }), { epoch });
   tableForEach(learners, (learner) => say(self, learner, { kind: 'LEADERINFO', epoch }));
@@ -60,14 +86,23 @@ function agree(self: Process, before: ServerState): ServerState {
   const { reign, disk } = before;
   const { epoch, learners } = reign!;
   if (countOf(reign!, isAcknowledged) < majorityOf(self)) return before;
-  const state = withReign(written(self, before, { ...disk, currentEpoch: epoch }), { stage: 'synchronisation', last: zxidOf(epoch, 0), ahead: replayed(disk, lastOf(disk)) });
-  const after = tableValues(learners).filter(({ stage }) => stage !== 'informed').reduce((sent, learner) => synchronise(self, sent, learner), state);
+  const state = withReign(written(self, before, { ...disk, currentEpoch: epoch }), {
+    stage: 'synchronisation',
+    last: zxidOf(epoch, 0),
+    ahead: replayed(disk, lastOf(disk)),
+  });
+  const after = tableValues(learners)
+    .filter(({ stage }) => stage !== 'informed')
+    .reduce((sent, learner) => synchronise(self, sent, learner), state);
   return establish(self, after);
 }
 
 // ── Synchronisation: everybody gets the leader's history ──
 
-/** What a learner needs to have the same log: what it has missed, less than it has, or everything. What is not committed yet is proposed to it again. */
+/**
+ * What a learner needs to have the same log: what it has missed, less than it has, or everything. What is not committed
+ * yet is proposed to it again.
+ */
 function synchronise(self: Process, state: ServerState, learner: Learner): ServerState {
   const { disk, delivered, database } = state;
   const { epoch, stage } = state.reign!;
@@ -76,10 +111,19 @@ function synchronise(self: Process, state: ServerState, learner: Learner): Serve
   // The history before this epoch counts as soon as a majority has it.
   const committed = stage === 'broadcast' ? delivered : newest;
   const isCovered = last >= disk.dropped;
-  const common = isCovered ? (between(disk, disk.dropped, Math.min(last, committed)).at(-1)?.zxid ?? disk.dropped) : delivered;
+  const common = isCovered
+    ? (between(disk, disk.dropped, Math.min(last, committed)).at(-1)?.zxid ?? disk.dropped)
+    : delivered;
   const missing = between(disk, common, newest);
   const form = !isCovered ? 'snap' : last > common ? 'trunc' : null;
-  self.note('zookeeper.synchronise', { node: self.id, to: node, zxid: zxidText(committed), last: zxidText(last), missing: missing.length, form });
+  self.note('zookeeper.synchronise', {
+    node: self.id,
+    to: node,
+    zxid: zxidText(committed),
+    last: zxidText(last),
+    missing: missing.length,
+    form,
+  });
   if (form === 'snap') say(self, learner, { kind: 'SNAP', zxid: delivered, database });
   else if (form === 'trunc' && !self.bug('zab-no-truncate')) say(self, learner, { kind: 'TRUNC', zxid: common });
   else say(self, learner, { kind: 'DIFF', zxid: committed });
@@ -114,17 +158,41 @@ function establish(self: Process, before: ServerState): ServerState {
 // ── Broadcast ──
 
 /** Gives a request its number and place, and asks everybody to write it down. */
-export function propose(self: Process, before: ServerState, session: SessionId, cxid: number, asks: Exclude<Asks, { type: 'sync' }>): ServerState {
+export function propose(
+  self: Process,
+  before: ServerState,
+  session: SessionId,
+  cxid: number,
+  asks: Exclude<Asks, { type: 'sync' }>,
+): ServerState {
   const { last, ahead, learners, acknowledged } = before.reign!;
   const circumstances = { zxid: last + 1, time: self.now, session };
   const transaction: Transaction = { ...circumstances, cxid, change: prepared(ahead, asks, circumstances) };
   const { zxid, change } = transaction;
-  self.note('zookeeper.propose', { node: self.id, zxid: zxidText(zxid), session, cxid, change: changeText(change), delivered: zxidText(before.delivered), majority: majorityOf(self), servers: self.config.servers.length });
+  self.note('zookeeper.propose', {
+    node: self.id,
+    zxid: zxidText(zxid),
+    session,
+    cxid,
+    change: changeText(change),
+    delivered: zxidText(before.delivered),
+    majority: majorityOf(self),
+    servers: self.config.servers.length,
+  });
   const state = logged(self, before, transaction);
   tableForEach(learners, (learner) => {
-    if (learner.votes && (learner.stage === 'synchronising' || learner.stage === 'synchronised')) say(self, learner, { kind: 'PROPOSAL', transaction });
+    if (learner.votes && (learner.stage === 'synchronising' || learner.stage === 'synchronised')) {
+      say(self, learner, { kind: 'PROPOSAL', transaction });
+    }
   });
-  return commit(self, withReign(state, { last: zxid, ahead: applied(ahead, transaction), acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [self.id] }) }));
+  return commit(
+    self,
+    withReign(state, {
+      last: zxid,
+      ahead: applied(ahead, transaction),
+      acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [self.id] }),
+    }),
+  );
 }
 
 /** Commits in order what a majority has written. */
@@ -135,19 +203,34 @@ function commit(self: Process, before: ServerState): ServerState {
     const first = tableFirst(acknowledged)?.value;
     if (!first || first.by.length < majorityOf(self)) return state;
     const { zxid, by } = first;
-    self.note('zookeeper.commit', { node: self.id, zxid: zxidText(zxid), count: by.length, majority: majorityOf(self), servers: self.config.servers.length });
+    self.note('zookeeper.commit', {
+      node: self.id,
+      zxid: zxidText(zxid),
+      count: by.length,
+      majority: majorityOf(self),
+      servers: self.config.servers.length,
+    });
     const [transaction] = between(state.disk, zxid - 1, zxid);
     tableForEach(learners, (learner) => {
       if (learner.stage !== 'synchronising' && learner.stage !== 'synchronised') return;
       if (learner.votes) say(self, learner, { kind: 'COMMIT', zxid });
       else say(self, learner, { kind: 'INFORM', transaction: transaction! });
     });
-    state = finishSyncs(self, deliver(self, withReign(state, { acknowledged: tableRemove(acknowledged, logKey(zxid)) }), zxid));
+    state = finishSyncs(
+      self,
+      deliver(self, withReign(state, { acknowledged: tableRemove(acknowledged, logKey(zxid)) }), zxid),
+    );
   }
 }
 
 /** A server wants to be as new as the leader is now: it is told behind everything that was proposed before. */
-export function bringUpToDate(self: Process, state: ServerState, node: NodeId, session: SessionId, cxid: number): ServerState {
+export function bringUpToDate(
+  self: Process,
+  state: ServerState,
+  node: NodeId,
+  session: SessionId,
+  cxid: number,
+): ServerState {
   const { last, syncs } = state.reign!;
   return finishSyncs(self, withReign(state, { syncs: [...syncs, { after: last, node, session, cxid }] }));
 }
@@ -178,18 +261,38 @@ function acknowledge(self: Process, state: ServerState, learner: Learner, zxid: 
   }
   const known = tableGet(acknowledged, logKey(zxid));
   if (!known || !learner.votes || known.by.includes(learner.node)) return state;
-  return commit(self, withReign(state, { acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [...known.by, learner.node] }) }));
+  return commit(
+    self,
+    withReign(state, { acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [...known.by, learner.node] }) }),
+  );
 }
 
 /** A learner has a newer history than its leader: it must not be lost. */
 function isNewer(self: Process, { disk }: ServerState, epoch: number, zxid: Zxid): boolean {
-  return !self.bug('zab-election-blind') && (epoch > disk.currentEpoch || (epoch === disk.currentEpoch && zxid > lastOf(disk)));
+  return (
+    !self.bug('zab-election-blind') &&
+    (epoch > disk.currentEpoch || (epoch === disk.currentEpoch && zxid > lastOf(disk)))
+  );
 }
 
-export function hearLearner(self: Process, before: ServerState, from: NodeId, message: Message, giveUp: GiveUp): ServerState {
+export function hearLearner(
+  self: Process,
+  before: ServerState,
+  from: NodeId,
+  message: Message,
+  giveUp: GiveUp,
+): ServerState {
   const { learners, epoch, stage } = before.reign!;
   if (message.kind === 'FOLLOWERINFO' || message.kind === 'OBSERVERINFO') {
-    const learner: Learner = { node: from, connection: message.connection, votes: isVoter(self.config, from), acceptedEpoch: message.epoch, last: 0, stage: 'informed', heardAt: self.monotonic };
+    const learner: Learner = {
+      node: from,
+      connection: message.connection,
+      votes: isVoter(self.config, from),
+      acceptedEpoch: message.epoch,
+      last: 0,
+      stage: 'informed',
+      heardAt: self.monotonic,
+    };
     const state = withLearner(before, learner);
     if (epoch === 0) return discover(self, state);
     say(self, learner, { kind: 'LEADERINFO', epoch });
@@ -201,7 +304,9 @@ export function hearLearner(self: Process, before: ServerState, from: NodeId, me
   const state = withLearner(before, learner);
   if (message.kind === 'ACK') return acknowledge(self, state, learner, message.zxid);
   if (message.kind !== 'ACKEPOCH') return state;
-  if (stage !== 'broadcast' && learner.votes && isNewer(self, before, message.epoch, message.zxid)) return giveUp(state, 'newer');
+  if (stage !== 'broadcast' && learner.votes && isNewer(self, before, message.epoch, message.zxid)) {
+    return giveUp(state, 'newer');
+  }
   const ready: Learner = { ...learner, last: message.zxid, stage: message.epoch < 0 ? 'repeated' : 'acknowledged' };
   return stage === 'discovery' ? agree(self, withLearner(state, ready)) : synchronise(self, state, ready);
 }

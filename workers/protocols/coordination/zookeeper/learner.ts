@@ -1,4 +1,7 @@
-/** Who follows a leader: it takes over the leader's history, writes what is proposed, and delivers what is committed (`Learner.java`, `Follower.java`). */
+/**
+ * Who follows a leader: it takes over the leader's history, writes what is proposed, and delivers what is committed
+ * (`Learner.java`, `Follower.java`).
+ */
 import { emptyTable, tableSet } from '../../../model/table.ts';
 import { MILLISECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -16,13 +19,20 @@ export function follow(self: Process, before: ServerState, leader: NodeId): Serv
   const { tickTime, initLimit } = self.config;
   self.note('zookeeper.follow', { node: self.id, leader });
   self.setTimer('patience', initLimit * tickTime);
-  return connect(self, { ...before, standing: before.votes ? 'FOLLOWING' : 'OBSERVING', following: { leader, connection: 0, stage: 'discovery', epoch: 0, commit: 0, touched: [] } });
+  return connect(self, {
+    ...before,
+    standing: before.votes ? 'FOLLOWING' : 'OBSERVING',
+    following: { leader, connection: 0, stage: 'discovery', epoch: 0, commit: 0, touched: [] },
+  });
 }
 
 export function connect(self: Process, state: ServerState): ServerState {
   const following: Following = { ...state.following!, connection: newConnection(self) };
   tellTcp(self, 'open', following.leader, following.connection);
-  say(self, lineOf(following), { kind: state.votes ? 'FOLLOWERINFO' : 'OBSERVERINFO', epoch: state.disk.acceptedEpoch });
+  say(self, lineOf(following), {
+    kind: state.votes ? 'FOLLOWERINFO' : 'OBSERVERINFO',
+    epoch: state.disk.acceptedEpoch,
+  });
   return { ...state, following };
 }
 
@@ -48,7 +58,13 @@ function accept(self: Process, state: ServerState, epoch: number, giveUp: GiveUp
   if (epoch < acceptedEpoch) return giveUp(state, 'older');
   const isNew = epoch > acceptedEpoch;
   const after = isNew ? written(self, state, { ...disk, acceptedEpoch: epoch }) : state;
-  self.note('zookeeper.accept', { node: self.id, leader: state.following!.leader, epoch, was: acceptedEpoch, zxid: zxidText(lastOf(disk)) });
+  self.note('zookeeper.accept', {
+    node: self.id,
+    leader: state.following!.leader,
+    epoch,
+    was: acceptedEpoch,
+    zxid: zxidText(lastOf(disk)),
+  });
   // Who has accepted it before must not be counted twice.
   say(self, lineOf(state.following!), { kind: 'ACKEPOCH', epoch: isNew ? currentEpoch : -1, zxid: lastOf(disk) });
   return withFollowing(after, { epoch });
@@ -65,7 +81,9 @@ function acknowledge(self: Process, { following }: ServerState, { zxid }: { read
 
 function write(self: Process, state: ServerState, transaction: Transaction): ServerState {
   // A bug: what is acknowledged is in memory alone.
-  if (self.bug('zab-unwritten')) return { ...state, disk: { ...state.disk, log: tableSet(state.disk.log, logKey(transaction.zxid), transaction) } };
+  if (self.bug('zab-unwritten')) {
+    return { ...state, disk: { ...state.disk, log: tableSet(state.disk.log, logKey(transaction.zxid), transaction) } };
+  }
   return logged(self, state, transaction);
 }
 
@@ -81,10 +99,21 @@ function take(self: Process, before: ServerState, transaction: Transaction): Ser
 
 /** The history is complete: it belongs to the leader's epoch now. */
 function complete(self: Process, before: ServerState, zxid: number): ServerState {
-  const state = withFollowing(written(self, before, { ...before.disk, currentEpoch: epochOf(zxid) }), { stage: 'acknowledged' });
-  self.note('zookeeper.synchronised', { node: self.id, leader: state.following!.leader, epoch: epochOf(zxid), zxid: zxidText(lastOf(state.disk)) });
+  const state = withFollowing(written(self, before, { ...before.disk, currentEpoch: epochOf(zxid) }), {
+    stage: 'acknowledged',
+  });
+  self.note('zookeeper.synchronised', {
+    node: self.id,
+    leader: state.following!.leader,
+    epoch: epochOf(zxid),
+    zxid: zxidText(lastOf(state.disk)),
+  });
   acknowledge(self, state, { zxid: zxidOf(epochOf(zxid), 0) });
-  if (state.votes) for (const transaction of between(state.disk, state.following!.commit, Infinity)) acknowledge(self, state, transaction);
+  if (state.votes) {
+    for (const transaction of between(state.disk, state.following!.commit, Infinity)) {
+      acknowledge(self, state, transaction);
+    }
+  }
   return state;
 }
 
@@ -109,12 +138,21 @@ export function hearLeader(self: Process, state: ServerState, message: Message, 
     case 'DIFF':
       return begin(state);
     case 'TRUNC':
-      self.note('zookeeper.truncate', { node: self.id, zxid: zxidText(message.zxid), last: zxidText(lastOf(state.disk)), count: between(state.disk, message.zxid, Infinity).length });
+      self.note('zookeeper.truncate', {
+        node: self.id,
+        zxid: zxidText(message.zxid),
+        last: zxidText(lastOf(state.disk)),
+        count: between(state.disk, message.zxid, Infinity).length,
+      });
       return begin(truncated(self, state, message.zxid));
     case 'SNAP': {
       const { zxid, database } = message;
       self.note('zookeeper.restore', { node: self.id, zxid: zxidText(zxid), nodes: database.nodes.size });
-      return begin({ ...written(self, state, { ...state.disk, snapshot: { zxid, database }, log: emptyTable(), dropped: zxid }), database, delivered: zxid });
+      return begin({
+        ...written(self, state, { ...state.disk, snapshot: { zxid, database }, log: emptyTable(), dropped: zxid }),
+        database,
+        delivered: zxid,
+      });
     }
     case 'PROPOSAL':
       return take(self, state, message.transaction);
@@ -127,7 +165,12 @@ export function hearLeader(self: Process, state: ServerState, message: Message, 
     case 'UPTODATE':
       return serve(self, state);
     case 'PING':
-      say(self, lineOf(state.following!), { kind: 'PING', zxid: lastOf(state.disk), touched: state.following!.touched }, true);
+      say(
+        self,
+        lineOf(state.following!),
+        { kind: 'PING', zxid: lastOf(state.disk), touched: state.following!.touched },
+        true,
+      );
       return withFollowing(state, { touched: [] });
     default:
       return state;

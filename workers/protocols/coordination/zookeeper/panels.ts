@@ -26,7 +26,10 @@ function linesOf({ database }: ServerState): readonly Queue[] {
   tableForEach(database.nodes, ({ children, data }, path) => {
     const waiting = inOrder(children);
     if (waiting.length > 0) {
-      const cells = waiting.slice(0, CELLS_MAX).map((name, at) => ({ text: `${ownerOf(name)} ${numberOf(name)}`, state: at === 0 ? ('works' as const) : ('waits' as const) }));
+      const cells = waiting.slice(0, CELLS_MAX).map((name, at) => ({
+        text: `${ownerOf(name)} ${numberOf(name)}`,
+        state: at === 0 ? ('works' as const) : ('waits' as const),
+      }));
       lines.push({ name: path, cells: cells.toReversed(), length: waiting.length });
     } else if (data !== '') lines.push({ name: path, cells: [{ text: data, state: 'works' }], length: 1 });
   });
@@ -38,7 +41,11 @@ function ticketsOf({ database: { nodes }, delivered }: ServerState): Tickets {
   const lineAt = (path: string): readonly string[] => inOrder(tableGet(nodes, path)!.children);
   const path = tableKeys(nodes).find((each) => lineAt(each).length > 0);
   if (path === undefined) return { title: { key: 'zookeeper.says.no-line' }, version: delivered, list: [] };
-  return { title: { key: 'zookeeper.says.line', args: { path } }, version: delivered, list: lineAt(path).map(ticketOf) };
+  return {
+    title: { key: 'zookeeper.says.line', args: { path } },
+    version: delivered,
+    list: lineAt(path).map(ticketOf),
+  };
 }
 
 const roles = { LEADING: 'leader', FOLLOWING: 'follower', OBSERVING: 'observing', LOOKING: 'looking' } as const;
@@ -51,15 +58,39 @@ function projectServer(state: ServerState): View {
     role: roles[standing],
     queues: [{ ...first, says: { key: `role.${roles[standing]}` } }, ...others],
     tickets: ticketsOf(state),
-    numbers: { epoch: disk.currentEpoch, zxid: delivered, logged: lastOf(disk), nodes: database.nodes.size, sessions: database.sessions.size, clients: connections.size, watches: watches.data.size + watches.child.size },
+    numbers: {
+      epoch: disk.currentEpoch,
+      zxid: delivered,
+      logged: lastOf(disk),
+      nodes: database.nodes.size,
+      sessions: database.sessions.size,
+      clients: connections.size,
+      watches: watches.data.size + watches.child.size,
+    },
   };
 }
 
 function projectClient({ phase, work, paused, sentAt, timeout, session, lastZxid }: ClientState): View {
   const { step, own, ahead, before, watchesOne } = work;
-  const role = step === 'holds' ? (paused || phase !== 'connected' ? 'assumes-lock' : 'has-lock') : phase === 'connected' ? undefined : 'unconnected';
-  const waits = step === 'waits' ? { says: { key: 'zookeeper.says.waits', args: { owner: ownerOf(before) } }, ...(watchesOne && { watches: ownerOf(before) }) } : {};
-  const holds = step === 'holds' ? { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { token: numberOf(own) } } } : {};
+  const role =
+    step === 'holds'
+      ? paused || phase !== 'connected'
+        ? 'assumes-lock'
+        : 'has-lock'
+      : phase === 'connected'
+        ? undefined
+        : 'unconnected';
+  const waits =
+    step === 'waits'
+      ? {
+          says: { key: 'zookeeper.says.waits', args: { owner: ownerOf(before) } },
+          ...(watchesOne && { watches: ownerOf(before) }),
+        }
+      : {};
+  const holds =
+    step === 'holds'
+      ? { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { token: numberOf(own) } } }
+      : {};
   const counts = step === 'counts' ? { says: { key: 'zookeeper.says.counts', args: { value: work.value } } } : {};
   return {
     glyph: 'client',
@@ -69,13 +100,26 @@ function projectClient({ phase, work, paused, sentAt, timeout, session, lastZxid
     ...counts,
     ...(own !== '' && { ticket: { ...ticketOf(own), version: lastZxid, watchesAll: step === 'waits' && !watchesOne } }),
     ...(!/^0+$/.test(session) && { ring: { from: sentAt, until: sentAt + timeout } }),
-    numbers: { number: numberOf(own), ahead, paused: paused ? 1 : 0, connected: phase === 'connected' ? 1 : 0, value: work.value, refused: work.refused },
+    numbers: {
+      number: numberOf(own),
+      ahead,
+      paused: paused ? 1 : 0,
+      connected: phase === 'connected' ? 1 : 0,
+      value: work.value,
+      refused: work.refused,
+    },
   };
 }
 
 function projectStorage({ newest, writes }: StorageState): View {
-  const cells = writes.slice(-WRITES_SHOWN).map(({ token, accepted }) => ({ text: String(token), state: accepted ? ('works' as const) : ('over' as const) }));
-  return { glyph: 'storage', queues: [{ name: '', cells, length: cells.length, says: { key: 'zookeeper.says.newest', args: { newest } } }], numbers: { newest } };
+  const cells = writes
+    .slice(-WRITES_SHOWN)
+    .map(({ token, accepted }) => ({ text: String(token), state: accepted ? ('works' as const) : ('over' as const) }));
+  return {
+    glyph: 'storage',
+    queues: [{ name: '', cells, length: cells.length, says: { key: 'zookeeper.says.newest', args: { newest } } }],
+    numbers: { newest },
+  };
 }
 
 // ── Panels ──
@@ -94,40 +138,85 @@ function treePanel({ database }: ServerState): Panel {
   const rows = paths.map((path) => {
     const { version, owner, data, czxid } = tableGet(nodes, path)!;
     const client = owner === null ? undefined : tableGet(sessions, owner)?.client;
-    return { cells: [code(shortPath(path)), ...(hasData ? [{ value: data }] : []), { value: version }, { value: client ?? (owner === null ? '–' : '?'), ...(client && { node: client }) }, code(zxidText(czxid))] };
+    return {
+      cells: [
+        code(shortPath(path)),
+        ...(hasData ? [{ value: data }] : []),
+        { value: version },
+        { value: client ?? (owner === null ? '–' : '?'), ...(client && { node: client }) },
+        code(zxidText(czxid)),
+      ],
+    };
   });
   return {
     kind: 'table',
     id: 'tree',
     title: { key: 'zookeeper.panel.tree' },
-    columns: [{ title: 'zookeeper.column.path' }, ...(hasData ? [{ title: 'zookeeper.column.data' }] : []), { title: 'zookeeper.column.version', align: 'end' }, { title: 'zookeeper.column.owner' }, { title: 'zookeeper.column.created' }],
+    columns: [
+      { title: 'zookeeper.column.path' },
+      ...(hasData ? [{ title: 'zookeeper.column.data' }] : []),
+      { title: 'zookeeper.column.version', align: 'end' },
+      { title: 'zookeeper.column.owner' },
+      { title: 'zookeeper.column.created' },
+    ],
     rows,
   };
 }
 
 function sessionsPanel({ database, reign, connections }: ServerState): Panel {
   const here = tableValues(connections).map(({ session }) => session);
-  const rows = tableKeys(database.sessions).slice(0, ROWS_MAX).map((id) => {
-    const { client, timeout } = tableGet(database.sessions, id)!;
-    const known = reign ? tableGet(reign.sessions, id) : undefined;
-    return { cells: [{ value: client, node: client }, { value: secondsOf(timeout) }, { value: known ? secondsOf(known.heardAt) : '–' }, { value: known ? secondsOf(known.endsAt) : '–' }, { value: here.includes(id) ? '✓' : '–' }] };
-  });
+  const rows = tableKeys(database.sessions)
+    .slice(0, ROWS_MAX)
+    .map((id) => {
+      const { client, timeout } = tableGet(database.sessions, id)!;
+      const known = reign ? tableGet(reign.sessions, id) : undefined;
+      return {
+        cells: [
+          { value: client, node: client },
+          { value: secondsOf(timeout) },
+          { value: known ? secondsOf(known.heardAt) : '–' },
+          { value: known ? secondsOf(known.endsAt) : '–' },
+          { value: here.includes(id) ? '✓' : '–' },
+        ],
+      };
+    });
   return {
     kind: 'table',
     id: 'sessions',
     title: { key: 'zookeeper.panel.sessions' },
-    columns: [{ title: 'zookeeper.column.client' }, { title: 'zookeeper.column.timeout', align: 'end' }, { title: 'zookeeper.column.heard', align: 'end' }, { title: 'zookeeper.column.ends', align: 'end' }, { title: 'zookeeper.column.here' }],
+    columns: [
+      { title: 'zookeeper.column.client' },
+      { title: 'zookeeper.column.timeout', align: 'end' },
+      { title: 'zookeeper.column.heard', align: 'end' },
+      { title: 'zookeeper.column.ends', align: 'end' },
+      { title: 'zookeeper.column.here' },
+    ],
     rows,
   };
 }
 
 function watchesPanel({ watches }: ServerState): Panel {
-  const rowsOf = (kind: 'data' | 'child') => tableKeys(watches[kind]).map((path) => ({ cells: [code(shortPath(path)), { value: kind === 'data' ? 'node' : 'children' }, { value: tableGet(watches[kind], path)!.map((name) => name.split(' ')[0]).join(', ') }] }));
+  const rowsOf = (kind: 'data' | 'child') =>
+    tableKeys(watches[kind]).map((path) => ({
+      cells: [
+        code(shortPath(path)),
+        { value: kind === 'data' ? 'node' : 'children' },
+        {
+          value: tableGet(watches[kind], path)!
+            .map((name) => name.split(' ')[0])
+            .join(', '),
+        },
+      ],
+    }));
   return {
     kind: 'table',
     id: 'watches',
     title: { key: 'zookeeper.panel.watches' },
-    columns: [{ title: 'zookeeper.column.path' }, { title: 'zookeeper.column.watches' }, { title: 'zookeeper.column.watchers' }],
+    columns: [
+      { title: 'zookeeper.column.path' },
+      { title: 'zookeeper.column.watches' },
+      { title: 'zookeeper.column.watchers' },
+    ],
     rows: [...rowsOf('data'), ...rowsOf('child')].slice(0, ROWS_MAX),
   };
 }
@@ -183,17 +272,37 @@ function storagePanel({ writes }: StorageState): Panel {
     kind: 'table',
     id: 'writes',
     title: { key: 'zookeeper.panel.writes' },
-    columns: [{ title: 'zookeeper.column.client' }, { title: 'zookeeper.column.token', align: 'end' }, { title: 'zookeeper.column.accepted' }],
-    rows: writes.toReversed().map(({ client, token, accepted }) => ({ cells: [{ value: client, node: client }, { value: token, ...(!accepted && { style: 'was' as const }) }, { value: accepted ? '✓' : '–' }] })),
+    columns: [
+      { title: 'zookeeper.column.client' },
+      { title: 'zookeeper.column.token', align: 'end' },
+      { title: 'zookeeper.column.accepted' },
+    ],
+    rows: writes.toReversed().map(({ client, token, accepted }) => ({
+      cells: [
+        { value: client, node: client },
+        { value: token, ...(!accepted && { style: 'was' as const }) },
+        { value: accepted ? '✓' : '–' },
+      ],
+    })),
   };
 }
 
 export const zookeeperView: ProtocolView<State, Message> = {
   ...zookeeperLooks,
-  project: (state) => (state.role === 'server' ? projectServer(state) : state.role === 'client' ? projectClient(state) : projectStorage(state)),
+  project: (state) =>
+    state.role === 'server'
+      ? projectServer(state)
+      : state.role === 'client'
+        ? projectClient(state)
+        : projectStorage(state),
   panels(state) {
     if (state.role === 'storage') return [storagePanel(state)];
     if (state.role === 'client') return [...(state.work.own === '' ? [] : [lockPanel(state)]), programPanel(state)];
-    return [treePanel(state), sessionsPanel(state), ...(state.watches.data.size + state.watches.child.size > 0 ? [watchesPanel(state)] : []), zabPanel(state)];
+    return [
+      treePanel(state),
+      sessionsPanel(state),
+      ...(state.watches.data.size + state.watches.child.size > 0 ? [watchesPanel(state)] : []),
+      zabPanel(state),
+    ];
   },
 };

@@ -21,7 +21,17 @@ function take(self: Process, before: ClientState, from: NodeId, message: Message
   const [after, asked] = answered(state, message);
   if (!asked) return after;
   if (asked.operation.type === 'closeSession') return { ...forget(self, after), phase: 'closed' };
-  if (asked.purpose === 'asked' && asked.operation.type !== 'ping') self.note('zookeeper.answer', { node: self.id, server: from, asked: asked.operation.type, error: message.error, path: message.path ?? null, data: message.data ?? null, version: message.stat?.version ?? null });
+  if (asked.purpose === 'asked' && asked.operation.type !== 'ping') {
+    self.note('zookeeper.answer', {
+      node: self.id,
+      server: from,
+      asked: asked.operation.type,
+      error: message.error,
+      path: message.path ?? null,
+      data: message.data ?? null,
+      version: message.stat?.version ?? null,
+    });
+  }
   return goOn(self, after, asked, message);
 }
 
@@ -38,12 +48,18 @@ function elapse(self: Process, state: ClientState, timer: string): ClientState {
     case 'again':
       return again(self, state);
     default:
-      return self.config.recipe === 'number' ? count(self, state) : state.work.step === 'holds' ? store(self, state) : state;
+      return self.config.recipe === 'number'
+        ? count(self, state)
+        : state.work.step === 'holds'
+          ? store(self, state)
+          : state;
   }
 }
 
 function end(self: Process, state: ClientState, connection: number): ClientState {
-  return connection === state.connection && (state.phase === 'connected' || state.phase === 'connecting') ? lose(self, state, null) : state;
+  return connection === state.connection && (state.phase === 'connected' || state.phase === 'connecting')
+    ? lose(self, state, null)
+    : state;
 }
 
 /** It stands still: what comes meanwhile waits in its machine. */
@@ -58,8 +74,17 @@ function resume(self: Process, before: ClientState): ClientState {
   const timers = missed.filter((each) => 'timer' in each);
   const rest = missed.filter((each) => !('timer' in each));
   // A program that wakes up does first what it was about to do.
-  return [...timers.filter(({ timer }) => timer === 'write'), ...rest, ...timers.filter(({ timer }) => timer !== 'write')].reduce<ClientState>(
-    (state, each) => ('timer' in each ? elapse(self, state, each.timer) : 'ended' in each ? end(self, state, each.ended) : take(self, state, each.from, each.message)),
+  return [
+    ...timers.filter(({ timer }) => timer === 'write'),
+    ...rest,
+    ...timers.filter(({ timer }) => timer !== 'write'),
+  ].reduce<ClientState>(
+    (state, each) =>
+      'timer' in each
+        ? elapse(self, state, each.timer)
+        : 'ended' in each
+          ? end(self, state, each.ended)
+          : take(self, state, each.from, each.message),
     { ...before, paused: null },
   );
 }
@@ -80,7 +105,13 @@ export function endAtProgram(self: Process, state: ClientState, connection: numb
 function operationOf(request: Exclude<Request, { kind: 'pause' }>): Operation {
   switch (request.kind) {
     case 'create':
-      return { type: 'create', path: request.path, data: request.data, ephemeral: request.ephemeral ?? false, sequential: request.sequential ?? false };
+      return {
+        type: 'create',
+        path: request.path,
+        data: request.data,
+        ephemeral: request.ephemeral ?? false,
+        sequential: request.sequential ?? false,
+      };
     case 'setData':
       return { type: 'setData', path: request.path, data: request.data, version: request.version ?? -1 };
     case 'delete':

@@ -23,7 +23,9 @@ export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   },
   receive(self, state, from, message) {
     if (state.role === 'server') return receiveAtServer(self, state, from, message);
-    return state.role === 'client' ? receiveAtProgram(self, state, from, message) : receiveAtStorage(self, state, from, message);
+    return state.role === 'client'
+      ? receiveAtProgram(self, state, from, message)
+      : receiveAtStorage(self, state, from, message);
   },
   expire(self, state, timer) {
     if (state.role === 'server') return expireAtServer(self, state, timer);

@@ -1,6 +1,6 @@
 /**
- * What programs make of ZooKeeper, as its page "Recipes and Solutions" has it: a lock, the choice of a leader, and a number that
- * one program writes and others read.
+ * What programs make of ZooKeeper, as its page "Recipes and Solutions" has it: a lock, the choice of a leader, and a
+ * number that one program writes and others read.
  */
 import { NO_SESSION } from './deliver.ts';
 import { ask, valueFor } from './client.ts';
@@ -38,24 +38,45 @@ function prepare(self: Process, state: ClientState): ClientState {
   const after = withWork(state, { ...nothing, step: 'prepares' });
   return parts.reduce((asked, _part, at) => {
     const path = `/${parts.slice(0, at + 1).join('/')}`;
-    return ask(self, asked, { type: 'create', path, data: '', ephemeral: false, sequential: false }, at === parts.length - 1 ? 'prepare' : 'asked');
+    return ask(
+      self,
+      asked,
+      { type: 'create', path, data: '', ephemeral: false, sequential: false },
+      at === parts.length - 1 ? 'prepare' : 'asked',
+    );
   }, after);
 }
 
 function queue(self: Process, state: ClientState): ClientState {
   const path = childOf(self.config.path, prefixOf(self));
-  return ask(self, withWork(state, { ...nothing, step: 'queues' }), { type: 'create', path, data: '', ephemeral: true, sequential: true }, 'queue');
+  return ask(
+    self,
+    withWork(state, { ...nothing, step: 'queues' }),
+    { type: 'create', path, data: '', ephemeral: true, sequential: true },
+    'queue',
+  );
 }
 
 /** Who stands before it? */
 function look(self: Process, state: ClientState, purpose: 'look' | 'find' = 'look'): ClientState {
-  return ask(self, withWork(state, { step: purpose === 'look' ? 'looks' : 'queues' }), { type: 'getChildren', path: self.config.path, watch: purpose === 'look' && self.config.watches === 'all' }, purpose);
+  return ask(
+    self,
+    withWork(state, { step: purpose === 'look' ? 'looks' : 'queues' }),
+    { type: 'getChildren', path: self.config.path, watch: purpose === 'look' && self.config.watches === 'all' },
+    purpose,
+  );
 }
 
 function take(self: Process, before: ClientState): ClientState {
   const state = withWork(before, { step: 'holds', before: '', ahead: 0 });
   const { recipe, path, storage } = self.config;
-  self.note('zookeeper.lock', { node: self.id, token: numberOf(state.work.own), path, session: state.session, form: recipe === 'leader' ? 'leader' : null });
+  self.note('zookeeper.lock', {
+    node: self.id,
+    token: numberOf(state.work.own),
+    path,
+    session: state.session,
+    form: recipe === 'leader' ? 'leader' : null,
+  });
   const keeps = valueFor(self, self.config.keeps)!;
   if (keeps > 0) self.setTimer('release', keeps);
   return storage === '' ? state : store(self, state);
@@ -69,9 +90,22 @@ function see(self: Process, before: ClientState, children: readonly string[]): C
   if (at < 0) return queue(self, before);
   if (at === 0) return take(self, before);
   const previous = childOf(self.config.path, names[at - 1]!);
-  const state = withWork(before, { step: 'waits', before: previous, ahead: at, watchesOne: self.config.watches !== 'all' });
-  self.note('zookeeper.wait', { node: self.id, number: numberOf(own), before: numberOf(previous), ahead: at, form: self.config.watches === 'all' ? 'all' : null });
-  return self.config.watches === 'all' ? state : ask(self, state, { type: 'exists', path: previous, watch: true }, 'watch');
+  const state = withWork(before, {
+    step: 'waits',
+    before: previous,
+    ahead: at,
+    watchesOne: self.config.watches !== 'all',
+  });
+  self.note('zookeeper.wait', {
+    node: self.id,
+    number: numberOf(own),
+    before: numberOf(previous),
+    ahead: at,
+    form: self.config.watches === 'all' ? 'all' : null,
+  });
+  return self.config.watches === 'all'
+    ? state
+    : ask(self, state, { type: 'exists', path: previous, watch: true }, 'watch');
 }
 
 /** An answer was lost: has it a node already? */
@@ -84,7 +118,12 @@ export function release(self: Process, state: ClientState): ClientState {
   if (state.work.step !== 'holds') return state;
   self.clearTimer('write');
   self.note('zookeeper.unlock', { node: self.id, token: numberOf(state.work.own), path: self.config.path });
-  return ask(self, withWork(state, { step: 'releases' }), { type: 'delete', path: state.work.own, version: -1 }, 'release');
+  return ask(
+    self,
+    withWork(state, { step: 'releases' }),
+    { type: 'delete', path: state.work.own, version: -1 },
+    'release',
+  );
 }
 
 function rest(self: Process, state: ClientState): ClientState {
@@ -107,7 +146,11 @@ export function store(self: Process, state: ClientState): ClientState {
   return withWork(state, { value: token });
 }
 
-export function stored(self: Process, state: ClientState, { token, newest, accepted, connection }: Extract<Message, { kind: 'Written' }>): ClientState {
+export function stored(
+  self: Process,
+  state: ClientState,
+  { token, newest, accepted, connection }: Extract<Message, { kind: 'Written' }>,
+): ClientState {
   tellTcp(self, 'close', self.config.storage, connection);
   if (accepted) return state;
   self.note('zookeeper.fenced', { node: self.id, storage: self.config.storage, token, newest });
@@ -126,7 +169,9 @@ export function count(self: Process, state: ClientState): ClientState {
   if (state.phase !== 'connected' || state.asked.length > 0) return state;
   if (!isWriter(self)) {
     self.note('zookeeper.read-ask', { node: self.id, server: state.server, form: sync ? 'sync' : null });
-    return sync ? ask(self, state, { type: 'sync', path }, 'sync') : ask(self, state, { type: 'getData', path, watch: false }, 'read');
+    return sync
+      ? ask(self, state, { type: 'sync', path }, 'sync')
+      : ask(self, state, { type: 'getData', path, watch: false }, 'read');
   }
   return ask(self, state, { type: 'setData', path, data: String(state.work.value + 1), version: -1 }, 'write');
 }
@@ -152,7 +197,9 @@ export function begin(self: Process, state: ClientState, how: 'new' | 'resumed')
 /** Its session is over, and its nodes with it: whatever it believed is not true any more. */
 export function forget(self: Process, state: ClientState): ClientState {
   const { step, own } = state.work;
-  if (step === 'holds') self.note('zookeeper.lock-lost', { node: self.id, token: numberOf(own), path: self.config.path });
+  if (step === 'holds') {
+    self.note('zookeeper.lock-lost', { node: self.id, token: numberOf(own), path: self.config.path });
+  }
   for (const timer of ['write', 'release']) self.clearTimer(timer);
   return withWork({ ...state, session: NO_SESSION }, { ...nothing, step: 'rests' });
 }
@@ -161,7 +208,12 @@ export function again(self: Process, state: ClientState): ClientState {
   return state.phase === 'connected' && state.work.step === 'rests' ? queue(self, state) : state;
 }
 
-export function goOn(self: Process, state: ClientState, { purpose, operation }: Asked, { error, path = '', children = [], data = '' }: Answer): ClientState {
+export function goOn(
+  self: Process,
+  state: ClientState,
+  { purpose, operation }: Asked,
+  { error, path = '', children = [], data = '' }: Answer,
+): ClientState {
   switch (purpose) {
     case 'prepare':
       if (self.config.recipe !== 'number') return queue(self, state);

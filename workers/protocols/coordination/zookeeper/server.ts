@@ -42,7 +42,9 @@ function giveUp(self: Process): GiveUp {
     const { following, reign } = before;
     self.note('zookeeper.give-up', { node: self.id, leader: following?.leader ?? self.id, form });
     if (following) tellTcp(self, 'close', following.leader, following.connection);
-    for (const learner of reign ? tableValues(reign.learners) : []) tellTcp(self, 'close', learner.node, learner.connection);
+    for (const learner of reign ? tableValues(reign.learners) : []) {
+      tellTcp(self, 'close', learner.node, learner.connection);
+    }
     for (const timer of ['patience', 'tick', 'sessions', 'retry']) self.clearTimer(timer);
     return look(self, { ...dismiss(self, before), following: null, reign: null });
   };
@@ -55,7 +57,9 @@ function join(self: Process, state: ServerState, { leader }: Vote): ServerState 
 }
 
 function hearServer(self: Process, state: ServerState, from: NodeId, message: Message): ServerState {
-  if (message.kind === 'Notification') return hearVote(self, state, from, message, (after, vote) => join(self, after, vote));
+  if (message.kind === 'Notification') {
+    return hearVote(self, state, from, message, (after, vote) => join(self, after, vote));
+  }
   const { following, reign } = state;
   if (following?.leader === from && following.connection === message.connection) {
     if (message.kind === 'REVALIDATE') return revalidated(self, state, message.session, message.valid === true);
@@ -85,7 +89,10 @@ function hearServer(self: Process, state: ServerState, from: NodeId, message: Me
 
 export function receiveAtServer(self: Process, state: ServerState, from: NodeId, message: Message): ServerState {
   if (message.kind === 'ConnectRequest') return serve(self, open(self, state, from, message));
-  return serve(self, message.kind === 'Request' ? request(self, state, from, message) : hearServer(self, state, from, message));
+  return serve(
+    self,
+    message.kind === 'Request' ? request(self, state, from, message) : hearServer(self, state, from, message),
+  );
 }
 
 /** TCP says that a connection has ended. */

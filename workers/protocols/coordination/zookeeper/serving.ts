@@ -1,4 +1,7 @@
-/** What a server does for its clients: it reads from its own tree, and gives everything else to the leader (`FollowerRequestProcessor`, `CommitProcessor`). */
+/**
+ * What a server does for its clients: it reads from its own tree, and gives everything else to the leader
+ * (`FollowerRequestProcessor`, `CommitProcessor`).
+ */
 import { tableGet, tableSet, tableValues, type Table } from '../../../model/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -7,7 +10,18 @@ import { placeOf, say, tellTcp } from './ensemble.ts';
 import { bringUpToDate, propose } from './leader.ts';
 import { lineOf } from './learner.ts';
 import { touched } from './sessions.ts';
-import type { Answer, Asks, Config, Connected, EventType, Message, Operation, Process, ServerState, SessionId } from './state.ts';
+import type {
+  Answer,
+  Asks,
+  Config,
+  Connected,
+  EventType,
+  Message,
+  Operation,
+  Process,
+  ServerState,
+  SessionId,
+} from './state.ts';
 import { statOf } from './tree.ts';
 import { zxidText } from './zxid.ts';
 
@@ -30,7 +44,14 @@ function submit(self: Process, state: ServerState, session: SessionId, cxid: num
 }
 
 /** What the leader does with a request, its own or another server's. */
-export function lead(self: Process, state: ServerState, from: NodeId, session: SessionId, cxid: number, asks: Asks): ServerState {
+export function lead(
+  self: Process,
+  state: ServerState,
+  from: NodeId,
+  session: SessionId,
+  cxid: number,
+  asks: Asks,
+): ServerState {
   const after = touched(self, state, [session]);
   if (asks.type !== 'sync') return propose(self, after, session, cxid, asks);
   return bringUpToDate(self, after, from, session, cxid);
@@ -40,7 +61,11 @@ export function lead(self: Process, state: ServerState, from: NodeId, session: S
 
 /** Its own number, when the session began, and a counter: nobody gives the same twice. */
 function newSession(self: Process, { sessionsMade }: ServerState): SessionId {
-  const parts = [[placeOf(self.config, self.id), 2], [Math.floor(self.monotonic / MILLISECOND), 10], [sessionsMade % 0x1_0000, 4]] as const;
+  const parts = [
+    [placeOf(self.config, self.id), 2],
+    [Math.floor(self.monotonic / MILLISECOND), 10],
+    [sessionsMade % 0x1_0000, 4],
+  ] as const;
   return parts.map(([part, width]) => part.toString(16).padStart(width, '0')).join('');
 }
 
@@ -50,18 +75,40 @@ function refuse(self: Process, state: ServerState, node: NodeId, connection: num
   return state;
 }
 
-export function open(self: Process, state: ServerState, from: NodeId, { connection, session, timeout, lastZxidSeen }: Extract<Message, { kind: 'ConnectRequest' }>): ServerState {
+export function open(
+  self: Process,
+  state: ServerState,
+  from: NodeId,
+  { connection, session, timeout, lastZxidSeen }: Extract<Message, { kind: 'ConnectRequest' }>,
+): ServerState {
   if (!isServing(state)) return refuse(self, state, from, connection, 'idle');
   // Whoever has seen something newer must not see the past again.
-  if (lastZxidSeen > state.delivered && !self.bug('zookeeper-older-server')) return refuse(self, state, from, connection, 'older');
-  const connected: Connected = { node: from, connection, session, timeout: negotiated(self.config, timeout), isOpen: false, isBusy: false, waits: [] };
+  if (lastZxidSeen > state.delivered && !self.bug('zookeeper-older-server')) {
+    return refuse(self, state, from, connection, 'older');
+  }
+  const connected: Connected = {
+    node: from,
+    connection,
+    session,
+    timeout: negotiated(self.config, timeout),
+    isOpen: false,
+    isBusy: false,
+    waits: [],
+  };
   if (session === NO_SESSION) {
     const made = newSession(self, state);
     const after = withConnection({ ...state, sessionsMade: state.sessionsMade + 1 }, { ...connected, session: made });
     return submit(self, after, made, 0, { type: 'createSession', timeout: connected.timeout, client: from });
   }
   const after = withConnection(state, connected);
-  if (state.reign) return revalidated(self, touched(self, after, [session]), session, tableGet(state.database.sessions, session) !== undefined);
+  if (state.reign) {
+    return revalidated(
+      self,
+      touched(self, after, [session]),
+      session,
+      tableGet(state.database.sessions, session) !== undefined,
+    );
+  }
   say(self, lineOf(state.following!), { kind: 'REVALIDATE', session, timeout: connected.timeout, valid: null });
   return after;
 }
@@ -85,20 +132,35 @@ function watching(watches: Table<readonly string[]>, path: string, watcher: stri
 }
 
 function watch(state: ServerState, kind: 'data' | 'child', path: string, { node, connection }: Connected): ServerState {
-  return { ...state, watches: { ...state.watches, [kind]: watching(state.watches[kind], path, nameOfConnection(node, connection)) } };
+  return {
+    ...state,
+    watches: { ...state.watches, [kind]: watching(state.watches[kind], path, nameOfConnection(node, connection)) },
+  };
 }
 
 /** Only `exists` can watch for something that is not there yet. */
-function read(state: ServerState, connected: Connected, { type, path, watch: isWatched }: Extract<Operation, { type: 'exists' | 'getData' | 'getChildren' }>): Result {
+function read(
+  state: ServerState,
+  connected: Connected,
+  { type, path, watch: isWatched }: Extract<Operation, { type: 'exists' | 'getData' | 'getChildren' }>,
+): Result {
   const node = tableGet(state.database.nodes, path);
-  const after = isWatched && (node || type === 'exists') ? watch(state, type === 'getChildren' ? 'child' : 'data', path, connected) : state;
+  const after =
+    isWatched && (node || type === 'exists')
+      ? watch(state, type === 'getChildren' ? 'child' : 'data', path, connected)
+      : state;
   if (!node) return [after, { error: 'NONODE' }];
   if (type === 'getChildren') return [after, { children: node.children }];
   return [after, type === 'exists' ? { stat: statOf(node) } : { data: node.data, stat: statOf(node) }];
 }
 
 /** A client comes from another server with its watches: what has changed meanwhile is told at once. */
-function watchAgain(self: Process, before: ServerState, connected: Connected, { relativeZxid, data, exist, child }: Extract<Operation, { type: 'setWatches' }>): ServerState {
+function watchAgain(
+  self: Process,
+  before: ServerState,
+  connected: Connected,
+  { relativeZxid, data, exist, child }: Extract<Operation, { type: 'setWatches' }>,
+): ServerState {
   let state = before;
   const again = (kind: 'data' | 'child', path: string, event: EventType | null): void => {
     if (event === null) state = watch(state, kind, path, connected);
@@ -108,9 +170,17 @@ function watchAgain(self: Process, before: ServerState, connected: Connected, { 
     }
   };
   const nodeAt = (path: string) => tableGet(before.database.nodes, path);
-  for (const path of data) again('data', path, !nodeAt(path) ? 'NodeDeleted' : nodeAt(path)!.mzxid > relativeZxid ? 'NodeDataChanged' : null);
+  for (const path of data) {
+    again('data', path, !nodeAt(path) ? 'NodeDeleted' : nodeAt(path)!.mzxid > relativeZxid ? 'NodeDataChanged' : null);
+  }
   for (const path of exist) again('data', path, nodeAt(path) ? 'NodeCreated' : null);
-  for (const path of child) again('child', path, !nodeAt(path) ? 'NodeDeleted' : nodeAt(path)!.pzxid > relativeZxid ? 'NodeChildrenChanged' : null);
+  for (const path of child) {
+    again(
+      'child',
+      path,
+      !nodeAt(path) ? 'NodeDeleted' : nodeAt(path)!.pzxid > relativeZxid ? 'NodeChildrenChanged' : null,
+    );
+  }
   return state;
 }
 
@@ -123,7 +193,12 @@ function serveFirst(self: Process, before: ServerState, connected: Connected): S
     case 'getData':
     case 'getChildren': {
       const [state, result] = read(before, connected, operation);
-      self.note('zookeeper.read', { node: self.id, client: connected.node, path: operation.path, zxid: zxidText(state.delivered) });
+      self.note('zookeeper.read', {
+        node: self.id,
+        client: connected.node,
+        path: operation.path,
+        zxid: zxidText(state.delivered),
+      });
       answer(self, connected, first!, state.delivered, result);
       return withConnection(state, { ...connected, waits });
     }
@@ -145,18 +220,27 @@ function serveFirst(self: Process, before: ServerState, connected: Connected): S
 export function serve(self: Process, before: ServerState): ServerState {
   let state = before;
   for (;;) {
-    const ready = tableValues(state.connections).find(({ isOpen, isBusy, waits }) => isOpen && !isBusy && waits.length > 0);
+    const ready = tableValues(state.connections).find(
+      ({ isOpen, isBusy, waits }) => isOpen && !isBusy && waits.length > 0,
+    );
     if (!ready || !isServing(state)) return state;
     state = serveFirst(self, state, ready);
   }
 }
 
-export function request(self: Process, state: ServerState, from: NodeId, { connection, xid, operation }: Extract<Message, { kind: 'Request' }>): ServerState {
+export function request(
+  self: Process,
+  state: ServerState,
+  from: NodeId,
+  { connection, xid, operation }: Extract<Message, { kind: 'Request' }>,
+): ServerState {
   const connected = tableGet(state.connections, nameOfConnection(from, connection));
   if (!connected) return state;
   const { session } = connected;
   const after = withConnection(state, { ...connected, waits: [...connected.waits, { xid, operation }] });
   if (after.reign) return touched(self, after, [session]);
   const { following } = after;
-  return following!.touched.includes(session) ? after : { ...after, following: { ...following!, touched: [...following!.touched, session] } };
+  return following!.touched.includes(session)
+    ? after
+    : { ...after, following: { ...following!, touched: [...following!.touched, session] } };
 }

@@ -1,4 +1,6 @@
-/** Sessions, as their leader counts them (`SessionTrackerImpl`, `ExpiryQueue`): they end with a tick, never between two. */
+/**
+ * Sessions, as their leader counts them (`SessionTrackerImpl`, `ExpiryQueue`): they end with a tick, never between two.
+ */
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../model/table.ts';
 import { SECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { Process, Reign, ServerState, SessionId } from './state.ts';
@@ -18,7 +20,12 @@ export function touched(self: Process, state: ServerState, sessions: readonly Se
   let known: Reign['sessions'] = state.reign!.sessions;
   for (const session of sessions) {
     const record = tableGet(state.database.sessions, session);
-    if (record) known = tableSet(known, session, { heardAt: self.monotonic, endsAt: endOf(self.monotonic, record.timeout, self.config.tickTime) });
+    if (record) {
+      known = tableSet(known, session, {
+        heardAt: self.monotonic,
+        endsAt: endOf(self.monotonic, record.timeout, self.config.tickTime),
+      });
+    }
   }
   return { ...state, reign: { ...state.reign!, sessions: known } };
 }
@@ -50,7 +57,15 @@ export function expired(self: Process, state: ServerState): readonly [ServerStat
     if (session.endsAt > self.monotonic) left = tableSet(left, id, session);
     else {
       const { heardAt, endsAt } = session;
-      self.note('zookeeper.expired', { node: self.id, client: record.client, session: id, heard: secondsOf(heardAt), timeout: secondsOf(record.timeout), over: secondsOf(heardAt + record.timeout), ends: secondsOf(endsAt) });
+      self.note('zookeeper.expired', {
+        node: self.id,
+        client: record.client,
+        session: id,
+        heard: secondsOf(heardAt),
+        timeout: secondsOf(record.timeout),
+        over: secondsOf(heardAt + record.timeout),
+        ends: secondsOf(endsAt),
+      });
       over.push(id);
     }
   });

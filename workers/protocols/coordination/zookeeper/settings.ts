@@ -2,8 +2,9 @@ import type { Requests, Settings } from '../../../model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
 
 /**
- * What can be set of ZooKeeper and of the programs that use it. What stands in `zoo.cfg` has its name and default there.
- * Lists of one value for each client are in the order of the clients; the last value also holds for all after it.
+ * What can be set of ZooKeeper and of the programs that use it. What stands in `zoo.cfg` has its name and default
+ * there. Lists of one value for each client are in the order of the clients; the last value also holds for all after
+ * it.
  */
 export const zookeeperSettings = {
   /** Servers that vote; the place in the list is the server's number (`myid`). */
@@ -14,7 +15,14 @@ export const zookeeperSettings = {
   /** What the lock protects; empty: nothing. */
   storage: { type: 'node', default: '', fixed: true },
 
-  tickTime: { type: 'duration', default: 2 * SECOND, minimum: 10 * MILLISECOND, maximum: DAY, fixed: true, group: 'zookeeper' },
+  tickTime: {
+    type: 'duration',
+    default: 2 * SECOND,
+    minimum: 10 * MILLISECOND,
+    maximum: DAY,
+    fixed: true,
+    group: 'zookeeper',
+  },
   /** Ticks that servers have to agree on a leader's history. */
   initLimit: { type: 'integer', default: 10, minimum: 1, maximum: 1_000, fixed: true, group: 'zookeeper' },
   /** Ticks that a server and its leader may hear nothing of each other. */
@@ -22,7 +30,14 @@ export const zookeeperSettings = {
   /** Transactions after which a server writes a snapshot. */
   snapCount: { type: 'integer', default: 100_000, minimum: 2, maximum: 1_000_000_000, fixed: true, group: 'zookeeper' },
   /** What clients ask for; the server bounds it to 2 to 20 ticks. */
-  sessionTimeout: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY, fixed: true, group: 'zookeeper' },
+  sessionTimeout: {
+    type: 'duration',
+    default: 10 * SECOND,
+    minimum: MILLISECOND,
+    maximum: DAY,
+    fixed: true,
+    group: 'zookeeper',
+  },
   /** The server that each client tries first; others follow in the order of the list. */
   connectTo: { type: 'node', list: true, default: [], fixed: true },
 
@@ -37,7 +52,10 @@ export const zookeeperSettings = {
   keeps: { type: 'duration', list: true, filled: true, default: [0], maximum: DAY, group: 'recipe' },
   /** How long each client rests before it wants the lock again; 0: it does not. */
   rests: { type: 'duration', list: true, filled: true, default: [0], maximum: DAY, group: 'recipe' },
-  /** Who has the lock writes to the storage so often; with the recipe `number`, so often the first client writes and the others read. */
+  /**
+   * Who has the lock writes to the storage so often; with the recipe `number`, so often the first client writes and the
+   * others read.
+   */
   writeInterval: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY, group: 'recipe' },
   /** The storage refuses whoever comes with a lower number than somebody before. */
   fencing: { type: 'boolean', default: true, group: 'recipe' },
@@ -52,7 +70,12 @@ const watch = { type: 'boolean', optional: true } as const;
 
 /** What a person, or a scenario, may ask of a client. */
 export const zookeeperRequests = {
-  create: { path, data, ephemeral: { type: 'boolean', optional: true }, sequential: { type: 'boolean', optional: true } },
+  create: {
+    path,
+    data,
+    ephemeral: { type: 'boolean', optional: true },
+    sequential: { type: 'boolean', optional: true },
+  },
   setData: { path, data, version },
   delete: { path, version },
   exists: { path, watch },

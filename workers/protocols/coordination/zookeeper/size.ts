@@ -11,5 +11,7 @@ const formats = { zookeeper, 'zookeeper-election': zookeeperElection, 'zookeeper
 export function sizeOf(message: Message): number {
   const format = formatOf(message);
   const sender = isAnswer(message) ? 'server' : 'client';
-  return format === 'http-1.1' ? encode(http1, fieldsOf(message), sender).bytes.length : encode(formats[format], fieldsOf(message), sender).bytes.length;
+  return format === 'http-1.1'
+    ? encode(http1, fieldsOf(message), sender).bytes.length
+    : encode(formats[format], fieldsOf(message), sender).bytes.length;
 }

@@ -1,6 +1,7 @@
 /**
- * ZooKeeper: an ensemble of servers that keep one tree of small nodes, and programs that agree by it on who may do what.
- * To read in this order: `tree.ts`, `election.ts`, `leader.ts` and `learner.ts` (Zab), `serving.ts`, `client.ts`, `recipes.ts`.
+ * ZooKeeper: an ensemble of servers that keep one tree of small nodes, and programs that agree by it on who may do
+ * what. To read in this order: `tree.ts`, `election.ts`, `leader.ts` and `learner.ts` (Zab), `serving.ts`, `client.ts`,
+ * `recipes.ts`.
  */
 import type { Self } from '../../../model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
@@ -17,7 +18,10 @@ export type Zxid = number;
 /** 64 bits as digits; `NO_SESSION` where there is none. */
 export type SessionId = string;
 
-/** A node of the tree, with the names that its record has (`Stat` in zookeeper.jute). `cversion` counts children that were created. */
+/**
+ * A node of the tree, with the names that its record has (`Stat` in zookeeper.jute). `cversion` counts children that
+ * were created.
+ */
 export type Znode = {
   readonly data: string;
   readonly czxid: Zxid;
@@ -33,16 +37,34 @@ export type Znode = {
   readonly children: readonly string[];
 };
 
-/** A session lasts as long as somebody hears of its client at least every `timeout`. Servers know the client by number alone; sentences call it by its name. */
+/**
+ * A session lasts as long as somebody hears of its client at least every `timeout`. Servers know the client by number
+ * alone; sentences call it by its name.
+ */
 export type Session = { readonly timeout: Nanoseconds; readonly client: NodeId };
 
 /** What all servers agree on: nodes by their paths, and sessions. */
 export type Database = { readonly nodes: Table<Znode>; readonly sessions: Table<Session> };
 
-export type ErrorName = 'OK' | 'NONODE' | 'NODEEXISTS' | 'NOTEMPTY' | 'BADVERSION' | 'NOCHILDRENFOREPHEMERALS' | 'BADARGUMENTS' | 'RUNTIMEINCONSISTENCY' | 'SESSIONEXPIRED';
+export type ErrorName =
+  | 'OK'
+  | 'NONODE'
+  | 'NODEEXISTS'
+  | 'NOTEMPTY'
+  | 'BADVERSION'
+  | 'NOCHILDRENFOREPHEMERALS'
+  | 'BADARGUMENTS'
+  | 'RUNTIMEINCONSISTENCY'
+  | 'SESSIONEXPIRED';
 
 export type Write =
-  | { readonly type: 'create'; readonly path: string; readonly data: string; readonly ephemeral: boolean; readonly sequential: boolean }
+  | {
+      readonly type: 'create';
+      readonly path: string;
+      readonly data: string;
+      readonly ephemeral: boolean;
+      readonly sequential: boolean;
+    }
   | { readonly type: 'setData'; readonly path: string; readonly data: string; readonly version: number }
   | { readonly type: 'delete'; readonly path: string; readonly version: number };
 
@@ -52,8 +74,15 @@ export type Operation =
   | { readonly type: 'exists' | 'getData' | 'getChildren'; readonly path: string; readonly watch: boolean }
   | { readonly type: 'sync'; readonly path: string }
   | { readonly type: 'multi'; readonly operations: readonly Write[] }
-  | { readonly type: 'setWatches'; readonly relativeZxid: Zxid; readonly data: readonly string[]; readonly exist: readonly string[]; readonly child: readonly string[] }
-  | { readonly type: 'ping' } | { readonly type: 'closeSession' };
+  | {
+      readonly type: 'setWatches';
+      readonly relativeZxid: Zxid;
+      readonly data: readonly string[];
+      readonly exist: readonly string[];
+      readonly child: readonly string[];
+    }
+  | { readonly type: 'ping' }
+  | { readonly type: 'closeSession' };
 
 /** What a transaction does: it follows from the request alone, so every server comes to the same. */
 export type Change =
@@ -62,11 +91,22 @@ export type Change =
   | { readonly type: 'delete'; readonly path: string }
   | ({ readonly type: 'createSession' } & Session)
   | { readonly type: 'closeSession' }
-  | { readonly type: 'error'; readonly error: ErrorName; /** Of a group of operations: what became of each. */ readonly errors?: readonly ErrorName[] }
+  | {
+      readonly type: 'error';
+      readonly error: ErrorName;
+      /** Of a group of operations: what became of each. */
+      readonly errors?: readonly ErrorName[];
+    }
   | { readonly type: 'multi'; readonly changes: readonly Change[] };
 
 /** `cxid`: the client's own number of its request. */
-export type Transaction = { readonly zxid: Zxid; readonly session: SessionId; readonly cxid: number; readonly time: Nanoseconds; readonly change: Change };
+export type Transaction = {
+  readonly zxid: Zxid;
+  readonly session: SessionId;
+  readonly cxid: number;
+  readonly time: Nanoseconds;
+  readonly change: Change;
+};
 
 export type Stat = Omit<Znode, 'data' | 'children'> & { readonly dataLength: number; readonly numChildren: number };
 
@@ -81,15 +121,32 @@ export type Answer = {
   readonly stat?: Stat;
   readonly children?: readonly string[];
   /** Of a group of operations: what became of each, and the path of what was created. */
-  readonly results?: readonly { readonly type: Write['type']; readonly error: ErrorName; readonly path?: string; readonly stat?: Stat }[];
+  readonly results?: readonly {
+    readonly type: Write['type'];
+    readonly error: ErrorName;
+    readonly path?: string;
+    readonly stat?: Stat;
+  }[];
 };
 
 export type EventType = 'NodeCreated' | 'NodeDeleted' | 'NodeDataChanged' | 'NodeChildrenChanged';
 
 /** What a server thinks of who should lead. */
-export type Vote = { readonly leader: NodeId; /** The leader's own. */ readonly number: number; readonly zxid: Zxid; readonly epoch: number };
+export type Vote = {
+  readonly leader: NodeId;
+  /** The leader's own. */
+  readonly number: number;
+  readonly zxid: Zxid;
+  readonly epoch: number;
+};
 export type Standing = 'LOOKING' | 'FOLLOWING' | 'LEADING' | 'OBSERVING';
-export type Notification = { readonly kind: 'Notification'; readonly standing: Standing; readonly vote: Vote; /** How often it has looked for a leader (`electionEpoch`). */ readonly round: number };
+export type Notification = {
+  readonly kind: 'Notification';
+  readonly standing: Standing;
+  readonly vote: Vote;
+  /** How often it has looked for a leader (`electionEpoch`). */
+  readonly round: number;
+};
 
 /** Packets between a leader and those who learn from it, as `Leader.java` names them. */
 export type QuorumPacket =
@@ -103,17 +160,32 @@ export type QuorumPacket =
   | { readonly kind: 'SYNC'; readonly session: SessionId; readonly cxid: number }
   /** The leader asks whether a server is there; the answer says which sessions were heard of. */
   | { readonly kind: 'PING'; readonly zxid: Zxid; readonly touched: readonly SessionId[] | null }
-  | { readonly kind: 'REVALIDATE'; readonly session: SessionId; readonly timeout: Nanoseconds; readonly valid: boolean | null };
+  | {
+      readonly kind: 'REVALIDATE';
+      readonly session: SessionId;
+      readonly timeout: Nanoseconds;
+      readonly valid: boolean | null;
+    };
 
 /** What goes to the leader. */
-export type Asks = Write | { readonly type: 'multi'; readonly operations: readonly Write[] } | ({ readonly type: 'createSession' } & Session) | { readonly type: 'closeSession' } | { readonly type: 'sync' };
+export type Asks =
+  | Write
+  | { readonly type: 'multi'; readonly operations: readonly Write[] }
+  | ({ readonly type: 'createSession' } & Session)
+  | { readonly type: 'closeSession' }
+  | { readonly type: 'sync' };
 
 /** Over which connection to its peer a message travels. */
 export type Line = { readonly connection: number };
 
 export type Message = Line &
   (
-    | { readonly kind: 'ConnectRequest'; readonly lastZxidSeen: Zxid; readonly timeout: Nanoseconds; readonly session: SessionId }
+    | {
+        readonly kind: 'ConnectRequest';
+        readonly lastZxidSeen: Zxid;
+        readonly timeout: Nanoseconds;
+        readonly session: SessionId;
+      }
     | { readonly kind: 'ConnectResponse'; readonly timeout: Nanoseconds; readonly session: SessionId }
     | { readonly kind: 'Request'; readonly xid: number; readonly operation: Operation }
     | Answer
@@ -174,7 +246,12 @@ export type Reign = {
   /** Who has written what is not committed yet. */
   readonly acknowledged: Table<{ readonly zxid: Zxid; readonly by: readonly NodeId[] }>;
   /** Who waits until everything up to a transaction is committed. */
-  readonly syncs: readonly { readonly after: Zxid; readonly node: NodeId; readonly session: SessionId; readonly cxid: number }[];
+  readonly syncs: readonly {
+    readonly after: Zxid;
+    readonly node: NodeId;
+    readonly session: SessionId;
+    readonly cxid: number;
+  }[];
   /** When each session was heard of last, and when it ends if nobody hears of it again. */
   readonly sessions: Table<{ readonly heardAt: Nanoseconds; readonly endsAt: Nanoseconds }>;
 };
@@ -214,7 +291,18 @@ export type ServerState = {
 };
 
 /** Why a program asks: what it does with the answer. */
-export type Purpose = 'asked' | 'prepare' | 'queue' | 'find' | 'look' | 'watch' | 'release' | 'write' | 'sync' | 'read' | 'session';
+export type Purpose =
+  | 'asked'
+  | 'prepare'
+  | 'queue'
+  | 'find'
+  | 'look'
+  | 'watch'
+  | 'release'
+  | 'write'
+  | 'sync'
+  | 'read'
+  | 'session';
 export type Asked = { readonly xid: number; readonly operation: Operation; readonly purpose: Purpose };
 
 /** How far a program has got with its recipe. */
@@ -252,7 +340,10 @@ export type ClientState = {
   readonly paused: { readonly since: Nanoseconds; readonly missed: readonly Missed[] } | null;
 };
 
-export type Missed = { readonly from: NodeId; readonly message: Message } | { readonly timer: string } | { readonly ended: number };
+export type Missed =
+  | { readonly from: NodeId; readonly message: Message }
+  | { readonly timer: string }
+  | { readonly ended: number };
 
 export type StorageState = {
   readonly role: 'storage';

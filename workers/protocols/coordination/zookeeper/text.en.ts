@@ -8,35 +8,48 @@ export const texts = {
   'zookeeper.look.sentence': '<n>{node}</n> starts a leader election and votes for itself.',
   'zookeeper.look.why': '<v>round</v>= <b>{round}</b>; last transaction <b>{zxid}</b>, epoch <b>{epoch}</b>',
   'zookeeper.vote.sentence': '<n>{node}</n> now votes for <n>{for}</n> instead of <n>{was}</n>.',
-  'zookeeper.vote.why': 'epoch <b>{epoch}</b>, <v>zxid</v> <b>{zxid}</b> ≥ <b>{mine}</b>; with equal histories, the higher server id wins',
+  'zookeeper.vote.why':
+    'epoch <b>{epoch}</b>, <v>zxid</v> <b>{zxid}</b> ≥ <b>{mine}</b>; with equal histories, the higher server id wins',
   'zookeeper.elected.sentence': '<n>{node}</n> has a majority of the votes, and waits for followers to connect.',
-  'zookeeper.elected.why': '<b>{majority}</b> of <b>{servers}</b> are a majority; its last transaction is <b>{zxid}</b>',
+  'zookeeper.elected.why':
+    '<b>{majority}</b> of <b>{servers}</b> are a majority; its last transaction is <b>{zxid}</b>',
   'zookeeper.follow.sentence': '<n>{node}</n> follows <n>{leader}</n> and reports the last epoch it accepted.',
-  'zookeeper.epoch.sentence': '<n>{node}</n> starts epoch <b>{epoch}</b>, higher than any that its followers have accepted.',
+  'zookeeper.epoch.sentence':
+    '<n>{node}</n> starts epoch <b>{epoch}</b>, higher than any that its followers have accepted.',
   'zookeeper.epoch.why': '<v>acceptedEpoch</v>= <b>{was}</b> → <b>{epoch}</b>',
   'zookeeper.accept.sentence': '<n>{node}</n> accepts epoch <b>{epoch}</b> and will follow no older leader.',
   'zookeeper.accept.why': '<v>acceptedEpoch</v>= <b>{was}</b> → <b>{epoch}</b>; its last transaction is <b>{zxid}</b>',
-  'zookeeper.synchronise.sentence': '<n>{node}</n> synchronises <n>{to}</n> by sending it any transactions that it lacks.',
-  'zookeeper.synchronise.sentence_trunc': '<n>{node}</n> tells <n>{to}</n> to remove the uncommitted transactions at the end of its log.',
-  'zookeeper.synchronise.sentence_snap': '<n>{to}</n> has missed too much: <n>{node}</n> sends it a snapshot of the whole tree.',
-  'zookeeper.synchronise.why': '<v>zxid</v>= <b>{last}</b> there, <b>{zxid}</b> here; transactions to send: <b>{missing}</b>',
-  'zookeeper.truncate.sentence': '<n>{node}</n> truncates its log after <b>{zxid}</b>: the later transactions are not committed.',
+  'zookeeper.synchronise.sentence':
+    '<n>{node}</n> synchronises <n>{to}</n> by sending it any transactions that it lacks.',
+  'zookeeper.synchronise.sentence_trunc':
+    '<n>{node}</n> tells <n>{to}</n> to remove the uncommitted transactions at the end of its log.',
+  'zookeeper.synchronise.sentence_snap':
+    '<n>{to}</n> has missed too much: <n>{node}</n> sends it a snapshot of the whole tree.',
+  'zookeeper.synchronise.why':
+    '<v>zxid</v>= <b>{last}</b> there, <b>{zxid}</b> here; transactions to send: <b>{missing}</b>',
+  'zookeeper.truncate.sentence':
+    '<n>{node}</n> truncates its log after <b>{zxid}</b>: the later transactions are not committed.',
   'zookeeper.truncate.why': '<b>{count}</b> {count:transaction|transactions}, up to <b>{last}</b>',
   'zookeeper.restore.sentence': '<n>{node}</n> replaces its tree with the leader’s snapshot.',
   'zookeeper.restore.why': '<b>{nodes}</b> {nodes:node|nodes}, as of <b>{zxid}</b>',
   'zookeeper.synchronised.sentence': '<n>{node}</n> now has the same transaction history as <n>{leader}</n>.',
   'zookeeper.synchronised.why': '<v>currentEpoch</v>= <b>{epoch}</b>; last transaction <b>{zxid}</b>',
-  'zookeeper.leads.sentence': '<n>{node}</n> is now the leader: a majority has its transaction history, so all of it counts as committed.',
+  'zookeeper.leads.sentence':
+    '<n>{node}</n> is now the leader: a majority has its transaction history, so all of it counts as committed.',
   'zookeeper.leads.why': '<b>{count}</b> of <b>{servers}</b> servers ≥ <b>{majority}</b>; epoch <b>{epoch}</b>',
   'zookeeper.serve.sentence': '<n>{node}</n> is up to date and serves clients.',
   'zookeeper.serve.why': 'leader <n>{leader}</n>, epoch <b>{epoch}</b>, <v>zxid</v>= <b>{zxid}</b>',
   'zookeeper.give-up.sentence': '<n>{node}</n> gives up its role and starts a new election.',
-  'zookeeper.give-up.sentence_lost': '<n>{node}</n> has lost its connection to <n>{leader}</n> and looks for a leader again.',
-  'zookeeper.give-up.sentence_silent': '<n>{node}</n> has heard nothing from <n>{leader}</n> for too long and looks for a leader again.',
-  'zookeeper.give-up.sentence_slow': '<n>{node}</n> has not finished synchronising in time (leader: <n>{leader}</n>), and looks for a leader again.',
+  'zookeeper.give-up.sentence_lost':
+    '<n>{node}</n> has lost its connection to <n>{leader}</n> and looks for a leader again.',
+  'zookeeper.give-up.sentence_silent':
+    '<n>{node}</n> has heard nothing from <n>{leader}</n> for too long and looks for a leader again.',
+  'zookeeper.give-up.sentence_slow':
+    '<n>{node}</n> has not finished synchronising in time (leader: <n>{leader}</n>), and looks for a leader again.',
   'zookeeper.give-up.sentence_alone': '<n>{node}</n> can no longer reach a majority, so it stops leading and serving.',
   'zookeeper.give-up.sentence_newer': '<n>{node}</n> cannot become leader: a follower has a newer history.',
-  'zookeeper.give-up.sentence_older': '<n>{node}</n> has already accepted a newer epoch, so it does not follow <n>{leader}</n>.',
+  'zookeeper.give-up.sentence_older':
+    '<n>{node}</n> has already accepted a newer epoch, so it does not follow <n>{leader}</n>.',
   'zookeeper.propose.sentence': '<n>{node}</n> proposes <b>{change}</b> to its followers.',
   'zookeeper.propose.why': '<v>zxid</v>= <b>{zxid}</b>; <b>{majority}</b> of <b>{servers}</b> have to write it',
   'zookeeper.write.sentence': '<n>{node}</n> writes transaction <b>{zxid}</b> to its disk and acknowledges it.',
@@ -49,10 +62,13 @@ export const texts = {
   'zookeeper.session.sentence': '<n>{node}</n> serves the session of <n>{client}</n> from now on.',
   'zookeeper.session.why': '<v>sessionId</v>= <b>0x{session}</b>',
   'zookeeper.refuse.sentence': '<n>{node}</n> refuses the connection from <n>{client}</n>.',
-  'zookeeper.refuse.sentence_idle': '<n>{node}</n> is not part of a working quorum yet, so it refuses the connection from <n>{client}</n>.',
-  'zookeeper.refuse.sentence_older': '<n>{node}</n> refuses <n>{client}</n>, which has already seen a later transaction and must try another server.',
+  'zookeeper.refuse.sentence_idle':
+    '<n>{node}</n> is not part of a working quorum yet, so it refuses the connection from <n>{client}</n>.',
+  'zookeeper.refuse.sentence_older':
+    '<n>{node}</n> refuses <n>{client}</n>, which has already seen a later transaction and must try another server.',
   'zookeeper.expired.sentence': 'The session of <n>{client}</n> has expired, so its ephemeral nodes are deleted.',
-  'zookeeper.expired.why': 'last heard <b>{heard}</b> + <v>timeout</v> <b>{timeout}</b> = <b>{over}</b> s; it ends at the next tick, <b>{ends}</b> s',
+  'zookeeper.expired.why':
+    'last heard <b>{heard}</b> + <v>timeout</v> <b>{timeout}</b> = <b>{over}</b> s; it ends at the next tick, <b>{ends}</b> s',
   'zookeeper.read.sentence': '<n>{node}</n> answers <n>{client}</n> from its local copy of the tree.',
   'zookeeper.read.why': '<b>{path}</b>, as of <b>{zxid}</b>',
   'zookeeper.event.sentence': '<n>{node}</n> notifies <n>{client}</n> that a znode it watches has changed.',
@@ -60,10 +76,13 @@ export const texts = {
   'zookeeper.connect.sentence': '<n>{node}</n> connects to <n>{server}</n> and asks for a session.',
   'zookeeper.connect.sentence_again': '<n>{node}</n> connects to <n>{server}</n> and asks to resume its session.',
   'zookeeper.connected.sentence': '<n>{node}</n> has opened a new session with <n>{server}</n>.',
-  'zookeeper.connected.sentence_resumed': '<n>{node}</n> resumes its session at <n>{server}</n>; its ephemeral nodes still exist.',
+  'zookeeper.connected.sentence_resumed':
+    '<n>{node}</n> resumes its session at <n>{server}</n>; its ephemeral nodes still exist.',
   'zookeeper.connected.why': '<v>timeout</v>= <b>{timeout}</b> s',
-  'zookeeper.disconnected.sentence': '<n>{node}</n> has lost its connection to <n>{server}</n>. This alone does not end its session.',
-  'zookeeper.disconnected.sentence_silent': '<n>{node}</n> hears nothing from <n>{server}</n> and will try another server.',
+  'zookeeper.disconnected.sentence':
+    '<n>{node}</n> has lost its connection to <n>{server}</n>. This alone does not end its session.',
+  'zookeeper.disconnected.sentence_silent':
+    '<n>{node}</n> hears nothing from <n>{server}</n> and will try another server.',
   'zookeeper.disconnected.why': 'requests whose outcome is unknown: <b>{open}</b>',
   'zookeeper.session-over.sentence': '<n>{node}</n> learns from <n>{server}</n> that its session has expired.',
   'zookeeper.told.sentence': '<n>{node}</n> learns that <b>{path}</b> has changed.',
@@ -78,20 +97,25 @@ export const texts = {
   'zookeeper.lock.why': 'number <b>{token}</b> in {path}',
   'zookeeper.unlock.sentence': '<n>{node}</n> releases the lock by deleting its znode.',
   'zookeeper.unlock.why': 'number <b>{token}</b> in {path}',
-  'zookeeper.lock-lost.sentence': '<n>{node}</n> learns that its znode in <b>{path}</b> (number <b>{token}</b>) is gone.',
+  'zookeeper.lock-lost.sentence':
+    '<n>{node}</n> learns that its znode in <b>{path}</b> (number <b>{token}</b>) is gone.',
   'zookeeper.pause.sentence': '<n>{node}</n> pauses for <b>{time}</b> ms, as in a long garbage collection.',
   'zookeeper.resume.sentence': '<n>{node}</n> resumes after <b>{time}</b> ms, unaware that time has passed.',
   'zookeeper.store-ask.sentence': '<n>{node}</n> believes that it has the lock and writes to <n>{storage}</n>.',
   'zookeeper.store-ask.why': '<v>token</v>= <b>{token}</b>',
   'zookeeper.store.sentence': '<n>{node}</n> accepts the write from <n>{client}</n>.',
-  'zookeeper.store.sentence_refused': '<n>{node}</n> refuses the write from <n>{client}</n>: it has seen a newer fencing token.',
-  'zookeeper.store.sentence_old': '<n>{node}</n> does not check fencing tokens, so <n>{client}</n> overwrites the data of a later lock holder.',
-  'zookeeper.store.why_refused': '<v>token</v> <b>{token}</b> < <b>{newest}</b>, the newest, so the write changes nothing',
+  'zookeeper.store.sentence_refused':
+    '<n>{node}</n> refuses the write from <n>{client}</n>: it has seen a newer fencing token.',
+  'zookeeper.store.sentence_old':
+    '<n>{node}</n> does not check fencing tokens, so <n>{client}</n> overwrites the data of a later lock holder.',
+  'zookeeper.store.why_refused':
+    '<v>token</v> <b>{token}</b> < <b>{newest}</b>, the newest, so the write changes nothing',
   'zookeeper.store.why': '<v>token</v>= <b>{token}</b>; the newest is <b>{newest}</b>',
   'zookeeper.fenced.sentence': '<n>{node}</n> learns from <n>{storage}</n> that it no longer holds the lock.',
   'zookeeper.fenced.why': '<v>token</v> <b>{token}</b> < <b>{newest}</b>',
   'zookeeper.read-ask.sentence': '<n>{node}</n> reads from <n>{server}</n>, which may not have the latest value.',
-  'zookeeper.read-ask.sentence_sync': '<n>{node}</n> calls sync before reading, so that <n>{server}</n> catches up with the leader.',
+  'zookeeper.read-ask.sentence_sync':
+    '<n>{node}</n> calls sync before reading, so that <n>{server}</n> catches up with the leader.',
   'zookeeper.wrote.sentence': '<n>{node}</n> learns that its write of <b>{value}</b> is committed.',
   'zookeeper.wrote.why': 'answer from <n>{server}</n>',
   'zookeeper.got.sentence': '<n>{node}</n> has read <b>{value}</b> from <n>{server}</n>.',
@@ -120,7 +144,8 @@ export const texts = {
   'zookeeper.says.leads': 'leads',
   'zookeeper.sum.woken_one': 'The release by <n>{node}</n> woke <b>{count}</b> program: {woken}',
   'zookeeper.sum.woken_other': 'The release by <n>{node}</n> woke <b>{count}</b> programs: {woken}',
-  'zookeeper.sum.expired': 'Session of <n>{client}</n>: last heard {heard} + {timeout} = {over} s, next tick <b>{ends} s</b>',
+  'zookeeper.sum.expired':
+    'Session of <n>{client}</n>: last heard {heard} + {timeout} = {over} s, next tick <b>{ends} s</b>',
   'zookeeper.timer.sessions.sentence': '<n>{node}</n> checks for expired sessions and finds none.',
   'zookeeper.chart.values': 'Value that each program knows',
   'zookeeper.panel.tree': 'Nodes',
@@ -194,19 +219,26 @@ export const texts = {
   'setting.fencing': 'storage compares tokens',
   'setting.sync': 'sync before each read',
   'invariant.zookeeper.order': 'All servers deliver the same transactions in the same order',
-  'invariant.zookeeper.order.broken': '<n>{node}</n> applied transaction {zxid} at the position where another server applied {other}.',
+  'invariant.zookeeper.order.broken':
+    '<n>{node}</n> applied transaction {zxid} at the position where another server applied {other}.',
   'invariant.zookeeper.durable': 'What a server has acknowledged outlasts a crash',
-  'invariant.zookeeper.durable.broken': '<n>{node}</n> had acknowledged {zxid}, but after its crash its log ends at {last}.',
+  'invariant.zookeeper.durable.broken':
+    '<n>{node}</n> had acknowledged {zxid}, but after its crash its log ends at {last}.',
   'invariant.zookeeper.ephemeral': 'Ephemeral nodes end with their session',
-  'invariant.zookeeper.ephemeral.broken': '<n>{node}</n> still has the ephemeral znode {path}, although its owner’s session has ended.',
+  'invariant.zookeeper.ephemeral.broken':
+    '<n>{node}</n> still has the ephemeral znode {path}, although its owner’s session has ended.',
   'invariant.zookeeper.lock': 'The lock goes to the lowest sequence number',
-  'invariant.zookeeper.lock.broken': '<n>{node}</n> took the lock with sequence number {token}, although {lower} is ahead of it in the queue.',
+  'invariant.zookeeper.lock.broken':
+    '<n>{node}</n> took the lock with sequence number {token}, although {lower} is ahead of it in the queue.',
   'invariant.zookeeper.token': 'The storage accepts no old token',
-  'invariant.zookeeper.token.broken': '<n>{node}</n> accepted token {token} from <n>{client}</n> after it had seen the newer token {newest}.',
+  'invariant.zookeeper.token.broken':
+    '<n>{node}</n> accepted token {token} from <n>{client}</n> after it had seen the newer token {newest}.',
   'invariant.zookeeper.image': 'A program never sees an older tree than before',
-  'invariant.zookeeper.image.broken': '<n>{node}</n> serves <n>{client}</n>, although the client has already seen a later transaction.',
+  'invariant.zookeeper.image.broken':
+    '<n>{node}</n> serves <n>{client}</n>, although the client has already seen a later transaction.',
   'invariant.zookeeper.newest': 'A read returns the latest write',
-  'invariant.zookeeper.newest.broken': '<n>{node}</n> read the stale value {value} from <n>{from}</n>, although {newest} was already committed.',
+  'invariant.zookeeper.newest.broken':
+    '<n>{node}</n> read the stale value {value} from <n>{from}</n>, although {newest} was already committed.',
   'invariant.zookeeper.newest.lost_one': '{count} old value read',
   'invariant.zookeeper.newest.lost_other': '{count} old values read',
   'rule.zab-half': 'A quorum is more than half of the servers',

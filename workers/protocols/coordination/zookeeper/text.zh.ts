@@ -8,7 +8,8 @@ export const texts = {
   'zookeeper.look.sentence': '<n>{node}</n> 发起选举，先投自己一票。',
   'zookeeper.look.why': '<v>轮次</v>= <b>{round}</b>；最后的事务 <b>{zxid}</b>，纪元 <b>{epoch}</b>',
   'zookeeper.vote.sentence': '<n>{node}</n> 改投 <n>{for}</n>，不再投 <n>{was}</n>。',
-  'zookeeper.vote.why': '纪元 <b>{epoch}</b>，<v>zxid</v> <b>{zxid}</b> ≥ <b>{mine}</b>；历史相同时，服务器编号大的胜出',
+  'zookeeper.vote.why':
+    '纪元 <b>{epoch}</b>，<v>zxid</v> <b>{zxid}</b> ≥ <b>{mine}</b>；历史相同时，服务器编号大的胜出',
   'zookeeper.elected.sentence': '<n>{node}</n> 得到多数票，等待跟随者连接。',
   'zookeeper.elected.why': '<b>{servers}</b> 台中 <b>{majority}</b> 台即为多数派；它最后的事务是 <b>{zxid}</b>',
   'zookeeper.follow.sentence': '<n>{node}</n> 跟随 <n>{leader}</n>，并报告自己接受过的纪元。',
@@ -50,9 +51,11 @@ export const texts = {
   'zookeeper.session.why': '<v>会话号</v>= <b>0x{session}</b>',
   'zookeeper.refuse.sentence': '<n>{node}</n> 拒绝了 <n>{client}</n> 的连接。',
   'zookeeper.refuse.sentence_idle': '<n>{node}</n> 还在选举或同步，拒绝 <n>{client}</n> 的连接。',
-  'zookeeper.refuse.sentence_older': '<n>{client}</n> 见过的事务比 <n>{node}</n> 的还新，因此连接被拒绝，只能换一台服务器。',
+  'zookeeper.refuse.sentence_older':
+    '<n>{client}</n> 见过的事务比 <n>{node}</n> 的还新，因此连接被拒绝，只能换一台服务器。',
   'zookeeper.expired.sentence': '<n>{client}</n> 的会话过期，它的临时节点被删除。',
-  'zookeeper.expired.why': '最后收到消息 <b>{heard}</b> + <v>超时</v> <b>{timeout}</b> = <b>{over}</b> s；在下一个 tick（<b>{ends}</b> s）过期',
+  'zookeeper.expired.why':
+    '最后收到消息 <b>{heard}</b> + <v>超时</v> <b>{timeout}</b> = <b>{over}</b> s；在下一个 tick（<b>{ends}</b> s）过期',
   'zookeeper.read.sentence': '<n>{node}</n> 根据本地的数据树答复 <n>{client}</n>。',
   'zookeeper.read.why': '<b>{path}</b>，截至 <b>{zxid}</b>',
   'zookeeper.event.sentence': '<n>{node}</n> 通知 <n>{client}</n>：它监视的节点发生了变化。',
@@ -119,7 +122,8 @@ export const texts = {
   'zookeeper.says.down': '已崩溃，会话未过期',
   'zookeeper.says.leads': '是领导者',
   'zookeeper.sum.woken_other': '<n>{node}</n> 释放锁，唤醒了 <b>{count}</b> 个程序：{woken}',
-  'zookeeper.sum.expired': '<n>{client}</n> 的会话：最后消息 {heard} + {timeout} = {over} s，下一个 tick <b>{ends} s</b>',
+  'zookeeper.sum.expired':
+    '<n>{client}</n> 的会话：最后消息 {heard} + {timeout} = {over} s，下一个 tick <b>{ends} s</b>',
   'zookeeper.timer.sessions.sentence': '<n>{node}</n> 检查会话，没有发现过期的。',
   'zookeeper.chart.values': '各程序知道的值',
   'zookeeper.panel.tree': '节点',
@@ -193,7 +197,8 @@ export const texts = {
   'setting.fencing': '存储比较令牌',
   'setting.sync': '每次读之前先 sync',
   'invariant.zookeeper.order': '所有服务器以相同顺序执行相同的事务',
-  'invariant.zookeeper.order.broken': '在事务序列的同一位置，<n>{node}</n> 执行了 {zxid}，另一台服务器执行的却是 {other}。',
+  'invariant.zookeeper.order.broken':
+    '在事务序列的同一位置，<n>{node}</n> 执行了 {zxid}，另一台服务器执行的却是 {other}。',
   'invariant.zookeeper.durable': '服务器确认过的事务，崩溃后不会丢失',
   'invariant.zookeeper.durable.broken': '<n>{node}</n> 确认过 {zxid}，崩溃后日志却只到 {last}。',
   'invariant.zookeeper.ephemeral': '临时节点随会话结束',
@@ -201,7 +206,8 @@ export const texts = {
   'invariant.zookeeper.lock': '锁归序号最小的程序',
   'invariant.zookeeper.lock.broken': '<n>{node}</n> 以序号 {token} 获得了锁，但序号 {lower} 还排在它前面。',
   'invariant.zookeeper.token': '存储不接受旧令牌',
-  'invariant.zookeeper.token.broken': '<n>{node}</n> 已见过较新的令牌 {newest}，却仍接受了 <n>{client}</n> 的令牌 {token}。',
+  'invariant.zookeeper.token.broken':
+    '<n>{node}</n> 已见过较新的令牌 {newest}，却仍接受了 <n>{client}</n> 的令牌 {token}。',
   'invariant.zookeeper.image': '程序看到的数据不会比之前的旧',
   'invariant.zookeeper.image.broken': '<n>{client}</n> 已见过较新的事务，<n>{node}</n> 却仍为它服务。',
   'invariant.zookeeper.newest': '读到的是最近写入的值',

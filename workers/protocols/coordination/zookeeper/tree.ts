@@ -1,9 +1,23 @@
-/** The tree of nodes: what a transaction makes of it (`DataTree`), and which one a request becomes (`PrepRequestProcessor`). */
+/**
+ * The tree of nodes: what a transaction makes of it (`DataTree`), and which one a request becomes
+ * (`PrepRequestProcessor`).
+ */
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
 import type { Asks, Change, Database, ErrorName, SessionId, Stat, Transaction, Write, Zxid, Znode } from './state.ts';
 
-const ROOT: Znode = { data: '', czxid: 0, mzxid: 0, pzxid: 0, ctime: 0, mtime: 0, version: 0, cversion: 0, owner: null, children: [] };
+const ROOT: Znode = {
+  data: '',
+  czxid: 0,
+  mzxid: 0,
+  pzxid: 0,
+  ctime: 0,
+  mtime: 0,
+  version: 0,
+  cversion: 0,
+  owner: null,
+  children: [],
+};
 
 export const emptyDatabase: Database = { nodes: tableSet(emptyTable(), '/', ROOT), sessions: emptyTable() };
 
@@ -33,10 +47,30 @@ function isPath(path: string): boolean {
 
 type Circumstances = { readonly zxid: Zxid; readonly time: Nanoseconds; readonly session: SessionId };
 
-function created({ nodes, sessions }: Database, { path, data, ephemeral }: Extract<Change, { type: 'create' }>, { zxid, time, session }: Circumstances): Database {
+function created(
+  { nodes, sessions }: Database,
+  { path, data, ephemeral }: Extract<Change, { type: 'create' }>,
+  { zxid, time, session }: Circumstances,
+): Database {
   const parent = tableGet(nodes, parentOf(path))!;
-  const node: Znode = { data, czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time, version: 0, cversion: 0, owner: ephemeral ? session : null, children: [] };
-  const above: Znode = { ...parent, cversion: parent.cversion + 1, pzxid: zxid, children: [...parent.children, nameOf(path)] };
+  const node: Znode = {
+    data,
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ctime: time,
+    mtime: time,
+    version: 0,
+    cversion: 0,
+    owner: ephemeral ? session : null,
+    children: [],
+  };
+  const above: Znode = {
+    ...parent,
+    cversion: parent.cversion + 1,
+    pzxid: zxid,
+    children: [...parent.children, nameOf(path)],
+  };
   return { nodes: tableSet(tableSet(nodes, parentOf(path), above), path, node), sessions };
 }
 
@@ -65,11 +99,22 @@ function changed(database: Database, change: Change, circumstances: Circumstance
     case 'delete':
       return deleted(database, change.path, zxid);
     case 'setData':
-      return { nodes: tableSet(nodes, change.path, { ...tableGet(nodes, change.path)!, data: change.data, version: change.version, mzxid: zxid, mtime: time }), sessions };
+      return {
+        nodes: tableSet(nodes, change.path, {
+          ...tableGet(nodes, change.path)!,
+          data: change.data,
+          version: change.version,
+          mzxid: zxid,
+          mtime: time,
+        }),
+        sessions,
+      };
     case 'createSession':
       return { nodes, sessions: tableSet(sessions, session, { timeout: change.timeout, client: change.client }) };
     case 'closeSession': {
-      const left = keepsNodes ? database : ownedBy(database, session).reduce((after, path) => deleted(after, path, zxid), database);
+      const left = keepsNodes
+        ? database
+        : ownedBy(database, session).reduce((after, path) => deleted(after, path, zxid), database);
       return { nodes: left.nodes, sessions: tableRemove(sessions, session) };
     }
     case 'multi':
@@ -87,7 +132,10 @@ export function applied(database: Database, transaction: Transaction, keepsNodes
 
 const failed = (error: ErrorName): Change => ({ type: 'error', error });
 
-function prepareCreate({ nodes }: Database, { path: wanted, data, ephemeral, sequential }: Extract<Write, { type: 'create' }>): Change {
+function prepareCreate(
+  { nodes }: Database,
+  { path: wanted, data, ephemeral, sequential }: Extract<Write, { type: 'create' }>,
+): Change {
   if (!isPath(sequential ? `${wanted}0` : wanted)) return failed('BADARGUMENTS');
   const parent = tableGet(nodes, parentOf(wanted));
   if (!parent) return failed('NONODE');
@@ -114,7 +162,14 @@ function prepareAll(database: Database, writes: readonly Write[], circumstances:
   let after = database;
   for (const write of writes) {
     const change = prepareWrite(after, write);
-    if (change.type === 'error') return { ...change, errors: writes.map((_write, at) => (at < changes.length ? 'OK' : at === changes.length ? change.error : 'RUNTIMEINCONSISTENCY')) };
+    if (change.type === 'error') {
+      return {
+        ...change,
+        errors: writes.map((_write, at) =>
+          at < changes.length ? 'OK' : at === changes.length ? change.error : 'RUNTIMEINCONSISTENCY',
+        ),
+      };
+    }
     changes.push(change);
     after = changed(after, change, circumstances, false);
   }
@@ -125,7 +180,11 @@ function prepareAll(database: Database, writes: readonly Write[], circumstances:
  * What a request does, given everything that was proposed before it.
  * @param circumstances what the transaction will have
  */
-export function prepared(database: Database, asks: Exclude<Asks, { type: 'sync' }>, circumstances: Circumstances): Change {
+export function prepared(
+  database: Database,
+  asks: Exclude<Asks, { type: 'sync' }>,
+  circumstances: Circumstances,
+): Change {
   if (asks.type === 'createSession' || asks.type === 'closeSession') return asks;
   if (tableGet(database.sessions, circumstances.session) === undefined) return failed('SESSIONEXPIRED');
   return asks.type === 'multi' ? prepareAll(database, asks.operations, circumstances) : prepareWrite(database, asks);

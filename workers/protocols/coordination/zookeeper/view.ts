@@ -2,7 +2,11 @@ import type { MessageGlyph, MessageMarks, ProtocolLooks } from '../../../model/l
 import type { Message } from './state.ts';
 
 const asked = (shape: MessageGlyph['shape'], hue: MessageGlyph['hue']): MessageGlyph => ({ shape, hue });
-const answered = (shape: MessageGlyph['shape'], hue: MessageGlyph['hue']): MessageGlyph => ({ shape, hue, hollow: true });
+const answered = (shape: MessageGlyph['shape'], hue: MessageGlyph['hue']): MessageGlyph => ({
+  shape,
+  hue,
+  hollow: true,
+});
 
 /** A request and its answer are called by what is asked for. */
 function called(message: Message): string {
@@ -13,7 +17,9 @@ function called(message: Message): string {
 function marks(message: Message): MessageMarks {
   if (message.kind === 'Response') return message.error === 'OK' ? {} : { refused: true };
   if (message.kind === 'Written') return message.accepted ? {} : { refused: true };
-  return message.kind === 'PING' || (message.kind === 'Request' && message.operation.type === 'ping') ? { small: true } : {};
+  return message.kind === 'PING' || (message.kind === 'Request' && message.operation.type === 'ping')
+    ? { small: true }
+    : {};
 }
 
 const transaction = ['node', 'zxid', 'session', 'cxid', 'change'];
@@ -92,17 +98,38 @@ export const zookeeperLooks: ProtocolLooks<Message> = {
     unconnected: { look: 'dashed', hue: 'slate' },
   },
   asks: [
-    { id: 'pause-program', fields: [], offered: ({ glyph, numbers }) => isClient(glyph) && numbers['paused'] === 0, request: () => ({ kind: 'pause', time: 15_000_000_000 }) },
-    { id: 'end-session', fields: [], offered: ({ glyph, numbers }) => isClient(glyph) && numbers['connected'] === 1, request: () => ({ kind: 'closeSession' }) },
+    {
+      id: 'pause-program',
+      fields: [],
+      offered: ({ glyph, numbers }) => isClient(glyph) && numbers['paused'] === 0,
+      request: () => ({ kind: 'pause', time: 15_000_000_000 }),
+    },
+    {
+      id: 'end-session',
+      fields: [],
+      offered: ({ glyph, numbers }) => isClient(glyph) && numbers['connected'] === 1,
+      request: () => ({ kind: 'closeSession' }),
+    },
     {
       id: 'create-node',
-      fields: [{ name: 'path', kind: 'text' }, { name: 'content', kind: 'text' }],
+      fields: [
+        { name: 'path', kind: 'text' },
+        { name: 'content', kind: 'text' },
+      ],
       offered: ({ glyph, numbers }) => isClient(glyph) && numbers['connected'] === 1,
       request: ({ path = '', content = '' }) => ({ kind: 'create', path: path || '/note', data: content }),
     },
-    { id: 'read-node', fields: [{ name: 'path', kind: 'text' }], offered: ({ glyph, numbers }) => isClient(glyph) && numbers['connected'] === 1, request: ({ path = '' }) => ({ kind: 'getData', path: path || '/note' }) },
+    {
+      id: 'read-node',
+      fields: [{ name: 'path', kind: 'text' }],
+      offered: ({ glyph, numbers }) => isClient(glyph) && numbers['connected'] === 1,
+      request: ({ path = '' }) => ({ kind: 'getData', path: path || '/note' }),
+    },
   ],
-  requestText: (request) => [(request as { readonly kind: string }).kind, (request as { readonly path?: string }).path].filter(Boolean).join(' '),
+  requestText: (request) =>
+    [(request as { readonly kind: string }).kind, (request as { readonly path?: string }).path]
+      .filter(Boolean)
+      .join(' '),
   remembers: true,
   notes: {
     'zookeeper.look': { weight: 70, slots: ['node', 'round', 'zxid', 'epoch'] },
@@ -111,13 +138,21 @@ export const zookeeperLooks: ProtocolLooks<Message> = {
     'zookeeper.follow': { weight: 50, slots: ['node', 'leader'] },
     'zookeeper.epoch': { weight: 66, slots: ['node', 'epoch', 'was'] },
     'zookeeper.accept': { weight: 52, slots: ['node', 'leader', 'epoch', 'was', 'zxid'] },
-    'zookeeper.synchronise': { weight: 64, slots: ['node', 'to', 'zxid', 'last', 'missing'], forms: { trunc: [], snap: [] } },
+    'zookeeper.synchronise': {
+      weight: 64,
+      slots: ['node', 'to', 'zxid', 'last', 'missing'],
+      forms: { trunc: [], snap: [] },
+    },
     'zookeeper.truncate': { weight: 84, slots: ['node', 'zxid', 'last', 'count'] },
     'zookeeper.restore': { weight: 72, slots: ['node', 'zxid', 'nodes'] },
     'zookeeper.synchronised': { weight: 54, slots: ['node', 'leader', 'epoch', 'zxid'] },
     'zookeeper.leads': { weight: 92, slots: ['node', 'epoch', ...tally] },
     'zookeeper.serve': { weight: 56, slots: ['node', 'leader', 'epoch', 'zxid'] },
-    'zookeeper.give-up': { weight: 86, slots: ['node', 'leader'], forms: { lost: [], silent: [], slow: [], alone: [], newer: [], older: [] } },
+    'zookeeper.give-up': {
+      weight: 86,
+      slots: ['node', 'leader'],
+      forms: { lost: [], silent: [], slow: [], alone: [], newer: [], older: [] },
+    },
     'zookeeper.propose': { weight: 48, slots: [...transaction, 'delivered', 'majority', 'servers'] },
     'zookeeper.write': { weight: 24, slots: ['node', 'leader', 'zxid'] },
     'zookeeper.commit': { weight: 58, slots: ['node', 'zxid', ...tally] },

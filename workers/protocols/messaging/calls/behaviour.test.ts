@@ -11,15 +11,37 @@ import { deadline } from '../scenarios/calls.ts';
 /** One client and one server on the same machine, whose handler goes on whatever becomes of its call. */
 function called(handling: number, config: JsonObject = {}): Run {
   const [process] = deadline.processes;
-  const topology = { ...deadline.topology, nodes: deadline.topology.nodes.slice(0, 2), links: [link('phone', 'cart', { latency: 10 * MICROSECOND })] };
-  const processes = [{ ...process!, config: { ...process!.config, chain: ['phone', 'cart'], calls: 1, deadline: 0, heeds: false, handling: [handling * MILLISECOND], ...config } }];
+  const topology = {
+    ...deadline.topology,
+    nodes: deadline.topology.nodes.slice(0, 2),
+    links: [link('phone', 'cart', { latency: 10 * MICROSECOND })],
+  };
+  const processes = [
+    {
+      ...process!,
+      config: {
+        ...process!.config,
+        chain: ['phone', 'cart'],
+        calls: 1,
+        deadline: 0,
+        heeds: false,
+        handling: [handling * MILLISECOND],
+        ...config,
+      },
+    },
+  ];
   const done = run(applySettings({ ...deadline, parameters: [], topology, processes }, {}, registry), deadline.horizon);
   expect(violations(done)).toEqual([]);
   return done;
 }
 
-const atServer = (done: Run): readonly string[] => ['calls.begin', 'calls.answer', 'calls.unheeded', 'calls.vain', 'calls.refuse'].flatMap((key) => notes(done, key).map(({ time }) => ({ key, time }))).toSorted((a, b) => a.time - b.time).map(({ key }) => key);
-const ends = (done: Run): readonly unknown[] => notes(done, 'calls.end').map(({ args }) => [args['status'], Math.round(Number(args['took']) / 10) * 10]);
+const atServer = (done: Run): readonly string[] =>
+  ['calls.begin', 'calls.answer', 'calls.unheeded', 'calls.vain', 'calls.refuse']
+    .flatMap((key) => notes(done, key).map(({ time }) => ({ key, time })))
+    .toSorted((a, b) => a.time - b.time)
+    .map(({ key }) => key);
+const ends = (done: Run): readonly unknown[] =>
+  notes(done, 'calls.end').map(({ args }) => [args['status'], Math.round(Number(args['took']) / 10) * 10]);
 
 test('an ordinary call starts, finishes and is answered', () => {
   const done = called(1);
@@ -28,7 +50,10 @@ test('an ordinary call starts, finishes and is answered', () => {
 
 test('after a deadline of 100 ms a handler of 300 ms finishes all the same', () => {
   const done = called(300, { deadline: 100 * MILLISECOND });
-  expect([atServer(done), ends(done)]).toEqual([['calls.begin', 'calls.unheeded', 'calls.vain'], [['DEADLINE_EXCEEDED', 100]]]);
+  expect([atServer(done), ends(done)]).toEqual([
+    ['calls.begin', 'calls.unheeded', 'calls.vain'],
+    [['DEADLINE_EXCEEDED', 100]],
+  ]);
 });
 
 test('cancelled after 80 ms, it finishes all the same', () => {
@@ -38,5 +63,11 @@ test('cancelled after 80 ms, it finishes all the same', () => {
 
 test('a server that shuts down after 100 ms finishes its call, and refuses the next one', () => {
   const done = called(250, { calls: 2, interval: 150 * MILLISECOND, shutDownAt: 100 * MILLISECOND });
-  expect([atServer(done), ends(done)]).toEqual([['calls.begin', 'calls.refuse', 'calls.answer'], [['UNAVAILABLE', 0], ['OK', 250]]]);
+  expect([atServer(done), ends(done)]).toEqual([
+    ['calls.begin', 'calls.refuse', 'calls.answer'],
+    [
+      ['UNAVAILABLE', 0],
+      ['OK', 250],
+    ],
+  ]);
 });

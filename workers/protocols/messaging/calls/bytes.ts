@@ -1,4 +1,7 @@
-/** Calls in frames of HTTP/2 (grpc.io, "PROTOCOL-HTTP2"). Headers are written as on a new connection, whatever was learned on it before. */
+/**
+ * Calls in frames of HTTP/2 (grpc.io, "PROTOCOL-HTTP2"). Headers are written as on a new connection, whatever was
+ * learned on it before.
+ */
 import type { MessageBytes } from '../../../model/bytes.ts';
 import type { JsonObject } from '../../../model/json.ts';
 import { MILLISECOND } from '../../../model/time.ts';
@@ -10,39 +13,78 @@ import { protobufOf, type Message as Type } from '../../../wire/protocols/protob
 import { order, orderRequest } from '../../../wire/protocols/services.ts';
 import type { Message, Status } from './state.ts';
 
-const codes: { readonly [Name in Status]: string } = { OK: '0', CANCELLED: '1', DEADLINE_EXCEEDED: '4', UNAVAILABLE: '14' };
+const codes: { readonly [Name in Status]: string } = {
+  OK: '0',
+  CANCELLED: '1',
+  DEADLINE_EXCEEDED: '4',
+  UNAVAILABLE: '14',
+};
 /** Why a stream ends before its answer (RFC 9113, section 7). */
 const errors = { Refuse: 7, Cancel: 8 } as const;
-const answered = [[':status', '200'], ['content-type', 'application/grpc']] as const;
+const answered = [
+  [':status', '200'],
+  ['content-type', 'application/grpc'],
+] as const;
 
-const senderOf = ({ kind }: Message): 'client' | 'server' => (kind === 'Reply' || kind === 'Refuse' ? 'server' : 'client');
+const senderOf = ({ kind }: Message): 'client' | 'server' =>
+  kind === 'Reply' || kind === 'Refuse' ? 'server' : 'client';
 /** Clients open streams with odd numbers (5.1.1). */
 const streamOf = ({ call }: Message): number => 2 * call + 1;
 /** Orders from 1 to 127: a byte for each. */
 const numberOf = ({ call }: Message): number => 1 + (call % 127);
 
-function headers(message: Message, isLast: boolean, fields: readonly (readonly [name: string, value: string])[]): JsonObject {
-  return { type: 1, flags: { eh: true, end_stream: isLast }, streamid: streamOf(message), header: fields.map(([name, value]) => ({ name, value })) };
+function headers(
+  message: Message,
+  isLast: boolean,
+  fields: readonly (readonly [name: string, value: string])[],
+): JsonObject {
+  return {
+    type: 1,
+    flags: { eh: true, end_stream: isLast },
+    streamid: streamOf(message),
+    header: fields.map(([name, value]) => ({ name, value })),
+  };
 }
 
 /** Before a message stand one byte for compression and four for its length. */
 function data(message: Message, isLast: boolean, type: Type, content: JsonObject): JsonObject {
   const { bytes } = encode(protobufOf(type), content, 'client');
-  return { type: 0, flags: { end_stream: isLast }, streamid: streamOf(message), data: { hex: `00${bytes.length.toString(16).padStart(8, '0')}${hexOf(bytes)}` } };
+  return {
+    type: 0,
+    flags: { end_stream: isLast },
+    streamid: streamOf(message),
+    data: { hex: `00${bytes.length.toString(16).padStart(8, '0')}${hexOf(bytes)}` },
+  };
 }
 
 function framesOf(message: Message): readonly JsonObject[] {
   switch (message.kind) {
     case 'Call': {
-      const timeout = message.timeout === null ? [] : [['grpc-timeout', `${Math.floor(message.timeout / MILLISECOND)}m`] as const];
-      const asked = [[':authority', 'shop.test'], [':method', 'POST'], [':path', '/shop.Orders/Get'], [':scheme', 'http'], ...timeout, ['content-type', 'application/grpc'], ['te', 'trailers']] as const;
-      return [headers(message, false, asked), data(message, true, orderRequest, { id: numberOf(message), region: 'eu' })];
+      const timeout =
+        message.timeout === null ? [] : [['grpc-timeout', `${Math.floor(message.timeout / MILLISECOND)}m`] as const];
+      const asked = [
+        [':authority', 'shop.test'],
+        [':method', 'POST'],
+        [':path', '/shop.Orders/Get'],
+        [':scheme', 'http'],
+        ...timeout,
+        ['content-type', 'application/grpc'],
+        ['te', 'trailers'],
+      ] as const;
+      return [
+        headers(message, false, asked),
+        data(message, true, orderRequest, { id: numberOf(message), region: 'eu' }),
+      ];
     }
     case 'Reply': {
       const status = ['grpc-status', codes[message.status]] as const;
       // Without a message, headers and trailers are one frame.
       if (message.status !== 'OK') return [headers(message, true, [...answered, status])];
-      return [headers(message, false, answered), data(message, false, order, { id: numberOf(message), sku: 'tea', qty: 1 }), headers(message, true, [status])];
+      return [
+        headers(message, false, answered),
+        data(message, false, order, { id: numberOf(message), sku: 'tea', qty: 1 }),
+        headers(message, true, [status]),
+      ];
     }
     case 'Cancel':
     case 'Refuse':
@@ -52,7 +94,8 @@ function framesOf(message: Message): readonly JsonObject[] {
 
 const bytesOf = (message: Message, frame: JsonObject): Uint8Array => encode(http2, frame, senderOf(message)).bytes;
 
-export const sizeOf = (message: Message): number => framesOf(message).reduce((sum, frame) => sum + bytesOf(message, frame).length, 0);
+export const sizeOf = (message: Message): number =>
+  framesOf(message).reduce((sum, frame) => sum + bytesOf(message, frame).length, 0);
 
 const settings: JsonObject = { type: 4, flags: {}, streamid: 0 };
 
@@ -61,5 +104,6 @@ export const callsBytes: MessageBytes<Message> = {
   format: 'grpc',
   opening: { client: [{ magic: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' }, settings], server: [settings] },
   isAnswer: (message) => senderOf(message) === 'server',
-  fields: (message) => framesOf(message).map((frame) => valuesOf(decode(http2, bytesOf(message, frame), senderOf(message)).fields)),
+  fields: (message) =>
+    framesOf(message).map((frame) => valuesOf(decode(http2, bytesOf(message, frame), senderOf(message)).fields)),
 };

@@ -1,4 +1,5 @@
-// Deadlines and cancellations down a chain of calls: grpc.io's guides "Deadlines" and "Cancellation", and what grpc-js 1.14 was seen to do.
+// Deadlines and cancellations down a chain of calls: grpc.io's guides "Deadlines" and "Cancellation", and what grpc-js
+// 1.14 was seen to do.
 import { describe, expect, test } from 'vitest';
 import { applySettings } from '../../../formats/settings.ts';
 import type { Json } from '../../../model/json.ts';
@@ -8,14 +9,22 @@ import { at, metric, notes, run, violations, type Run } from '../../routing/test
 import { cancellation, deadline } from '../scenarios/calls.ts';
 import { sizeOf } from './bytes.ts';
 
-function called(scenario: typeof deadline, set: { readonly [parameter: string]: Json } = {}, bugs: readonly string[] = []): Run {
+function called(
+  scenario: typeof deadline,
+  set: { readonly [parameter: string]: Json } = {},
+  bugs: readonly string[] = [],
+): Run {
   return run(applySettings(scenario, { set, bugs }, registry), scenario.horizon);
 }
 
 describe('a deadline', () => {
   test('is passed on without the time that has elapsed: 100, 80, 50 ms', () => {
     const done = called(deadline);
-    expect(notes(done, 'calls.begin').slice(0, 3).map(({ args }) => args['timeout'])).toEqual([100, 80, 50]);
+    expect(
+      notes(done, 'calls.begin')
+        .slice(0, 3)
+        .map(({ args }) => args['timeout']),
+    ).toEqual([100, 80, 50]);
     expect(violations(done)).toEqual([]);
   });
 
@@ -26,8 +35,20 @@ describe('a deadline', () => {
 
   test('that comes as the status of a reply is an answer: the client has cancelled nothing', () => {
     const scenario = applySettings(deadline, { set: { deadline: 400 * MILLISECOND } }, registry);
-    const { time, effects } = run(scenario, scenario.horizon).events.find(({ node, effects: done }) => node === 'cart' && done.some((one) => one.kind === 'send' && one.to === 'phone'))!;
-    const changes = effects.flatMap((one) => (one.kind === 'send' ? [at(time + 1, { kind: 'change', packet: one.packet, message: { kind: 'Reply', call: 1, status: 'DEADLINE_EXCEEDED' } })] : []));
+    const { time, effects } = run(scenario, scenario.horizon).events.find(
+      ({ node, effects: done }) => node === 'cart' && done.some((one) => one.kind === 'send' && one.to === 'phone'),
+    )!;
+    const changes = effects.flatMap((one) =>
+      one.kind === 'send'
+        ? [
+            at(time + 1, {
+              kind: 'change',
+              packet: one.packet,
+              message: { kind: 'Reply', call: 1, status: 'DEADLINE_EXCEEDED' },
+            }),
+          ]
+        : [],
+    );
     const [end] = notes(run(scenario, scenario.horizon, changes), 'calls.end');
     expect(end?.args).toMatchObject({ status: 'DEADLINE_EXCEEDED', form: 'error' });
   });
@@ -52,7 +73,11 @@ describe('a deadline', () => {
 describe('a cancellation', () => {
   test('goes down the chain after the call, and stops whoever works for it', () => {
     const done = called(cancellation);
-    expect(notes(done, 'calls.stop').slice(0, 3).map(({ node }) => node)).toEqual(['cart', 'orders', 'stock']);
+    expect(
+      notes(done, 'calls.stop')
+        .slice(0, 3)
+        .map(({ node }) => node),
+    ).toEqual(['cart', 'orders', 'stock']);
     expect(notes(done, 'calls.end')[0]?.args['status']).toBe('CANCELLED');
   });
 
@@ -65,13 +90,18 @@ describe('a cancellation', () => {
 
 describe('a connection that breaks', () => {
   const broken = (node: string): Run => {
-    const processes = [{ protocol: 'tcp', nodes: 'all', config: { carries: ['calls'] } } as const, ...deadline.processes];
+    const processes = [
+      { protocol: 'tcp', nodes: 'all', config: { carries: ['calls'] } } as const,
+      ...deadline.processes,
+    ];
     return run({ ...deadline, processes }, 240 * MILLISECOND, [at(50 * MILLISECOND, { kind: 'crash', node })]);
   };
 
   test('ends its calls as UNAVAILABLE, all the way up (grpc.io, guide "Status Codes")', () => {
     const done = broken('orders');
-    expect(notes(done, 'calls.answer').map(({ node, args }) => [node, args['status']])).toEqual([['cart', 'UNAVAILABLE']]);
+    expect(notes(done, 'calls.answer').map(({ node, args }) => [node, args['status']])).toEqual([
+      ['cart', 'UNAVAILABLE'],
+    ]);
     expect(notes(done, 'calls.end')[0]?.args['status']).toBe('UNAVAILABLE');
   });
 
@@ -80,12 +110,17 @@ describe('a connection that breaks', () => {
   });
 });
 
-test.each([['elapsed-not-deducted', 'calls.deadline-shrinks', {}], ['late-reply-taken', 'calls.one-status', { propagates: false, deadline: 132 * MILLISECOND }]] as const)('without the rule %s a check fails', (bug, invariant, set) => {
+test.each([
+  ['elapsed-not-deducted', 'calls.deadline-shrinks', {}],
+  ['late-reply-taken', 'calls.one-status', { propagates: false, deadline: 132 * MILLISECOND }],
+] as const)('without the rule %s a check fails', (bug, invariant, set) => {
   expect(violations(called(deadline, set))).toEqual([]);
   expect(violations(called(deadline, set, [bug])).join()).toContain(invariant);
 });
 
 test('a cancellation takes 13 bytes, as it was recorded', () => {
   expect(sizeOf({ kind: 'Cancel', call: 1 })).toBe(13);
-  expect(sizeOf({ kind: 'Call', call: 1, timeout: 150 * MILLISECOND })).toBeGreaterThan(sizeOf({ kind: 'Call', call: 1, timeout: null }));
+  expect(sizeOf({ kind: 'Call', call: 1, timeout: 150 * MILLISECOND })).toBeGreaterThan(
+    sizeOf({ kind: 'Call', call: 1, timeout: null }),
+  );
 });

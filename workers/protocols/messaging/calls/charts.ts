@@ -9,7 +9,11 @@ type Rows = readonly { readonly node: NodeId; readonly spans: readonly Span[] }[
 const KEPT = 200;
 
 /** What begins with a note, and what ends with it. */
-const begins: { readonly [key: string]: Span['kind'] } = { 'calls.call': 'waits', 'calls.begin': 'works', 'calls.pass': 'waits' };
+const begins: { readonly [key: string]: Span['kind'] } = {
+  'calls.call': 'waits',
+  'calls.begin': 'works',
+  'calls.pass': 'waits',
+};
 const ends: readonly string[] = ['calls.pass', 'calls.answer', 'calls.end', 'calls.stop', 'calls.vain'];
 
 function withSpans(rows: Rows, node: NodeId, change: (spans: readonly Span[]) => readonly Span[]): Rows {
@@ -28,18 +32,33 @@ export const callsCharts: readonly ChartFold[] = [
       for (const effect of effects) {
         if (effect.kind !== 'note' || node === null) continue;
         const text = String(effect.args['call']);
-        if (ends.includes(effect.key)) rows = withSpans(rows, node, (spans) => spans.map((span) => (span.until === null && span.text === text ? { ...span, until: time } : span)));
+        if (ends.includes(effect.key)) {
+          rows = withSpans(rows, node, (spans) =>
+            spans.map((span) => (span.until === null && span.text === text ? { ...span, until: time } : span)),
+          );
+        }
         const kind = begins[effect.key];
-        if (kind) rows = withSpans(rows, node, (spans) => [...spans, { kind, from: time, until: null, text }].slice(-KEPT));
+        if (kind) {
+          rows = withSpans(rows, node, (spans) => [...spans, { kind, from: time, until: null, text }].slice(-KEPT));
+        }
       }
       return rows;
     },
     read(value, _time, look) {
       const rows = value as Rows;
-      const { chain = [] } = look.nodes.map((node) => look.config(node, 'calls') as Config | undefined).find(Boolean) ?? {};
+      const { chain = [] } =
+        look.nodes.map((node) => look.config(node, 'calls') as Config | undefined).find(Boolean) ?? {};
       const activity = chain.map((node): ActivityRow => {
         const spans = rows.find((each) => each.node === node)?.spans ?? [];
-        return { node, spans, marks: [], line: null, says: [{ key: 'calls.activity', args: { calls: spans.filter(({ kind }) => kind === spans[0]!.kind).length } }] };
+        return {
+          node,
+          spans,
+          marks: [],
+          line: null,
+          says: [
+            { key: 'calls.activity', args: { calls: spans.filter(({ kind }) => kind === spans[0]!.kind).length } },
+          ],
+        };
       });
       return { charts: [], warnings: [], activity };
     },

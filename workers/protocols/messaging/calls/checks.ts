@@ -16,7 +16,13 @@ const oneStatus: Invariant = {
   initial: [],
   step(value, event, look, broken) {
     // Whoever calls counts from the beginning again when it has started again.
-    if (event.input.kind === 'start' && event.node !== null && (look.config(event.node, 'calls') as Config | undefined)?.chain[0] === event.node) return [];
+    if (
+      event.input.kind === 'start' &&
+      event.node !== null &&
+      (look.config(event.node, 'calls') as Config | undefined)?.chain[0] === event.node
+    ) {
+      return [];
+    }
     let ended = value as readonly number[];
     for (const { call, status } of notesOf(event, 'calls.end')) {
       if (ended.includes(Number(call))) broken({ node: event.node, call: Number(call), status: String(status) });
@@ -28,14 +34,23 @@ const oneStatus: Invariant = {
 
 const shrinks: Invariant = {
   name: 'calls.deadline-shrinks',
-  source: 'grpc.io, guide "Deadlines", Deadline Propagation: the time that has elapsed is deducted from the timeout that is passed on',
+  source:
+    'grpc.io, guide "Deadlines", Deadline Propagation: the time that has elapsed is deducted from the timeout that is passed on',
   sense: 'always',
   on: ['calls.pass'],
   initial: null,
   step(value, event, _look, broken) {
     for (const { call, timeout, was, elapsed } of notesOf(event, 'calls.pass')) {
       // Each is told to a tenth of a millisecond.
-      if (timeout !== null && Number(timeout) > Math.max(0, Number(was) - Number(elapsed)) + 0.2) broken({ node: event.node, call: Number(call), timeout: Number(timeout), was: Number(was), elapsed: Number(elapsed) });
+      if (timeout !== null && Number(timeout) > Math.max(0, Number(was) - Number(elapsed)) + 0.2) {
+        broken({
+          node: event.node,
+          call: Number(call),
+          timeout: Number(timeout),
+          was: Number(was),
+          elapsed: Number(elapsed),
+        });
+      }
     }
     return value;
   },
@@ -64,9 +79,19 @@ function metric(name: string, read: (counts: Counts) => number): Metric {
   return { name, ...counted, read: (value: Json) => read(value as Counts) };
 }
 
-export const callsMetrics: readonly Metric[] = [metric('callsOk', ({ ok }) => ok), metric('callsFailed', ({ failed }) => failed), metric('handlersInVain', ({ vain }) => vain)];
+export const callsMetrics: readonly Metric[] = [
+  metric('callsOk', ({ ok }) => ok),
+  metric('callsFailed', ({ failed }) => failed),
+  metric('handlersInVain', ({ vain }) => vain),
+];
 
 export const callsBugs: readonly BugSwitch[] = [
-  { name: 'elapsed-not-deducted', rule: 'grpc.io, guide "Deadlines": the time that has elapsed is deducted from the timeout that is passed on' },
-  { name: 'late-reply-taken', rule: 'grpc.io, "Core concepts, architecture and lifecycle": a call that was cancelled is over' },
+  {
+    name: 'elapsed-not-deducted',
+    rule: 'grpc.io, guide "Deadlines": the time that has elapsed is deducted from the timeout that is passed on',
+  },
+  {
+    name: 'late-reply-taken',
+    rule: 'grpc.io, "Core concepts, architecture and lifecycle": a call that was cancelled is over',
+  },
 ];

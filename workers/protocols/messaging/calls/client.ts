@@ -8,7 +8,13 @@ export function call(self: Process, state: ClientState): ClientState {
   const { deadline, cancelAfter, calls, interval } = self.config;
   const number = state.made + 1;
   const timeout = deadline > 0 ? deadline : null;
-  self.note('calls.call', { node: self.id, to, call: number, timeout: timeout === null ? null : millisecondsOf(timeout), ...(timeout === null && patient) });
+  self.note('calls.call', {
+    node: self.id,
+    to,
+    call: number,
+    timeout: timeout === null ? null : millisecondsOf(timeout),
+    ...(timeout === null && patient),
+  });
   self.send(to, { kind: 'Call', call: number, timeout });
   if (timeout !== null) self.setTimer(`deadline:${number}`, timeout);
   if (cancelAfter > 0) self.setTimer(`cancel:${number}`, cancelAfter);
@@ -16,7 +22,10 @@ export function call(self: Process, state: ClientState): ClientState {
   return { ...state, made: number, pending: [...state.pending, { call: number, askedAt: self.monotonic }] };
 }
 
-/** A call has its status, and whatever comes after that is ignored. @param gaveUp whether the client itself has ended it */
+/**
+ * A call has its status, and whatever comes after that is ignored.
+ * @param gaveUp whether the client itself has ended it
+ */
 export function end(self: Process, state: ClientState, number: number, status: Status, gaveUp = false): ClientState {
   const pending = state.pending.find(({ call: its }) => its === number);
   if (!pending && !self.bug('late-reply-taken')) {
@@ -25,8 +34,18 @@ export function end(self: Process, state: ClientState, number: number, status: S
   }
   self.clearTimer(`deadline:${number}`);
   self.clearTimer(`cancel:${number}`);
-  self.note('calls.end', { node: self.id, call: number, status, took: millisecondsOf(self.monotonic - (pending?.askedAt ?? 0)), ...(status !== 'OK' && { form: gaveUp ? 'failed' : status === 'UNAVAILABLE' ? 'refused' : 'error' }) });
-  return { ...state, pending: state.pending.filter((each) => each !== pending), ended: { ...state.ended, [status]: state.ended[status] + 1 } };
+  self.note('calls.end', {
+    node: self.id,
+    call: number,
+    status,
+    took: millisecondsOf(self.monotonic - (pending?.askedAt ?? 0)),
+    ...(status !== 'OK' && { form: gaveUp ? 'failed' : status === 'UNAVAILABLE' ? 'refused' : 'error' }),
+  });
+  return {
+    ...state,
+    pending: state.pending.filter((each) => each !== pending),
+    ended: { ...state.ended, [status]: state.ended[status] + 1 },
+  };
 }
 
 /** The client waits no longer: it resets the stream, which tells the service. */

@@ -6,25 +6,60 @@ import { callsLooks } from './view.ts';
 export const callsView: ProtocolView<State, Message> = {
   ...callsLooks,
   project(state) {
-    if (state.role === 'client') return { glyph: 'disc', numbers: { pending: state.pending.length }, says: { key: 'calls.says.client', args: { ok: state.ended.OK, made: state.made } } };
+    if (state.role === 'client') {
+      return {
+        glyph: 'disc',
+        numbers: { pending: state.pending.length },
+        says: { key: 'calls.says.client', args: { ok: state.ended.OK, made: state.made } },
+      };
+    }
     const [task] = state.tasks;
     const role = task?.vain ? 'wasting' : task?.stage === 'works' ? 'handling' : null;
-    return { glyph: 'disc', numbers: { tasks: state.tasks.length }, ...(role ? { role } : { says: { key: task ? 'calls.says.waits' : 'calls.says.idle' } }) };
+    return {
+      glyph: 'disc',
+      numbers: { tasks: state.tasks.length },
+      ...(role ? { role } : { says: { key: task ? 'calls.says.waits' : 'calls.says.idle' } }),
+    };
   },
   panels(state) {
     if (state.role === 'client') {
       const { OK, CANCELLED, DEADLINE_EXCEEDED, UNAVAILABLE } = state.ended;
-      return [{ kind: 'fields', id: 'calls', title: { key: 'calls.panel.calls' }, fields: [{ name: 'calls.field.ok', value: String(OK) }, { name: 'calls.field.cancelled', value: String(CANCELLED) }, { name: 'calls.field.exceeded', value: String(DEADLINE_EXCEEDED) }, { name: 'calls.field.unavailable', value: String(UNAVAILABLE) }] }];
+      return [
+        {
+          kind: 'fields',
+          id: 'calls',
+          title: { key: 'calls.panel.calls' },
+          fields: [
+            { name: 'calls.field.ok', value: String(OK) },
+            { name: 'calls.field.cancelled', value: String(CANCELLED) },
+            { name: 'calls.field.exceeded', value: String(DEADLINE_EXCEEDED) },
+            { name: 'calls.field.unavailable', value: String(UNAVAILABLE) },
+          ],
+        },
+      ];
     }
     return [
       {
         kind: 'table',
         id: 'tasks',
         title: { key: 'calls.panel.tasks' },
-        columns: [{ title: 'calls.column.call', align: 'end' }, { title: 'calls.column.timeout', align: 'end' }],
-        rows: state.tasks.map(({ call, timeout }) => ({ cells: [{ value: call }, { value: timeout === null ? null : millisecondsOf(timeout) }] })),
+        columns: [
+          { title: 'calls.column.call', align: 'end' },
+          { title: 'calls.column.timeout', align: 'end' },
+        ],
+        rows: state.tasks.map(({ call, timeout }) => ({
+          cells: [{ value: call }, { value: timeout === null ? null : millisecondsOf(timeout) }],
+        })),
       },
-      { kind: 'fields', id: 'calls', title: { key: 'calls.panel.calls' }, fields: [{ name: 'calls.field.done', value: String(state.done) }, { name: 'calls.field.vain', value: String(state.inVain) }] },
+      {
+        kind: 'fields',
+        id: 'calls',
+        title: { key: 'calls.panel.calls' },
+        fields: [
+          { name: 'calls.field.done', value: String(state.done) },
+          { name: 'calls.field.vain', value: String(state.inVain) },
+        ],
+      },
     ];
   },
 };

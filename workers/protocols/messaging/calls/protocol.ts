@@ -20,10 +20,21 @@ export const calls: Protocol<Config, State, Message, Timer, never> = {
       return { role: 'service', tasks: [], done: 0, inVain: 0, closed: false };
     }
     self.setTimer('next', start);
-    return { role: 'client', made: 0, pending: [], ended: { OK: 0, CANCELLED: 0, DEADLINE_EXCEEDED: 0, UNAVAILABLE: 0 } };
+    return {
+      role: 'client',
+      made: 0,
+      pending: [],
+      ended: { OK: 0, CANCELLED: 0, DEADLINE_EXCEEDED: 0, UNAVAILABLE: 0 },
+    };
   },
   receive(self, state, from, message) {
-    if (state.role === 'client') return message.kind === 'Reply' ? end(self, state, message.call, message.status) : message.kind === 'Refuse' ? end(self, state, message.call, 'UNAVAILABLE') : state;
+    if (state.role === 'client') {
+      return message.kind === 'Reply'
+        ? end(self, state, message.call, message.status)
+        : message.kind === 'Refuse'
+          ? end(self, state, message.call, 'UNAVAILABLE')
+          : state;
+    }
     switch (message.kind) {
       case 'Call':
         return begin(self, state, from, message);
@@ -39,12 +50,16 @@ export const calls: Protocol<Config, State, Message, Timer, never> = {
   told(self, state, layer, data) {
     if (layer === 'config') return state;
     const { peer } = data as News;
-    return state.role === 'client' ? state.pending.reduce((before, { call: number }) => end(self, before, number, 'UNAVAILABLE'), state) : disconnect(self, state, peer);
+    return state.role === 'client'
+      ? state.pending.reduce((before, { call: number }) => end(self, before, number, 'UNAVAILABLE'), state)
+      : disconnect(self, state, peer);
   },
   expire(self, state, timer) {
     if (state.role === 'service') return expireAtService(self, state, timer);
     if (timer === 'next') return call(self, state);
-    return timer.startsWith('cancel') ? cancel(self, state, numberOf(timer)) : expireAtClient(self, state, numberOf(timer));
+    return timer.startsWith('cancel')
+      ? cancel(self, state, numberOf(timer))
+      : expireAtClient(self, state, numberOf(timer));
   },
 };
 

@@ -1,9 +1,23 @@
 /** A service: it works, calls the next one with what is left of the deadline, and answers. */
 import { millisecondsOf } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
-import { nextOf, patient, type Message, type Process, type ServiceState, type Status, type Task, type Timer } from './state.ts';
+import {
+  nextOf,
+  patient,
+  type Message,
+  type Process,
+  type ServiceState,
+  type Status,
+  type Task,
+  type Timer,
+} from './state.ts';
 
-export function begin(self: Process, state: ServiceState, from: NodeId, { call, timeout }: Extract<Message, { kind: 'Call' }>): ServiceState {
+export function begin(
+  self: Process,
+  state: ServiceState,
+  from: NodeId,
+  { call, timeout }: Extract<Message, { kind: 'Call' }>,
+): ServiceState {
   if (state.closed) {
     self.note('calls.refuse', { node: self.id, from, call });
     self.send(from, { kind: 'Refuse', call });
@@ -11,10 +25,20 @@ export function begin(self: Process, state: ServiceState, from: NodeId, { call, 
   }
   const { chain, handling } = self.config;
   const takes = handling[Math.min(handling.length, chain.indexOf(self.id)) - 1] ?? 0;
-  self.note('calls.begin', { node: self.id, from, call, work: millisecondsOf(takes), timeout: timeout === null ? null : millisecondsOf(timeout), ...(timeout === null && patient) });
+  self.note('calls.begin', {
+    node: self.id,
+    from,
+    call,
+    work: millisecondsOf(takes),
+    timeout: timeout === null ? null : millisecondsOf(timeout),
+    ...(timeout === null && patient),
+  });
   if (timeout !== null) self.setTimer(`deadline:${call}`, timeout);
   self.setTimer(`work:${call}`, takes);
-  return { ...state, tasks: [...state.tasks, { call, from, begunAt: self.monotonic, timeout, stage: 'works', vain: false }] };
+  return {
+    ...state,
+    tasks: [...state.tasks, { call, from, begunAt: self.monotonic, timeout, stage: 'works', vain: false }],
+  };
 }
 
 export function expireAtService(self: Process, state: ServiceState, timer: Timer): ServiceState {
@@ -37,7 +61,11 @@ function worked(self: Process, state: ServiceState, task: Task): ServiceState {
   const elapsed = self.bug('elapsed-not-deducted') ? 0 : self.monotonic - task.begunAt;
   // A deadline that has passed is sent as 0: the next service begins all the same.
   const left = timeout === null || !self.config.propagates ? null : Math.max(0, timeout - elapsed);
-  const told = { timeout: left === null ? null : millisecondsOf(left), was: timeout === null ? null : millisecondsOf(timeout), elapsed: millisecondsOf(self.monotonic - task.begunAt) };
+  const told = {
+    timeout: left === null ? null : millisecondsOf(left),
+    was: timeout === null ? null : millisecondsOf(timeout),
+    elapsed: millisecondsOf(self.monotonic - task.begunAt),
+  };
   self.note('calls.pass', { node: self.id, to, call, ...told, ...(left === null && patient) });
   self.send(to, { kind: 'Call', call, timeout: left });
   if (left !== null) self.setTimer(`below:${call}`, left);
@@ -65,12 +93,21 @@ function answer(self: Process, state: ServiceState, task: Task, status: Status):
     self.note('calls.vain', { node: self.id, from, call, took: millisecondsOf(self.monotonic - task.begunAt) });
     return { ...state, tasks, inVain: state.inVain + 1 };
   }
-  self.note('calls.answer', { node: self.id, to: from, call, status, took: millisecondsOf(self.monotonic - task.begunAt) });
+  self.note('calls.answer', {
+    node: self.id,
+    to: from,
+    call,
+    status,
+    took: millisecondsOf(self.monotonic - task.begunAt),
+  });
   self.send(from, { kind: 'Reply', call, status });
   return { ...state, tasks, done: state.done + 1 };
 }
 
-/** Nobody waits for a call any more. A handler that looks stops, and tells the next service; any other goes on for nothing. */
+/**
+ * Nobody waits for a call any more. A handler that looks stops, and tells the next service; any other goes on for
+ * nothing.
+ */
 export function stop(self: Process, state: ServiceState, number: number, why: 'cancelled' | 'expired'): ServiceState {
   const task = state.tasks.find(({ call }) => call === number);
   if (!task || task.vain) return state;

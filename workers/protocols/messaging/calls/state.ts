@@ -1,6 +1,6 @@
 /**
- * Remote procedure calls down a chain of services, as gRPC makes them: deadlines that shrink on their way, and cancellations.
- * To read in this order: `protocol.ts`, `client.ts`, `service.ts`.
+ * Remote procedure calls down a chain of services, as gRPC makes them: deadlines that shrink on their way, and
+ * cancellations. To read in this order: `protocol.ts`, `client.ts`, `service.ts`.
  */
 import type { Self } from '../../../model/protocol.ts';
 import type { ConfigOf } from '../../../model/setting.ts';
@@ -23,11 +23,31 @@ export type Message =
 
 /** A call under way at the client. */
 export type Pending = { readonly call: number; readonly askedAt: Nanoseconds };
-export type ClientState = { readonly role: 'client'; readonly made: number; readonly pending: readonly Pending[]; readonly ended: { readonly [Name in Status]: number } };
+export type ClientState = {
+  readonly role: 'client';
+  readonly made: number;
+  readonly pending: readonly Pending[];
+  readonly ended: { readonly [Name in Status]: number };
+};
 
-/** What a service does for a call: it works itself, or waits for the next service. `vain`: nobody waits for it any more. */
-export type Task = { readonly call: number; readonly from: NodeId; readonly begunAt: Nanoseconds; readonly timeout: Nanoseconds | null; readonly stage: 'works' | 'waits'; readonly vain: boolean };
-export type ServiceState = { readonly role: 'service'; readonly tasks: readonly Task[]; readonly done: number; readonly inVain: number; readonly closed: boolean };
+/**
+ * What a service does for a call: it works itself, or waits for the next service. `vain`: nobody waits for it any more.
+ */
+export type Task = {
+  readonly call: number;
+  readonly from: NodeId;
+  readonly begunAt: Nanoseconds;
+  readonly timeout: Nanoseconds | null;
+  readonly stage: 'works' | 'waits';
+  readonly vain: boolean;
+};
+export type ServiceState = {
+  readonly role: 'service';
+  readonly tasks: readonly Task[];
+  readonly done: number;
+  readonly inVain: number;
+  readonly closed: boolean;
+};
 
 export type State = ClientState | ServiceState;
 export type Timer = 'next' | 'close' | `deadline:${number}` | `cancel:${number}` | `work:${number}` | `below:${number}`;

@@ -1,9 +1,11 @@
 /** What is said of remote procedure calls. */
 export const texts = {
   'calls.call.sentence': '<n>{node}</n> calls <n>{to}</n> and will wait {timeout} ms for the answer.',
-  'calls.call.sentence_patient': '<n>{node}</n> calls <n>{to}</n> without a deadline: it will wait as long as it takes.',
+  'calls.call.sentence_patient':
+    '<n>{node}</n> calls <n>{to}</n> without a deadline: it will wait as long as it takes.',
   'calls.call.why': '<v>call</v>= <b>{call}</b>',
-  'calls.begin.sentence': '<n>{node}</n> starts handling a call from <n>{from}</n>, which will wait at most {timeout} ms.',
+  'calls.begin.sentence':
+    '<n>{node}</n> starts handling a call from <n>{from}</n>, which will wait at most {timeout} ms.',
   'calls.begin.sentence_patient': '<n>{node}</n> starts handling a call from <n>{from}</n>. The call has no deadline.',
   'calls.begin.why': '<v>work</v>= <b>{work}</b> ms for call {call}',
   'calls.pass.sentence': '<n>{node}</n> now calls <n>{to}</n>, and passes on the time left until the deadline.',
@@ -20,14 +22,18 @@ export const texts = {
   'calls.close.sentence': '<n>{node}</n> shuts down: it finishes the calls in progress, and accepts no new ones.',
   'calls.close.why': '<v>in progress</v>= <b>{calls}</b>',
   'calls.refuse.sentence': '<n>{node}</n> is shutting down, and refuses call {call} from <n>{from}</n>.',
-  'calls.late.sentence': 'The answer to call {call} arrives too late: <n>{node}</n> has already given up, and ignores it.',
+  'calls.late.sentence':
+    'The answer to call {call} arrives too late: <n>{node}</n> has already given up, and ignores it.',
   'calls.stop.sentence': '<n>{node}</n> learns that call {call} was cancelled, and stops working on it.',
   'calls.stop.sentence_expired': 'The deadline of call {call} has passed, and <n>{node}</n> stops working on it.',
   'calls.stop.why': '<v>worked or waited</v>= <b>{took}</b> ms',
-  'calls.unheeded.sentence': 'Call {call} was cancelled, but the handler on <n>{node}</n> does not check, and keeps working.',
-  'calls.unheeded.sentence_expired': 'The deadline of call {call} has passed, but the handler on <n>{node}</n> does not check, and keeps working.',
+  'calls.unheeded.sentence':
+    'Call {call} was cancelled, but the handler on <n>{node}</n> does not check, and keeps working.',
+  'calls.unheeded.sentence_expired':
+    'The deadline of call {call} has passed, but the handler on <n>{node}</n> does not check, and keeps working.',
   'calls.unheeded.why': '<v>so far</v>= <b>{took}</b> ms',
-  'calls.vain.sentence': '<n>{node}</n> has finished call {call}, but <n>{from}</n> is no longer waiting: the work was wasted.',
+  'calls.vain.sentence':
+    '<n>{node}</n> has finished call {call}, but <n>{from}</n> is no longer waiting: the work was wasted.',
   'calls.vain.why': '<v>took</v>= <b>{took}</b> ms',
   'calls.timer.next.next': '{node} makes the next call',
   'calls.timer.deadline.next': 'the deadline of {node} passes',
@@ -55,7 +61,8 @@ export const texts = {
   'invariant.calls.one-status': 'A call ends once',
   'invariant.calls.one-status.broken': 'Call {call} of <n>{node}</n> ended a second time, with status {status}.',
   'invariant.calls.deadline-shrinks': 'The elapsed time is deducted before a deadline is passed on',
-  'invariant.calls.deadline-shrinks.broken': '<n>{node}</n> passed on a timeout of {timeout} ms, though {elapsed} of its {was} ms had elapsed.',
+  'invariant.calls.deadline-shrinks.broken':
+    '<n>{node}</n> passed on a timeout of {timeout} ms, though {elapsed} of its {was} ms had elapsed.',
   'metric.callsOk': 'Calls answered',
   'metric.callsFailed': 'Calls given up',
   'metric.handlersInVain': 'Handlers that finished for nobody',

@@ -55,7 +55,8 @@ export const texts = {
   'invariant.calls.one-status': '每次调用只结束一次',
   'invariant.calls.one-status.broken': '<n>{node}</n> 的调用 {call} 又结束了一次，状态为 {status}。',
   'invariant.calls.deadline-shrinks': '向下传递的截止时间要扣除已过去的时间',
-  'invariant.calls.deadline-shrinks.broken': '<n>{node}</n> 原有的 {was} ms 已用去 {elapsed} ms，传给下游的超时时间却是 {timeout} ms。',
+  'invariant.calls.deadline-shrinks.broken':
+    '<n>{node}</n> 原有的 {was} ms 已用去 {elapsed} ms，传给下游的超时时间却是 {timeout} ms。',
   'metric.callsOk': '得到答复的调用',
   'metric.callsFailed': '放弃的调用',
   'metric.handlersInVain': '白做的处理',

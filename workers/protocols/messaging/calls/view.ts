@@ -18,7 +18,11 @@ export const callsLooks: ProtocolLooks<Message> = {
     'calls.begin': { weight: 62, slots: ['node', 'from', 'call', 'work', 'timeout'], forms: { patient: [] } },
     'calls.pass': { weight: 80, slots: ['node', 'to', 'call', 'timeout', 'was', 'elapsed'], forms: { patient: [] } },
     'calls.answer': { weight: 60, slots: ['node', 'to', 'call', 'status', 'took'] },
-    'calls.end': { weight: 92, slots: ['node', 'call', 'status', 'took'], forms: { failed: [], refused: [], error: [] } },
+    'calls.end': {
+      weight: 92,
+      slots: ['node', 'call', 'status', 'took'],
+      forms: { failed: [], refused: [], error: [] },
+    },
     'calls.close': { weight: 88, slots: ['node', 'calls'] },
     'calls.refuse': { weight: 84, slots: ['node', 'from', 'call'] },
     'calls.late': { weight: 50, slots: ['node', 'call'] },

@@ -13,9 +13,20 @@ function rowOf({ name, messages }: Queue): Row {
   let held = 0;
   tableForEach(messages, (kept, key) => {
     if (kept.held) held += 1;
-    if (cells.length < CELLS_MAX) cells.push({ text: String(Number(key)), state: kept.held ? 'held' : 'waits', ...(kept.attempts > 1 && { attempt: kept.attempts }) });
+    if (cells.length < CELLS_MAX) {
+      cells.push({
+        text: String(Number(key)),
+        state: kept.held ? 'held' : 'waits',
+        ...(kept.attempts > 1 && { attempt: kept.attempts }),
+      });
+    }
   });
-  return { name, cells: cells.toReversed(), length: messages.size, says: { key: 'capture.says.queue', args: { ready: messages.size - held, held } } };
+  return {
+    name,
+    cells: cells.toReversed(),
+    length: messages.size,
+    says: { key: 'capture.says.queue', args: { ready: messages.size - held, held } },
+  };
 }
 
 export const captureView: ProtocolView<State, Recorded> = {

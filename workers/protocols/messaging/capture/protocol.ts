@@ -21,15 +21,35 @@ function waitBehind(self: Node, number: number): number | null {
   return null;
 }
 
-function noteSent(self: Node, { to, protocol, name, about = '', length, repeats, time }: Sighting, number: number): void {
+function noteSent(
+  self: Node,
+  { to, protocol, name, about = '', length, repeats, time }: Sighting,
+  number: number,
+): void {
   const args = { node: self.id, peer: to[0] ?? null, name, about, protocol, bytes: length, others: to.length };
-  if (repeats === undefined) return self.note('capture.send', { ...args, ...((to.length > 1 || about !== '') && { form: to.length > 1 ? 'group' : 'about' }) });
+  if (repeats === undefined) {
+    return self.note('capture.send', {
+      ...args,
+      ...((to.length > 1 || about !== '') && { form: to.length > 1 ? 'group' : 'about' }),
+    });
+  }
   const first = self.config.packets[repeats - 1];
-  self.note('capture.again', { ...args, first: repeats, waited: first ? milliseconds(time - first.time) : 0, ...(repeats === number && { form: 'unseen' }) });
+  self.note('capture.again', {
+    ...args,
+    first: repeats,
+    waited: first ? milliseconds(time - first.time) : 0,
+    ...(repeats === number && { form: 'unseen' }),
+  });
 }
 
 function partOf({ brokers, publishers, consumers }: Config, node: NodeId): State['part'] {
-  return brokers.includes(node) ? 'broker' : publishers.includes(node) ? 'publisher' : consumers.includes(node) ? 'consumer' : 'host';
+  return brokers.includes(node)
+    ? 'broker'
+    : publishers.includes(node)
+      ? 'publisher'
+      : consumers.includes(node)
+        ? 'consumer'
+        : 'host';
 }
 
 /** What a capture has seen, told again: each packet leaves its sender when it did, and nobody decides anything. */
@@ -41,7 +61,14 @@ export const capture: Protocol<Config, State, Recorded, 'next', never> = {
   settling: () => 0,
   size: ({ length }) => length,
   isDoomed: ({ number }, { packets }) => packets[number - 1]?.lost === true,
-  start: (self, config) => ({ part: partOf(config, self.id), queues: queuesOf(config, self.id), next: waitBehind(self, 0), sent: none, received: none, heard: null }),
+  start: (self, config) => ({
+    part: partOf(config, self.id),
+    queues: queuesOf(config, self.id),
+    next: waitBehind(self, 0),
+    sent: none,
+    received: none,
+    heard: null,
+  }),
   expire(self, state) {
     const { next: number, sent } = state;
     const packet = number === null ? undefined : self.config.packets[number - 1];
@@ -50,11 +77,29 @@ export const capture: Protocol<Config, State, Recorded, 'next', never> = {
     const message: Recorded = { kind, about, protocol, length, number, ...(repeats !== undefined && { repeats }) };
     noteSent(self, packet, number);
     for (const to of packet.to) self.send(to, message);
-    return { ...state, queues: after(state.queues, packet, true), next: waitBehind(self, number), sent: more(sent, length) };
+    return {
+      ...state,
+      queues: after(state.queues, packet, true),
+      next: waitBehind(self, number),
+      sent: more(sent, length),
+    };
   },
   receive(self, state, from, { kind: name, about, protocol, length, number }) {
-    self.note('capture.get', { node: self.id, peer: from, name, about, protocol, bytes: length, ...(about !== '' && { form: 'about' }) });
+    self.note('capture.get', {
+      node: self.id,
+      peer: from,
+      name,
+      about,
+      protocol,
+      bytes: length,
+      ...(about !== '' && { form: 'about' }),
+    });
     const packet = self.config.packets[number - 1];
-    return { ...state, ...(packet && { queues: after(state.queues, packet, false) }), received: more(state.received, length), heard: { from, number } };
+    return {
+      ...state,
+      ...(packet && { queues: after(state.queues, packet, false) }),
+      received: more(state.received, length),
+      heard: { from, number },
+    };
   },
 };

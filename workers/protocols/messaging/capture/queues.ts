@@ -12,7 +12,9 @@ const isToBroker = ({ does }: Move): boolean => does === 'put' || does === 'done
 
 export function queuesOf({ packets, brokers }: Config, node: NodeId): readonly Queue[] {
   if (!brokers.includes(node)) return [];
-  const names = packets.flatMap(({ from, to, moves = [] }) => moves.flatMap((move) => ((isToBroker(move) ? to.includes(node) : from === node) ? [move.queue] : [])));
+  const names = packets.flatMap(({ from, to, moves = [] }) =>
+    moves.flatMap((move) => ((isToBroker(move) ? to.includes(node) : from === node) ? [move.queue] : [])),
+  );
   return [...new Set(names)].map((name) => ({ name, messages: emptyTable() }));
 }
 
@@ -21,11 +23,21 @@ function moved(queue: Queue, { message, does }: Move): Queue {
   const { messages } = queue;
   const attempts = tableGet(messages, key)?.attempts ?? 0;
   if (does === 'done' || does === 'take') return { ...queue, messages: tableRemove(messages, key) };
-  return { ...queue, messages: tableSet(messages, key, does === 'put' ? { attempts, held: false } : { attempts: attempts + 1, held: true }) };
+  return {
+    ...queue,
+    messages: tableSet(
+      messages,
+      key,
+      does === 'put' ? { attempts, held: false } : { attempts: attempts + 1, held: true },
+    ),
+  };
 }
 
 /** @param sent whether the node has sent the packet, or got it */
 export function after(queues: readonly Queue[], { moves = [] }: Sighting, sent: boolean): readonly Queue[] {
   const own = queues.length === 0 ? [] : moves.filter((move) => isToBroker(move) !== sent);
-  return own.reduce((all, move) => all.map((queue) => (queue.name === move.queue ? moved(queue, move) : queue)), queues);
+  return own.reduce(
+    (all, move) => all.map((queue) => (queue.name === move.queue ? moved(queue, move) : queue)),
+    queues,
+  );
 }

@@ -19,8 +19,20 @@ const sighting = {
   repeats: { type: 'integer', minimum: 1, optional: true },
   /** It did not arrive. */
   lost: { type: 'boolean', optional: true },
-  /** What it does to the queues of its broker: puts a message there, hands it to a program that has to acknowledge it or needs not, ends it. */
-  moves: { type: 'object', list: true, optional: true, fields: { queue: { type: 'text' }, message: { type: 'integer', minimum: 1 }, does: { type: 'text', choices: ['put', 'hand', 'take', 'done'] } } },
+  /**
+   * What it does to the queues of its broker: puts a message there, hands it to a program that has to acknowledge it or
+   * needs not, ends it.
+   */
+  moves: {
+    type: 'object',
+    list: true,
+    optional: true,
+    fields: {
+      queue: { type: 'text' },
+      message: { type: 'integer', minimum: 1 },
+      does: { type: 'text', choices: ['put', 'hand', 'take', 'done'] },
+    },
+  },
   /** How its bytes begin (tcpdump.org/linktypes.html), and what was captured of them, in hexadecimal digits. */
   link: { type: 'integer', minimum: 0, optional: true },
   bytes: { type: 'text', optional: true },

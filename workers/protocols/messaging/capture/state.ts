@@ -6,7 +6,10 @@ import type { captureSettings } from './settings.ts';
 export type Config = ConfigOf<typeof captureSettings>;
 export type Sighting = Config['packets'][number];
 
-/** A packet on its way again. `kind` is what it says, as its protocol's people call it; `number` its place in the capture. */
+/**
+ * A packet on its way again. `kind` is what it says, as its protocol's people call it; `number` its place in the
+ * capture.
+ */
 export type Recorded = {
   readonly kind: string;
   readonly about: string;

@@ -4,9 +4,11 @@ export const texts = {
   'capture.send.sentence_about': '<n>{node}</n> sends a packet to <n>{peer}</n>: <b>{name}</b>, {about}.',
   'capture.send.sentence_group': '<n>{node}</n> sends one packet to several hosts ({others}): <b>{name}</b>.',
   'capture.send.why': '<v>{protocol}</v>packet of <b>{bytes}</b> bytes, at its recorded time',
-  'capture.again.sentence': '<n>{node}</n> sends <b>{name}</b> to <n>{peer}</n> again: it is a retransmission of packet {first}.',
+  'capture.again.sentence':
+    '<n>{node}</n> sends <b>{name}</b> to <n>{peer}</n> again: it is a retransmission of packet {first}.',
   'capture.again.why': '<v>waited</v>= <b>{waited}</b> ms since packet {first}',
-  'capture.again.sentence_unseen': '<n>{node}</n> sends <b>{name}</b> to <n>{peer}</n> again; the original is not in the capture.',
+  'capture.again.sentence_unseen':
+    '<n>{node}</n> sends <b>{name}</b> to <n>{peer}</n> again; the original is not in the capture.',
   'capture.again.why_unseen': '<v>sequence number</v>below the highest one that was seen before: it fills a gap',
   'capture.get.sentence': '<n>{node}</n> gets a packet from <n>{peer}</n>: <b>{name}</b>.',
   'capture.get.sentence_about': '<n>{node}</n> gets a packet from <n>{peer}</n>: <b>{name}</b>, {about}.',

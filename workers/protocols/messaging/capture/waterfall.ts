@@ -25,8 +25,20 @@ function rowOf({ name, status, start, phases }: Config['requests'][number], numb
     return { ...look, from, until };
   });
   const drawn = spans.filter(({ kind, from, until: end }) => (kind === 'works' ? status > 0 : from !== end));
-  const says = [{ key: 'capture.activity.took', args: { took: millisecondsOf(until - start) } }, status > 0 ? { key: 'capture.activity.status', args: { status: String(status) } } : { key: 'capture.activity.failed' }];
-  return { node: String(number), name, spans: drawn, marks: status > 0 ? [] : [{ kind: 'lost', at: until, text: '' }], line: null, says };
+  const says = [
+    { key: 'capture.activity.took', args: { took: millisecondsOf(until - start) } },
+    status > 0
+      ? { key: 'capture.activity.status', args: { status: String(status) } }
+      : { key: 'capture.activity.failed' },
+  ];
+  return {
+    node: String(number),
+    name,
+    spans: drawn,
+    marks: status > 0 ? [] : [{ kind: 'lost', at: until, text: '' }],
+    line: null,
+    says,
+  };
 }
 
 export const captureWaterfall: ChartFold = {
@@ -38,7 +50,18 @@ export const captureWaterfall: ChartFold = {
   step: (value) => value,
   read(_value, time, look) {
     const { requests = [] } = (look.config(look.nodes[0] ?? '', 'capture') as Config | undefined) ?? {};
-    const first = ROWS_MAX * Math.floor(Math.max(0, requests.findLastIndex(({ start }) => start <= time)) / ROWS_MAX);
-    return { charts: [], warnings: [], activity: requests.slice(first, first + ROWS_MAX).map((request, at) => rowOf(request, first + at)) };
+    const first =
+      ROWS_MAX *
+      Math.floor(
+        Math.max(
+          0,
+          requests.findLastIndex(({ start }) => start <= time),
+        ) / ROWS_MAX,
+      );
+    return {
+      charts: [],
+      warnings: [],
+      activity: requests.slice(first, first + ROWS_MAX).map((request, at) => rowOf(request, first + at)),
+    };
   },
 };

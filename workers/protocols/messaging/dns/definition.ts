@@ -6,10 +6,15 @@ import { dnsSettings } from './settings.ts';
 import type { Message, State } from './state.ts';
 import { dnsLooks } from './view.ts';
 
-const view: ProtocolView<State, Message> = { ...dnsLooks, project: ({ cache }) => ({ glyph: 'disc', numbers: { cached: cache.length } }), panels: () => [] };
+const view: ProtocolView<State, Message> = {
+  ...dnsLooks,
+  project: ({ cache }) => ({ glyph: 'disc', numbers: { cached: cache.length } }),
+  panels: () => [],
+};
 
 export const dnsDefinition: ProtocolEntry = {
-  protocol: dns, view,
+  protocol: dns,
+  view,
   settings: dnsSettings,
   invariants: [],
   metrics: [],

@@ -7,7 +7,12 @@ export type Config = ConfigOf<typeof dnsSettings>;
 
 export type Query = { readonly kind: 'Query'; readonly id: number; readonly name: string };
 /** `node` is null where the name does not exist. */
-export type Response = { readonly kind: 'Response'; readonly id: number; readonly name: string; readonly node: NodeId | null };
+export type Response = {
+  readonly kind: 'Response';
+  readonly id: number;
+  readonly name: string;
+  readonly node: NodeId | null;
+};
 export type Message = Query | Response;
 
 /** What a program tells `dns` on its node, and what it is told back: null where the name was not found. */
@@ -16,7 +21,12 @@ export type Found = Lookup & { readonly node: NodeId | null };
 
 export type State = {
   /** The lookup in progress, and the program that waits for it. */
-  readonly asking: { readonly query: Query; readonly program: string; readonly since: Nanoseconds; readonly attempt: number } | null;
+  readonly asking: {
+    readonly query: Query;
+    readonly program: string;
+    readonly since: Nanoseconds;
+    readonly attempt: number;
+  } | null;
   /** Of the resolver: names that it knows, and queries for one that it is still asking for. */
   readonly cache: readonly string[];
   readonly waiting: readonly { readonly from: NodeId; readonly query: Query }[];

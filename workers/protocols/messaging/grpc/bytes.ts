@@ -1,4 +1,7 @@
-/** Frames of HTTP/2 with messages of gRPC in them (grpc.io, "PROTOCOL-HTTP2"). Headers are as long as at the beginning of a connection. */
+/**
+ * Frames of HTTP/2 with messages of gRPC in them (grpc.io, "PROTOCOL-HTTP2"). Headers are as long as at the beginning
+ * of a connection.
+ */
 import type { MessageBytes } from '../../../model/bytes.ts';
 import type { JsonObject } from '../../../model/json.ts';
 import { MILLISECOND } from '../../../model/time.ts';
@@ -13,11 +16,20 @@ import type { Data, Message, Status } from './state.ts';
 const STREAM = 1;
 /** The head of a frame (RFC 9113, section 4.1); before a message, one byte for compression and four for its length. */
 const [FRAME, PREFIX] = [9, 5];
-const codes: { readonly [Name in Status]: string } = { OK: '0', CANCELLED: '1', DEADLINE_EXCEEDED: '4', UNAVAILABLE: '14' };
+const codes: { readonly [Name in Status]: string } = {
+  OK: '0',
+  CANCELLED: '1',
+  DEADLINE_EXCEEDED: '4',
+  UNAVAILABLE: '14',
+};
 
 /** An order by its number, with so many bytes of content. */
 function orderBytes(number: number, content: number): Uint8Array {
-  return encode(protobufOf(order), { id: number, ...(content > 0 && { blob: { hex: '00'.repeat(content) } }) }, 'client').bytes;
+  return encode(
+    protobufOf(order),
+    { id: number, ...(content > 0 && { blob: { hex: '00'.repeat(content) } }) },
+    'client',
+  ).bytes;
 }
 
 const varintLength = (value: number): number => 1 + (value >= 128 ? varintLength(Math.floor(value / 128)) : 0);
@@ -35,17 +47,38 @@ const settings = (window: number): readonly JsonObject[] => [
 const acknowledged: JsonObject = { type: 4, flags: { settings: true }, streamid: 0 };
 
 function headers(isLast: boolean, fields: readonly (readonly [name: string, value: string])[]): JsonObject {
-  return { type: 1, flags: { eh: true, end_stream: isLast }, streamid: STREAM, header: fields.map(([name, value]) => ({ name, value, representation: 'Literal Header Field without Indexing - New Name' })) };
+  return {
+    type: 1,
+    flags: { eh: true, end_stream: isLast },
+    streamid: STREAM,
+    header: fields.map(([name, value]) => ({
+      name,
+      value,
+      representation: 'Literal Header Field without Indexing - New Name',
+    })),
+  };
 }
 
-const answered = [[':status', '200'], ['content-type', 'application/grpc']] as const;
+const answered = [
+  [':status', '200'],
+  ['content-type', 'application/grpc'],
+] as const;
 
 /** The frames of a message but for the data itself. */
 function headOf(message: Message): readonly JsonObject[] {
   switch (message.kind) {
     case 'HEADERS': {
-      const timeout = message.timeout === null ? [] : [['grpc-timeout', `${Math.floor(message.timeout / MILLISECOND)}m`] as const];
-      const asked = [[':method', 'POST'], [':scheme', 'http'], [':path', message.path], [':authority', 'shop.test'], ...timeout, ['content-type', 'application/grpc'], ['te', 'trailers']] as const;
+      const timeout =
+        message.timeout === null ? [] : [['grpc-timeout', `${Math.floor(message.timeout / MILLISECOND)}m`] as const];
+      const asked = [
+        [':method', 'POST'],
+        [':scheme', 'http'],
+        [':path', message.path],
+        [':authority', 'shop.test'],
+        ...timeout,
+        ['content-type', 'application/grpc'],
+        ['te', 'trailers'],
+      ] as const;
       return [{ magic: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' }, ...settings(message.window), headers(false, asked)];
     }
     case 'SETTINGS':
@@ -53,7 +86,12 @@ function headOf(message: Message): readonly JsonObject[] {
     case 'DATA':
       return message.first ? [headers(false, answered)] : [];
     case 'WINDOW_UPDATE':
-      return [0, STREAM].map((streamid) => ({ type: 8, flags: {}, streamid, window_size_increment: message.increment }));
+      return [0, STREAM].map((streamid) => ({
+        type: 8,
+        flags: {},
+        streamid,
+        window_size_increment: message.increment,
+      }));
     case 'TRAILERS':
       return [headers(true, [...(message.first ? answered : []), ['grpc-status', codes[message.status]]])];
     case 'RST_STREAM':
@@ -69,7 +107,12 @@ export function sizeOf(message: Message): number {
 function dataOf({ number, content, from, to, last }: Data): JsonObject {
   const body = orderBytes(number, content);
   const whole = `00${body.length.toString(16).padStart(8, '0')}${hexOf(body)}`;
-  return { type: 0, flags: { end_stream: last === true }, streamid: STREAM, data: { hex: whole.slice(2 * from, 2 * to) } };
+  return {
+    type: 0,
+    flags: { end_stream: last === true },
+    streamid: STREAM,
+    data: { hex: whole.slice(2 * from, 2 * to) },
+  };
 }
 
 export const grpcStreamBytes: MessageBytes<Message> = {

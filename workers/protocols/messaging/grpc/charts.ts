@@ -7,7 +7,13 @@ import { lengthOf } from './bytes.ts';
 import type { Config } from './state.ts';
 
 type Point = readonly [time: Nanoseconds, value: number];
-type Row = { readonly node: string; readonly spans: readonly Span[]; readonly points: readonly Point[]; readonly sent: number; readonly handled: number };
+type Row = {
+  readonly node: string;
+  readonly spans: readonly Span[];
+  readonly points: readonly Point[];
+  readonly sent: number;
+  readonly handled: number;
+};
 
 const KEPT = 200;
 
@@ -38,18 +44,34 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
   const last = row.spans.at(-1);
   const goesOn = doing === undefined || (last?.until === null && last.kind === doing);
   const ended = row.spans.map((span) => (span.until === null ? { ...span, until: time } : span));
-  const spans = goesOn ? row.spans : [...ended, ...(doing === null ? [] : [{ kind: doing, from: time, until: null, text: '' }])].slice(-KEPT);
+  const spans = goesOn
+    ? row.spans
+    : [...ended, ...(doing === null ? [] : [{ kind: doing, from: time, until: null, text: '' }])].slice(-KEPT);
   const waiting = key === 'grpc.got' || key === 'grpc.handled' ? Number(args['waiting']) : null;
   return {
     ...row,
     spans,
-    points: waiting === null || waiting === row.points.at(-1)?.[1] ? row.points : [...row.points, [time, waiting] as const].slice(-KEPT),
+    points:
+      waiting === null || waiting === row.points.at(-1)?.[1]
+        ? row.points
+        : [...row.points, [time, waiting] as const].slice(-KEPT),
     sent: row.sent + (key === 'grpc.send' ? 1 : 0),
     handled: row.handled + (key === 'grpc.handled' ? 1 : 0),
   };
 }
 
-const on = ['grpc.call', 'grpc.begin', 'grpc.send', 'grpc.blocked', 'grpc.room', 'grpc.got', 'grpc.handled', 'grpc.finish', 'grpc.stop', 'grpc.end'];
+const on = [
+  'grpc.call',
+  'grpc.begin',
+  'grpc.send',
+  'grpc.blocked',
+  'grpc.room',
+  'grpc.got',
+  'grpc.handled',
+  'grpc.finish',
+  'grpc.stop',
+  'grpc.end',
+];
 
 export const grpcCharts: readonly ChartFold[] = [
   {
@@ -62,7 +84,12 @@ export const grpcCharts: readonly ChartFold[] = [
       for (const effect of effects) {
         if (effect.kind !== 'note' || node === null || !on.includes(effect.key)) continue;
         const at = rows.findIndex((row) => row.node === node);
-        const row = after(rows[at] ?? { node, spans: [], points: [], sent: 0, handled: 0 }, effect.key, effect.args, time);
+        const row = after(
+          rows[at] ?? { node, spans: [], points: [], sent: 0, handled: 0 },
+          effect.key,
+          effect.args,
+          time,
+        );
         rows = at < 0 ? [...rows, row] : rows.with(at, row);
       }
       return rows;
@@ -71,7 +98,13 @@ export const grpcCharts: readonly ChartFold[] = [
       const activity = (value as readonly Row[]).map(({ node, spans, points, sent, handled }): ActivityRow => {
         const { window, contentBytes, streams, client } = look.config(node, 'grpc') as Config;
         const isFed = streams === 'both' || (streams === 'server') === (node === client);
-        return { node, spans, marks: [], line: isFed && points.length > 0 ? { points, room: Math.floor(window / lengthOf(1, contentBytes)) } : null, says: [{ key: 'grpc.activity', args: { sent, handled } }] };
+        return {
+          node,
+          spans,
+          marks: [],
+          line: isFed && points.length > 0 ? { points, room: Math.floor(window / lengthOf(1, contentBytes)) } : null,
+          says: [{ key: 'grpc.activity', args: { sent, handled } }],
+        };
       });
       return { charts: [], warnings: [], activity };
     },

@@ -46,7 +46,9 @@ const isWhole: Invariant = {
     const { node } = event;
     for (const { key, args } of notesIn(event)) {
       const of = countOf(look.config(node!, 'grpc') as Config, 'server');
-      if (key === 'grpc.end' && args['status'] === 'OK' && Number(args['got']) < of) broken({ node, got: Number(args['got']), of });
+      if (key === 'grpc.end' && args['status'] === 'OK' && Number(args['got']) < of) {
+        broken({ node, got: Number(args['got']), of });
+      }
     }
     return value;
   },
@@ -74,13 +76,25 @@ const stops: Invariant = {
 export const grpcInvariants: readonly Invariant[] = [inWindow, isWhole, stops];
 
 function counted(name: string, key: string): Metric {
-  return { name, on: [key], initial: 0, step: (value, event) => Number(value) + notesIn(event).filter((note) => note.key === key).length, read: (value) => Number(value) };
+  return {
+    name,
+    on: [key],
+    initial: 0,
+    step: (value, event) => Number(value) + notesIn(event).filter((note) => note.key === key).length,
+    read: (value) => Number(value),
+  };
 }
 
-export const grpcMetrics: readonly Metric[] = [counted('streamedMessages', 'grpc.send'), counted('handledMessages', 'grpc.handled')];
+export const grpcMetrics: readonly Metric[] = [
+  counted('streamedMessages', 'grpc.send'),
+  counted('handledMessages', 'grpc.handled'),
+];
 
 export const grpcBugs: readonly BugSwitch[] = [
-  { name: 'stream-window-ignored', rule: 'RFC 9113, section 6.9.1: a sender sends no more data than the window has left' },
+  {
+    name: 'stream-window-ignored',
+    rule: 'RFC 9113, section 6.9.1: a sender sends no more data than the window has left',
+  },
   { name: 'status-before-messages', rule: 'grpc.io, "gRPC over HTTP2": the status comes after all messages' },
   { name: 'cancellation-ignored', rule: 'RFC 9113, section 6.4: nothing more is sent on a stream that was reset' },
 ];

@@ -1,10 +1,17 @@
-/** How a call ends: with a status in the server's trailers, or because the client gives up, or the connection breaks. */
+/**
+ * How a call ends: with a status in the server's trailers, or because the client gives up, or the connection breaks.
+ */
 import { millisecondsOf } from '../../../model/time.ts';
 import { countOf, type Process, type State, type Status } from './state.ts';
 
 /** The server has said all: its last words are the status. */
 export function finish(self: Process, state: State): State {
-  const { role, peer, phase, outgoing: { made, sent } } = state;
+  const {
+    role,
+    peer,
+    phase,
+    outgoing: { made, sent },
+  } = state;
   if (role === 'client' || phase !== 'open') return state;
   const count = countOf(self.config, 'server');
   if ((self.bug('status-before-messages') ? made : sent) < count) return state;
@@ -16,8 +23,17 @@ export function finish(self: Process, state: State): State {
 
 /** The client knows how its call ended. */
 export function end(self: Process, state: State, status: Status): State {
-  const { begunAt, incoming: { got } } = state;
-  self.note('grpc.end', { node: self.id, status, got, took: millisecondsOf(self.monotonic - begunAt), ...(status !== 'OK' && { form: 'failed' }) });
+  const {
+    begunAt,
+    incoming: { got },
+  } = state;
+  self.note('grpc.end', {
+    node: self.id,
+    status,
+    got,
+    took: millisecondsOf(self.monotonic - begunAt),
+    ...(status !== 'OK' && { form: 'failed' }),
+  });
   for (const timer of ['deadline', 'make'] as const) self.clearTimer(timer);
   if (status !== 'OK') self.clearTimer('handle');
   return { ...state, phase: 'over', status };
@@ -31,8 +47,17 @@ export function cancel(self: Process, state: State, status: Status): State {
 
 /** Nobody waits for what a server still has to say. */
 export function stop(self: Process, state: State, status: Status): State {
-  const { peer, outgoing: { made, sent } } = state;
-  self.note('grpc.stop', { node: self.id, peer, sent, unsent: made - sent, ...(status !== 'CANCELLED' && { form: status === 'UNAVAILABLE' ? 'broken' : 'expired' }) });
+  const {
+    peer,
+    outgoing: { made, sent },
+  } = state;
+  self.note('grpc.stop', {
+    node: self.id,
+    peer,
+    sent,
+    unsent: made - sent,
+    ...(status !== 'CANCELLED' && { form: status === 'UNAVAILABLE' ? 'broken' : 'expired' }),
+  });
   if (self.bug('cancellation-ignored')) return state;
   for (const timer of ['make', 'handle', 'deadline'] as const) self.clearTimer(timer);
   return { ...state, phase: 'over', status };

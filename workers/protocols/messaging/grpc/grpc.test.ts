@@ -1,4 +1,5 @@
-// Calls with streams of messages: grpc.io ("Core concepts", "gRPC over HTTP2", guides "Deadlines" and "Cancellation"), and RFC 9113.
+// Calls with streams of messages: grpc.io ("Core concepts", "gRPC over HTTP2", guides "Deadlines" and "Cancellation"),
+// and RFC 9113.
 import { describe, expect, test } from 'vitest';
 import { applySettings } from '../../../formats/settings.ts';
 import type { JsonObject } from '../../../model/json.ts';
@@ -11,9 +12,12 @@ import { stream } from '../scenarios/stream.ts';
 import { grpcStreamBytes, sizeOf } from './bytes.ts';
 import type { Data } from './state.ts';
 
-const streamed = (set: JsonObject = {}, bugs: readonly string[] = [], more: Parameters<typeof run>[2] = []): Run => run(applySettings(stream, { set: { deadline: 0, ...set }, bugs }, registry), stream.horizon, more);
-const ends = (done: Run): readonly unknown[] => notes(done, 'grpc.end').map(({ args }) => [args['status'], args['got']]);
-const handled = (done: Run, node: string): readonly unknown[] => notes(done, 'grpc.handled').flatMap((note) => (note.node === node ? [note.args['number']] : []));
+const streamed = (set: JsonObject = {}, bugs: readonly string[] = [], more: Parameters<typeof run>[2] = []): Run =>
+  run(applySettings(stream, { set: { deadline: 0, ...set }, bugs }, registry), stream.horizon, more);
+const ends = (done: Run): readonly unknown[] =>
+  notes(done, 'grpc.end').map(({ args }) => [args['status'], args['got']]);
+const handled = (done: Run, node: string): readonly unknown[] =>
+  notes(done, 'grpc.handled').flatMap((note) => (note.node === node ? [note.args['number']] : []));
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, number) => number + 1);
 
 describe('a call', () => {
@@ -21,13 +25,16 @@ describe('a call', () => {
     ['server', 40, 1],
     ['client', 1, 40],
     ['both', 40, 40],
-  ] as const)('with a stream of the %s gives every message in order, and then its status', (streams, atClient, atServer) => {
-    const done = streamed({ streams });
-    expect(handled(done, 'C')).toEqual(upTo(atClient));
-    expect(handled(done, 'S')).toEqual(upTo(atServer));
-    expect(ends(done)).toEqual([['OK', atClient]]);
-    expect(violations(done)).toEqual([]);
-  });
+  ] as const)(
+    'with a stream of the %s gives every message in order, and then its status',
+    (streams, atClient, atServer) => {
+      const done = streamed({ streams });
+      expect(handled(done, 'C')).toEqual(upTo(atClient));
+      expect(handled(done, 'S')).toEqual(upTo(atServer));
+      expect(ends(done)).toEqual([['OK', atClient]]);
+      expect(violations(done)).toEqual([]);
+    },
+  );
 
   test('goes on with a window smaller than one message, which then comes in parts', () => {
     const done = streamed({ window: 300, messages: 5 });
@@ -59,7 +66,10 @@ describe('in the middle of a stream', () => {
   });
 
   test('the server crashes: UNAVAILABLE', () => {
-    expect(ends(streamed({}, [], [at(200 * MILLISECOND, { kind: 'crash', node: 'S' })]))[0]).toEqual(['UNAVAILABLE', expect.any(Number)]);
+    expect(ends(streamed({}, [], [at(200 * MILLISECOND, { kind: 'crash', node: 'S' })]))[0]).toEqual([
+      'UNAVAILABLE',
+      expect.any(Number),
+    ]);
   });
 });
 

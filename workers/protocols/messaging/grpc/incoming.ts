@@ -1,4 +1,7 @@
-/** What either side receives: it reads and handles one message after the other, and tells the other side how much it has read. */
+/**
+ * What either side receives: it reads and handles one message after the other, and tells the other side how much it has
+ * read.
+ */
 import { millisecondsOf } from '../../../model/time.ts';
 import { lengthOf } from './bytes.ts';
 import { cancel, finish } from './ending.ts';
@@ -22,23 +25,54 @@ export function take(self: Process, state: State, { number, from, to, of, last }
   const { got, handled } = incoming;
   const isWhole = to === of;
   const isIdle = got === handled;
-  self.note('grpc.got', { node: self.id, peer, number, bytes: to - from, waiting: got - handled + (isWhole ? 1 : 0), ...(!isWhole && { form: 'part' }) });
+  self.note('grpc.got', {
+    node: self.id,
+    peer,
+    number,
+    bytes: to - from,
+    waiting: got - handled + (isWhole ? 1 : 0),
+    ...(!isWhole && { form: 'part' }),
+  });
   if (isWhole && isIdle) self.setTimer('handle', self.config.handling);
-  const after: State = { ...state, incoming: { ...incoming, got: isWhole ? number : got, unread: incoming.unread + to - from, ended: incoming.ended || last === true } };
+  const after: State = {
+    ...state,
+    incoming: {
+      ...incoming,
+      got: isWhole ? number : got,
+      unread: incoming.unread + to - from,
+      ended: incoming.ended || last === true,
+    },
+  };
   return isIdle ? read(self, after, after.incoming.unread) : after;
 }
 
 /** A message was handled, and the next one is read, or what is there of it. */
 export function handle(self: Process, state: State): State {
   const { config } = self;
-  const { role, peer, incoming: { got, unread, ...incoming } } = state;
+  const {
+    role,
+    peer,
+    incoming: { got, unread, ...incoming },
+  } = state;
   const handled = incoming.handled + 1;
-  self.note('grpc.handled', { node: self.id, peer, number: handled, took: millisecondsOf(config.handling), waiting: got - handled });
+  self.note('grpc.handled', {
+    node: self.id,
+    peer,
+    number: handled,
+    took: millisecondsOf(config.handling),
+    waiting: got - handled,
+  });
   if (got > handled) self.setTimer('handle', config.handling);
   const content = countOf(config, role === 'client' ? 'server' : 'client') === 1 ? 0 : config.contentBytes;
-  const after = read(self, { ...state, incoming: { ...incoming, got, unread, handled } }, got > handled ? Math.min(unread, lengthOf(handled + 1, content)) : unread);
+  const after = read(
+    self,
+    { ...state, incoming: { ...incoming, got, unread, handled } },
+    got > handled ? Math.min(unread, lengthOf(handled + 1, content)) : unread,
+  );
   if (role === 'server') return answer(self, after);
-  return after.phase === 'open' && handled === config.cancelAfter ? cancel(self, after, 'CANCELLED') : finish(self, after);
+  return after.phase === 'open' && handled === config.cancelAfter
+    ? cancel(self, after, 'CANCELLED')
+    : finish(self, after);
 }
 
 /** A server answers each message of two streams, and a single one when it has handled all. */

@@ -1,4 +1,7 @@
-/** What either side sends: messages as they are made, in frames, as far as the other side has room (RFC 9113, section 5.2). */
+/**
+ * What either side sends: messages as they are made, in frames, as far as the other side has room (RFC 9113, section
+ * 5.2).
+ */
 import { lengthOf } from './bytes.ts';
 import { finish } from './ending.ts';
 import { countOf, type Data, type Outgoing, type Process, type State } from './state.ts';
@@ -31,13 +34,38 @@ function pump(self: Process, before: State): State {
     const room = self.bug('stream-window-ignored') ? FRAME_MAX : Math.min(FRAME_MAX, outgoing.window);
     const to = Math.min(of, outgoing.offset + room);
     const isWhole = to === of;
-    const data: Data = { kind: 'DATA', by: role, number, content, from: outgoing.offset, to, of, ...(role === 'server' && number === 1 && outgoing.offset === 0 && { first: true }), ...(role === 'client' && isWhole && number === count && { last: true }) };
+    const data: Data = {
+      kind: 'DATA',
+      by: role,
+      number,
+      content,
+      from: outgoing.offset,
+      to,
+      of,
+      ...(role === 'server' && number === 1 && outgoing.offset === 0 && { first: true }),
+      ...(role === 'client' && isWhole && number === count && { last: true }),
+    };
     self.send(peer, data);
-    outgoing = { ...outgoing, sent: isWhole ? number : outgoing.sent, offset: isWhole ? 0 : to, window: outgoing.window - (to - data.from), stopped: false };
-    if (isWhole) self.note('grpc.send', { node: self.id, peer, number, bytes: of, window: Math.max(0, outgoing.window) });
+    outgoing = {
+      ...outgoing,
+      sent: isWhole ? number : outgoing.sent,
+      offset: isWhole ? 0 : to,
+      window: outgoing.window - (to - data.from),
+      stopped: false,
+    };
+    if (isWhole) {
+      self.note('grpc.send', { node: self.id, peer, number, bytes: of, window: Math.max(0, outgoing.window) });
+    }
   }
   const isStopped = outgoing.sent < outgoing.made;
-  if (isStopped && !outgoing.stopped) self.note('grpc.blocked', { node: self.id, peer, number: outgoing.sent + 1, waiting: outgoing.made - outgoing.sent });
+  if (isStopped && !outgoing.stopped) {
+    self.note('grpc.blocked', {
+      node: self.id,
+      peer,
+      number: outgoing.sent + 1,
+      waiting: outgoing.made - outgoing.sent,
+    });
+  }
   return finish(self, { ...before, outgoing: { ...outgoing, stopped: isStopped } });
 }
 

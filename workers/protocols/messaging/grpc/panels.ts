@@ -7,8 +7,17 @@ export const grpcView: ProtocolView<State, Message> = {
   project({ phase, status, incoming: { got, handled }, outgoing: { made, sent, stopped } }) {
     const numbers = { sent, received: got, waiting: got - handled };
     if (phase === 'idle') return { glyph: 'disc', numbers };
-    if (stopped && phase === 'open') return { glyph: 'disc', numbers, says: { key: 'grpc.says.stopped', args: { unsent: made - sent } } };
-    return { glyph: 'disc', numbers, says: status === null ? { key: 'grpc.says.open', args: { sent, handled } } : { key: 'grpc.says.over', args: { status } } };
+    if (stopped && phase === 'open') {
+      return { glyph: 'disc', numbers, says: { key: 'grpc.says.stopped', args: { unsent: made - sent } } };
+    }
+    return {
+      glyph: 'disc',
+      numbers,
+      says:
+        status === null
+          ? { key: 'grpc.says.open', args: { sent, handled } }
+          : { key: 'grpc.says.over', args: { status } },
+    };
   },
   panels({ phase, incoming: { got, handled, unread }, outgoing: { made, sent, window } }) {
     if (phase === 'idle') return [];

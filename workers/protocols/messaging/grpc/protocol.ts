@@ -27,7 +27,13 @@ function call(self: Process): State {
   const { streams, deadline, window, server } = self.config;
   const path = paths[streams];
   const timeout = deadline > 0 ? deadline : null;
-  self.note('grpc.call', { node: self.id, server, path, timeout: timeout === null ? null : millisecondsOf(timeout), ...(timeout === null && { form: 'patient' }) });
+  self.note('grpc.call', {
+    node: self.id,
+    server,
+    path,
+    timeout: timeout === null ? null : millisecondsOf(timeout),
+    ...(timeout === null && { form: 'patient' }),
+  });
   self.send(server, { kind: 'HEADERS', by: 'client', path, timeout, window });
   if (timeout !== null) self.setTimer('deadline', timeout);
   return make(self, { ...fresh(self, 'client'), phase: 'open' });
@@ -50,7 +56,8 @@ export const grpc: Protocol<Config, State, Message, Timer, never> = {
   settling: () => 0,
   size: sizeOf,
   followsConnections: true,
-  start: (self, { client, server }) => (self.id === client && server !== '' && server !== client ? call(self) : fresh(self, 'server')),
+  start: (self, { client, server }) =>
+    self.id === client && server !== '' && server !== client ? call(self) : fresh(self, 'server'),
   receive(self, state, _from, message) {
     if (message.kind === 'HEADERS') return state.role === 'server' ? begin(self, message) : state;
     if (state.phase !== 'open') {

@@ -17,10 +17,27 @@ export type Role = 'client' | 'server';
 type Said = { readonly by: Role };
 export type Message =
   /** Headers of the request: `timeout` is what `grpc-timeout` says, `window` what the client has room for. */
-  | (Said & { readonly kind: 'HEADERS'; readonly path: string; readonly timeout: Nanoseconds | null; readonly window: number })
+  | (Said & {
+      readonly kind: 'HEADERS';
+      readonly path: string;
+      readonly timeout: Nanoseconds | null;
+      readonly window: number;
+    })
   | (Said & { readonly kind: 'SETTINGS'; readonly window: number })
-  /** Bytes `from` to `to` of a message that has `of`. `first`: the server's headers come before it; `last`: its sender says nothing more. */
-  | (Said & { readonly kind: 'DATA'; readonly number: number; readonly content: number; readonly from: number; readonly to: number; readonly of: number; readonly first?: true; readonly last?: true })
+  /**
+   * Bytes `from` to `to` of a message that has `of`. `first`: the server's headers come before it; `last`: its sender
+   * says nothing more.
+   */
+  | (Said & {
+      readonly kind: 'DATA';
+      readonly number: number;
+      readonly content: number;
+      readonly from: number;
+      readonly to: number;
+      readonly of: number;
+      readonly first?: true;
+      readonly last?: true;
+    })
   | (Said & { readonly kind: 'WINDOW_UPDATE'; readonly increment: number })
   /** The server's last word; `first`: it has said nothing before. */
   | (Said & { readonly kind: 'TRAILERS'; readonly status: Status; readonly first?: true })
@@ -28,10 +45,28 @@ export type Message =
   | (Said & { readonly kind: 'RST_STREAM' });
 export type Data = Extract<Message, { kind: 'DATA' }>;
 
-/** What is sent: messages that were made, those that have left whole, and how much of the next one. `window`: bytes that may still be sent. */
-export type Outgoing = { readonly made: number; readonly sent: number; readonly offset: number; readonly window: number; readonly stopped: boolean };
-/** What is received: whole messages, and those that were handled; bytes that nobody has read, and those of which the other side has not been told that they were; whether it has said all. */
-export type Incoming = { readonly got: number; readonly handled: number; readonly unread: number; readonly owed: number; readonly ended: boolean };
+/**
+ * What is sent: messages that were made, those that have left whole, and how much of the next one. `window`: bytes that
+ * may still be sent.
+ */
+export type Outgoing = {
+  readonly made: number;
+  readonly sent: number;
+  readonly offset: number;
+  readonly window: number;
+  readonly stopped: boolean;
+};
+/**
+ * What is received: whole messages, and those that were handled; bytes that nobody has read, and those of which the
+ * other side has not been told that they were; whether it has said all.
+ */
+export type Incoming = {
+  readonly got: number;
+  readonly handled: number;
+  readonly unread: number;
+  readonly owed: number;
+  readonly ended: boolean;
+};
 
 export type State = {
   readonly role: Role;

@@ -1,31 +1,37 @@
 /** What is said of a call with a stream of messages. */
 export const texts = {
-  'grpc.call.sentence': '<n>{node}</n> calls <b>{path}</b> on <n>{server}</n> and will wait {timeout} ms for the whole call.',
+  'grpc.call.sentence':
+    '<n>{node}</n> calls <b>{path}</b> on <n>{server}</n> and will wait {timeout} ms for the whole call.',
   'grpc.call.sentence_patient': '<n>{node}</n> calls <b>{path}</b> on <n>{server}</n>, without a deadline.',
   'grpc.call.why': '<v>HEADERS</v>each call uses one HTTP/2 stream for all its messages',
   'grpc.begin.sentence': '<n>{node}</n> accepts a call to <b>{path}</b> from <n>{client}</n>.',
   'grpc.begin.why': '<v>window</v>= <b>{window}</b> {window:byte|bytes} that <n>{client}</n> has room for',
   'grpc.send.sentence': '<n>{node}</n> sends message <b>{number}</b> of the stream to <n>{peer}</n>.',
   'grpc.send.why': '<v>window</v>= <b>{window}</b> {window:byte|bytes} left; this message took {bytes}',
-  'grpc.blocked.sentence': '<n>{node}</n> has message <b>{number}</b> ready, but must wait until <n>{peer}</n> opens the flow-control window.',
+  'grpc.blocked.sentence':
+    '<n>{node}</n> has message <b>{number}</b> ready, but must wait until <n>{peer}</n> opens the flow-control window.',
   'grpc.blocked.why': '<v>window</v>= <b>0</b> bytes left; messages that wait here: <b>{waiting}</b>',
   'grpc.room.sentence': '<n>{peer}</n> has opened the window, and <n>{node}</n> may send again.',
   'grpc.room.why': '<v>window</v>= 0 + <b>{increment}</b> {increment:byte|bytes}',
   'grpc.got.sentence': '<n>{node}</n> receives message <b>{number}</b> from <n>{peer}</n>.',
-  'grpc.got.sentence_part': '<n>{node}</n> receives part of message <b>{number}</b>: the window had no room for the rest.',
+  'grpc.got.sentence_part':
+    '<n>{node}</n> receives part of message <b>{number}</b>: the window had no room for the rest.',
   'grpc.got.why': '<v>not handled yet</v>= <b>{waiting}</b>',
   'grpc.got.why_part': '<v>part</v>= <b>{bytes}</b> {bytes:byte|bytes} in a DATA frame',
   'grpc.handled.sentence': '<n>{node}</n> has handled message <b>{number}</b>.',
   'grpc.handled.why': '<v>took</v>= <b>{took}</b> ms; not handled yet: <b>{waiting}</b>',
-  'grpc.update.sentence': '<n>{node}</n> tells <n>{peer}</n> how much it has read, which opens the window for more data.',
+  'grpc.update.sentence':
+    '<n>{node}</n> tells <n>{peer}</n> how much it has read, which opens the window for more data.',
   'grpc.update.why': '<v>WINDOW_UPDATE</v>= <b>{increment}</b> bytes, more than half of the window',
   'grpc.finish.sentence': '<n>{node}</n> has sent everything, and ends the call with its status: <b>{status}</b>.',
-  'grpc.finish.why': '<v>trailers</v>follow the <b>{sent}</b> {sent:message|messages}: only they tell whether the call succeeded',
+  'grpc.finish.why':
+    '<v>trailers</v>follow the <b>{sent}</b> {sent:message|messages}: only they tell whether the call succeeded',
   'grpc.end.sentence': '<n>{node}</n> learns the status of its call: <b>{status}</b>.',
   'grpc.end.sentence_failed': 'The call of <n>{node}</n> ends with an error: <b>{status}</b>.',
   'grpc.end.why': '<v>after {took} ms</v>with <b>{got}</b> {got:message|messages}, still valid',
   'grpc.stop.sentence': '<n>{peer}</n> has cancelled the call: <n>{node}</n> stops, and discards what it has not sent.',
-  'grpc.stop.sentence_expired': 'The deadline has passed on <n>{node}</n>: it ends the call without waiting for a cancellation.',
+  'grpc.stop.sentence_expired':
+    'The deadline has passed on <n>{node}</n>: it ends the call without waiting for a cancellation.',
   'grpc.stop.sentence_broken': 'The connection to <n>{peer}</n> is broken: <n>{node}</n> ends the call.',
   'grpc.stop.why': '<v>sent</v>= <b>{sent}</b> {sent:message|messages}; discarded: <b>{unsent}</b>',
   'grpc.late.sentence': 'Message {number} arrives after the call has ended, and <n>{node}</n> ignores it.',
@@ -47,7 +53,8 @@ export const texts = {
   'grpc.field.handled': 'Messages handled',
   'grpc.field.unread': 'Bytes not read yet',
   'invariant.grpc.window-respected': 'No stream has more in flight than its window',
-  'invariant.grpc.window-respected.broken': 'Message {number} exceeded the window of <n>{node}</n> by {over} {over:byte|bytes}.',
+  'invariant.grpc.window-respected.broken':
+    'Message {number} exceeded the window of <n>{node}</n> by {over} {over:byte|bytes}.',
   'invariant.grpc.status-last': 'The status OK comes after all messages',
   'invariant.grpc.status-last.broken': '<n>{node}</n> got the status OK after only {got} of {of} messages.',
   'invariant.grpc.cancelled-is-over': 'Nothing is sent in a call that was cancelled',

@@ -7,7 +7,8 @@ export const texts = {
   'grpc.begin.why': '<v>窗口</v>= <n>{client}</n> 还能容纳 <b>{window}</b> 字节',
   'grpc.send.sentence': '<n>{node}</n> 向 <n>{peer}</n> 发送流里的第 <b>{number}</b> 条消息。',
   'grpc.send.why': '<v>窗口</v>减少 {bytes} 字节，还剩 <b>{window}</b>',
-  'grpc.blocked.sentence': '<n>{node}</n> 的第 <b>{number}</b> 条消息已就绪，但要等 <n>{peer}</n> 增大流量控制窗口才能发送。',
+  'grpc.blocked.sentence':
+    '<n>{node}</n> 的第 <b>{number}</b> 条消息已就绪，但要等 <n>{peer}</n> 增大流量控制窗口才能发送。',
   'grpc.blocked.why': '<v>窗口</v>= 还剩 <b>0</b> 字节；在这里等待的消息：<b>{waiting}</b> 条',
   'grpc.room.sentence': '<n>{peer}</n> 增大了窗口，<n>{node}</n> 可以继续发送。',
   'grpc.room.why': '<v>窗口</v>= 0 + <b>{increment}</b> 字节',

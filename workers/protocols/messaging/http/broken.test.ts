@@ -12,10 +12,29 @@ import { eavesdropper } from '../scenarios/eavesdropper.ts';
 import { flowControl } from '../scenarios/flow-control.ts';
 import { pageLoad } from '../scenarios/page-load.ts';
 
-/** `node` is down for 40 ms while two files are being written. After a power failure nobody is told so: only the next segment, or the next request, shows it. */
+/**
+ * `node` is down for 40 ms while two files are being written. After a power failure nobody is told so: only the next
+ * segment, or the next request, shows it.
+ */
 function crashed(scenario: Scenario, node: string, disk: DiskFate = 'kept', set: JsonObject = {}): Run {
-  const processes = scenario.processes.map((process) => (process.protocol === 'http' && scenario !== chunks ? { ...process, config: { ...process.config, pageBytes: 1000, fileBytes: [90_000, 90_000], making: [0], pieceInterval: 3 * MILLISECOND } } : process));
-  const actions = [at(300 * MILLISECOND, { kind: 'crash', node, disk }), at(340 * MILLISECOND, { kind: 'restart', node })];
+  const processes = scenario.processes.map((process) =>
+    process.protocol === 'http' && scenario !== chunks
+      ? {
+          ...process,
+          config: {
+            ...process.config,
+            pageBytes: 1000,
+            fileBytes: [90_000, 90_000],
+            making: [0],
+            pieceInterval: 3 * MILLISECOND,
+          },
+        }
+      : process,
+  );
+  const actions = [
+    at(300 * MILLISECOND, { kind: 'crash', node, disk }),
+    at(340 * MILLISECOND, { kind: 'restart', node }),
+  ];
   return run(applySettings({ ...scenario, processes, interventions: [] }, { set }, registry), 5 * SECOND, actions);
 }
 
@@ -29,12 +48,15 @@ const ways: readonly { readonly name: string; readonly scenario: Scenario; reado
 ];
 
 describe.each(ways)('$name', ({ scenario, set }) => {
-  test.each(['kept', 'synced'] as const)('a browser that comes back is answered anew, and only on its new connection (%s)', (disk) => {
-    const done = crashed(scenario, 'C', disk, set);
-    expect(notes(done, 'http.drop').length).toBeGreaterThan(0);
-    expect(violations(done)).toEqual([]);
-    expect(notes(done, 'http.complete')).toHaveLength(1);
-  });
+  test.each(['kept', 'synced'] as const)(
+    'a browser that comes back is answered anew, and only on its new connection (%s)',
+    (disk) => {
+      const done = crashed(scenario, 'C', disk, set);
+      expect(notes(done, 'http.drop').length).toBeGreaterThan(0);
+      expect(violations(done)).toEqual([]);
+      expect(notes(done, 'http.complete')).toHaveLength(1);
+    },
+  );
 
   test('RFC 9110, section 9.2.2: what a server did not finish is asked for again, once', () => {
     const done = crashed(scenario, 'S', 'kept', set);

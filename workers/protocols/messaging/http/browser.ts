@@ -10,7 +10,15 @@ import type { BrowserState, Data, File, Get, Process, Request } from './state.ts
 import { giveBack, windowsOf } from './windows.ts';
 
 export function startBrowser(self: Process): BrowserState {
-  const state: BrowserState = { role: 'browser', files: [], waiting: [], failed: 0, streams: {}, owed: {}, leaves: false };
+  const state: BrowserState = {
+    role: 'browser',
+    files: [],
+    waiting: [],
+    failed: 0,
+    streams: {},
+    owed: {},
+    leaves: false,
+  };
   if (!self.config.looksUp) return get(self, state, PAGE, 0);
   const lookup: Lookup = { name: HOST };
   self.note('http.look-up', { node: self.id, name: HOST, path: PAGE });
@@ -41,25 +49,59 @@ function get(self: Process, state: BrowserState, path: string, connection: numbe
   const stream = version === '2' ? 2 * number + 1 : 1;
   const request = requestOf(self, { version, path, connection, stream });
   const windows = windowsOf(self.config);
-  self.note('http.get', { node: self.id, server, path, connection: connection + 1, ...(request.kind === 'POST' && { form: 'post', length: bodyLength(request), type: request.type }) });
+  self.note('http.get', {
+    node: self.id,
+    server,
+    path,
+    connection: connection + 1,
+    ...(request.kind === 'POST' && { form: 'post', length: bodyLength(request), type: request.type }),
+  });
   self.send(server, windows ? { ...request, windows } : request);
   const readAfter = entryOf(self.config.readAfter, path);
   if (readAfter > 0) self.setTimer(`take:${path}`, readAfter);
-  const file: File = { path, server, connection, stream, read: 0, of: 0, askedAt: before?.askedAt ?? self.monotonic, doneAt: null, kept: 0, owed: 0, ...(before && { again: true }) };
+  const file: File = {
+    path,
+    server,
+    connection,
+    stream,
+    read: 0,
+    of: 0,
+    askedAt: before?.askedAt ?? self.monotonic,
+    doneAt: null,
+    kept: 0,
+    owed: 0,
+    ...(before && { again: true }),
+  };
   return { ...state, files: [...state.files, file], streams: { ...state.streams, [server]: number + 1 } };
 }
 
 /**
- * A connection is no more. Nothing changes when a page is asked for twice, so that is done by itself. But an attempt that was such a repetition is not
- * repeated, nor is a POST: perhaps it was done, and only its answer is missing (RFC 9110, section 9.2.2).
+ * A connection is no more. Nothing changes when a page is asked for twice, so that is done by itself. But an attempt
+ * that was such a repetition is not repeated, nor is a POST: perhaps it was done, and only its answer is missing (RFC
+ * 9110, section 9.2.2).
  */
 export function reconnect(self: Process, state: BrowserState, { peer: server, connection }: News): BrowserState {
-  const open = state.files.filter((file) => file.server === server && file.connection === connection && file.doneAt === null);
-  const begun: BrowserState = { ...state, files: state.files.filter((file) => !open.includes(file)), streams: { ...state.streams, [server]: 0 }, owed: { ...state.owed, [server]: 0 } };
+  const open = state.files.filter(
+    (file) => file.server === server && file.connection === connection && file.doneAt === null,
+  );
+  const begun: BrowserState = {
+    ...state,
+    files: state.files.filter((file) => !open.includes(file)),
+    streams: { ...state.streams, [server]: 0 },
+    owed: { ...state.owed, [server]: 0 },
+  };
   return open.reduce((before, file) => {
     const isUnknown = file.path === ORDERS && !self.bug('post-repeated');
-    self.note('http.broken', { node: self.id, server, path: file.path, read: file.read, ...(isUnknown ? { form: 'unknown' } : file.again && { form: 'given-up' }) });
-    return isUnknown || file.again ? askNext(self, { ...before, failed: before.failed + 1 }, connection) : get(self, before, file.path, connection, file);
+    self.note('http.broken', {
+      node: self.id,
+      server,
+      path: file.path,
+      read: file.read,
+      ...(isUnknown ? { form: 'unknown' } : file.again && { form: 'given-up' }),
+    });
+    return isUnknown || file.again
+      ? askNext(self, { ...before, failed: before.failed + 1 }, connection)
+      : get(self, before, file.path, connection, file);
   }, begun);
 }
 
@@ -67,7 +109,9 @@ export function reconnect(self: Process, state: BrowserState, { peer: server, co
 function askNext(self: Process, state: BrowserState, connection: number): BrowserState {
   const { version, pipelined } = self.config;
   const [path, ...waiting] = state.waiting;
-  return path === undefined || version === '2' || pipelined ? state : get(self, { ...state, waiting }, path, connection);
+  return path === undefined || version === '2' || pipelined
+    ? state
+    : get(self, { ...state, waiting }, path, connection);
 }
 
 export function receiveAtBrowser(self: Process, state: BrowserState, from: string, message: Data): BrowserState {
@@ -77,8 +121,19 @@ export function receiveAtBrowser(self: Process, state: BrowserState, from: strin
   const isWhole = isLast(self, message);
   const of = message.chunk && !isWhole ? 0 : Math.max(message.of, message.to);
   const reads = self.monotonic - file.askedAt >= entryOf(self.config.readAfter, file.path);
-  const changed: File = { ...file, read: message.to, of, doneAt: isWhole ? self.monotonic : null, kept: reads ? 0 : file.kept + message.to - message.from };
-  const after = giveBack(self, { ...state, files: state.files.with(at, changed) }, at, reads ? message.to - message.from : 0);
+  const changed: File = {
+    ...file,
+    read: message.to,
+    of,
+    doneAt: isWhole ? self.monotonic : null,
+    kept: reads ? 0 : file.kept + message.to - message.from,
+  };
+  const after = giveBack(
+    self,
+    { ...state, files: state.files.with(at, changed) },
+    at,
+    reads ? message.to - message.from : 0,
+  );
   if (!isWhole) {
     const form = reads ? (message.chunk ? { form: 'chunk' } : {}) : { form: 'kept' };
     self.note('http.read', { node: self.id, path: file.path, read: message.to, of, ...form });
@@ -87,7 +142,11 @@ export function receiveAtBrowser(self: Process, state: BrowserState, from: strin
   const { outcome } = message;
   const took = self.monotonic - file.askedAt;
   const worked = entryOf(self.config.making, file.path);
-  const parts = outcome && { ...told(outcome), worked: millisecondsOf(worked, 100), way: millisecondsOf(took - worked, 100) };
+  const parts = outcome && {
+    ...told(outcome),
+    worked: millisecondsOf(worked, 100),
+    way: millisecondsOf(took - worked, 100),
+  };
   self.note('http.done', { node: self.id, path: file.path, of, took: millisecondsOf(took, 100), ...parts });
   return outcome ? after : goOn(self, after, file);
 }
@@ -106,10 +165,17 @@ function goOn(self: Process, state: BrowserState, { path, connection }: File): B
   const wanted = isPage ? filesOf(self.config) : state.waiting;
   const room = waitsForNone ? (isPage ? (findInterval > 0 ? 1 : wanted.length) : 0) : isPage ? connections : 1;
   let after: BrowserState = { ...state, waiting: wanted.slice(room) };
-  for (const [at, file] of wanted.slice(0, room).entries()) after = get(self, after, file, version === '2' ? 0 : isPage ? at % connections : connection);
+  for (const [at, file] of wanted.slice(0, room).entries()) {
+    after = get(self, after, file, version === '2' ? 0 : isPage ? at % connections : connection);
+  }
   if (isPage && waitsForNone && after.waiting.length > 0) self.setTimer('find', findInterval);
   if (after.waiting.length + after.failed === 0 && after.files.every(({ doneAt }) => doneAt !== null)) {
-    self.note('http.complete', { node: self.id, version, files: after.files.length, took: millisecondsOf(self.monotonic - after.files[0]!.askedAt, 100) });
+    self.note('http.complete', {
+      node: self.id,
+      version,
+      files: after.files.length,
+      took: millisecondsOf(self.monotonic - after.files[0]!.askedAt, 100),
+    });
     return self.config.posts === '' ? after : get(self, after, ORDERS, 0);
   }
   return after;
@@ -136,8 +202,19 @@ export function take(self: Process, state: BrowserState, path: string): BrowserS
 /** The server goes away: what it will not answer is asked for elsewhere. */
 export function leave(self: Process, state: BrowserState, last: number): BrowserState {
   const { server, spare } = self.config;
-  const refused = spare === '' ? [] : state.files.filter((file) => file.server === server && file.doneAt === null && (file.stream > last || self.bug('all-asked-again')));
-  self.note('http.told-away', { node: self.id, last, again: refused.length, ...(last === LARGEST ? { form: 'notice' } : refused.length === 0 ? { form: 'none' } : {}) });
+  const refused =
+    spare === ''
+      ? []
+      : state.files.filter(
+          (file) =>
+            file.server === server && file.doneAt === null && (file.stream > last || self.bug('all-asked-again')),
+        );
+  self.note('http.told-away', {
+    node: self.id,
+    last,
+    again: refused.length,
+    ...(last === LARGEST ? { form: 'notice' } : refused.length === 0 ? { form: 'none' } : {}),
+  });
   const after: BrowserState = { ...state, leaves: true, files: state.files.filter((file) => !refused.includes(file)) };
   return refused.reduce((before, { path }) => get(self, before, path, 0), after);
 }

@@ -6,34 +6,73 @@ import { bodyLength, phraseOf } from './post.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import type { Control, Data, Message, Outcome, Request, Windows } from './state.ts';
 
-/** Both sides begin a connection of HTTP/2 with their settings, the client behind a fixed text (RFC 9113, section 3.4). */
+/**
+ * Both sides begin a connection of HTTP/2 with their settings, the client behind a fixed text (RFC 9113, section 3.4).
+ */
 const SETTINGS: JsonObject = { type: 4, flags: {}, streamid: 0 };
 const PREFACE: JsonObject = { magic: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' };
 const FIRST_STREAM = 1;
 /** Nobody has to remember it, so every message is as long as the first one. */
 const FORGOTTEN = 'Literal Header Field without Indexing - Indexed Name';
 /** The length of an answer in chunks is not known; how long it took comes in its trailer (w3.org/TR/server-timing). */
-const IN_CHUNKS = [['Transfer-Encoding', 'chunked'], ['Trailer', 'Server-Timing']];
+const IN_CHUNKS = [
+  ['Transfer-Encoding', 'chunked'],
+  ['Trailer', 'Server-Timing'],
+];
 
-/** What an answer to a POST says beside its length: where the new thing is, and that the body is JSON (of an error: RFC 9457). */
+/**
+ * What an answer to a POST says beside its length: where the new thing is, and that the body is JSON (of an error: RFC
+ * 9457).
+ */
 function outcomeHeaders({ location }: Outcome): readonly (readonly [name: string, value: string])[] {
-  return location === undefined ? [['Content-Type', 'application/problem+json']] : [['Location', location], ['Content-Type', 'application/json']];
+  return location === undefined
+    ? [['Content-Type', 'application/problem+json']]
+    : [
+        ['Location', location],
+        ['Content-Type', 'application/json'],
+      ];
 }
 
 function firstHead(message: Request | Data): readonly JsonObject[] {
-  if (message.kind === 'GET') return [{ method: 'GET', uri: message.path, version: 'HTTP/1.1', headers: [['Host', HOST]] }];
+  if (message.kind === 'GET') {
+    return [{ method: 'GET', uri: message.path, version: 'HTTP/1.1', headers: [['Host', HOST]] }];
+  }
   if (message.kind === 'POST') {
     const { path, type, body } = message;
-    return [{ method: 'POST', uri: path, version: 'HTTP/1.1', headers: [['Host', HOST], ['Content-Type', type], ['Content-Length', String(bodyLength(message))]], body }];
+    return [
+      {
+        method: 'POST',
+        uri: path,
+        version: 'HTTP/1.1',
+        headers: [
+          ['Host', HOST],
+          ['Content-Type', type],
+          ['Content-Length', String(bodyLength(message))],
+        ],
+        body,
+      },
+    ];
   }
   const { chunk, of, outcome } = message;
   const status = outcome ? { code: outcome.status, phrase: phraseOf(outcome.status) } : { code: 200, phrase: 'OK' };
-  return [{ version: 'HTTP/1.1', ...status, headers: [...(outcome ? outcomeHeaders(outcome) : []), ...(chunk ? IN_CHUNKS : [['Content-Length', String(of)]])] }];
+  return [
+    {
+      version: 'HTTP/1.1',
+      ...status,
+      headers: [...(outcome ? outcomeHeaders(outcome) : []), ...(chunk ? IN_CHUNKS : [['Content-Length', String(of)]])],
+    },
+  ];
 }
 
-/** Windows of streams are a setting; that of the connection begins with its usual size, and is only ever made larger (RFC 9113, section 6.9.2). */
+/**
+ * Windows of streams are a setting; that of the connection begins with its usual size, and is only ever made larger
+ * (RFC 9113, section 6.9.2).
+ */
 function windowFrames({ stream, connection }: Windows): readonly JsonObject[] {
-  return [{ ...SETTINGS, settings: { id: 4, initial_window_size: stream } }, ...(connection > USUAL_WINDOW ? [windowUpdate(0, connection - USUAL_WINDOW)] : [])];
+  return [
+    { ...SETTINGS, settings: { id: 4, initial_window_size: stream } },
+    ...(connection > USUAL_WINDOW ? [windowUpdate(0, connection - USUAL_WINDOW)] : []),
+  ];
 }
 
 function windowUpdate(stream: number, increment: number): JsonObject {
@@ -43,15 +82,39 @@ function windowUpdate(stream: number, increment: number): JsonObject {
 function secondHead(message: Request | Data): readonly JsonObject[] {
   const { kind, path, stream } = message;
   const isAsked = kind !== 'Data';
-  const body = kind === 'POST' ? [{ name: 'content-type', value: message.type }, { name: 'content-length', value: String(bodyLength(message)) }] : [];
-  const outcome = kind === 'Data' && message.outcome ? outcomeHeaders(message.outcome).map(([name, value]) => ({ name: name.toLowerCase(), value })) : [];
+  const body =
+    kind === 'POST'
+      ? [
+          { name: 'content-type', value: message.type },
+          { name: 'content-length', value: String(bodyLength(message)) },
+        ]
+      : [];
+  const outcome =
+    kind === 'Data' && message.outcome
+      ? outcomeHeaders(message.outcome).map(([name, value]) => ({ name: name.toLowerCase(), value }))
+      : [];
   const header = isAsked
-    ? [{ name: ':method', value: kind }, { name: ':scheme', value: 'http' }, { name: ':authority', value: HOST, representation: FORGOTTEN, index: 1 }, { name: ':path', value: path }, ...body]
-    : [{ name: ':status', value: String(message.outcome?.status ?? 200) }, ...outcome, { name: 'content-length', value: String(message.of) }];
+    ? [
+        { name: ':method', value: kind },
+        { name: ':scheme', value: 'http' },
+        { name: ':authority', value: HOST, representation: FORGOTTEN, index: 1 },
+        { name: ':path', value: path },
+        ...body,
+      ]
+    : [
+        { name: ':status', value: String(message.outcome?.status ?? 200) },
+        ...outcome,
+        { name: 'content-length', value: String(message.of) },
+      ];
   const settings = isAsked && message.windows ? windowFrames(message.windows) : [SETTINGS];
-  const opening = stream !== FIRST_STREAM || (!isAsked && message.greeted) ? [] : isAsked ? [PREFACE, ...settings] : settings;
+  const opening =
+    stream !== FIRST_STREAM || (!isAsked && message.greeted) ? [] : isAsked ? [PREFACE, ...settings] : settings;
   const head = { type: 1, flags: { eh: true, end_stream: kind === 'GET' }, streamid: stream, header };
-  return [...opening, head, ...(kind === 'POST' ? [{ type: 0, flags: { end_stream: true }, streamid: stream, data: message.body }] : [])];
+  return [
+    ...opening,
+    head,
+    ...(kind === 'POST' ? [{ type: 0, flags: { end_stream: true }, streamid: stream, data: message.body }] : []),
+  ];
 }
 
 function controlFrames(message: Control): readonly JsonObject[] {
@@ -76,10 +139,15 @@ export function headOf(message: Message): readonly JsonObject[] {
   return message.version === '2' ? secondHead(message) : firstHead(message);
 }
 
-/** What stands before and behind the bytes of a chunk: their number in hexadecimal digits, and ends of lines (RFC 9112, section 7.1). */
+/**
+ * What stands before and behind the bytes of a chunk: their number in hexadecimal digits, and ends of lines (RFC 9112,
+ * section 7.1).
+ */
 export function aroundChunk({ from, to, chunk, worked }: Data): readonly [before: string, after: string] {
   if (!chunk) return ['', ''];
-  return chunk === 'last' ? [`0\r\nServer-Timing: make;dur=${worked}\r\n`, '\r\n'] : [`${(to - from).toString(16)}\r\n`, '\r\n'];
+  return chunk === 'last'
+    ? [`0\r\nServer-Timing: make;dur=${worked}\r\n`, '\r\n']
+    : [`${(to - from).toString(16)}\r\n`, '\r\n'];
 }
 
 function framesOf(message: Message): readonly JsonObject[] {
@@ -87,7 +155,12 @@ function framesOf(message: Message): readonly JsonObject[] {
   if (message.kind !== 'Data') return head;
   const { from, to, of, stream, outcome, chunk } = message;
   const text = outcome?.text.slice(from, to);
-  if (message.version === '2') return [...head, { type: 0, flags: { end_stream: to === of }, streamid: stream, data: text ?? { hex: '00'.repeat(to - from) } }];
+  if (message.version === '2') {
+    return [
+      ...head,
+      { type: 0, flags: { end_stream: to === of }, streamid: stream, data: text ?? { hex: '00'.repeat(to - from) } },
+    ];
+  }
   if (!chunk && text === undefined) return head;
   const body = aroundChunk(message).join(text ?? '\0'.repeat(to - from));
   return head.length > 0 ? head.map((fields) => ({ ...fields, body })) : [{ body }];
@@ -98,6 +171,7 @@ export const httpBytes: MessageBytes<Message> = {
   format: 'http-1.1',
   formatOf: ({ version }) => (version === '2' ? 'http-2' : 'http-1.1'),
   filled: true,
-  isAnswer: (message) => message.kind === 'Data' || message.kind === 'GOAWAY' || (message.kind === 'SETTINGS' && message.by === 'server'),
+  isAnswer: (message) =>
+    message.kind === 'Data' || message.kind === 'GOAWAY' || (message.kind === 'SETTINGS' && message.by === 'server'),
   fields: framesOf,
 };

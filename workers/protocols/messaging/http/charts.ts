@@ -20,7 +20,13 @@ export const httpCharts: readonly ChartFold[] = [
     },
     read(value) {
       const lines = value as readonly Curve[];
-      return { charts: lines.length === 0 ? [] : [{ kind: 'lines', id: 'readable', title: { key: 'http.chart.read' }, unit: 'count', lines }], warnings: [] };
+      return {
+        charts:
+          lines.length === 0
+            ? []
+            : [{ kind: 'lines', id: 'readable', title: { key: 'http.chart.read' }, unit: 'count', lines }],
+        warnings: [],
+      };
     },
   },
 ];

@@ -22,7 +22,9 @@ function forgets({ input, node, process }: TapeEvent, look: Look): boolean {
 
 /** What a browser has just asked for. */
 function asked({ effects }: TapeEvent): readonly string[] {
-  return effects.flatMap((effect) => (effect.kind === 'note' && effect.key === 'http.get' ? [String(effect.args['path'])] : []));
+  return effects.flatMap((effect) =>
+    effect.kind === 'note' && effect.key === 'http.get' ? [String(effect.args['path'])] : [],
+  );
 }
 
 /** What TCP is for, as its user sees it. */
@@ -37,7 +39,9 @@ const inOrder: Invariant = {
     const begun = asked(event).reduce((read, path) => ({ ...read, [path]: 0 }), value as Read);
     const got = dataOf(event);
     if (!got) return begun;
-    const { data: { path, from, to } } = got;
+    const {
+      data: { path, from, to },
+    } = got;
     const before = (value as Read)[path] ?? 0;
     if (from !== before) broken({ node: event.node, path, expected: before, from });
     return { ...begun, [path]: to };
@@ -47,7 +51,8 @@ const inOrder: Invariant = {
 /** Nothing in an answer of HTTP/1.1 says what it answers: only its place does. */
 const inTurn: Invariant = {
   name: 'http.answers-in-turn',
-  source: 'RFC 9112, section 9.3.2: a server that receives pipelined requests sends the answers in the order in which they were received',
+  source:
+    'RFC 9112, section 9.3.2: a server that receives pipelined requests sends the answers in the order in which they were received',
   sense: 'always',
   on: ['http.read', 'http.done'],
   initial: null,
@@ -75,7 +80,10 @@ const isWhole: Invariant = {
   },
 };
 
-/** What is left of the windows that a browser has given each server: under `0` that of the connection, of others by their streams. */
+/**
+ * What is left of the windows that a browser has given each server: under `0` that of the connection, of others by
+ * their streams.
+ */
 type Left = { readonly [window: string]: number };
 
 const inWindow: Invariant = {
@@ -94,7 +102,9 @@ const inWindow: Invariant = {
     let left = value as Left;
     const got = dataOf(event);
     if (got) {
-      const { data: { path, stream, from, to } } = got;
+      const {
+        data: { path, stream, from, to },
+      } = got;
       const ofStream = (left[`${got.from} ${stream}`] ?? windows.stream) - (to - from);
       const ofAll = (left[`${got.from} 0`] ?? Math.max(USUAL_WINDOW, windows.connection)) - (to - from);
       if (ofStream < 0 || ofAll < 0) broken({ node, path, over: -Math.min(ofStream, ofAll) });
@@ -103,13 +113,21 @@ const inWindow: Invariant = {
     for (const effect of effects) {
       if (effect.kind !== 'send') continue;
       const message = effect.message as Message;
-      if (message.kind === 'WINDOW_UPDATE') left = { ...left, [`${effect.to} ${message.stream}`]: (left[`${effect.to} ${message.stream}`] ?? 0) + message.increment };
+      if (message.kind === 'WINDOW_UPDATE') {
+        left = {
+          ...left,
+          [`${effect.to} ${message.stream}`]: (left[`${effect.to} ${message.stream}`] ?? 0) + message.increment,
+        };
+      }
     }
     return left;
   },
 };
 
-/** Since when the browser knows what it has asked for. What it had sent before it started again may still arrive, and is no repetition. */
+/**
+ * Since when the browser knows what it has asked for. What it had sent before it started again may still arrive, and is
+ * no repetition.
+ */
 type Since = { readonly since: Nanoseconds };
 
 function isFromBefore({ input, time }: TapeEvent, since: Nanoseconds): boolean {
@@ -121,7 +139,8 @@ type Answered = Since & { readonly by: { readonly [path: string]: string } };
 
 const once: Invariant = {
   name: 'http.answered-once',
-  source: 'RFC 9113, section 6.8: only requests on streams above the last one of a GOAWAY are known not to have been processed, and can be sent again',
+  source:
+    'RFC 9113, section 6.8: only requests on streams above the last one of a GOAWAY are known not to have been processed, and can be sent again',
   sense: 'always',
   on: ['http.answer', 'http.broken', 'start'],
   initial: { since: 0, by: {} },
@@ -156,7 +175,11 @@ const orderedOnce: Invariant = {
   step(value, event, look, broken) {
     if (forgets(event, look)) return { since: event.time, before: null };
     const { since, before } = value as Ordered;
-    const location = event.effects.flatMap((effect) => (effect.kind === 'note' && effect.key === 'http.answer' && effect.args['form'] === 'created' ? [String(effect.args['location'])] : []))[0];
+    const location = event.effects.flatMap((effect) =>
+      effect.kind === 'note' && effect.key === 'http.answer' && effect.args['form'] === 'created'
+        ? [String(effect.args['location'])]
+        : [],
+    )[0];
     if (location === undefined || isFromBefore(event, since)) return value;
     if (before !== null) broken({ node: event.node, location, before });
     return { since, before: location };
@@ -171,7 +194,11 @@ function noted(name: string, key: string, argument: string): Metric {
     name,
     on: [key],
     initial: null,
-    step: (value, { effects }) => effects.reduce((before, effect) => (effect.kind === 'note' && effect.key === key ? Number(effect.args[argument]) : before), value as number | null),
+    step: (value, { effects }) =>
+      effects.reduce(
+        (before, effect) => (effect.kind === 'note' && effect.key === key ? Number(effect.args[argument]) : before),
+        value as number | null,
+      ),
     read: (value) => value as number | null,
   };
 }
@@ -183,5 +210,8 @@ export const httpBugs: readonly BugSwitch[] = [
   { name: 'short-chunk-ends', rule: 'RFC 9112, section 7.1: a body in chunks ends with a chunk of length 0' },
   { name: 'flow-control-ignored', rule: 'RFC 9113, section 6.9.1: a sender sends no more than the windows allow' },
   { name: 'post-repeated', rule: 'RFC 9110, section 9.2.2: a client does not repeat a POST by itself' },
-  { name: 'all-asked-again', rule: 'RFC 9113, section 6.8: only requests above the last stream of a GOAWAY can safely be sent again' },
+  {
+    name: 'all-asked-again',
+    rule: 'RFC 9113, section 6.8: only requests above the last stream of a GOAWAY can safely be sent again',
+  },
 ];

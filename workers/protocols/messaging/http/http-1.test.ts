@@ -14,9 +14,11 @@ import { httpBytes } from './bytes.ts';
 import { sizeOf } from './size.ts';
 import type { Message } from './state.ts';
 
-const loaded = (scenario: typeof chunks, set: JsonObject = {}, bugs: readonly string[] = []): Run => run(applySettings(scenario, { set, bugs }, registry), scenario.horizon);
+const loaded = (scenario: typeof chunks, set: JsonObject = {}, bugs: readonly string[] = []): Run =>
+  run(applySettings(scenario, { set, bugs }, registry), scenario.horizon);
 const pathsOf = (done: Run, key: string): readonly unknown[] => notes(done, key).map(({ args }) => args['path']);
-const timeOf = (done: Run, key: string, path: string): number => notes(done, key).find(({ args }) => args['path'] === path)!.time;
+const timeOf = (done: Run, key: string, path: string): number =>
+  notes(done, key).find(({ args }) => args['path'] === path)!.time;
 
 describe('pipelining', () => {
   const done = loaded(pipelining);
@@ -28,7 +30,9 @@ describe('pipelining', () => {
 
   test('section 9.3.2: the server sends the responses in the same order that the requests were received', () => {
     expect(pathsOf(done, 'http.done')).toEqual(['/', '/file-1', '/file-2', '/file-3', '/file-4']);
-    expect(timeOf(done, 'http.done', '/file-2') - timeOf(done, 'http.answer', '/file-2')).toBeGreaterThan(200 * MILLISECOND);
+    expect(timeOf(done, 'http.done', '/file-2') - timeOf(done, 'http.answer', '/file-2')).toBeGreaterThan(
+      200 * MILLISECOND,
+    );
     expect(violations(done)).toEqual([]);
   });
 
@@ -45,10 +49,16 @@ describe('pipelining', () => {
   });
 
   test('a lost piece of the first response holds up all that come after it', () => {
-    const loss = (id: string, time: number, part: number) => happens(id, time, { kind: 'set-link', link: 'C-S', from: 'S', set: { loss: part } });
-    const lossy = loaded({ ...pipelining, interventions: [loss('lose', 327 * MILLISECOND, 1), loss('mend', 328 * MILLISECOND, 0)] });
+    const loss = (id: string, time: number, part: number) =>
+      happens(id, time, { kind: 'set-link', link: 'C-S', from: 'S', set: { loss: part } });
+    const lossy = loaded({
+      ...pipelining,
+      interventions: [loss('lose', 327 * MILLISECOND, 1), loss('mend', 328 * MILLISECOND, 0)],
+    });
     expect(lossy.kernel.world.drops).toEqual({ loss: 1 });
-    for (const path of ['/file-1', '/file-2']) expect(timeOf(lossy, 'http.done', path) - timeOf(done, 'http.done', path)).toBeGreaterThan(40 * MILLISECOND);
+    for (const path of ['/file-1', '/file-2']) {
+      expect(timeOf(lossy, 'http.done', path) - timeOf(done, 'http.done', path)).toBeGreaterThan(40 * MILLISECOND);
+    }
     expect(pathsOf(lossy, 'http.done')).toEqual(pathsOf(done, 'http.done'));
   });
 
@@ -78,11 +88,23 @@ describe('chunked transfer coding', () => {
   });
 
   test('section 7.1: each chunk begins with its length in hexadecimal digits, and counts with all that stands around it', () => {
-    const chunk = { kind: 'Data', version: '1.1', path: '/', connection: 0, stream: 1, from: 1100, to: 1113, of: 0, chunk: 'more' } as const;
+    const chunk = {
+      kind: 'Data',
+      version: '1.1',
+      path: '/',
+      connection: 0,
+      stream: 1,
+      from: 1100,
+      to: 1113,
+      of: 0,
+      chunk: 'more',
+    } as const;
     const last = { ...chunk, from: 1113, to: 1113, chunk: 'last', worked: 400 } as const;
     const textOf = (message: Message): string => {
       const fields = httpBytes.fields(message, null!);
-      return (Array.isArray(fields) ? fields : [fields]).map((each: JsonObject) => new TextDecoder().decode(encode(http1, each, 'server').bytes)).join('');
+      return (Array.isArray(fields) ? fields : [fields])
+        .map((each: JsonObject) => new TextDecoder().decode(encode(http1, each, 'server').bytes))
+        .join('');
     };
     // As Node's server was recorded with a chunk of 13 bytes.
     expect(textOf(chunk)).toBe(`d\r\n${'\0'.repeat(13)}\r\n`);

@@ -10,14 +10,28 @@ import { goAway } from '../scenarios/go-away.ts';
 import { headOf } from './bytes.ts';
 import type { Message } from './state.ts';
 
-function loaded(scenario: typeof goAway, set: JsonObject = {}, bugs: readonly string[] = [], config: JsonObject = {}): Run {
-  const processes = scenario.processes.map((process) => (process.protocol === 'http' ? { ...process, config: { ...process.config, ...config } } : process));
+function loaded(
+  scenario: typeof goAway,
+  set: JsonObject = {},
+  bugs: readonly string[] = [],
+  config: JsonObject = {},
+): Run {
+  const processes = scenario.processes.map((process) =>
+    process.protocol === 'http' ? { ...process, config: { ...process.config, ...config } } : process,
+  );
   return run(applySettings({ ...scenario, processes }, { set, bugs }, registry), scenario.horizon);
 }
 
 const sent = (done: Run, kind: Message['kind']): readonly Message[] =>
-  done.events.flatMap(({ process, effects }) => (process === 'http' ? effects.flatMap((effect) => (effect.kind === 'send' && (effect.message as Message).kind === kind ? [effect.message as Message] : [])) : []));
-const doneAt = (done: Run, path: string): number => notes(done, 'http.done').find(({ args }) => args['path'] === path)!.time;
+  done.events.flatMap(({ process, effects }) =>
+    process === 'http'
+      ? effects.flatMap((effect) =>
+          effect.kind === 'send' && (effect.message as Message).kind === kind ? [effect.message as Message] : [],
+        )
+      : [],
+  );
+const doneAt = (done: Run, path: string): number =>
+  notes(done, 'http.done').find(({ args }) => args['path'] === path)!.time;
 
 describe('flow control', () => {
   const one = loaded(flowControl);
@@ -47,29 +61,56 @@ describe('flow control', () => {
 
   // 13 bytes and then 70,000, sent to a server of Node.js 20 in frames of 16,384 bytes.
   test('windows are given back when more than half is used: 32,781 and 37,232 bytes, as it was recorded', () => {
-    const done = loaded(flowControl, {}, [], { pageBytes: 13, fileBytes: [70_000], pieceBytes: 16_384, readAfter: [0], making: [0] });
-    const updates = sent(done, 'WINDOW_UPDATE').map((message) => (message.kind === 'WINDOW_UPDATE' ? [message.stream, message.increment] : []));
-    expect(updates).toEqual([[0, 32_781], [3, 32_768], [0, 37_232]]);
+    const done = loaded(flowControl, {}, [], {
+      pageBytes: 13,
+      fileBytes: [70_000],
+      pieceBytes: 16_384,
+      readAfter: [0],
+      making: [0],
+    });
+    const updates = sent(done, 'WINDOW_UPDATE').map((message) =>
+      message.kind === 'WINDOW_UPDATE' ? [message.stream, message.increment] : [],
+    );
+    expect(updates).toEqual([
+      [0, 32_781],
+      [3, 32_768],
+      [0, 37_232],
+    ]);
   });
 
   test('section 3.4: settings are the first frame that a server sends, and only those', () => {
-    const answers = [...sent(one, 'SETTINGS').slice(0, 1), ...sent(one, 'Data').slice(0, 1)].flatMap((message) => headOf(message));
-    expect(answers.map(({ type, flags }) => [type, flags])).toEqual([[4, {}], [4, { settings: true }], [1, { eh: true, end_stream: false }]]);
+    const answers = [...sent(one, 'SETTINGS').slice(0, 1), ...sent(one, 'Data').slice(0, 1)].flatMap((message) =>
+      headOf(message),
+    );
+    expect(answers.map(({ type, flags }) => [type, flags])).toEqual([
+      [4, {}],
+      [4, { settings: true }],
+      [1, { eh: true, end_stream: false }],
+    ]);
   });
 
   test('section 6.5.3: whoever is given settings acknowledges them', () => {
-    expect(sent(one, 'SETTINGS').map((message) => message.kind === 'SETTINGS' && message.by)).toEqual(['server', 'browser']);
+    expect(sent(one, 'SETTINGS').map((message) => message.kind === 'SETTINGS' && message.by)).toEqual([
+      'server',
+      'browser',
+    ]);
   });
 });
 
 describe('GOAWAY', () => {
   const abrupt = loaded(goAway);
   const announced = loaded(goAway, { goAwayNotice: 60 * MILLISECOND });
-  const asked = (done: Run, server: string): readonly unknown[] => notes(done, 'http.get').flatMap(({ args }) => (args['server'] === server ? [args['path']] : []));
+  const asked = (done: Run, server: string): readonly unknown[] =>
+    notes(done, 'http.get').flatMap(({ args }) => (args['server'] === server ? [args['path']] : []));
 
   test('section 6.8: requests up to the last stream are still answered, those above it can be sent again elsewhere', () => {
     expect(notes(abrupt, 'http.go-away')[0]!.args['last']).toBe(7);
-    expect(notes(abrupt, 'http.answer').flatMap(({ node, args }) => (node === 'S' ? [args['path']] : []))).toEqual(['/', '/file-1', '/file-2', '/file-3']);
+    expect(notes(abrupt, 'http.answer').flatMap(({ node, args }) => (node === 'S' ? [args['path']] : []))).toEqual([
+      '/',
+      '/file-1',
+      '/file-2',
+      '/file-3',
+    ]);
     expect(asked(abrupt, 'T')).toEqual(['/file-4', '/file-5', '/file-6']);
     expect(notes(abrupt, 'http.done')).toHaveLength(7);
     expect(violations(abrupt)).toEqual([]);

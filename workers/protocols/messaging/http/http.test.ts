@@ -12,14 +12,21 @@ function loaded(set: { readonly [parameter: string]: Json }, scenario: Scenario 
   return run(applySettings(scenario, { set }, registry), scenario.horizon);
 }
 
-/** Files of which nothing could be read for at least so many milliseconds after they had begun to come, and before they were complete. */
+/**
+ * Files of which nothing could be read for at least so many milliseconds after they had begun to come, and before they
+ * were complete.
+ */
 function stalled(done: Run, milliseconds: number): readonly string[] {
   const arrivals = new Map<string, number[]>();
-  for (const { time, args } of [...notes(done, 'http.read'), ...notes(done, 'http.done')].toSorted((a, b) => a.time - b.time)) {
+  for (const { time, args } of [...notes(done, 'http.read'), ...notes(done, 'http.done')].toSorted(
+    (a, b) => a.time - b.time,
+  )) {
     const path = String(args['path']);
     arrivals.set(path, [...(arrivals.get(path) ?? []), time]);
   }
-  return [...arrivals].flatMap(([path, times]) => (times.some((time, at) => at > 0 && time - times[at - 1]! >= milliseconds * 1e6) ? [path] : []));
+  return [...arrivals].flatMap(([path, times]) =>
+    times.some((time, at) => at > 0 && time - times[at - 1]! >= milliseconds * 1e6) ? [path] : [],
+  );
 }
 
 describe('one segment is lost', () => {
@@ -41,8 +48,14 @@ describe('one segment is lost', () => {
 
 test('with one connection, HTTP/1.1 asks for the next file when the last one is complete', () => {
   const done = loaded({ version: '1.1', connections: 1 }, { ...pageLoad, interventions: [] });
-  const asked = notes(done, 'http.get').slice(1).map(({ time }) => time);
-  expect(asked).toEqual(notes(done, 'http.done').slice(0, -1).map(({ time }) => time));
+  const asked = notes(done, 'http.get')
+    .slice(1)
+    .map(({ time }) => time);
+  expect(asked).toEqual(
+    notes(done, 'http.done')
+      .slice(0, -1)
+      .map(({ time }) => time),
+  );
 });
 
 test('sizes are those of the encodings: a request takes 42 bytes in HTTP/1.1 and fewer in HTTP/2', () => {

@@ -5,10 +5,29 @@ import { httpLooks } from './view.ts';
 
 /** What is still to be answered, and how much more either window allows. */
 function serverPanels({ answers, window }: ServerState): readonly Panel[] {
-  const rows = answers.map(({ request: { path }, written, of, window: left }) => ({ cells: [{ value: path, style: 'code' } as const, { value: written }, { value: of }, ...(window === null ? [] : [{ value: left }])] }));
+  const rows = answers.map(({ request: { path }, written, of, window: left }) => ({
+    cells: [
+      { value: path, style: 'code' } as const,
+      { value: written },
+      { value: of },
+      ...(window === null ? [] : [{ value: left }]),
+    ],
+  }));
   const windows = window === null ? [] : [{ title: 'http.column.window', align: 'end' } as const];
   return [
-    { kind: 'table', id: 'answers', title: { key: 'http.panel.answers' }, ...(window !== null && { aside: { key: 'http.panel.window', args: { window } } }), columns: [{ title: 'http.column.path' }, { title: 'http.column.written', align: 'end' }, { title: 'http.column.of', align: 'end' }, ...windows], rows },
+    {
+      kind: 'table',
+      id: 'answers',
+      title: { key: 'http.panel.answers' },
+      ...(window !== null && { aside: { key: 'http.panel.window', args: { window } } }),
+      columns: [
+        { title: 'http.column.path' },
+        { title: 'http.column.written', align: 'end' },
+        { title: 'http.column.of', align: 'end' },
+        ...windows,
+      ],
+      rows,
+    },
   ];
 }
 
@@ -18,7 +37,11 @@ export const httpView: ProtocolView<State, Message> = {
     if (state.role === 'server') {
       const { length } = state.answers;
       const ready = state.answers.filter(({ made }) => made).length;
-      return { glyph: 'disc', numbers: { answers: length }, ...(length > 0 && { role: state.role, says: { key: 'http.says.answers', args: { ready, of: length } } }) };
+      return {
+        glyph: 'disc',
+        numbers: { answers: length },
+        ...(length > 0 && { role: state.role, says: { key: 'http.says.answers', args: { ready, of: length } } }),
+      };
     }
     const done = state.files.filter(({ doneAt }) => doneAt !== null).length;
     const of = state.files.length + state.waiting.length + state.failed;
@@ -31,8 +54,20 @@ export const httpView: ProtocolView<State, Message> = {
         kind: 'table',
         id: 'files',
         title: { key: 'http.panel.files' },
-        columns: [{ title: 'http.column.path' }, { title: 'http.column.connection', align: 'end' }, { title: 'http.column.read', align: 'end' }, { title: 'http.column.of', align: 'end' }],
-        rows: state.files.map(({ path, connection, read, of }) => ({ cells: [{ value: path, style: 'code' }, { value: connection + 1 }, { value: read }, { value: of === 0 ? null : of }] })),
+        columns: [
+          { title: 'http.column.path' },
+          { title: 'http.column.connection', align: 'end' },
+          { title: 'http.column.read', align: 'end' },
+          { title: 'http.column.of', align: 'end' },
+        ],
+        rows: state.files.map(({ path, connection, read, of }) => ({
+          cells: [
+            { value: path, style: 'code' },
+            { value: connection + 1 },
+            { value: read },
+            { value: of === 0 ? null : of },
+          ],
+        })),
       },
     ];
   },

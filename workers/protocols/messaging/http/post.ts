@@ -5,7 +5,12 @@ import { lengthOf } from '../../../wire/kinds/utf8.ts';
 import type { Outcome, Post, Status } from './state.ts';
 
 // A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
-const phrases: { readonly [status in Status]?: string } = { 201: 'Created', 400: 'Bad Request', 415: 'Unsupported Media Type', 422: 'Unprocessable Content' };
+const phrases: { readonly [status in Status]?: string } = {
+  201: 'Created',
+  400: 'Bad Request',
+  415: 'Unsupported Media Type',
+  422: 'Unprocessable Content',
+};
 
 export function phraseOf(status: Status): string {
   return phrases[status] ?? '';
@@ -21,7 +26,13 @@ function parsed(body: string): Json | undefined {
 
 /** An article, and how many of it. */
 function isOrder(value: Json): boolean {
-  return isObject(value) && typeof value['sku'] === 'string' && value['sku'] !== '' && Number.isInteger(value['qty']) && Number(value['qty']) > 0;
+  return (
+    isObject(value) &&
+    typeof value['sku'] === 'string' &&
+    value['sku'] !== '' &&
+    Number.isInteger(value['qty']) &&
+    Number(value['qty']) > 0
+  );
 }
 
 function judge({ type, body }: Post): Status {

@@ -16,10 +16,15 @@ export const http: Protocol<Config, State, Message, Timer, never> = {
   size: sizeOf,
   connection: ({ connection }) => connection,
   // Over HTTP/1.1 a file has a connection of its own for as long as it takes.
-  stream: ({ version, connection, ...message }) => (version === '1.1' ? connection : 'stream' in message ? message.stream : 0),
+  stream: ({ version, connection, ...message }) =>
+    version === '1.1' ? connection : 'stream' in message ? message.stream : 0,
   followsConnections: true,
-  start: (self, config, disk, reason) => (self.id === config.browser && config.server !== '' ? startBrowser(self) : startServer(self, reason === 'restart', disk)),
-  receive: (self, state, from, message) => (state.role === 'browser' ? toBrowser(self, state, from, message) : toServer(self, state, message)),
+  start: (self, config, disk, reason) =>
+    self.id === config.browser && config.server !== ''
+      ? startBrowser(self)
+      : startServer(self, reason === 'restart', disk),
+  receive: (self, state, from, message) =>
+    state.role === 'browser' ? toBrowser(self, state, from, message) : toServer(self, state, message),
   told(self, state, layer, data) {
     if (layer === 'config') return state;
     if (layer === 'dns') return state.role === 'browser' ? lookedUp(self, state, data as Found) : state;
@@ -28,14 +33,24 @@ export const http: Protocol<Config, State, Message, Timer, never> = {
   },
   expire(self, state, timer) {
     const [what, path = ''] = timer.split(':');
-    if (state.role === 'browser') return what === 'find' ? find(self, state) : what === 'take' ? take(self, state, path) : state;
-    return what === 'write' ? write(self, state) : what === 'make' ? make(self, state, path) : what === 'away' ? goAway(self, state) : state;
+    if (state.role === 'browser') {
+      return what === 'find' ? find(self, state) : what === 'take' ? take(self, state, path) : state;
+    }
+    return what === 'write'
+      ? write(self, state)
+      : what === 'make'
+        ? make(self, state, path)
+        : what === 'away'
+          ? goAway(self, state)
+          : state;
   },
 };
 
 function toBrowser(self: Process, state: BrowserState, from: string, message: Message): BrowserState {
   if (message.kind === 'Data') return receiveAtBrowser(self, state, from, message);
-  if (message.kind === 'SETTINGS') self.send(from, { kind: 'SETTINGS', version: '2', connection: message.connection, by: 'browser' });
+  if (message.kind === 'SETTINGS') {
+    self.send(from, { kind: 'SETTINGS', version: '2', connection: message.connection, by: 'browser' });
+  }
   return message.kind === 'GOAWAY' ? leave(self, state, message.last) : state;
 }
 

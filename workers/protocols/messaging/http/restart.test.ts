@@ -9,24 +9,35 @@ import { at, notes, run, violations, type Run } from '../../routing/testing/run.
 import { goAway } from '../scenarios/go-away.ts';
 import { post } from '../scenarios/post.ts';
 
-const after = (scenario: Scenario, actions: readonly AddressedIntervention[], bugs: readonly string[] = []): Run => run(applySettings(scenario, { set: {}, bugs }, registry), 3 * SECOND, actions);
+const after = (scenario: Scenario, actions: readonly AddressedIntervention[], bugs: readonly string[] = []): Run =>
+  run(applySettings(scenario, { set: {}, bugs }, registry), 3 * SECOND, actions);
 
 test('a server answers over the connection on which it was asked, and opens none to a browser', () => {
-  const actions = [at(90 * MILLISECOND, { kind: 'crash', node: 'C', disk: 'synced' }), at(90 * MILLISECOND, { kind: 'restart', node: 'C' })];
+  const actions = [
+    at(90 * MILLISECOND, { kind: 'crash', node: 'C', disk: 'synced' }),
+    at(90 * MILLISECOND, { kind: 'restart', node: 'C' }),
+  ];
   const done = after(post, actions);
   expect(notes(done, 'tcp.connect').map(({ node }) => node)).toEqual(['C', 'C']);
   expect(violations(done)).toEqual([]);
 });
 
 test('an order from before a browser restarted may still arrive: then there are two, and the browser has repeated none', () => {
-  const actions = [at(120 * MILLISECOND, { kind: 'delay', packet: 'C.7', by: 150 * MILLISECOND }), at(200 * MILLISECOND, { kind: 'crash', node: 'C' }), at(200 * MILLISECOND, { kind: 'restart', node: 'C' })];
+  const actions = [
+    at(120 * MILLISECOND, { kind: 'delay', packet: 'C.7', by: 150 * MILLISECOND }),
+    at(200 * MILLISECOND, { kind: 'crash', node: 'C' }),
+    at(200 * MILLISECOND, { kind: 'restart', node: 'C' }),
+  ];
   const done = after(post, actions);
   expect(notes(done, 'http.answer').flatMap(({ args }) => args['location'] ?? [])).toEqual(['/orders/1', '/orders/2']);
   expect(violations(done)).toEqual([]);
 });
 
 test('a server to which nobody is connected tells nobody that it goes away', () => {
-  const done = after(goAway, [at(3 * MILLISECOND, { kind: 'cut', link: 'C-S' }), at(500 * MILLISECOND, { kind: 'restore', link: 'C-S' })]);
+  const done = after(goAway, [
+    at(3 * MILLISECOND, { kind: 'cut', link: 'C-S' }),
+    at(500 * MILLISECOND, { kind: 'restore', link: 'C-S' }),
+  ]);
   expect(notes(done, 'http.go-away')).toEqual([]);
   expect(notes(done, 'http.complete').length).toBe(1);
 });

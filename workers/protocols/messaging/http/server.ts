@@ -8,12 +8,24 @@ import { LARGEST } from './settings.ts';
 import type { Answer, Control, Data, Process, Request, ServerState } from './state.ts';
 import { roomFor, widen } from './windows.ts';
 
-const idle: ServerState = { role: 'server', answers: [], orders: 0, requests: 0, newest: 0, writing: false, windows: null, window: null, last: null };
+const idle: ServerState = {
+  role: 'server',
+  answers: [],
+  orders: 0,
+  requests: 0,
+  newest: 0,
+  writing: false,
+  windows: null,
+  window: null,
+  last: null,
+};
 
 /** @param isBack it was down: then it has no reason to go away. @param disk the orders that it had accepted */
 export function startServer(self: Process, isBack: boolean, disk: Json = 0): ServerState {
   const { version, goAwayAt, goAwayNotice } = self.config;
-  if (version === '2' && goAwayAt > 0 && !isBack && self.id === self.config.server) self.setTimer('away', Math.max(0, goAwayAt - goAwayNotice));
+  if (version === '2' && goAwayAt > 0 && !isBack && self.id === self.config.server) {
+    self.setTimer('away', Math.max(0, goAwayAt - goAwayNotice));
+  }
   return { ...idle, orders: Number(disk) };
 }
 
@@ -25,7 +37,8 @@ export function receiveAtServer(self: Process, before: ServerState, request: Req
   }
   const isFirst = request.windows !== undefined && before.windows === null;
   if (isFirst) self.send(self.config.browser, { kind: 'SETTINGS', version: '2', connection, by: 'server' });
-  const state: ServerState = request.windows && isFirst ? { ...before, windows: request.windows, window: request.windows.connection } : before;
+  const state: ServerState =
+    request.windows && isFirst ? { ...before, windows: request.windows, window: request.windows.connection } : before;
   const outcome = request.kind === 'POST' ? outcomeOf(request, state.orders) : undefined;
   const orders = state.orders + (outcome?.location === undefined ? 0 : 1);
   if (orders > state.orders) self.persist(orders);
@@ -33,16 +46,39 @@ export function receiveAtServer(self: Process, before: ServerState, request: Req
   const making = entryOf(self.config.making, path) + buffering(self, request, of);
   self.note('http.answer', { node: self.id, path, of, connection: connection + 1, ...(outcome && told(outcome)) });
   if (making > 0) self.setTimer(`make:${path}`, making);
-  const answer: Answer = { request, ...(outcome && { outcome }), number: state.requests, written: 0, of, made: making === 0, askedAt: self.monotonic, window: state.windows?.stream ?? null };
+  const answer: Answer = {
+    request,
+    ...(outcome && { outcome }),
+    number: state.requests,
+    written: 0,
+    of,
+    made: making === 0,
+    askedAt: self.monotonic,
+    window: state.windows?.stream ?? null,
+  };
   if (answer.made) noteStop(self, state, answer);
-  return goOn(self, { ...state, orders, requests: state.requests + 1, newest: Math.max(state.newest, stream), answers: [...state.answers, answer] }, 0);
+  return goOn(
+    self,
+    {
+      ...state,
+      orders,
+      requests: state.requests + 1,
+      newest: Math.max(state.newest, stream),
+      answers: [...state.answers, answer],
+    },
+    0,
+  );
 }
 
 /** A connection is no more: nobody waits for the answers on it, and what was agreed on it is forgotten. */
 export function dropAnswers(self: Process, state: ServerState, { peer, connection }: News): ServerState {
   if (peer !== self.config.browser) return state;
   const dropped = state.answers.filter(({ request }) => request.connection === connection);
-  for (const { request: { path }, written, of } of dropped) {
+  for (const {
+    request: { path },
+    written,
+    of,
+  } of dropped) {
     self.note('http.drop', { node: self.id, browser: peer, path, left: of - written });
     self.clearTimer(`make:${path}`);
   }
@@ -52,7 +88,9 @@ export function dropAnswers(self: Process, state: ServerState, { peer, connectio
 
 /** An answer whose length has to be told first is kept until its last piece is there. */
 function buffering({ config }: Process, { version }: Request, of: number): number {
-  return version === '1.1' && config.body === 'buffered' ? (Math.ceil(of / config.pieceBytes) - 1) * config.pieceInterval : 0;
+  return version === '1.1' && config.body === 'buffered'
+    ? (Math.ceil(of / config.pieceBytes) - 1) * config.pieceInterval
+    : 0;
 }
 
 /** The first bytes of an answer are there. */
@@ -63,14 +101,21 @@ export function make(self: Process, state: ServerState, path: string): ServerSta
   const made: Answer = { ...answer, made: true };
   const after: ServerState = { ...state, answers: state.answers.with(at, made) };
   const first = inFront(after, answer);
-  self.note('http.made', { node: self.id, path, took: millisecondsOf(self.monotonic - answer.askedAt, 100), ...(first && !self.bug('answers-as-ready') ? { before: first.request.path, form: 'waits' } : {}) });
+  self.note('http.made', {
+    node: self.id,
+    path,
+    took: millisecondsOf(self.monotonic - answer.askedAt, 100),
+    ...(first && !self.bug('answers-as-ready') ? { before: first.request.path, form: 'waits' } : {}),
+  });
   noteStop(self, after, made);
   return goOn(self, after, 0);
 }
 
 /** Over HTTP/1.1 answers come in the order of their requests: the one that has to be through before this one. */
 function inFront({ answers }: ServerState, { request: { version, connection }, number }: Answer): Answer | undefined {
-  return version === '2' ? undefined : answers.find((other) => other.request.connection === connection && other.number < number);
+  return version === '2'
+    ? undefined
+    : answers.find((other) => other.request.connection === connection && other.number < number);
 }
 
 function isWritable(self: Process, state: ServerState, answer: Answer): boolean {
@@ -92,10 +137,18 @@ export function write(self: Process, before: ServerState): ServerState {
   const data = pieceOf(self, state, answer);
   self.send(self.config.browser, data);
   const length = data.to - data.from;
-  const written: Answer = { ...answer, written: data.to, window: answer.window === null ? null : answer.window - length };
+  const written: Answer = {
+    ...answer,
+    written: data.to,
+    window: answer.window === null ? null : answer.window - length,
+  };
   const isThrough = data.chunk ? data.chunk === 'last' : data.to === answer.of;
   const others = state.answers.toSpliced(at, 1);
-  const after: ServerState = { ...state, window: state.window === null ? null : state.window - length, answers: isThrough ? others : [...others, written] };
+  const after: ServerState = {
+    ...state,
+    window: state.window === null ? null : state.window - length,
+    answers: isThrough ? others : [...others, written],
+  };
   if (!isThrough) noteStop(self, after, written);
   return goOn(self, after, self.config.pieceInterval);
 }
@@ -103,14 +156,42 @@ export function write(self: Process, before: ServerState): ServerState {
 /** Says so where a window keeps an answer from going on, and which one. */
 function noteStop(self: Process, state: ServerState, answer: Answer): void {
   if (roomFor(self, state, answer) > 0) return;
-  const { request: { path }, of, written, window } = answer;
-  self.note('http.stop', { node: self.id, path, sent: written, left: of - written, stream: window ?? 0, connection: state.window ?? 0, ...(window === 0 ? {} : { form: 'connection' }) });
+  const {
+    request: { path },
+    of,
+    written,
+    window,
+  } = answer;
+  self.note('http.stop', {
+    node: self.id,
+    path,
+    sent: written,
+    left: of - written,
+    stream: window ?? 0,
+    connection: state.window ?? 0,
+    ...(window === 0 ? {} : { form: 'connection' }),
+  });
 }
 
 function pieceOf(self: Process, state: ServerState, answer: Answer): Data {
-  const { request: { version, path, connection, stream }, outcome, written: from, of, askedAt } = answer;
+  const {
+    request: { version, path, connection, stream },
+    outcome,
+    written: from,
+    of,
+    askedAt,
+  } = answer;
   const { body, pieceBytes } = self.config;
-  const place = { kind: 'Data', version, path, connection, stream, from, ...(stream === 1 && from === 0 && state.windows && { greeted: true as const }), ...(outcome && { outcome }) } as const;
+  const place = {
+    kind: 'Data',
+    version,
+    path,
+    connection,
+    stream,
+    from,
+    ...(stream === 1 && from === 0 && state.windows && { greeted: true as const }),
+    ...(outcome && { outcome }),
+  } as const;
   if (version === '1.1' && body === 'buffered') return { ...place, to: of, of };
   const to = Math.min(of, from + pieceBytes, from + roomFor(self, state, answer));
   if (version === '2' || body === 'length') return { ...place, to, of };
@@ -123,14 +204,23 @@ function pieceOf(self: Process, state: ServerState, answer: Answer): Data {
   return { ...place, to: of, of: 0, chunk: 'last', worked };
 }
 
-export function receiveUpdate(self: Process, state: ServerState, update: Extract<Control, { kind: 'WINDOW_UPDATE' }>): ServerState {
+export function receiveUpdate(
+  self: Process,
+  state: ServerState,
+  update: Extract<Control, { kind: 'WINDOW_UPDATE' }>,
+): ServerState {
   const { stream, increment } = update;
   const path = state.answers.find(({ request }) => request.stream === stream)?.request.path ?? null;
-  if (stream === 0 || path !== null) self.note('http.room', { node: self.id, path, increment, ...(stream === 0 ? { form: 'connection' } : {}) });
+  if (stream === 0 || path !== null) {
+    self.note('http.room', { node: self.id, path, increment, ...(stream === 0 ? { form: 'connection' } : {}) });
+  }
   return goOn(self, widen(state, update), 0);
 }
 
-/** It says that it goes away: first without a last stream where it gives notice, then with the newest that it has seen (RFC 9113, section 6.8). */
+/**
+ * It says that it goes away: first without a last stream where it gives notice, then with the newest that it has seen
+ * (RFC 9113, section 6.8).
+ */
 export function goAway(self: Process, state: ServerState): ServerState {
   // Nobody has a connection over which it could say so.
   if (state.newest === 0) return state;

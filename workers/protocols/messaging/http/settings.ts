@@ -6,7 +6,10 @@ export const LARGEST = 0x7fff_ffff;
 /** What every window is until something else is said (RFC 9113, section 6.9.2). */
 export const USUAL_WINDOW = 65_535;
 
-/** A browser that loads a page, and the files that the page names. Where a list tells something of each, the page comes first, and its last value also holds for all after it. */
+/**
+ * A browser that loads a page, and the files that the page names. Where a list tells something of each, the page comes
+ * first, and its last value also holds for all after it.
+ */
 export const httpSettings = {
   browser: { type: 'node', default: '' },
   server: { type: 'node', default: '' },
@@ -20,11 +23,23 @@ export const httpSettings = {
   pipelined: { type: 'boolean', default: false },
   /** Bytes of the page itself, and of each file that it names. */
   pageBytes: { type: 'integer', minimum: 1, maximum: 10_000_000, default: 12_000 },
-  fileBytes: { type: 'integer', list: true, minimum: 1, maximum: 10_000_000, default: [8_000, 26_000, 17_000, 22_000, 15_000, 4_000] },
-  /** When the page is complete, the browser posts this, an order as JSON such as {"sku":"tea","qty":2}; empty: nothing. */
+  fileBytes: {
+    type: 'integer',
+    list: true,
+    minimum: 1,
+    maximum: 10_000_000,
+    default: [8_000, 26_000, 17_000, 22_000, 15_000, 4_000],
+  },
+  /**
+   * When the page is complete, the browser posts this, an order as JSON such as {"sku":"tea","qty":2}; empty: nothing.
+   */
   posts: { type: 'text', default: '' },
   /** As what kind of content it says to post it. */
-  postedAs: { type: 'text', choices: ['application/json', 'application/x-www-form-urlencoded', 'text/plain'], default: 'application/json' },
+  postedAs: {
+    type: 'text',
+    choices: ['application/json', 'application/x-www-form-urlencoded', 'text/plain'],
+    default: 'application/json',
+  },
   /** The browser finds the next file in the page so long after the one before. */
   findInterval: { type: 'duration', maximum: DAY, default: 0 },
   /** How long the server works on each answer before it has the first byte. */
@@ -32,14 +47,23 @@ export const httpSettings = {
   /** The server writes so many bytes at once, and so often. */
   pieceBytes: { type: 'integer', minimum: 100, maximum: 16_384, default: 1_400 },
   pieceInterval: { type: 'duration', minimum: 1000, maximum: DAY, default: MILLISECOND },
-  /** With HTTP/1.1: the length is known and told before the body, or each piece is a chunk with its own, or all pieces are kept until their length can be told. */
+  /**
+   * With HTTP/1.1: the length is known and told before the body, or each piece is a chunk with its own, or all pieces
+   * are kept until their length can be told.
+   */
   body: { type: 'text', choices: ['length', 'chunked', 'buffered'], default: 'length' },
-  /** With HTTP/2: the window of each stream (SETTINGS_INITIAL_WINDOW_SIZE) and that of the connection; 0: larger than everything that is asked for. */
+  /**
+   * With HTTP/2: the window of each stream (SETTINGS_INITIAL_WINDOW_SIZE) and that of the connection; 0: larger than
+   * everything that is asked for.
+   */
   streamWindow: { type: 'integer', minimum: 0, maximum: LARGEST, default: 0 },
   connectionWindow: { type: 'integer', minimum: USUAL_WINDOW, maximum: LARGEST, default: USUAL_WINDOW },
   /** How long after it has asked for it the program begins to read each file. */
   readAfter: { type: 'duration', list: true, filled: true, maximum: DAY, default: [0] },
-  /** With HTTP/2: when the server says that it goes away (0: never), and how long before that it has already said so without naming a last stream. */
+  /**
+   * With HTTP/2: when the server says that it goes away (0: never), and how long before that it has already said so
+   * without naming a last stream.
+   */
   goAwayAt: { type: 'duration', maximum: DAY, default: 0 },
   goAwayNotice: { type: 'duration', maximum: DAY, default: 0 },
   /** Who is asked instead. */

@@ -11,6 +11,11 @@ const FRAME = 9;
 export function sizeOf(message: Message): number {
   const sender = message.kind === 'GET' || message.kind === 'POST' ? 'client' : 'server';
   const isSecond = message.version === '2';
-  const head = headOf(message).reduce((sum, fields) => sum + (isSecond ? encode(http2, fields, sender) : encode(http1, fields, sender)).bytes.length, 0);
-  return message.kind === 'Data' ? head + message.to - message.from + (isSecond ? FRAME : aroundChunk(message).join('').length) : head;
+  const head = headOf(message).reduce(
+    (sum, fields) => sum + (isSecond ? encode(http2, fields, sender) : encode(http1, fields, sender)).bytes.length,
+    0,
+  );
+  return message.kind === 'Data'
+    ? head + message.to - message.from + (isSecond ? FRAME : aroundChunk(message).join('').length)
+    : head;
 }

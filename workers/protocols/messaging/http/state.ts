@@ -1,7 +1,7 @@
 /**
- * Loading a page over HTTP/1.1 (RFC 9112) and HTTP/2 (RFC 9113): the page first, then all the files that it names. Its messages are
- * made to travel over TCP, where one lost segment holds up whatever stands behind it on the same connection.
- * To read in this order: `protocol.ts`, `browser.ts`, `server.ts`, `windows.ts`.
+ * Loading a page over HTTP/1.1 (RFC 9112) and HTTP/2 (RFC 9113): the page first, then all the files that it names. Its
+ * messages are made to travel over TCP, where one lost segment holds up whatever stands behind it on the same
+ * connection. To read in this order: `protocol.ts`, `browser.ts`, `server.ts`, `windows.ts`.
  */
 import type { Self } from '../../../model/protocol.ts';
 import type { ConfigOf } from '../../../model/setting.ts';
@@ -14,11 +14,19 @@ export type Version = Config['version'];
 
 /** `connection`: on which of the connections between the two; `stream`: which of the answers on it. */
 type Place = { readonly version: Version; readonly path: string; readonly connection: number; readonly stream: number };
-/** Windows that the browser keeps for streams and for the connection. Its settings tell them when a connection begins; a request names them, for a server that has started again. */
+/**
+ * Windows that the browser keeps for streams and for the connection. Its settings tell them when a connection begins; a
+ * request names them, for a server that has started again.
+ */
 export type Windows = { readonly stream: number; readonly connection: number };
 export type Get = Place & { readonly kind: 'GET'; readonly windows?: Windows };
 /** `type` is its `Content-Type`. */
-export type Post = Place & { readonly kind: 'POST'; readonly type: string; readonly body: string; readonly windows?: Windows };
+export type Post = Place & {
+  readonly kind: 'POST';
+  readonly type: string;
+  readonly body: string;
+  readonly windows?: Windows;
+};
 export type Request = Get | Post;
 /** With which a server answers a POST. */
 export type Status = 201 | 400 | 415 | 422;
@@ -26,21 +34,40 @@ export type Status = 201 | 400 | 415 | 422;
 /** What became of a POST, and the body that says so. */
 export type Outcome = { readonly status: Status; readonly location?: string; readonly text: string };
 /**
- * A piece of an answer. Of one that comes in chunks nobody knows the length (`of` is 0): its last chunk is empty, and tells how long the server
- * has worked on it (ms).
+ * A piece of an answer. Of one that comes in chunks nobody knows the length (`of` is 0): its last chunk is empty, and
+ * tells how long the server has worked on it (ms).
  */
-export type Data = Place & { readonly kind: 'Data'; readonly from: number; readonly to: number; readonly of: number; readonly chunk?: 'more' | 'last'; readonly worked?: number; /** The server's settings were sent before. */ readonly greeted?: true; readonly outcome?: Outcome };
-/** Frames of HTTP/2 that are about a connection, or (of a window) about one of its streams. Their names are those of RFC 9113. */
+export type Data = Place & {
+  readonly kind: 'Data';
+  readonly from: number;
+  readonly to: number;
+  readonly of: number;
+  readonly chunk?: 'more' | 'last';
+  readonly worked?: number;
+  /** The server's settings were sent before. */
+  readonly greeted?: true;
+  readonly outcome?: Outcome;
+};
+/**
+ * Frames of HTTP/2 that are about a connection, or (of a window) about one of its streams. Their names are those of RFC
+ * 9113.
+ */
 export type Control =
   /** Acknowledged settings; the server's own come first. */
   | { readonly kind: 'SETTINGS'; readonly version: '2'; readonly connection: number; readonly by: 'browser' | 'server' }
-  | { readonly kind: 'WINDOW_UPDATE'; readonly version: '2'; readonly connection: number; readonly stream: number; readonly increment: number }
+  | {
+      readonly kind: 'WINDOW_UPDATE';
+      readonly version: '2';
+      readonly connection: number;
+      readonly stream: number;
+      readonly increment: number;
+    }
   | { readonly kind: 'GOAWAY'; readonly version: '2'; readonly connection: number; readonly last: number };
 export type Message = Request | Data | Control;
 
 /**
- * A file that was asked for: how much of it can be read, of how much (0 while that is not known). Of a window, `kept` bytes have not been read by
- * the program, and `owed` have been without having been given back.
+ * A file that was asked for: how much of it can be read, of how much (0 while that is not known). Of a window, `kept`
+ * bytes have not been read by the program, and `owed` have been without having been given back.
  */
 export type File = {
   readonly path: string;
@@ -72,8 +99,21 @@ export type BrowserState = {
   /** When it began to look up the name of the server, if it did. */
   readonly lookedUpAt?: Nanoseconds;
 };
-/** An answer that is being made or written. `number`: which of the requests it answers; `window`: bytes that may still be sent, null without a limit. */
-export type Answer = { readonly request: Request; /** Of a POST. */ readonly outcome?: Outcome; readonly number: number; readonly written: number; readonly of: number; readonly made: boolean; readonly askedAt: Nanoseconds; readonly window: number | null };
+/**
+ * An answer that is being made or written. `number`: which of the requests it answers; `window`: bytes that may still
+ * be sent, null without a limit.
+ */
+export type Answer = {
+  readonly request: Request;
+  /** Of a POST. */
+  readonly outcome?: Outcome;
+  readonly number: number;
+  readonly written: number;
+  readonly of: number;
+  readonly made: boolean;
+  readonly askedAt: Nanoseconds;
+  readonly window: number | null;
+};
 export type ServerState = {
   readonly role: 'server';
   readonly answers: readonly Answer[];

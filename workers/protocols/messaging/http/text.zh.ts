@@ -5,13 +5,15 @@ export const texts = {
   'http.get.sentence': '<n>{node}</n> 向 <n>{server}</n> 请求 <b>{path}</b>。',
   'http.get.why': '<v>连接</v>= <b>{connection}</b>',
   'http.get.sentence_post': '<n>{node}</n> 用 POST 向 <n>{server}</n> 提交订单：<b>{length}</b> 字节的 {type}。',
-  'http.get.why_post': '<v>Content-Length</v>= <b>{length}</b>：<n>{server}</n> 据此知道正文在哪里结束；连接 {connection}',
+  'http.get.why_post':
+    '<v>Content-Length</v>= <b>{length}</b>：<n>{server}</n> 据此知道正文在哪里结束；连接 {connection}',
   'http.answer.sentence': '<n>{node}</n> 开始响应对 <b>{path}</b> 的请求。',
   'http.answer.why': '<v>长度</v>= <b>{of}</b> 字节；连接 <b>{connection}</b>',
   'http.answer.sentence_created': '<n>{node}</n> 已保存订单，返回 <b>201 Created</b>。',
   'http.answer.why_created': '<v>Location</v>= <b>{location}</b>：以后可以在这个地址查询新订单',
   'http.answer.sentence_refused': '<n>{node}</n> 无法接受这份订单，返回 <b>{status} {phrase}</b>。',
-  'http.answer.why_refused': '<v>400</v> 不是 JSON；<v>415</v> Content-Type 不对；<v>422</v> 是 JSON，但缺少 sku，或 qty 不是正整数',
+  'http.answer.why_refused':
+    '<v>400</v> 不是 JSON；<v>415</v> Content-Type 不对；<v>422</v> 是 JSON，但缺少 sku，或 qty 不是正整数',
   'http.read.sentence': '<n>{node}</n> 又读到 <b>{path}</b> 的一部分响应。',
   'http.read.sentence_chunk': '<n>{node}</n> 又读到 <b>{path}</b> 的一个分块，但不知道后面还有多少。',
   'http.read.sentence_kept': '<n>{node}</n> 又收到 <b>{path}</b> 的一部分，但程序暂未读取。',

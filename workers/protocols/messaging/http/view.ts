@@ -19,7 +19,9 @@ export const httpLooks: ProtocolLooks<Message> = {
   line(message) {
     if (message.kind === 'POST') return `${message.path}, ${message.type}: ${message.body}`;
     if (message.kind === 'GET') return message.path;
-    return message.kind === 'Data' ? `${message.outcome?.status ?? 200} ${message.path}, ${message.from}–${message.to}` : '';
+    return message.kind === 'Data'
+      ? `${message.outcome?.status ?? 200} ${message.path}, ${message.from}–${message.to}`
+      : '';
   },
   carries: () => [],
   roles: { server: { look: 'open', hue: 'slate' } },
@@ -35,11 +37,19 @@ export const httpLooks: ProtocolLooks<Message> = {
     'http.take': { weight: 82, slots: ['node', 'path', 'kept'] },
     'http.update': { weight: 62, slots: ['node', 'server', 'path', 'increment'], forms: { connection: [] } },
     'http.room': { weight: 58, slots: ['node', 'path', 'increment'], forms: { connection: [] } },
-    'http.stop': { weight: 84, slots: ['node', 'path', 'sent', 'left', 'stream', 'connection'], forms: { connection: [] } },
+    'http.stop': {
+      weight: 84,
+      slots: ['node', 'path', 'sent', 'left', 'stream', 'connection'],
+      forms: { connection: [] },
+    },
     'http.go-away': { weight: 88, slots: ['node', 'last'], forms: { notice: [] } },
     'http.told-away': { weight: 86, slots: ['node', 'last', 'again'], forms: { notice: [], none: [] } },
     'http.ignore': { weight: 83, slots: ['node', 'path', 'stream', 'last'] },
-    'http.done': { weight: 78, slots: ['node', 'path', 'of', 'took'], forms: { created: [...outcomes.created, 'worked', 'way'], refused: [...outcomes.refused, 'worked', 'way'] } },
+    'http.done': {
+      weight: 78,
+      slots: ['node', 'path', 'of', 'took'],
+      forms: { created: [...outcomes.created, 'worked', 'way'], refused: [...outcomes.refused, 'worked', 'way'] },
+    },
     'http.broken': { weight: 88, slots: ['node', 'server', 'path', 'read'], forms: { 'given-up': [], unknown: [] } },
     'http.drop': { weight: 87, slots: ['node', 'browser', 'path', 'left'] },
     'http.complete': { weight: 92, slots: ['node', 'version', 'files', 'took'] },

@@ -20,18 +20,33 @@ function rowsOf(scenario: Scenario, set: JsonObject = {}): readonly ActivityRow[
 }
 
 /** What a file waited for, one after the other, and how long (ms). */
-const phases = ({ spans }: ActivityRow): readonly unknown[] => spans.map(({ kind, text, from, until }) => [text || kind, Math.round((until! - from) / MILLISECOND)]);
-const heldUp = (rows: readonly ActivityRow[]): readonly string[] => rows.flatMap(({ node, spans }) => (spans.some(({ kind, from, until }) => kind === 'held' && until! - from > 10 * MILLISECOND) ? [node] : []));
+const phases = ({ spans }: ActivityRow): readonly unknown[] =>
+  spans.map(({ kind, text, from, until }) => [text || kind, Math.round((until! - from) / MILLISECOND)]);
+const heldUp = (rows: readonly ActivityRow[]): readonly string[] =>
+  rows.flatMap(({ node, spans }) =>
+    spans.some(({ kind, from, until }) => kind === 'held' && until! - from > 10 * MILLISECOND) ? [node] : [],
+  );
 
 test('a first request waits for a round trip of TCP, one of TLS, and its own: RFC 9293, section 3.5, and RFC 8446, section 2', () => {
-  expect(phases(rowsOf(eavesdropper)[0]!).slice(0, 3)).toEqual([['TCP', 50], ['TLS', 51], ['pauses', 52]]);
-  expect(phases(rowsOf(eavesdropper, { encrypted: false })[0]!).slice(0, 2)).toEqual([['TCP', 50], ['pauses', 51]]);
+  expect(phases(rowsOf(eavesdropper)[0]!).slice(0, 3)).toEqual([
+    ['TCP', 50],
+    ['TLS', 51],
+    ['pauses', 52],
+  ]);
+  expect(phases(rowsOf(eavesdropper, { encrypted: false })[0]!).slice(0, 2)).toEqual([
+    ['TCP', 50],
+    ['pauses', 51],
+  ]);
 });
 
 test('the lookup of the name comes before the connection, and counts into the time of the request', () => {
   const [page] = rowsOf(withLookup);
   // 8 ms each way to the resolver, which needs 20 ms.
-  expect(phases(page!).slice(0, 3)).toEqual([['DNS', 36], ['TCP', 50], ['TLS', 51]]);
+  expect(phases(page!).slice(0, 3)).toEqual([
+    ['DNS', 36],
+    ['TCP', 50],
+    ['TLS', 51],
+  ]);
   expect(page!.says[0]!.args?.['took']).toBeCloseTo(page!.spans.at(-1)!.until! / MILLISECOND, 1);
   expect(phases(rowsOf(withLookup, { looksUp: false })[0]!)[0]).toEqual(['TCP', 50]);
 });

@@ -1,6 +1,6 @@
 /**
- * What each file waited for, and when it came, on one clock: the waterfall that every browser draws. What arrived behind a lost segment is
- * there, but cannot be read: of that a browser knows nothing, so it is taken from TCP.
+ * What each file waited for, and when it came, on one clock: the waterfall that every browser draws. What arrived
+ * behind a lost segment is there, but cannot be read: of that a browser knows nothing, so it is taken from TCP.
  */
 import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
 import type { Effect, NoteArgs, TapeEvent } from '../../../model/event.ts';
@@ -15,7 +15,15 @@ import { filesOf, ORDERS, PAGE } from './paths.ts';
 import type { Config, Message } from './state.ts';
 
 /** `stops`: after so many bytes its server had to stop. `at`: when something could be read last. */
-type Row = { readonly path: string; readonly connection: number; readonly spans: readonly Span[]; readonly read: number; readonly took: number | null; readonly stops: number | null; readonly at: Nanoseconds };
+type Row = {
+  readonly path: string;
+  readonly connection: number;
+  readonly spans: readonly Span[];
+  readonly read: number;
+  readonly took: number | null;
+  readonly stops: number | null;
+  readonly at: Nanoseconds;
+};
 /** A connection that is being made, by its port, and whether keys have to be agreed on after that. */
 type Opening = { readonly port: number; readonly connection: number; readonly secure: boolean };
 type Value = { readonly browser: string; readonly rows: readonly Row[]; readonly opening: readonly Opening[] };
@@ -28,7 +36,10 @@ function turned(row: Row, kind: Span['kind'], time: Nanoseconds, text = ''): Row
   const last = row.spans.at(-1);
   if (last?.until === null && last.kind === kind && last.text === text) return row;
   // Between the last bytes that could be read and what comes now, nothing came.
-  const pause: readonly Span[] = last?.until === null && last.kind === 'works' && row.at < time ? [{ kind: 'pauses', from: row.at, until: time, text: '' }] : [];
+  const pause: readonly Span[] =
+    last?.until === null && last.kind === 'works' && row.at < time
+      ? [{ kind: 'pauses', from: row.at, until: time, text: '' }]
+      : [];
   return { ...row, spans: [...ended(row, time), ...pause, { kind, from: time, until: null, text }].slice(-SPANS_MAX) };
 }
 
@@ -42,15 +53,27 @@ function ended({ spans, at }: Row, time: Nanoseconds): readonly Span[] {
 
 /** The rows of a connection whose requests wait for it. */
 function onConnection(value: Value, connection: number, change: (row: Row) => Row): Value {
-  return { ...value, rows: value.rows.map((row) => (row.connection === connection && row.took === null && row.read === 0 ? change(row) : row)) };
+  return {
+    ...value,
+    rows: value.rows.map((row) =>
+      row.connection === connection && row.took === null && row.read === 0 ? change(row) : row,
+    ),
+  };
 }
 
 /** The files of which a segment or datagram has bytes; what is encrypted is known to the simulation. */
 function pathsIn(packet: Segment | Packet): readonly string[] {
-  const parcels = packet.kind === 'Segment' ? (packet.carries ?? []).map(({ parcel }) => parcel) : packet.kind === 'Stream' ? [packet.frame.parcel] : [];
+  const parcels =
+    packet.kind === 'Segment'
+      ? (packet.carries ?? []).map(({ parcel }) => parcel)
+      : packet.kind === 'Stream'
+        ? [packet.frame.parcel]
+        : [];
   return parcels.flatMap((parcel) => {
     if (!parcel) return [];
-    const message = (parcel.process === 'tls' ? (parcel.message as Data).parcel?.message : parcel.message) as Message | undefined;
+    const message = (parcel.process === 'tls' ? (parcel.message as Data).parcel?.message : parcel.message) as
+      | Message
+      | undefined;
     return message?.kind === 'Data' ? [message.path] : [];
   });
 }
@@ -66,10 +89,16 @@ function below(value: Value, { input, effects }: TapeEvent, key: string, time: N
     if (!syn) return value;
     const secure = value.opening.some((each) => each.connection === connection && each.secure);
     const others = value.opening.filter((each) => each.connection !== connection);
-    return onConnection({ ...value, opening: [...others, { port: (syn.message as Segment).ports[0], connection, secure }] }, connection, (row) => turned(row, 'waits', time, 'TCP'));
+    return onConnection(
+      { ...value, opening: [...others, { port: (syn.message as Segment).ports[0], connection, secure }] },
+      connection,
+      (row) => turned(row, 'waits', time, 'TCP'),
+    );
   }
   if (input.kind !== 'receive') return value;
-  if (key === 'tls.open') return onConnection(value, (input.message as TlsMessage).connection, (row) => turned(row, 'pauses', time));
+  if (key === 'tls.open') {
+    return onConnection(value, (input.message as TlsMessage).connection, (row) => turned(row, 'pauses', time));
+  }
   if (key === 'quic.open') return { ...value, rows: value.rows.map((row) => turned(row, 'pauses', time)) };
   const segment = input.message as Segment;
   if (key === 'tcp.gap' || key === 'quic.gap') {
@@ -77,7 +106,11 @@ function below(value: Value, { input, effects }: TapeEvent, key: string, time: N
     return { ...value, rows: value.rows.map((row) => (paths.includes(row.path) ? turned(row, 'held', time) : row)) };
   }
   const open = value.opening.find(({ port }) => port === segment.ports[1]);
-  return open ? onConnection(value, open.connection, (row) => (open.secure ? turned(row, 'waits', time, 'TLS') : turned(row, 'pauses', time))) : value;
+  return open
+    ? onConnection(value, open.connection, (row) =>
+        open.secure ? turned(row, 'waits', time, 'TLS') : turned(row, 'pauses', time),
+      )
+    : value;
 }
 
 function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
@@ -112,8 +145,25 @@ function pathsOf(look: Look): readonly string[] {
   return config ? [PAGE, ...filesOf(config), ...(config.posts === '' ? [] : [ORDERS])].slice(0, ROWS_MAX) : [];
 }
 
-const own: readonly string[] = ['http.look-up', 'http.unresolved', 'http.get', 'http.read', 'http.stop', 'http.broken', 'http.done'];
-const others: readonly string[] = ['tcp.connect', 'tcp.open', 'tcp.gap', 'tls.hello', 'tls.open', 'quic.connect', 'quic.open', 'quic.gap'];
+const own: readonly string[] = [
+  'http.look-up',
+  'http.unresolved',
+  'http.get',
+  'http.read',
+  'http.stop',
+  'http.broken',
+  'http.done',
+];
+const others: readonly string[] = [
+  'tcp.connect',
+  'tcp.open',
+  'tcp.gap',
+  'tls.hello',
+  'tls.open',
+  'quic.connect',
+  'quic.open',
+  'quic.gap',
+];
 
 export const waterfall: ChartFold = {
   name: 'http.waterfall',
@@ -131,8 +181,17 @@ export const waterfall: ChartFold = {
       const { rows } = value;
       const path = String(args['path']);
       const at = rows.findIndex((row) => row.path === path);
-      const row = after(rows[at] ?? { path, connection: 0, spans: [], read: 0, took: null, stops: null, at: time }, key, args, time);
-      value = { ...value, browser: key === 'http.get' ? String(args['node']) : value.browser, rows: at >= 0 ? rows.with(at, row) : [...rows, row].slice(0, ROWS_MAX) };
+      const row = after(
+        rows[at] ?? { path, connection: 0, spans: [], read: 0, took: null, stops: null, at: time },
+        key,
+        args,
+        time,
+      );
+      value = {
+        ...value,
+        browser: key === 'http.get' ? String(args['node']) : value.browser,
+        rows: at >= 0 ? rows.with(at, row) : [...rows, row].slice(0, ROWS_MAX),
+      };
     }
     return value;
   },
@@ -143,8 +202,20 @@ export const waterfall: ChartFold = {
       if (!row) return { node: path, name: path, spans: [], marks: [], line: null, says: [] };
       const { spans, read, took } = row;
       const held = millisecondsOf(heldUp(row, now));
-      const says = took === null ? (read === 0 ? { key: 'http.activity.asked' } : { key: 'http.activity.read', args: { read } }) : { key: 'http.activity.done', args: { took } };
-      return { node: path, name: path, spans, marks: [], line: null, says: held > 0 ? [says, { key: 'http.activity.stalled', args: { held } }] : [says] };
+      const says =
+        took === null
+          ? read === 0
+            ? { key: 'http.activity.asked' }
+            : { key: 'http.activity.read', args: { read } }
+          : { key: 'http.activity.done', args: { took } };
+      return {
+        node: path,
+        name: path,
+        spans,
+        marks: [],
+        line: null,
+        says: held > 0 ? [says, { key: 'http.activity.stalled', args: { held } }] : [says],
+      };
     });
     return { charts: [], warnings: [], activity };
   },

@@ -9,8 +9,8 @@ export function windowsOf({ version, streamWindow: stream, connectionWindow: con
 }
 
 /**
- * The program has read so many bytes of a file. They are given back when they are more than half of a window, as nghttp2 does: first for the
- * connection, then for the stream, unless that is over.
+ * The program has read so many bytes of a file. They are given back when they are more than half of a window, as
+ * nghttp2 does: first for the connection, then for the stream, unless that is over.
  */
 export function giveBack(self: Process, state: BrowserState, at: number, bytes: number): BrowserState {
   const windows = windowsOf(self.config);
@@ -18,10 +18,19 @@ export function giveBack(self: Process, state: BrowserState, at: number, bytes: 
   if (!windows || !file || bytes === 0) return state;
   const { path, server, connection, stream } = file;
   const tell = (to: NodeId, number: number, increment: number): void => {
-    self.note('http.update', { node: self.id, server: to, path, increment, ...(number === 0 ? { form: 'connection' } : {}) });
+    self.note('http.update', {
+      node: self.id,
+      server: to,
+      path,
+      increment,
+      ...(number === 0 ? { form: 'connection' } : {}),
+    });
     self.send(to, { kind: 'WINDOW_UPDATE', version: '2', connection, stream: number, increment });
   };
-  const read = { connection: (lookUp(state.owed, server) ?? 0) + bytes, stream: file.doneAt === null ? file.owed + bytes : 0 };
+  const read = {
+    connection: (lookUp(state.owed, server) ?? 0) + bytes,
+    stream: file.doneAt === null ? file.owed + bytes : 0,
+  };
   const isDue = { connection: 2 * read.connection > windows.connection, stream: 2 * read.stream > windows.stream };
   if (isDue.connection) tell(server, 0, read.connection);
   if (isDue.stream) tell(server, stream, read.stream);
@@ -39,7 +48,15 @@ export function roomFor(self: Process, { window }: ServerState, answer: Answer):
 }
 
 /** The browser has read, and so much more may be sent: on the connection (0), or on one of its streams. */
-export function widen(state: ServerState, { stream, increment }: Extract<Control, { kind: 'WINDOW_UPDATE' }>): ServerState {
+export function widen(
+  state: ServerState,
+  { stream, increment }: Extract<Control, { kind: 'WINDOW_UPDATE' }>,
+): ServerState {
   if (stream === 0) return { ...state, window: (state.window ?? 0) + increment };
-  return { ...state, answers: state.answers.map((answer) => (answer.request.stream === stream ? { ...answer, window: (answer.window ?? 0) + increment } : answer)) };
+  return {
+    ...state,
+    answers: state.answers.map((answer) =>
+      answer.request.stream === stream ? { ...answer, window: (answer.window ?? 0) + increment } : answer,
+    ),
+  };
 }

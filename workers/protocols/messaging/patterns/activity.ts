@@ -27,9 +27,21 @@ type Doings = {
   readonly worked: Nanoseconds;
 };
 
-const nothing: Doings = { spans: [], marks: [], points: [], room: 0, sent: 0, firstSentAt: 0, lastSentAt: 0, lost: 0, worked: 0 };
+const nothing: Doings = {
+  spans: [],
+  marks: [],
+  points: [],
+  room: 0,
+  sent: 0,
+  firstSentAt: 0,
+  lastSentAt: 0,
+  lost: 0,
+  worked: 0,
+};
 
-/** Of each list so many of the newest are kept; in a large network fewer, for all nodes have lists and few are shown. */
+/**
+ * Of each list so many of the newest are kept; in a large network fewer, for all nodes have lists and few are shown.
+ */
 const [KEPT, KEPT_LEAST, KEPT_BY_ALL] = [200, 24, 4000];
 
 /** A copy that one event changes. Written out, because spreading is slow and this is done for every event. */
@@ -50,7 +62,12 @@ function trim(doings: Draft, nodes: number): void {
 function stop(doings: Draft, time: Nanoseconds): void {
   const last = doings.spans.at(-1);
   if (!last || last.until !== null) return;
-  doings.spans = doings.spans.with(doings.spans.length - 1, { kind: last.kind, from: last.from, until: time, text: last.text });
+  doings.spans = doings.spans.with(doings.spans.length - 1, {
+    kind: last.kind,
+    from: last.from,
+    until: time,
+    text: last.text,
+  });
   if (last.kind === 'works') doings.worked += time - last.from;
 }
 
@@ -119,7 +136,9 @@ function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): bo
 /** Nodes that have gone down, or come back: either way they are at nothing. */
 function fallen({ input, node, effects }: TapeEvent): readonly NodeId[] {
   if (input.kind === 'start') return node === null ? [] : [node];
-  return input.kind === 'intervention' ? effects.flatMap((effect) => (effect.kind === 'node' && !effect.up ? [effect.node] : [])) : [];
+  return input.kind === 'intervention'
+    ? effects.flatMap((effect) => (effect.kind === 'node' && !effect.up ? [effect.node] : []))
+    : [];
 }
 
 /** How many senders are shown, and how many others; where there are more of those, the busiest alone. */
@@ -131,16 +150,40 @@ function workedBy({ worked, spans }: Doings, time: Nanoseconds): Nanoseconds {
 }
 
 function saysOf({ sent: messages, firstSentAt, lastSentAt, lost: missed, points }: Doings): readonly TextRef[] {
-  if (messages === 0) return [{ key: 'patterns.activity.waiting', args: { messages: points.at(-1)?.[1] ?? 0 } }, ...(missed > 0 ? [{ key: 'patterns.activity.missing', args: { messages: missed } }] : [])];
-  const every = messages > 1 ? [{ key: 'patterns.activity.every', args: { time: Math.round(((lastSentAt - firstSentAt) / (messages - 1) / MILLISECOND) * 10) / 10 } }] : [];
+  if (messages === 0) {
+    return [
+      { key: 'patterns.activity.waiting', args: { messages: points.at(-1)?.[1] ?? 0 } },
+      ...(missed > 0 ? [{ key: 'patterns.activity.missing', args: { messages: missed } }] : []),
+    ];
+  }
+  const every =
+    messages > 1
+      ? [
+          {
+            key: 'patterns.activity.every',
+            args: { time: Math.round(((lastSentAt - firstSentAt) / (messages - 1) / MILLISECOND) * 10) / 10 },
+          },
+        ]
+      : [];
   return [{ key: 'patterns.activity.sent', args: { messages } }, ...every];
 }
 
 /** @param named whether messages of several senders have to be told apart */
 function rowOf(node: NodeId, doings: Doings, named: boolean): ActivityRow {
   const { spans, marks, points, room } = doings;
-  const textOf = ({ kind, text }: Span): string => (kind === 'works' ? splitNames(text).slice(named ? 0 : 1).join(' ') : text);
-  return { node, spans: spans.map((span) => ({ ...span, text: textOf(span) })), marks, line: points.some(([, value]) => value > 0) ? { points, room } : null, says: saysOf(doings) };
+  const textOf = ({ kind, text }: Span): string =>
+    kind === 'works'
+      ? splitNames(text)
+          .slice(named ? 0 : 1)
+          .join(' ')
+      : text;
+  return {
+    node,
+    spans: spans.map((span) => ({ ...span, text: textOf(span) })),
+    marks,
+    line: points.some(([, value]) => value > 0) ? { points, room } : null,
+    says: saysOf(doings),
+  };
 }
 
 function allAfter(before: Table<Doings>, event: TapeEvent): Table<Doings> {
@@ -155,7 +198,9 @@ function allAfter(before: Table<Doings>, event: TapeEvent): Table<Doings> {
   if (event.process !== 'patterns' || event.node === null) return all;
   const doings = draftOf(tableGet(all, event.node) ?? nothing);
   let heard = false;
-  for (const effect of event.effects) if (effect.kind === 'note' && hear(doings, effect.key, effect.args, event.time)) heard = true;
+  for (const effect of event.effects) {
+    if (effect.kind === 'note' && hear(doings, effect.key, effect.args, event.time)) heard = true;
+  }
   if (!heard) return all;
   trim(doings, all.size + 1);
   return tableSet(all, event.node, doings);
@@ -164,12 +209,17 @@ function allAfter(before: Table<Doings>, event: TapeEvent): Table<Doings> {
 /** Senders and receivers have their rows before they do anything, so that no row moves. */
 function rowsOf(all: Table<Doings>, time: Nanoseconds, look: Look): readonly ActivityRow[] {
   const { senders: named = [], receivers = [] } = configOf(look) ?? {};
-  const nodes = [...new Set([...named, ...receivers, ...tableKeys(all)])].map((node) => ({ node, doings: tableGet(all, node) ?? nothing }));
+  const nodes = [...new Set([...named, ...receivers, ...tableKeys(all)])].map((node) => ({
+    node,
+    doings: tableGet(all, node) ?? nothing,
+  }));
   const sends = ({ node, doings }: (typeof nodes)[number]): boolean => doings.sent > 0 || named.includes(node);
   const senders = nodes.filter(sends);
   const others = nodes.filter((one) => !sends(one) && (one.doings.spans.length > 0 || receivers.includes(one.node)));
   const busiest = others.toSorted((a, b) => workedBy(b.doings, time) - workedBy(a.doings, time)).slice(0, 1);
-  return [...senders.slice(0, SENDERS_MAX), ...(others.length > OTHERS_MAX ? busiest : others)].map(({ node, doings }) => rowOf(node, doings, senders.length > 1));
+  return [...senders.slice(0, SENDERS_MAX), ...(others.length > OTHERS_MAX ? busiest : others)].map(
+    ({ node, doings }) => rowOf(node, doings, senders.length > 1),
+  );
 }
 
 type Value = { readonly all: Table<Doings>; readonly ladder: Ladder };
@@ -190,6 +240,10 @@ export const patternsActivity: ChartFold = {
     const rows = rowsOf(all, time, look);
     const [top, bottom] = rows;
     const isPair = top && bottom && look.nodes.length === 2;
-    return { charts: [], warnings: [], activity: isPair ? [{ ...top, ladder: bandsOf(ladder, top.node) }, bottom] : rows };
+    return {
+      charts: [],
+      warnings: [],
+      activity: isPair ? [{ ...top, ladder: bandsOf(ladder, top.node) }, bottom] : rows,
+    };
   },
 };

@@ -32,7 +32,13 @@ export function arrive(self: Process, state: State, from: NodeId, data: Data): S
 /** No room: whoever waits for an answer sends it again later. Without answers, the others get it all the same. */
 function refuse(self: Process, state: State, from: NodeId, data: Data): State {
   const { room } = self.config;
-  self.note('patterns.full', { node: self.id, origin: data.origin, message: labelOf(data), waiting: state.line.size, room });
+  self.note('patterns.full', {
+    node: self.id,
+    origin: data.origin,
+    message: labelOf(data),
+    waiting: state.line.size,
+    room,
+  });
   const after = changed(state, { refused: state.refused + 1 });
   if (isAnswered(self.config)) return after;
   return passOn(self, remembers(self) ? changed(after, { had: withHad(after.had, data) }) : after, from, data);
@@ -40,7 +46,9 @@ function refuse(self: Process, state: State, from: NodeId, data: Data): State {
 
 function takeIfMine(self: Process, state: State, from: NodeId, data: Data): State {
   if (!isFor(self, data)) return state;
-  if (!isLate(self, state, data)) return takeIn(self, state, { data, from, arrivedAt: self.now, since: self.monotonic });
+  if (!isLate(self, state, data)) {
+    return takeIn(self, state, { data, from, arrivedAt: self.now, since: self.monotonic });
+  }
   self.note('patterns.late', { node: self.id, origin: data.origin, message: labelOf(data) });
   return self.config.manner === 'synchronous' ? seenTo(self, state, from, data, 0) : state;
 }
@@ -53,8 +61,19 @@ function passOn(self: Process, state: State, from: NodeId, data: Data): State {
   const to = nextOf(self, parented, data, from);
   if (to.length === 0) return parented;
   self.note('patterns.pass', { node: self.id, origin: data.origin, message: labelOf(data), from, to });
-  const task = { from, name: nameOf(data), attempt: data.attempt, copies: to.length, handling: isFor(self, data), startedAt: self.monotonic, spent: 0 };
-  const after = manner === 'synchronous' && isAnswered(self.config) ? changed(parented, { tasks: tableSet(parented.tasks, nameKey(data), task) }) : parented;
+  const task = {
+    from,
+    name: nameOf(data),
+    attempt: data.attempt,
+    copies: to.length,
+    handling: isFor(self, data),
+    startedAt: self.monotonic,
+    spent: 0,
+  };
+  const after =
+    manner === 'synchronous' && isAnswered(self.config)
+      ? changed(parented, { tasks: tableSet(parented.tasks, nameKey(data), task) })
+      : parented;
   return sendCopies(self, after, { ...data, attempt: 1, hops: data.hops - 1 }, to);
 }
 
@@ -66,7 +85,9 @@ function arriveAgain(self: Process, state: State, from: NodeId, data: Data): Sta
     self.send(from, { kind: 'Prune', ...nameOf(data), attempt: data.attempt });
     return prune(state, data.origin, from);
   }
-  if (isAnswered(self.config) && (manner === 'asynchronous' || !isPending(state, from, data))) answer(self, from, data, data.attempt, 0);
+  if (isAnswered(self.config) && (manner === 'asynchronous' || !isPending(state, from, data))) {
+    answer(self, from, data, data.attempt, 0);
+  }
   return state;
 }
 

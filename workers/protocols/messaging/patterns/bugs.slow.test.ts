@@ -4,7 +4,19 @@ import { MILLISECOND } from '../../../model/time.ts';
 import { network, runTo } from './testing/network.ts';
 
 const bad = { loss: 0.2, jitter: 20 * MILLISECOND };
-const group = { pattern: 'publish-subscribe', manner: 'asynchronous', senders: ['a', 'b'], receivers: ['a', 'b', 'c'], repliers: ['b'], messages: 100, rate: 200, delivery: 'exactly-once', timeout: 50 * MILLISECOND, handling: [0], room: 1000 };
+const group = {
+  pattern: 'publish-subscribe',
+  manner: 'asynchronous',
+  senders: ['a', 'b'],
+  receivers: ['a', 'b', 'c'],
+  repliers: ['b'],
+  messages: 100,
+  rate: 200,
+  delivery: 'exactly-once',
+  timeout: 50 * MILLISECOND,
+  handling: [0],
+  room: 1000,
+};
 const triangle = ['a-b', 'b-c', 'a-c'];
 
 test.each([

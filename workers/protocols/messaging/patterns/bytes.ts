@@ -4,15 +4,23 @@ import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import { formats, readingOf } from './encoding.ts';
 import type { Config, Message, State } from './state.ts';
 
-/** Datagrams. Where a sensor is read, they are what its encoding makes of it; otherwise a few words to be read, and zeros up to the size that was set. */
+/**
+ * Datagrams. Where a sensor is read, they are what its encoding makes of it; otherwise a few words to be read, and
+ * zeros up to the size that was set.
+ */
 export const patternsBytes: MessageBytes<Message, State, Config> = {
   below: { udp: 49_151 },
   format: 'data',
   filled: true,
   contentOf: ({ kind }, { encoding }) => (kind === 'Message' && encoding !== 'none' ? formats[encoding] : null),
   fields(message, { bytes, config: { encoding, readings } }) {
-    if (message.kind === 'Message' && encoding !== 'none') return { data: { hex: hexOf(readingOf(encoding, message.origin, message.number, readings)) } };
-    const words = message.kind === 'Graft' ? [message.kind, message.origin] : [message.kind, message.origin, message.number, message.topic];
+    if (message.kind === 'Message' && encoding !== 'none') {
+      return { data: { hex: hexOf(readingOf(encoding, message.origin, message.number, readings)) } };
+    }
+    const words =
+      message.kind === 'Graft'
+        ? [message.kind, message.origin]
+        : [message.kind, message.origin, message.number, message.topic];
     return { data: { hex: hexOf(bytesOf(words.join(' ')).subarray(0, bytes)) } };
   },
 };

@@ -1,8 +1,19 @@
-/** In which order receivers handle messages, judged from what they say on the tape and not from the protocol's own clocks. */
+/**
+ * In which order receivers handle messages, judged from what they say on the tape and not from the protocol's own
+ * clocks.
+ */
 import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
 import type { Invariant, Look } from '../../../model/invariant.ts';
 import { joinNames } from '../../../model/names.ts';
-import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../model/table.ts';
+import {
+  emptyTable,
+  tableForEach,
+  tableGet,
+  tableKeys,
+  tableRemove,
+  tableSet,
+  type Table,
+} from '../../../model/table.ts';
 import { keyOf, streamKey } from './names.ts';
 import type { Config } from './state.ts';
 
@@ -92,9 +103,15 @@ export const causalOrder: Invariant = {
       if (number <= (tableGet(passed, stream) ?? 0)) broken({ node, origin: String(args['origin']), number });
       const before = tableGet(causes.before, `${keyOf(number)} ${stream}`) ?? emptyTable<number>();
       const known = joined(tableGet(causes.known, node) ?? emptyTable<number>(), tableSet(before, stream, number));
-      causes = { ...causes, known: tableSet(causes.known, node, known), passed: tableSet(causes.passed, node, joined(passed, before)) };
+      causes = {
+        ...causes,
+        known: tableSet(causes.known, node, known),
+        passed: tableSet(causes.passed, node, joined(passed, before)),
+      };
     }
-    for (const args of notesOf(event, 'patterns.send', 'patterns.reply')) causes = sent(causes, String(args['node']), Number(args['number']), String(args['topic']));
+    for (const args of notesOf(event, 'patterns.send', 'patterns.reply')) {
+      causes = sent(causes, String(args['node']), Number(args['number']), String(args['topic']));
+    }
     return causes;
   },
 };
@@ -125,7 +142,9 @@ export const totalOrder: Invariant = {
       const message = `${String(args['origin'])} ${Number(args['number'])}`;
       const key = `${keyOf(place)} ${topic}`;
       const before = tableGet(last, joinNames([node, topic])) ?? 0;
-      if (place <= before || (tableGet(messages, key) ?? message) !== message) broken({ node, origin: String(args['origin']), number: Number(args['number']), place, last: before });
+      if (place <= before || (tableGet(messages, key) ?? message) !== message) {
+        broken({ node, origin: String(args['origin']), number: Number(args['number']), place, last: before });
+      }
       last = tableSet(last, joinNames([node, topic]), Math.max(before, place));
       messages = tableSet(messages, key, message);
       if (messages.size > PLACES_MAX) messages = tableRemove(messages, tableKeys(messages)[0]!);

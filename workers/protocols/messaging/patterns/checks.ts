@@ -10,8 +10,14 @@ import { onTheWay, tallied, type Tally } from './tally.ts';
 import { isAnswered } from './ways.ts';
 
 export const patternsBugs: readonly BugSwitch[] = [
-  { name: 'duplicates-handled', rule: 'MQTT 5.0, section 4.3.3: a receiver remembers what it has had until its sender cannot send it again' },
-  { name: 'order-ignored', rule: 'Birman, Schiper and Stephenson 1991, section 5.1: a message is held back until those that belong before it are there' },
+  {
+    name: 'duplicates-handled',
+    rule: 'MQTT 5.0, section 4.3.3: a receiver remembers what it has had until its sender cannot send it again',
+  },
+  {
+    name: 'order-ignored',
+    rule: 'Birman, Schiper and Stephenson 1991, section 5.1: a message is held back until those that belong before it are there',
+  },
   { name: 'window-ignored', rule: 'RFC 9293, section 3.8.6: a sender has no more under way than its window' },
 ];
 
@@ -27,7 +33,11 @@ const exactlyOnce: Invariant = {
     if (configOf(look, event)?.delivery !== 'exactly-once') return all;
     for (const args of notesOf(event, 'patterns.handled')) {
       const node = String(args['node']);
-      const name: Name = { origin: String(args['origin']), topic: String(args['topic']), number: Number(args['number']) };
+      const name: Name = {
+        origin: String(args['origin']),
+        topic: String(args['topic']),
+        number: Number(args['number']),
+      };
       const had = tableGet(all, node) ?? emptyTable<Had>();
       if (isHad(had, name)) broken({ node, origin: name.origin, number: name.number });
       all = tableSet(all, node, withHad(had, name));
@@ -46,7 +56,11 @@ const windowKept: Invariant = {
     const config = configOf(look, event);
     if (!config || !isAnswered(config)) return value;
     const most = config.manner === 'synchronous' ? 1 : config.window;
-    for (const args of notesOf(event, 'patterns.send')) if (most > 0 && Number(args['underway']) > most) broken({ node: event.node, underway: Number(args['underway']), most });
+    for (const args of notesOf(event, 'patterns.send')) {
+      if (most > 0 && Number(args['underway']) > most) {
+        broken({ node: event.node, underway: Number(args['underway']), most });
+      }
+    }
     return value;
   },
 };
@@ -57,7 +71,10 @@ function metric(name: string, read: (value: Tally, time: number) => number | nul
   return { name, ...tallied, read: (value, look) => read(value as Tally, look.time) };
 }
 
-/** Delay from when a message is sent until a receiver has it; throughput = data ÷ time; reliability = delivered ÷ sent, without what is on its way. */
+/**
+ * Delay from when a message is sent until a receiver has it; throughput = data ÷ time; reliability = delivered ÷ sent,
+ * without what is on its way.
+ */
 export const patternsMetrics: readonly Metric[] = [
   metric('messagesSent', ({ messages }) => messages),
   metric('messageCopies', ({ copies }) => copies),
@@ -65,7 +82,9 @@ export const patternsMetrics: readonly Metric[] = [
   metric('messagesDelivered', ({ delivered }) => delivered),
   metric('messagesOnTheWay', onTheWay),
   metric('messagesAgain', ({ again }) => again),
-  metric('messageDelayMeanMs', ({ delivered, delaySum }) => (delivered === 0 ? null : delaySum / delivered / MILLISECOND)),
+  metric('messageDelayMeanMs', ({ delivered, delaySum }) =>
+    delivered === 0 ? null : delaySum / delivered / MILLISECOND,
+  ),
   metric('messageDelayMaxMs', ({ delivered, delayMax }) => (delivered === 0 ? null : delayMax / MILLISECOND)),
   metric('messageThroughputKbps', ({ bytes }, time) => (time === 0 ? null : (bytes * 8) / 1000 / (time / SECOND))),
   metric('messageReliability', (value) => {

@@ -9,9 +9,19 @@ import type { Config } from './state.ts';
 export type Encoding = Exclude<Config['encoding'], 'none'>;
 
 /** The names of their descriptions in `workers/wire/protocols.ts`. */
-export const formats: { readonly [encoding in Encoding]: string } = { json: 'json', cbor: 'cbor', messagepack: 'msgpack', protobuf: 'reading' };
+export const formats: { readonly [encoding in Encoding]: string } = {
+  json: 'json',
+  cbor: 'cbor',
+  messagepack: 'msgpack',
+  protobuf: 'reading',
+};
 
-const protocols: { readonly [encoding in Encoding]: Protocol } = { json, cbor, messagepack: msgpack, protobuf: reading };
+const protocols: { readonly [encoding in Encoding]: Protocol } = {
+  json,
+  cbor,
+  messagepack: msgpack,
+  protobuf: reading,
+};
 
 /** Temperatures in steps of half a degree, which every encoding holds exactly. */
 function temperatures(count: number): readonly number[] {

@@ -3,7 +3,10 @@ import { tableGet, tableSet, type Table } from '../../../model/table.ts';
 import { streamKey } from './names.ts';
 import type { Had, Name } from './state.ts';
 
-/** Numbers that are remembered one by one. What is missing for longer is taken for had, as in the window of RFC 4303, section 3.4.3. */
+/**
+ * Numbers that are remembered one by one. What is missing for longer is taken for had, as in the window of RFC 4303,
+ * section 3.4.3.
+ */
 const AFTER_MAX = 1024;
 
 export function isHad(table: Table<Had>, { origin, topic, number }: Name): boolean {

@@ -19,19 +19,41 @@ function ended(ladder: Ladder, packet: PacketId, ends: number, part: number): La
 export function ladderAfter(before: Ladder, { input, effects, time, process }: TapeEvent): Ladder {
   let ladder = before;
   if (input.kind === 'receive') ladder = ended(ladder, input.packet, time, 1);
-  if (input.kind === 'drop') ladder = ended(ladder, input.packet, time, input.position ?? (input.reason === 'queue' ? 0 : 1));
+  if (input.kind === 'drop') {
+    ladder = ended(ladder, input.packet, time, input.position ?? (input.reason === 'queue' ? 0 : 1));
+  }
   for (const effect of effects) {
     if (effect.kind === 'lost') ladder = ended(ladder, effect.packet, time, effect.position);
     if (effect.kind !== 'send' || effect.flight === null || process !== 'patterns') continue;
     const { from, transmitStart, transmitEnd, arrive } = effect.flight;
     const message = effect.message as Message;
     const text = message.kind === 'Message' ? String(message.number) : '';
-    ladder = [...ladder.slice(1 - KEPT), { packet: effect.packet, from, isAnswer: message.kind !== 'Message', text, leaves: transmitStart, transmission: transmitEnd - transmitStart, ends: arrive, part: 1 }];
+    ladder = [
+      ...ladder.slice(1 - KEPT),
+      {
+        packet: effect.packet,
+        from,
+        isAnswer: message.kind !== 'Message',
+        text,
+        leaves: transmitStart,
+        transmission: transmitEnd - transmitStart,
+        ends: arrive,
+        part: 1,
+      },
+    ];
   }
   return ladder;
 }
 
 /** @param top the node whose row is the upper one */
 export function bandsOf(ladder: Ladder, top: NodeId): readonly Band[] {
-  return ladder.map(({ from, isAnswer, text, leaves, transmission, ends, part }) => ({ down: from === top, isAnswer, text, leaves, transmission, ends, part }));
+  return ladder.map(({ from, isAnswer, text, leaves, transmission, ends, part }) => ({
+    down: from === top,
+    isAnswer,
+    text,
+    leaves,
+    transmission,
+    ends,
+    part,
+  }));
 }

@@ -14,7 +14,9 @@ const WAITING_MAX = 64;
 
 function lineOf({ line, working }: State): Line {
   return {
-    waiting: tableValues(line).slice(0, WAITING_MAX).map(({ arrivedAt }) => arrivedAt),
+    waiting: tableValues(line)
+      .slice(0, WAITING_MAX)
+      .map(({ arrivedAt }) => arrivedAt),
     length: line.size,
     serving: working ? [{ from: working.startedAt, until: working.until }] : [],
     workers: 1,
@@ -38,14 +40,33 @@ function sendingPanel({ due, begun, open, waitsSince }: State): Panel {
 function linePanel({ line, held, working }: State): Panel {
   const row = ({ data, from }: Job, place: string) => {
     const name = data.of ?? data;
-    return { cells: [{ value: place }, { value: labelOf(name) }, { value: name.origin, node: name.origin }, { value: from, node: from }, { value: data.attempt }], highlight: place === '▶' };
+    return {
+      cells: [
+        { value: place },
+        { value: labelOf(name) },
+        { value: name.origin, node: name.origin },
+        { value: from, node: from },
+        { value: data.attempt },
+      ],
+      highlight: place === '▶',
+    };
   };
-  const rows = [...(working ? [row(working.job, '▶')] : []), ...tableValues(line).map((job, at) => row(job, String(at + 1))), ...tableValues(held).map((job) => row(job, '⏸'))];
+  const rows = [
+    ...(working ? [row(working.job, '▶')] : []),
+    ...tableValues(line).map((job, at) => row(job, String(at + 1))),
+    ...tableValues(held).map((job) => row(job, '⏸')),
+  ];
   return {
     kind: 'table',
     id: 'line',
     title: { key: 'patterns.panel.line' },
-    columns: [{ title: 'patterns.column.place' }, { title: 'patterns.column.message' }, { title: 'patterns.column.origin' }, { title: 'patterns.column.from' }, { title: 'patterns.column.attempt', align: 'end' }],
+    columns: [
+      { title: 'patterns.column.place' },
+      { title: 'patterns.column.message' },
+      { title: 'patterns.column.origin' },
+      { title: 'patterns.column.from' },
+      { title: 'patterns.column.attempt', align: 'end' },
+    ],
     rows: rows.slice(0, ROWS_MAX),
   };
 }
@@ -55,10 +76,22 @@ function underwayPanel({ underway }: State): Panel {
     kind: 'table',
     id: 'underway',
     title: { key: 'patterns.panel.underway' },
-    columns: [{ title: 'patterns.column.message' }, { title: 'patterns.column.to' }, { title: 'patterns.column.attempt', align: 'end' }, { title: 'patterns.column.sent', align: 'end' }],
+    columns: [
+      { title: 'patterns.column.message' },
+      { title: 'patterns.column.to' },
+      { title: 'patterns.column.attempt', align: 'end' },
+      { title: 'patterns.column.sent', align: 'end' },
+    ],
     rows: tableValues(underway)
       .slice(0, ROWS_MAX)
-      .map(({ data, to, sentAt }) => ({ cells: [{ value: labelOf(data) }, { value: to, node: to }, { value: data.attempt }, { value: Math.round(sentAt / (MILLISECOND / 10)) / 10 }] })),
+      .map(({ data, to, sentAt }) => ({
+        cells: [
+          { value: labelOf(data) },
+          { value: to, node: to },
+          { value: data.attempt },
+          { value: Math.round(sentAt / (MILLISECOND / 10)) / 10 },
+        ],
+      })),
   };
 }
 
@@ -69,7 +102,15 @@ function orderPanel({ delivered }: State): Panel {
     kind: 'fields',
     id: 'order',
     title: { key: 'patterns.panel.order' },
-    fields: tableValues(delivered).slice(0, ROWS_MAX).map((number, at) => ({ name: { key: 'patterns.field.stream', args: { stream: streams[at]!.slice(streams[at]!.indexOf(' ') + 1).trim() } }, value: String(number) })),
+    fields: tableValues(delivered)
+      .slice(0, ROWS_MAX)
+      .map((number, at) => ({
+        name: {
+          key: 'patterns.field.stream',
+          args: { stream: streams[at]!.slice(streams[at]!.indexOf(' ') + 1).trim() },
+        },
+        value: String(number),
+      })),
   };
 }
 
@@ -82,7 +123,12 @@ export const patternsView: ProtocolView<State, Message> = {
   ...patternsLooks,
   project(state) {
     const { role, line, open, begun, handled, refused } = state;
-    return { glyph: role, ...(role === 'subscriber' && { badge: String(line.size), line: lineOf(state) }), ...saysOf(state), numbers: { sent: begun, underway: open, waiting: line.size, handled, refused } };
+    return {
+      glyph: role,
+      ...(role === 'subscriber' && { badge: String(line.size), line: lineOf(state) }),
+      ...saysOf(state),
+      numbers: { sent: begun, underway: open, waiting: line.size, handled, refused },
+    };
   },
   ring: (state) => (state.working === null ? null : 'handled'),
   panels(state) {

@@ -59,13 +59,28 @@ export function resend(self: Process, state: State): State {
 
 function sendAgain(self: Process, state: State, { data, to }: Copy, tries: number): State {
   const again = { ...data, attempt: data.attempt + 1 };
-  self.note('patterns.again', { node: self.id, origin: data.origin, message: labelOf(data), to, attempt: again.attempt, tries, waited: self.config.timeout / MILLISECOND });
+  self.note('patterns.again', {
+    node: self.id,
+    origin: data.origin,
+    message: labelOf(data),
+    to,
+    attempt: again.attempt,
+    tries,
+    waited: self.config.timeout / MILLISECOND,
+  });
   self.send(to, again);
   return withCopy(state, { data: again, to, sentAt: self.monotonic });
 }
 
 function giveUp(self: Process, state: State, { data, to }: Copy): State {
-  self.note('patterns.lost', { node: self.id, origin: data.origin, message: labelOf(data), to, attempt: data.attempt, waited: self.config.timeout / MILLISECOND });
+  self.note('patterns.lost', {
+    node: self.id,
+    origin: data.origin,
+    message: labelOf(data),
+    to,
+    attempt: data.attempt,
+    waited: self.config.timeout / MILLISECOND,
+  });
   return copyEnded(self, state, data, to, 0);
 }
 
@@ -83,7 +98,12 @@ export function answered(self: Process, state: State, from: NodeId, name: Name, 
 
 function copyEnded(self: Process, state: State, name: Name, to: NodeId, spent: Nanoseconds): State {
   const copy = tableGet(state.underway, copyKey(name, to));
-  const after = copy ? changed(state, { underway: tableRemove(state.underway, copyKey(name, to)), turns: tableRemove(state.turns, turnKey(copy)) }) : state;
+  const after = copy
+    ? changed(state, {
+        underway: tableRemove(state.underway, copyKey(name, to)),
+        turns: tableRemove(state.turns, turnKey(copy)),
+      })
+    : state;
   const task = tableGet(state.tasks, nameKey(name));
   return task ? settle(self, after, name, { ...task, copies: task.copies - 1, spent }) : after;
 }
@@ -108,7 +128,14 @@ export function settle(self: Process, state: State, name: Name, task: Task): Sta
 function finished(self: Process, state: State, { name, startedAt, spent }: Task): State {
   const isSynchronous = self.config.manner === 'synchronous';
   const took = (self.monotonic - startedAt) / MILLISECOND;
-  self.note(isSynchronous ? 'patterns.answered' : 'patterns.acknowledged', { node: self.id, message: labelOf(name), took, spent: spent / MILLISECOND, way: took - spent / MILLISECOND, underway: state.open - 1 });
+  self.note(isSynchronous ? 'patterns.answered' : 'patterns.acknowledged', {
+    node: self.id,
+    message: labelOf(name),
+    took,
+    spent: spent / MILLISECOND,
+    way: took - spent / MILLISECOND,
+    underway: state.open - 1,
+  });
   return changed(state, { open: state.open - 1, waitsSince: null });
 }
 

@@ -16,14 +16,40 @@ function roleOf({ id, config: { pattern, broker, senders } }: Process): State['r
 }
 
 /** What a node is at that has nothing to do. */
-const idle = { open: 0, waitsSince: null, underway: emptyTable(), turns: emptyTable(), tasks: emptyTable(), held: emptyTable(), line: emptyTable(), working: null } as const satisfies Partial<State>;
+const idle = {
+  open: 0,
+  waitsSince: null,
+  underway: emptyTable(),
+  turns: emptyTable(),
+  tasks: emptyTable(),
+  held: emptyTable(),
+  line: emptyTable(),
+  working: null,
+} as const satisfies Partial<State>;
 
 function fresh(self: Process): State {
   const { start } = self.config;
-  return { role: roleOf(self), due: 0, begun: 0, planned: 0, plannedAt: start, numbers: emptyTable(), had: emptyTable(), delivered: emptyTable(), arrived: 0, handled: 0, refused: 0, branches: emptyTable(), ...idle };
+  return {
+    role: roleOf(self),
+    due: 0,
+    begun: 0,
+    planned: 0,
+    plannedAt: start,
+    numbers: emptyTable(),
+    had: emptyTable(),
+    delivered: emptyTable(),
+    arrived: 0,
+    handled: 0,
+    refused: 0,
+    branches: emptyTable(),
+    ...idle,
+  };
 }
 
-/** After a restart: whoever promises more than "at most once" has all that it was at on its disk; otherwise only the numbers are. */
+/**
+ * After a restart: whoever promises more than "at most once" has all that it was at on its disk; otherwise only the
+ * numbers are.
+ */
 function restored(self: Process, disk: State): State {
   return self.config.delivery === 'at-most-once' ? { ...disk, ...idle, begun: disk.due } : disk;
 }
@@ -42,7 +68,8 @@ export const patterns: Protocol<Config, State, Message, Timer, Request> = {
   header: HEADERS,
   settling: () => 0,
   size: sizeWithin,
-  identity: (message) => (message.kind === 'Graft' ? null : [message.kind, message.origin, message.topic, message.number, message.attempt]),
+  identity: (message) =>
+    message.kind === 'Graft' ? null : [message.kind, message.origin, message.topic, message.number, message.attempt],
   start(self, _config, disk) {
     const state = disk === undefined ? fresh(self) : restored(self, disk as State);
     planNext(self, state);

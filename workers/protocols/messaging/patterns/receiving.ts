@@ -1,4 +1,6 @@
-/** A receiver: one thing at a time, in the promised order; what cannot be handled yet waits in a line of limited room. */
+/**
+ * A receiver: one thing at a time, in the promised order; what cannot be handled yet waits in a line of limited room.
+ */
 import { tableFirst, tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -14,18 +16,29 @@ function lastOf({ delivered }: State, origin: string, topic: string): number {
 }
 
 /** Which message has to come first; null: its turn has come. */
-function missingBefore({ config: { order, senders } }: Process, state: State, { origin, topic, number, clock }: Data): { readonly origin: string; readonly number: number } | null {
+function missingBefore(
+  { config: { order, senders } }: Process,
+  state: State,
+  { origin, topic, number, clock }: Data,
+): { readonly origin: string; readonly number: number } | null {
   if (order === 'none') return null;
   const last = lastOf(state, origin, topic);
   if (number > last + 1) return { origin, number: last + 1 };
-  const behind = clock?.findIndex((count, place) => senders[place] !== origin && count > lastOf(state, senders[place]!, topic)) ?? -1;
+  const behind =
+    clock?.findIndex((count, place) => senders[place] !== origin && count > lastOf(state, senders[place]!, topic)) ??
+    -1;
   return behind < 0 ? null : { origin: senders[behind]!, number: lastOf(state, senders[behind]!, topic) + 1 };
 }
 
-/** Whether the message can be taken in: one that has to wait for others has a room of its own, or it could keep them out. */
+/**
+ * Whether the message can be taken in: one that has to wait for others has a room of its own, or it could keep them
+ * out.
+ */
 export function hasRoom(self: Process, state: State, data: Data): boolean {
   const { room } = self.config;
-  return missingBefore(self, state, data) === null ? state.working === null || state.line.size < room : state.held.size < room;
+  return missingBefore(self, state, data) === null
+    ? state.working === null || state.line.size < room
+    : state.held.size < room;
 }
 
 /** Whether the order has gone on without it. */
@@ -38,8 +51,17 @@ export function takeIn(self: Process, state: State, job: Job): State {
   const missing = self.bug('order-ignored') ? null : missingBefore(self, state, job.data);
   if (missing === null) return release(self, putInLine(self, passed(state, job.data), job));
   const { origin, topic } = job.data;
-  self.note('patterns.hold', { node: self.id, origin, message: labelOf(job.data), missing: labelOf({ topic, ...missing }), of: missing.origin });
-  const after = changed(state, { arrived: state.arrived + 1, held: tableSet(state.held, keyOf(state.arrived + 1), job) });
+  self.note('patterns.hold', {
+    node: self.id,
+    origin,
+    message: labelOf(job.data),
+    missing: labelOf({ topic, ...missing }),
+    of: missing.origin,
+  });
+  const after = changed(state, {
+    arrived: state.arrived + 1,
+    held: tableSet(state.held, keyOf(state.arrived + 1), job),
+  });
   if (state.held.size === 0) self.setTimer('gap', patience(self.config));
   return after;
 }
@@ -51,14 +73,18 @@ function patience({ timeout, retries, delivery }: Config): Nanoseconds {
 
 /** The order has got as far as this message. */
 function passed(state: State, { origin, topic, number }: Data): State {
-  return number <= lastOf(state, origin, topic) ? state : changed(state, { delivered: tableSet(state.delivered, streamKey(origin, topic), number) });
+  return number <= lastOf(state, origin, topic)
+    ? state
+    : changed(state, { delivered: tableSet(state.delivered, streamKey(origin, topic), number) });
 }
 
 /** Puts into the line whatever has waited for the last one. */
 function release(self: Process, state: State): State {
   let after = state;
   for (;;) {
-    const key = tableKeys(after.held).find((held) => missingBefore(self, after, tableGet(after.held, held)!.data) === null);
+    const key = tableKeys(after.held).find(
+      (held) => missingBefore(self, after, tableGet(after.held, held)!.data) === null,
+    );
     if (key === undefined) break;
     const job = tableGet(after.held, key)!;
     const rest = changed(after, { held: tableRemove(after.held, key) });
@@ -79,7 +105,12 @@ export function skipGap(self: Process, state: State): State {
   const oldest = tableFirst(state.held)?.value;
   if (!oldest) return state;
   const { origin, topic, number, clock } = oldest.data;
-  self.note('patterns.skip', { node: self.id, origin, message: labelOf(oldest.data), waited: (self.monotonic - oldest.since) / MILLISECOND });
+  self.note('patterns.skip', {
+    node: self.id,
+    origin,
+    message: labelOf(oldest.data),
+    waited: (self.monotonic - oldest.since) / MILLISECOND,
+  });
   let { delivered } = state;
   const reach = (sender: string, until: number): void => {
     if (until > lastOf(state, sender, topic)) delivered = tableSet(delivered, streamKey(sender, topic), until);
@@ -93,10 +124,19 @@ export function skipGap(self: Process, state: State): State {
 }
 
 export function putInLine(self: Process, state: State, job: Job): State {
-  const after = changed(state, { arrived: state.arrived + 1, line: tableSet(state.line, keyOf(state.arrived + 1), job) });
+  const after = changed(state, {
+    arrived: state.arrived + 1,
+    line: tableSet(state.line, keyOf(state.arrived + 1), job),
+  });
   if (after.working === null) return startNext(self, after);
   const name = job.data.of ?? job.data;
-  self.note('patterns.wait', { node: self.id, origin: name.origin, message: labelOf(name), waiting: after.line.size, room: self.config.room });
+  self.note('patterns.wait', {
+    node: self.id,
+    origin: name.origin,
+    message: labelOf(name),
+    waiting: after.line.size,
+    room: self.config.room,
+  });
   return after;
 }
 
@@ -108,9 +148,19 @@ function startNext(self: Process, state: State): State {
   const takes = timeFor(self, job.data);
   self.setTimer('handled', takes);
   const name = job.data.of ?? job.data;
-  const after = changed(state, { line: tableRemove(state.line, key), working: { job, startedAt: self.now, until: self.now + takes } });
+  const after = changed(state, {
+    line: tableRemove(state.line, key),
+    working: { job, startedAt: self.now, until: self.now + takes },
+  });
   const waited = (self.monotonic - job.since) / MILLISECOND;
-  self.note(waited === 0 ? 'patterns.handle' : 'patterns.next', { node: self.id, origin: name.origin, message: labelOf(name), waited, takes: takes / MILLISECOND, waiting: after.line.size });
+  self.note(waited === 0 ? 'patterns.handle' : 'patterns.next', {
+    node: self.id,
+    origin: name.origin,
+    message: labelOf(name),
+    waited,
+    takes: takes / MILLISECOND,
+    waiting: after.line.size,
+  });
   return after;
 }
 
@@ -136,8 +186,20 @@ export function finishWork(self: Process, state: State): { readonly after: State
   if (!working) return { after: state, replyTo: null };
   const { data, from, since } = working.job;
   const name = data.of ?? nameOf(data);
-  self.note('patterns.handled', { node: self.id, origin: name.origin, message: labelOf(name), topic: name.topic, number: name.number, place: data.number, took: (self.monotonic - since) / MILLISECOND, waiting: state.line.size });
-  const answeredFor = self.config.manner === 'synchronous' && isAnswered(self.config) ? seenTo(self, state, from, data, self.monotonic - since) : state;
+  self.note('patterns.handled', {
+    node: self.id,
+    origin: name.origin,
+    message: labelOf(name),
+    topic: name.topic,
+    number: name.number,
+    place: data.number,
+    took: (self.monotonic - since) / MILLISECOND,
+    waiting: state.line.size,
+  });
+  const answeredFor =
+    self.config.manner === 'synchronous' && isAnswered(self.config)
+      ? seenTo(self, state, from, data, self.monotonic - since)
+      : state;
   const after = startNext(self, changed(answeredFor, { handled: state.handled + 1 }));
   return { after, replyTo: self.config.repliers.includes(self.id) && data.re === null ? name : null };
 }

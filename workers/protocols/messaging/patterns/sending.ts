@@ -20,14 +20,20 @@ function hasWork({ id, config: { senders, repliers } }: Process): boolean {
 
 export function planNext(self: Process, state: State): void {
   const { messages } = self.config;
-  if (hasWork(self) && (messages === 0 || state.planned < messages)) self.setTimer('next', Math.max(0, nextAt(self, state) - self.monotonic));
-  else self.clearTimer('next');
+  if (hasWork(self) && (messages === 0 || state.planned < messages)) {
+    self.setTimer('next', Math.max(0, nextAt(self, state) - self.monotonic));
+  } else self.clearTimer('next');
 }
 
 function nextAt(self: Process, { planned, plannedAt }: State): Nanoseconds {
   const { arrivals, rate, start } = self.config;
   const mean = Math.round(SECOND / rate);
-  if (arrivals === 'poisson') return (planned === 0 ? start : plannedAt) + variate('exponential', mean, 0, (n, below) => self.draw(['arrival', planned, n], below));
+  if (arrivals === 'poisson') {
+    return (
+      (planned === 0 ? start : plannedAt) +
+      variate('exponential', mean, 0, (n, below) => self.draw(['arrival', planned, n], below))
+    );
+  }
   return planned === 0 ? start : plannedAt + mean;
 }
 
@@ -35,7 +41,9 @@ function nextAt(self: Process, { planned, plannedAt }: State): Nanoseconds {
 export function comesDue(self: Process, state: State): State {
   const after = changed(state, { due: state.due + 1, planned: state.planned + 1, plannedAt: self.monotonic });
   planNext(self, after);
-  if (after.open >= mostOf(self)) self.note('patterns.blocked', { node: self.id, waiting: after.due - after.begun, underway: after.open });
+  if (after.open >= mostOf(self)) {
+    self.note('patterns.blocked', { node: self.id, waiting: after.due - after.begun, underway: after.open });
+  }
   return after;
 }
 
@@ -66,18 +74,44 @@ function sizeOf({ id, config: { encoding, readings, bytes } }: Process, { begun 
 /** Sends a message of its own. */
 export function issue(self: Process, state: State, topic: string, re: Name | null): State {
   const sequencer = sequencerOf(self);
-  const { data, after } = named(self, state, topic, { re, of: null, sequencer: sequencer === self.id ? null : sequencer, bytes: sizeOf(self, state) });
+  const { data, after } = named(self, state, topic, {
+    re,
+    of: null,
+    sequencer: sequencer === self.id ? null : sequencer,
+    bytes: sizeOf(self, state),
+  });
   const to = nextOf(self, after, data, null);
   const isExpected = isAnswered(self.config);
   const waits = isExpected && self.config.manner === 'synchronous';
-  const args = { node: self.id, message: labelOf(data), topic, number: data.number, to, bytes: data.bytes, receivers: countFor(self, topic), underway: after.open + 1, waits };
+  const args = {
+    node: self.id,
+    message: labelOf(data),
+    topic,
+    number: data.number,
+    to,
+    bytes: data.bytes,
+    receivers: countFor(self, topic),
+    underway: after.open + 1,
+    waits,
+  };
   if (re === null) self.note('patterns.send', args);
   else self.note('patterns.reply', { ...args, re: labelOf(re), origin: re.origin });
-  return spread(self, isExpected ? changed(after, { open: after.open + 1, waitsSince: waits ? self.now : null }) : after, data, to, { from: null, name: nameOf(data), attempt: 1 });
+  return spread(
+    self,
+    isExpected ? changed(after, { open: after.open + 1, waitsSince: waits ? self.now : null }) : after,
+    data,
+    to,
+    { from: null, name: nameOf(data), attempt: 1 },
+  );
 }
 
 /** Puts somebody's message in its place: it goes to all as the next one of this node's own stream. */
-export function sequence(self: Process, state: State, from: NodeId, { topic, re, bytes, attempt, ...original }: Data): State {
+export function sequence(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { topic, re, bytes, attempt, ...original }: Data,
+): State {
   const name = { origin: original.origin, topic, number: original.number };
   const { data, after } = named(self, state, topic, { re, of: name, sequencer: null, bytes });
   self.note('patterns.sequence', { node: self.id, origin: name.origin, message: labelOf(name), place: data.number });
@@ -87,12 +121,41 @@ export function sequence(self: Process, state: State, from: NodeId, { topic, re,
 type Content = Pick<Data, 're' | 'of' | 'sequencer' | 'bytes'>;
 
 /** A message with the next number of its topic. */
-function named(self: Process, state: State, topic: string, { re, of, sequencer, bytes }: Content): { readonly data: Data; readonly after: State } {
+function named(
+  self: Process,
+  state: State,
+  topic: string,
+  { re, of, sequencer, bytes }: Content,
+): { readonly data: Data; readonly after: State } {
   const { id, config } = self;
   const number = (tableGet(state.numbers, topic) ?? 0) + 1;
-  const clock = config.order === 'causal' ? config.senders.map((sender) => (sender === id ? number : (tableGet(state.delivered, streamKey(sender, topic)) ?? 0))) : null;
-  const data: Data = { kind: 'Message', origin: id, topic, number, attempt: 1, hops: config.hops, clock, re, of, sequencer, bytes };
-  return { data, after: changed(state, { numbers: tableSet(state.numbers, topic, number), had: withHad(state.had, data), delivered: tableSet(state.delivered, streamKey(id, topic), number) }) };
+  const clock =
+    config.order === 'causal'
+      ? config.senders.map((sender) =>
+          sender === id ? number : (tableGet(state.delivered, streamKey(sender, topic)) ?? 0),
+        )
+      : null;
+  const data: Data = {
+    kind: 'Message',
+    origin: id,
+    topic,
+    number,
+    attempt: 1,
+    hops: config.hops,
+    clock,
+    re,
+    of,
+    sequencer,
+    bytes,
+  };
+  return {
+    data,
+    after: changed(state, {
+      numbers: tableSet(state.numbers, topic, number),
+      had: withHad(state.had, data),
+      delivered: tableSet(state.delivered, streamKey(id, topic), number),
+    }),
+  };
 }
 
 type Asked = { readonly from: NodeId | null; readonly name: Name; readonly attempt: number };
@@ -100,8 +163,20 @@ type Asked = { readonly from: NodeId | null; readonly name: Name; readonly attem
 function spread(self: Process, state: State, data: Data, to: readonly NodeId[], asked: Asked): State {
   const isOwn = isFor(self, data);
   const isTask = isAnswered(self.config) && (asked.from === null || self.config.manner === 'synchronous');
-  const task = extended(asked, { copies: to.length, handling: isOwn && self.config.manner === 'synchronous', startedAt: self.monotonic, spent: 0 });
-  const sent = sendCopies(self, isTask ? changed(state, { tasks: tableSet(state.tasks, nameKey(data), task) }) : state, data, to);
-  const after = isOwn ? putInLine(self, sent, { data, from: self.id, arrivedAt: self.now, since: self.monotonic }) : sent;
+  const task = extended(asked, {
+    copies: to.length,
+    handling: isOwn && self.config.manner === 'synchronous',
+    startedAt: self.monotonic,
+    spent: 0,
+  });
+  const sent = sendCopies(
+    self,
+    isTask ? changed(state, { tasks: tableSet(state.tasks, nameKey(data), task) }) : state,
+    data,
+    to,
+  );
+  const after = isOwn
+    ? putInLine(self, sent, { data, from: self.id, arrivedAt: self.now, since: self.monotonic })
+    : sent;
   return isTask && to.length === 0 && !isOwn ? settle(self, after, data, task) : after;
 }

@@ -3,7 +3,8 @@ import type { Requests, Settings } from '../../../model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
 
 /** A choice that names a run, and can be made while it plays. */
-const naming = (id: string, ...choices: readonly string[]) => ({ at: 'senders', groups: [{ id, choices }] }) as const satisfies Live;
+const naming = (id: string, ...choices: readonly string[]) =>
+  ({ at: 'senders', groups: [{ id, choices }] }) as const satisfies Live;
 
 const HOUR = 3600 * SECOND;
 const MANY = 1_000_000;
@@ -16,20 +17,39 @@ export const patternsSettings = {
   /** Publishers send to it, and it sends a copy to each subscriber. Without one the publishers do that themselves. */
   broker: { type: 'node', list: true, default: [], fixed: true },
 
-  pattern: { type: 'text', choices: ['point-to-point', 'publish-subscribe', 'broadcast'], default: 'point-to-point', fixed: true },
+  pattern: {
+    type: 'text',
+    choices: ['point-to-point', 'publish-subscribe', 'broadcast'],
+    default: 'point-to-point',
+    fixed: true,
+  },
   /** Whether a sender waits for the answer to each message, or goes on. */
-  manner: { type: 'text', choices: ['synchronous', 'asynchronous'], default: 'synchronous', live: naming('manner', 'synchronous', 'asynchronous') },
+  manner: {
+    type: 'text',
+    choices: ['synchronous', 'asynchronous'],
+    default: 'synchronous',
+    live: naming('manner', 'synchronous', 'asynchronous'),
+  },
   /**
-   * How a broadcast gets to everybody. Blind: each node copies on whatever it gets, like Ethernet switches without a spanning tree. Flood: only what
-   * it has not had before. Tree: a flood that gives up the links over which it brought nothing new.
+   * How a broadcast gets to everybody. Blind: each node copies on whatever it gets, like Ethernet switches without a
+   * spanning tree. Flood: only what it has not had before. Tree: a flood that gives up the links over which it brought
+   * nothing new.
    */
-  spread: { type: 'text', choices: ['blind', 'flood', 'tree'], default: 'flood', live: naming('spread', 'flood', 'tree', 'blind') },
+  spread: {
+    type: 'text',
+    choices: ['blind', 'flood', 'tree'],
+    default: 'flood',
+    live: naming('spread', 'flood', 'tree', 'blind'),
+  },
   /** Copies of copies that a blind broadcast makes before it ends. */
   hops: { type: 'integer', default: 16, minimum: 1, maximum: 255 },
 
   /** The topic of a publisher's messages, in turn. */
   topics: { type: 'text', list: true, default: [] },
-  /** What each receiver has subscribed to, in their order: `*` is one word, `#` any number of them. Without one: everything. */
+  /**
+   * What each receiver has subscribed to, in their order: `*` is one word, `#` any number of them. Without one:
+   * everything.
+   */
   filters: { type: 'text', list: true, default: [] },
   /** Messages of each sender; 0: no end. */
   messages: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000 },
@@ -39,8 +59,16 @@ export const patternsSettings = {
   start: { type: 'duration', default: 0, maximum: DAY },
   /** Bytes of a message on the link, all headers included. */
   bytes: { type: 'integer', default: 1250, minimum: 64, maximum: 1_000_000_000 },
-  /** A message holds the readings of a sensor in this encoding: then it has the bytes that these take, and `bytes` counts for nothing. */
-  encoding: { type: 'text', choices: ['none', 'json', 'cbor', 'messagepack', 'protobuf'], default: 'none', live: naming('encoding', 'json', 'cbor', 'messagepack', 'protobuf', 'none') },
+  /**
+   * A message holds the readings of a sensor in this encoding: then it has the bytes that these take, and `bytes`
+   * counts for nothing.
+   */
+  encoding: {
+    type: 'text',
+    choices: ['none', 'json', 'cbor', 'messagepack', 'protobuf'],
+    default: 'none',
+    live: naming('encoding', 'json', 'cbor', 'messagepack', 'protobuf', 'none'),
+  },
   /** Readings in a message. */
   readings: { type: 'integer', default: 100, minimum: 1, maximum: 10_000 },
   /** How long each receiver is busy with a message, in their order; the last value also holds for all after it. */
@@ -54,16 +82,29 @@ export const patternsSettings = {
   /** Messages that an asynchronous sender has under way at most; 0: no limit. */
   window: { type: 'integer', default: 0, minimum: 0, maximum: MANY },
   /**
-   * At most once: sent once. At least once: sent again until it is acknowledged, and handled as often as it arrives. Exactly once: the same, but
-   * a receiver remembers what it has had.
+   * At most once: sent once. At least once: sent again until it is acknowledged, and handled as often as it arrives.
+   * Exactly once: the same, but a receiver remembers what it has had.
    */
-  delivery: { type: 'text', choices: ['at-most-once', 'at-least-once', 'exactly-once'], default: 'at-most-once', live: naming('delivery', 'at-most-once', 'at-least-once', 'exactly-once') },
+  delivery: {
+    type: 'text',
+    choices: ['at-most-once', 'at-least-once', 'exactly-once'],
+    default: 'at-most-once',
+    live: naming('delivery', 'at-most-once', 'at-least-once', 'exactly-once'),
+  },
   /** How long a sender waits for an answer or an acknowledgement. */
   timeout: { type: 'duration', default: 200 * MILLISECOND, minimum: MILLISECOND, maximum: HOUR },
   /** How many times a message is sent again at most. */
   retries: { type: 'integer', default: 5, minimum: 0, maximum: 1000 },
-  /** In which order receivers handle messages: as they come; each sender's in its order; a cause before its effect; all in the same order. */
-  order: { type: 'text', choices: ['none', 'fifo', 'causal', 'total'], default: 'none', live: naming('order', 'none', 'fifo', 'causal', 'total') },
+  /**
+   * In which order receivers handle messages: as they come; each sender's in its order; a cause before its effect; all
+   * in the same order.
+   */
+  order: {
+    type: 'text',
+    choices: ['none', 'fifo', 'causal', 'total'],
+    default: 'none',
+    live: naming('order', 'none', 'fifo', 'causal', 'total'),
+  },
 } as const satisfies Settings;
 
 /** What a person may ask of a sender: one message now. */

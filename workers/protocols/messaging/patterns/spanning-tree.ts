@@ -1,4 +1,7 @@
-/** The tree that a flood leaves behind: links over which it brought nothing new are given up (Leitão, Pereira, Rodrigues 2007, "Epidemic Broadcast Trees", section 3). */
+/**
+ * The tree that a flood leaves behind: links over which it brought nothing new are given up (Leitão, Pereira, Rodrigues
+ * 2007, "Epidemic Broadcast Trees", section 3).
+ */
 import { tableForEach, tableGet, tableSet } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { changed, type Branch, type Process, type State } from './state.ts';
@@ -17,7 +20,9 @@ function withBranch(state: State, origin: NodeId, branch: Branch): State {
 /** The first copy of a broadcast came from there. */
 export function setParent(state: State, origin: NodeId, parent: NodeId): State {
   const { parent: before, pruned } = branchOf(state, origin);
-  return before === parent ? state : withBranch(state, origin, { parent, pruned: pruned.filter((node) => node !== parent) });
+  return before === parent
+    ? state
+    : withBranch(state, origin, { parent, pruned: pruned.filter((node) => node !== parent) });
 }
 
 /** Broadcasts of this origin need not go there from here. */
@@ -26,7 +31,10 @@ export function prune(state: State, origin: NodeId, neighbour: NodeId): State {
   return pruned.includes(neighbour) ? state : withBranch(state, origin, { parent, pruned: [...pruned, neighbour] });
 }
 
-/** Somebody wants the broadcasts of this origin from here again. If they came from there, all below has lost them, and asks on. */
+/**
+ * Somebody wants the broadcasts of this origin from here again. If they came from there, all below has lost them, and
+ * asks on.
+ */
 export function graft(self: Process, state: State, origin: NodeId, from: NodeId): State {
   const { parent, pruned } = branchOf(state, origin);
   if (parent !== from) return withBranch(state, origin, { parent, pruned: pruned.filter((node) => node !== from) });

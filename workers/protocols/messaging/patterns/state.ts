@@ -23,7 +23,10 @@ export type Data = Name & {
   readonly hops: number;
   /** The message that it answers. */
   readonly re: Name | null;
-  /** With causal order: how many messages of each sender on this topic its own sender had got, in the order of the senders. */
+  /**
+   * With causal order: how many messages of each sender on this topic its own sender had got, in the order of the
+   * senders.
+   */
   readonly clock: readonly number[] | null;
   /** With total order: who puts it in its place and sends it to all, until that has happened. */
   readonly sequencer: NodeId | null;
@@ -57,7 +60,12 @@ export type Task = {
 };
 
 /** A message that has arrived. `arrivedAt` is in the node's own time, `since` in that of its timers. */
-export type Job = { readonly data: Data; readonly from: NodeId; readonly arrivedAt: Nanoseconds; readonly since: Nanoseconds };
+export type Job = {
+  readonly data: Data;
+  readonly from: NodeId;
+  readonly arrivedAt: Nanoseconds;
+  readonly since: Nanoseconds;
+};
 
 export type Working = { readonly job: Job; readonly startedAt: Nanoseconds; readonly until: Nanoseconds };
 
@@ -103,8 +111,56 @@ export type State = {
   readonly branches: Table<Branch>;
 };
 
-/** A copy with other values in some fields. Written out: a spread makes a hidden class of its own at each place, and many of them slow down every reader. */
+/**
+ * A copy with other values in some fields. Written out: a spread makes a hidden class of its own at each place, and
+ * many of them slow down every reader.
+ */
 export function changed(state: State, fields: Partial<State>): State {
-  const { role, due, begun, planned, plannedAt, numbers, open, waitsSince, underway, turns, tasks, had, delivered, held, line, arrived, working, handled, refused, branches } = state;
-  return Object.assign({ role, due, begun, planned, plannedAt, numbers, had, delivered, arrived, handled, refused, branches, open, waitsSince, underway, turns, tasks, held, line, working }, fields);
+  const {
+    role,
+    due,
+    begun,
+    planned,
+    plannedAt,
+    numbers,
+    open,
+    waitsSince,
+    underway,
+    turns,
+    tasks,
+    had,
+    delivered,
+    held,
+    line,
+    arrived,
+    working,
+    handled,
+    refused,
+    branches,
+  } = state;
+  return Object.assign(
+    {
+      role,
+      due,
+      begun,
+      planned,
+      plannedAt,
+      numbers,
+      had,
+      delivered,
+      arrived,
+      handled,
+      refused,
+      branches,
+      open,
+      waitsSince,
+      underway,
+      turns,
+      tasks,
+      held,
+      line,
+      working,
+    },
+    fields,
+  );
 }

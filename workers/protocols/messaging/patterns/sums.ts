@@ -12,7 +12,15 @@ const round = (number: number): number => Math.round(number * 100) / 100;
 
 function delaySum({ delivered, delaySum: all, transmissionSum, propagationSum }: Tally): TextRef {
   const mean = (sum: number): number => round(sum / delivered / MILLISECOND);
-  return { key: 'patterns.sum.delay', args: { queueing: mean(all - transmissionSum - propagationSum), transmission: mean(transmissionSum), propagation: mean(propagationSum), delay: mean(all) } };
+  return {
+    key: 'patterns.sum.delay',
+    args: {
+      queueing: mean(all - transmissionSum - propagationSum),
+      transmission: mean(transmissionSum),
+      propagation: mean(propagationSum),
+      delay: mean(all),
+    },
+  };
 }
 
 /** What is set, which is the same for all nodes. */
@@ -23,7 +31,10 @@ export function configOf(look: Look): Config | undefined {
 
 const encodings: readonly Encoding[] = ['json', 'cbor', 'messagepack', 'protobuf'];
 
-/** The first reading in each encoding: its bytes with all headers, and how long its sender's link takes to transmit them. */
+/**
+ * The first reading in each encoding: its bytes with all headers, and how long its sender's link takes to transmit
+ * them.
+ */
 function encodingSums(look: Look): readonly TextRef[] {
   const { encoding = 'none', readings = 0, senders: [sender = ''] = [] } = configOf(look) ?? {};
   const link = look.links.find(({ ends }) => ends.includes(sender));
@@ -31,7 +42,10 @@ function encodingSums(look: Look): readonly TextRef[] {
   if (encoding === 'none' || bandwidth === 0) return [];
   return encodings.map((form) => {
     const bytes = Math.max(SMALLEST, HEADERS + readingOf(form, sender, 1, readings).length);
-    return { key: `patterns.sum.${form}`, args: { bytes, time: round((8 * bytes * SECOND) / bandwidth / MILLISECOND) } };
+    return {
+      key: `patterns.sum.${form}`,
+      args: { bytes, time: round((8 * bytes * SECOND) / bandwidth / MILLISECOND) },
+    };
   });
 }
 
@@ -47,11 +61,32 @@ export const patternsSums: ChartFold = {
         ? []
         : [
             delaySum(seen),
-            { key: 'patterns.sum.throughput', args: { bytes: seen.bytes, time: round(time / MILLISECOND), rate: round((seen.bytes * MILLISECOND) / time) } },
-            { key: 'patterns.sum.reliability', args: { delivered: seen.delivered, sent, part: round((100 * seen.delivered) / sent) } },
+            {
+              key: 'patterns.sum.throughput',
+              args: {
+                bytes: seen.bytes,
+                time: round(time / MILLISECOND),
+                rate: round((seen.bytes * MILLISECOND) / time),
+              },
+            },
+            {
+              key: 'patterns.sum.reliability',
+              args: { delivered: seen.delivered, sent, part: round((100 * seen.delivered) / sent) },
+            },
             // Ways to tell everybody differ in what they cost.
-            ...(configOf(look)?.pattern === 'broadcast' ? [{ key: 'patterns.sum.copies', args: { copies: seen.copies, wanted: seen.wanted, each: round(seen.copies / seen.wanted) } }] : []),
+            ...(configOf(look)?.pattern === 'broadcast'
+              ? [
+                  {
+                    key: 'patterns.sum.copies',
+                    args: { copies: seen.copies, wanted: seen.wanted, each: round(seen.copies / seen.wanted) },
+                  },
+                ]
+              : []),
           ];
-    return { charts: [], warnings: [], sums: [...sums, ...encodingSums(look).map((sum) => ({ ...sum, fixed: true as const }))] };
+    return {
+      charts: [],
+      warnings: [],
+      sums: [...sums, ...encodingSums(look).map((sum) => ({ ...sum, fixed: true as const }))],
+    };
   },
 };

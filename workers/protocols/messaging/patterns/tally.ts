@@ -2,7 +2,15 @@
 import type { Effect, NoteArgs, TapeEvent } from '../../../model/event.ts';
 import type { Metric } from '../../../model/invariant.ts';
 import { appended } from '../../../model/list.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues, type Table } from '../../../model/table.ts';
+import {
+  emptyTable,
+  tableFirst,
+  tableGet,
+  tableRemove,
+  tableSet,
+  tableValues,
+  type Table,
+} from '../../../model/table.ts';
 import type { Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { nameKey } from './names.ts';
@@ -42,7 +50,20 @@ export type Tally = {
   readonly packets: Table<string>;
 };
 
-const noTally: Tally = { messages: 0, copies: 0, wanted: 0, delivered: 0, again: 0, bytes: 0, delaySum: 0, delayMax: 0, transmissionSum: 0, propagationSum: 0, open: emptyTable(), packets: emptyTable() };
+const noTally: Tally = {
+  messages: 0,
+  copies: 0,
+  wanted: 0,
+  delivered: 0,
+  again: 0,
+  bytes: 0,
+  delaySum: 0,
+  delayMax: 0,
+  transmissionSum: 0,
+  propagationSum: 0,
+  open: emptyTable(),
+  packets: emptyTable(),
+};
 
 /** Messages that are remembered though they have got lost: they may be sent again. */
 const LOST_MAX = 1024;
@@ -57,8 +78,34 @@ export const tallied: Pick<Metric, 'on' | 'initial' | 'step'> = {
 /** A copy that one event changes. Written out, because spreading is slow and this is done for every event. */
 type Draft = { -readonly [Field in keyof Tally]: Tally[Field] };
 
-function draftOf({ messages, copies, wanted, delivered, again, bytes, delaySum, delayMax, transmissionSum, propagationSum, open, packets }: Tally): Draft {
-  return { messages, copies, wanted, delivered, again, bytes, delaySum, delayMax, transmissionSum, propagationSum, open, packets };
+function draftOf({
+  messages,
+  copies,
+  wanted,
+  delivered,
+  again,
+  bytes,
+  delaySum,
+  delayMax,
+  transmissionSum,
+  propagationSum,
+  open,
+  packets,
+}: Tally): Draft {
+  return {
+    messages,
+    copies,
+    wanted,
+    delivered,
+    again,
+    bytes,
+    delaySum,
+    delayMax,
+    transmissionSum,
+    propagationSum,
+    open,
+    packets,
+  };
 }
 
 function tally(before: Tally, event: TapeEvent): Tally {
@@ -75,7 +122,9 @@ function tally(before: Tally, event: TapeEvent): Tally {
 /** Packets that are not on their way any more. */
 function endedBy({ input, effects }: TapeEvent): readonly string[] {
   if (input.kind === 'receive' || input.kind === 'drop') return [input.packet];
-  return input.kind === 'intervention' ? effects.flatMap((effect) => (effect.kind === 'lost' ? [effect.packet] : [])) : [];
+  return input.kind === 'intervention'
+    ? effects.flatMap((effect) => (effect.kind === 'lost' ? [effect.packet] : []))
+    : [];
 }
 
 /** @returns the key of the packet's message, where that is known */
@@ -107,14 +156,18 @@ function leave(draft: Draft, effect: Effect, event: TapeEvent): void {
   if (message.kind !== 'Message') return;
   if (effect.kind === 'send') draft.copies++;
   const key = nameKey(originalOf(message));
-  const known = tableGet(draft.open, key) ?? (message.origin === event.node && message.of === null && message.attempt === 1 ? first(event, message) : undefined);
+  const known =
+    tableGet(draft.open, key) ??
+    (message.origin === event.node && message.of === null && message.attempt === 1 ? first(event, message) : undefined);
   if (!known) return;
   draft.packets = tableSet(draft.packets, effect.packet, key);
   draft.open = tableSet(draft.open, key, withPackets(known, known.packets + 1));
 }
 
 function first({ time, effects }: TapeEvent, { bytes }: Data): Open {
-  const note = effects.find((effect) => effect.kind === 'note' && (effect.key === 'patterns.send' || effect.key === 'patterns.reply'));
+  const note = effects.find(
+    (effect) => effect.kind === 'note' && (effect.key === 'patterns.send' || effect.key === 'patterns.reply'),
+  );
   const args: NoteArgs = note?.kind === 'note' ? note.args : {};
   return { sentAt: time, bytes, receivers: Number(args['receivers'] ?? 0), got: [], packets: 0, ways: emptyTable() };
 }
@@ -135,7 +188,14 @@ function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Receive
   if (!open) return;
   const { sentAt, bytes, receivers, got, packets, ways } = open;
   const way = tableGet(ways, node) ?? wayOf(ways, input);
-  draft.open = tableSet(draft.open, key, { sentAt, bytes, receivers, got: isDelivered ? appended(got, node) : got, packets, ways: tableSet(ways, node, way) });
+  draft.open = tableSet(draft.open, key, {
+    sentAt,
+    bytes,
+    receivers,
+    got: isDelivered ? appended(got, node) : got,
+    packets,
+    ways: tableSet(ways, node, way),
+  });
   if (!isDelivered) return;
   draft.delivered++;
   draft.bytes += bytes;
@@ -155,11 +215,15 @@ function wayOf(ways: Open['ways'], { from, transmission, propagation }: Received
 function tidy(draft: Draft, key: string | undefined): void {
   const open = key === undefined ? undefined : tableGet(draft.open, key);
   const oldest = draft.open.size > LOST_MAX ? tableFirst(draft.open) : undefined;
-  if (key !== undefined && open?.packets === 0 && open.got.length >= open.receivers) draft.open = tableRemove(draft.open, key);
-  else if (oldest?.value.packets === 0) draft.open = tableRemove(draft.open, oldest.key);
+  if (key !== undefined && open?.packets === 0 && open.got.length >= open.receivers) {
+    draft.open = tableRemove(draft.open, key);
+  } else if (oldest?.value.packets === 0) draft.open = tableRemove(draft.open, oldest.key);
 }
 
 /** How many receivers may still get what is on its way to them. */
 export function onTheWay({ open }: Tally): number {
-  return tableValues(open).reduce((sum, { packets, got, receivers }) => sum + (packets > 0 ? receivers - got.length : 0), 0);
+  return tableValues(open).reduce(
+    (sum, { packets, got, receivers }) => sum + (packets > 0 ? receivers - got.length : 0),
+    0,
+  );
 }

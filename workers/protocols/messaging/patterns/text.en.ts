@@ -3,47 +3,65 @@ export const texts = {
   'patterns.send.sentence': '<n>{node}</n> sends message <b>{message}</b> to <n>{to}</n>.',
   'patterns.send.why': '<v>size</v>= <b>{bytes}</b> B; receivers: <b>{receivers}</b>',
   'patterns.reply.sentence': '<n>{node}</n> sends a reply to message <b>{re}</b> from <n>{origin}</n>.',
-  'patterns.reply.why': '<v>message</v>= <b>{message}</b>, <b>{bytes}</b> B, to <n>{to}</n>; receivers <b>{receivers}</b>',
-  'patterns.blocked.sentence': '<n>{node}</n> has another message to send, but must first wait for an answer to an earlier one.',
+  'patterns.reply.why':
+    '<v>message</v>= <b>{message}</b>, <b>{bytes}</b> B, to <n>{to}</n>; receivers <b>{receivers}</b>',
+  'patterns.blocked.sentence':
+    '<n>{node}</n> has another message to send, but must first wait for an answer to an earlier one.',
   'patterns.blocked.why': '<v>not answered yet</v>= <b>{underway}</b>; waiting to be sent <b>{waiting}</b>',
   'patterns.answered.sentence': '<n>{node}</n> receives the answer to message <b>{message}</b> and stops waiting.',
-  'patterns.answered.why': '<v>waited</v>= round trip <b>{way}</b> + at the receiver <b>{spent}</b> = <b>{took}</b> ms; unanswered: <b>{underway}</b>',
+  'patterns.answered.why':
+    '<v>waited</v>= round trip <b>{way}</b> + at the receiver <b>{spent}</b> = <b>{took}</b> ms; unanswered: <b>{underway}</b>',
   'patterns.acknowledged.sentence': '<n>{node}</n> knows that message <b>{message}</b> has arrived.',
-  'patterns.acknowledged.why': '<v>took</v>= round trip <b>{way}</b> + at the receiver <b>{spent}</b> = <b>{took}</b> ms; in flight: <b>{underway}</b>',
-  'patterns.again.sentence': '<n>{node}</n> has no acknowledgement from <n>{to}</n>, and resends message <b>{message}</b> of <n>{origin}</n>.',
+  'patterns.acknowledged.why':
+    '<v>took</v>= round trip <b>{way}</b> + at the receiver <b>{spent}</b> = <b>{took}</b> ms; in flight: <b>{underway}</b>',
+  'patterns.again.sentence':
+    '<n>{node}</n> has no acknowledgement from <n>{to}</n>, and resends message <b>{message}</b> of <n>{origin}</n>.',
   'patterns.again.why': '<v>waited</v>= <b>{waited}</b> ms; attempt <b>{attempt}</b> of <b>{tries}</b>',
-  'patterns.lost.sentence': '<n>{node}</n> gives up on message <b>{message}</b> from <n>{origin}</n>: no answer has come from <n>{to}</n>.',
+  'patterns.lost.sentence':
+    '<n>{node}</n> gives up on message <b>{message}</b> from <n>{origin}</n>: no answer has come from <n>{to}</n>.',
   'patterns.lost.why': '<v>waited</v>= <b>{waited}</b> ms after attempt <b>{attempt}</b>',
-  'patterns.handle.sentence': '<n>{node}</n> receives message <b>{message}</b> from <n>{origin}</n>, and needs <b>{takes}</b> ms to handle it.',
+  'patterns.handle.sentence':
+    '<n>{node}</n> receives message <b>{message}</b> from <n>{origin}</n>, and needs <b>{takes}</b> ms to handle it.',
   'patterns.next.sentence': '<n>{node}</n> takes message <b>{message}</b> from <n>{origin}</n> out of its queue.',
   'patterns.next.why': '<v>waited</v>= <b>{waited}</b> ms, takes <b>{takes}</b> ms; still waiting <b>{waiting}</b>',
   'patterns.handled.sentence': '<n>{node}</n> has finished handling message <b>{message}</b> from <n>{origin}</n>.',
   'patterns.handled.why': '<v>waiting and handling</v>= <b>{took}</b> ms; still waiting <b>{waiting}</b>',
-  'patterns.wait.sentence': 'Message <b>{message}</b> from <n>{origin}</n> has to wait at <n>{node}</n>, which is busy.',
+  'patterns.wait.sentence':
+    'Message <b>{message}</b> from <n>{origin}</n> has to wait at <n>{node}</n>, which is busy.',
   'patterns.wait.why': '<v>waiting</v>= <b>{waiting}</b> of <b>{room}</b> places',
-  'patterns.full.sentence': 'The queue of <n>{node}</n> is full, so message <b>{message}</b> from <n>{origin}</n> is dropped.',
+  'patterns.full.sentence':
+    'The queue of <n>{node}</n> is full, so message <b>{message}</b> from <n>{origin}</n> is dropped.',
   'patterns.full.why': '<v>waiting</v>= <b>{waiting}</b> of <b>{room}</b> places',
-  'patterns.hold.sentence': '<n>{node}</n> holds back message <b>{message}</b> from <n>{origin}</n>: an earlier message is missing.',
+  'patterns.hold.sentence':
+    '<n>{node}</n> holds back message <b>{message}</b> from <n>{origin}</n>: an earlier message is missing.',
   'patterns.hold.why': '<v>missing</v>= message <b>{missing}</b> of <n>{of}</n>',
-  'patterns.skip.sentence': '<n>{node}</n> stops waiting for missing messages, and goes on with message <b>{message}</b> from <n>{origin}</n>.',
+  'patterns.skip.sentence':
+    '<n>{node}</n> stops waiting for missing messages, and goes on with message <b>{message}</b> from <n>{origin}</n>.',
   'patterns.skip.why': '<v>waited</v>= <b>{waited}</b> ms: the missing ones count as lost',
-  'patterns.late.sentence': 'Message <b>{message}</b> from <n>{origin}</n> reaches <n>{node}</n> too late: it has already been skipped.',
-  'patterns.known.sentence': '<n>{node}</n> already has message <b>{message}</b> from <n>{origin}</n>, and discards this copy.',
+  'patterns.late.sentence':
+    'Message <b>{message}</b> from <n>{origin}</n> reaches <n>{node}</n> too late: it has already been skipped.',
+  'patterns.known.sentence':
+    '<n>{node}</n> already has message <b>{message}</b> from <n>{origin}</n>, and discards this copy.',
   'patterns.known.why': '<v>this copy</v> came from <n>{from}</n>',
-  'patterns.pass.sentence': '<n>{node}</n> passes message <b>{message}</b> (first sent by <n>{origin}</n>) on to <n>{to}</n>.',
+  'patterns.pass.sentence':
+    '<n>{node}</n> passes message <b>{message}</b> (first sent by <n>{origin}</n>) on to <n>{to}</n>.',
   'patterns.pass.why': '<v>it came</v> from <n>{from}</n>',
-  'patterns.sequence.sentence': 'The sequencer <n>{node}</n> puts message <b>{message}</b> from <n>{origin}</n> at position <b>{place}</b> in the total order.',
-  'patterns.orphan.sentence': '<n>{node}</n> has lost its link to <n>{parent}</n>, its parent in the broadcast tree of <n>{origin}</n>.',
+  'patterns.sequence.sentence':
+    'The sequencer <n>{node}</n> puts message <b>{message}</b> from <n>{origin}</n> at position <b>{place}</b> in the total order.',
+  'patterns.orphan.sentence':
+    '<n>{node}</n> has lost its link to <n>{parent}</n>, its parent in the broadcast tree of <n>{origin}</n>.',
   'patterns.timer.next.next': '{node} has its next message to send',
   'patterns.timer.again.next': 'an unanswered message of {node} times out',
   'patterns.timer.handled.next': '{node} is done with a message',
   'patterns.timer.gap.next': '{node} stops waiting for a missing message',
   'patterns.says.waits': 'waits',
   'patterns.says.holds': 'holds back {messages}',
-  'patterns.sum.delay': '<v>delay</v> = queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
+  'patterns.sum.delay':
+    '<v>delay</v> = queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>throughput</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
   'patterns.sum.reliability': '<v>reliability</v> {delivered} ÷ {sent} = <b>{part} %</b>',
-  'patterns.sum.copies': '<v>cost</v> {copies} {copies:copy|copies} ÷ {wanted} {wanted:delivery|deliveries} = <b>{each}</b>',
+  'patterns.sum.copies':
+    '<v>cost</v> {copies} {copies:copy|copies} ÷ {wanted} {wanted:delivery|deliveries} = <b>{each}</b>',
   'patterns.sum.json': '<v>JSON</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.cbor': '<v>CBOR</v> {bytes} B, <b>{time} ms</b>',
   'patterns.sum.messagepack': '<v>MessagePack</v> {bytes} B, <b>{time} ms</b>',
@@ -140,11 +158,14 @@ export const texts = {
   'invariant.patterns.exactly-once': 'Where a message is to be handled exactly once, no receiver handles it twice',
   'invariant.patterns.exactly-once.broken': '<n>{node}</n> has handled message {number} from <n>{origin}</n> twice.',
   'invariant.patterns.fifo': 'The messages of one sender are handled in the order in which they were sent',
-  'invariant.patterns.fifo.broken': '<n>{node}</n> handled message {number} from <n>{origin}</n> although it had already handled message {last} of that sender.',
+  'invariant.patterns.fifo.broken':
+    '<n>{node}</n> handled message {number} from <n>{origin}</n> although it had already handled message {last} of that sender.',
   'invariant.patterns.causal': 'No message is handled after one that it causally precedes',
-  'invariant.patterns.causal.broken': '<n>{node}</n> handled message {number} from <n>{origin}</n> out of causal order.',
+  'invariant.patterns.causal.broken':
+    '<n>{node}</n> handled message {number} from <n>{origin}</n> out of causal order.',
   'invariant.patterns.total': 'All receivers handle the messages in the same order',
-  'invariant.patterns.total.broken': '<n>{node}</n> handled message {number} from <n>{origin}</n> out of the total order (position {place}, after position {last}).',
+  'invariant.patterns.total.broken':
+    '<n>{node}</n> handled message {number} from <n>{origin}</n> out of the total order (position {place}, after position {last}).',
   'invariant.patterns.window': 'A sender has no more messages in flight than its window allows',
   'invariant.patterns.window.broken': '<n>{node}</n> has {underway} messages in flight, but the limit is {most}.',
   'metric.messagesSent': 'Messages sent',

@@ -3,18 +3,24 @@ export const texts = {
   'patterns.send.sentence': '<n>{node}</n> 把消息 <b>{message}</b> 发给 <n>{to}</n>。',
   'patterns.send.why': '<v>大小</v>= <b>{bytes}</b> B；接收者 <b>{receivers}</b> 个',
   'patterns.reply.sentence': '<n>{node}</n> 回复 <n>{origin}</n> 的消息 <b>{re}</b>。',
-  'patterns.reply.why': '<v>消息</v>= <b>{message}</b>，<b>{bytes}</b> B，发给 <n>{to}</n>；接收者 <b>{receivers}</b> 个',
+  'patterns.reply.why':
+    '<v>消息</v>= <b>{message}</b>，<b>{bytes}</b> B，发给 <n>{to}</n>；接收者 <b>{receivers}</b> 个',
   'patterns.blocked.sentence': '<n>{node}</n> 又有一条消息要发，但必须先等之前的消息得到应答。',
   'patterns.blocked.why': '<v>尚未应答</v>= <b>{underway}</b>；等待发送 <b>{waiting}</b>',
   'patterns.answered.sentence': '<n>{node}</n> 收到消息 <b>{message}</b> 的应答，结束等待。',
-  'patterns.answered.why': '<v>等待</v>= 往返 <b>{way}</b> + 在接收者处 <b>{spent}</b> = <b>{took}</b> ms；还有 <b>{underway}</b> 条未应答',
+  'patterns.answered.why':
+    '<v>等待</v>= 往返 <b>{way}</b> + 在接收者处 <b>{spent}</b> = <b>{took}</b> ms；还有 <b>{underway}</b> 条未应答',
   'patterns.acknowledged.sentence': '<n>{node}</n> 得知消息 <b>{message}</b> 已经送达。',
-  'patterns.acknowledged.why': '<v>用时</v> 往返 <b>{way}</b> + 在接收者处 <b>{spent}</b> = <b>{took}</b> ms；还在途中 <b>{underway}</b> 条',
-  'patterns.again.sentence': '<n>{node}</n> 没有收到 <n>{to}</n> 的确认，重发 <n>{origin}</n> 的消息 <b>{message}</b>。',
+  'patterns.acknowledged.why':
+    '<v>用时</v> 往返 <b>{way}</b> + 在接收者处 <b>{spent}</b> = <b>{took}</b> ms；还在途中 <b>{underway}</b> 条',
+  'patterns.again.sentence':
+    '<n>{node}</n> 没有收到 <n>{to}</n> 的确认，重发 <n>{origin}</n> 的消息 <b>{message}</b>。',
   'patterns.again.why': '<v>已等</v>= <b>{waited}</b> ms；第 <b>{attempt}</b> 次，最多 <b>{tries}</b> 次',
-  'patterns.lost.sentence': '<n>{node}</n> 一直没有收到 <n>{to}</n> 的应答，不再重发 <n>{origin}</n> 的消息 <b>{message}</b>。',
+  'patterns.lost.sentence':
+    '<n>{node}</n> 一直没有收到 <n>{to}</n> 的应答，不再重发 <n>{origin}</n> 的消息 <b>{message}</b>。',
   'patterns.lost.why': '<v>已等</v>= <b>{waited}</b> ms，在第 <b>{attempt}</b> 次发送之后',
-  'patterns.handle.sentence': '<n>{node}</n> 收到 <n>{origin}</n> 的消息 <b>{message}</b>，处理需要 <b>{takes}</b> ms。',
+  'patterns.handle.sentence':
+    '<n>{node}</n> 收到 <n>{origin}</n> 的消息 <b>{message}</b>，处理需要 <b>{takes}</b> ms。',
   'patterns.next.sentence': '<n>{node}</n> 从队列里取出 <n>{origin}</n> 的消息 <b>{message}</b>。',
   'patterns.next.why': '<v>排队</v>= <b>{waited}</b> ms，处理需 <b>{takes}</b> ms；还有 <b>{waiting}</b> 条在等',
   'patterns.handled.sentence': '<n>{node}</n> 处理完了 <n>{origin}</n> 的消息 <b>{message}</b>。',
@@ -32,8 +38,10 @@ export const texts = {
   'patterns.known.why': '<v>这份副本</v> 来自 <n>{from}</n>',
   'patterns.pass.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{message}</b> 转发给 <n>{to}</n>。',
   'patterns.pass.why': '<v>来自</v> <n>{from}</n>',
-  'patterns.sequence.sentence': '定序器 <n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{message}</b> 排在全序的第 <b>{place}</b> 位。',
-  'patterns.orphan.sentence': '<n>{node}</n> 与 <n>{parent}</n> 的链路断开，失去了在 <n>{origin}</n> 的广播树中的父节点。',
+  'patterns.sequence.sentence':
+    '定序器 <n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{message}</b> 排在全序的第 <b>{place}</b> 位。',
+  'patterns.orphan.sentence':
+    '<n>{node}</n> 与 <n>{parent}</n> 的链路断开，失去了在 <n>{origin}</n> 的广播树中的父节点。',
   'patterns.timer.next.next': '{node} 有下一条消息要发',
   'patterns.timer.again.next': '{node} 等待应答超时',
   'patterns.timer.handled.next': '{node} 处理完一条消息',
@@ -140,11 +148,13 @@ export const texts = {
   'invariant.patterns.exactly-once': '要求恰好处理一次的消息，没有接收者会处理两次',
   'invariant.patterns.exactly-once.broken': '<n>{node}</n> 把 <n>{origin}</n> 的消息 {number} 处理了两次。',
   'invariant.patterns.fifo': '同一发送者的消息按发送的先后处理',
-  'invariant.patterns.fifo.broken': '<n>{node}</n> 已经处理过 <n>{origin}</n> 的消息 {last}，之后却又处理了消息 {number}。',
+  'invariant.patterns.fifo.broken':
+    '<n>{node}</n> 已经处理过 <n>{origin}</n> 的消息 {last}，之后却又处理了消息 {number}。',
   'invariant.patterns.causal': '一条消息不会排在因果上更晚的消息之后处理',
   'invariant.patterns.causal.broken': '<n>{node}</n> 没有按因果顺序处理 <n>{origin}</n> 的消息 {number}。',
   'invariant.patterns.total': '所有接收者按同一顺序处理消息',
-  'invariant.patterns.total.broken': '<n>{node}</n> 没有按全序处理 <n>{origin}</n> 的消息 {number}（它排第 {place} 位，此前已处理到第 {last} 位）。',
+  'invariant.patterns.total.broken':
+    '<n>{node}</n> 没有按全序处理 <n>{origin}</n> 的消息 {number}（它排第 {place} 位，此前已处理到第 {last} 位）。',
   'invariant.patterns.window': '发送者同时在途的消息不超过上限',
   'invariant.patterns.window.broken': '<n>{node}</n> 有 {underway} 条消息在途；最多允许 {most} 条。',
   'metric.messagesSent': '发出的消息',

@@ -11,12 +11,23 @@ function transcript(scenario: Scenario, until: number): readonly string[] {
     effects.flatMap((effect) => {
       if (effect.kind !== 'note') return [];
       const { node, origin, message, missing } = effect.args;
-      return [[time / MILLISECOND, node, effect.key.slice('patterns.'.length), origin === undefined ? message : `${String(origin)} ${String(message)}`, missing === undefined ? '' : `missing ${String(missing)}`].join(' ').trimEnd()];
+      return [
+        [
+          time / MILLISECOND,
+          node,
+          effect.key.slice('patterns.'.length),
+          origin === undefined ? message : `${String(origin)} ${String(message)}`,
+          missing === undefined ? '' : `missing ${String(missing)}`,
+        ]
+          .join(' ')
+          .trimEnd(),
+      ];
     }),
   );
 }
 
-test('a synchronous publisher and three subscribers', () => expect(transcript(slowSubscriber, 101 * MILLISECOND)).toMatchInlineSnapshot(`
+test('a synchronous publisher and three subscribers', () =>
+  expect(transcript(slowSubscriber, 101 * MILLISECOND)).toMatchInlineSnapshot(`
   [
     "0 shop send 1",
     "6 orders pass shop 1",

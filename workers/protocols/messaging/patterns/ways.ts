@@ -4,13 +4,18 @@ import { tableGet } from '../../../model/table.ts';
 import { matches } from './topics.ts';
 import type { Config, Data, Name, Process, State } from './state.ts';
 
-/** Whether senders hear of their messages: where they wait for it, limit what is under way, or send again what was lost. */
+/**
+ * Whether senders hear of their messages: where they wait for it, limit what is under way, or send again what was lost.
+ */
 export function isAnswered({ manner, window, delivery, pattern, spread }: Config): boolean {
   if (pattern === 'broadcast' && spread === 'blind') return false;
   return manner === 'synchronous' || window > 0 || delivery !== 'at-most-once';
 }
 
-/** Who puts all messages in one order: the broker, else the first who takes them. A receiver that has a sender for itself needs nobody. */
+/**
+ * Who puts all messages in one order: the broker, else the first who takes them. A receiver that has a sender for
+ * itself needs nobody.
+ */
 export function sequencerOf({ config, peers }: Process): NodeId | null {
   if (config.order !== 'total' || config.pattern === 'point-to-point') return null;
   return config.broker[0] ?? (config.pattern === 'broadcast' ? peers[0] : config.receivers[0]) ?? null;
@@ -29,7 +34,13 @@ export function isFor(self: Process, { origin, topic, sequencer, of }: Data): bo
   const { pattern, receivers } = self.config;
   if (sequencer !== null) return false;
   const isOwn = origin === self.id && of === null && self.config.order !== 'total';
-  return !isOwn && (pattern === 'broadcast' || (pattern === 'point-to-point' ? receivers.includes(self.id) : subscribersOf(self.config, topic).includes(self.id)));
+  return (
+    !isOwn &&
+    (pattern === 'broadcast' ||
+      (pattern === 'point-to-point'
+        ? receivers.includes(self.id)
+        : subscribersOf(self.config, topic).includes(self.id)))
+  );
 }
 
 /** The others to whom this node sends a message that it has from `from`, or that is its own (null). */
@@ -43,7 +54,9 @@ export function nextOf(self: Process, state: State, data: Data, from: NodeId | n
   const [broker] = config.broker;
   if (from !== null && id !== broker) return [];
   if (data.sequencer !== null) return [data.sequencer];
-  return broker === undefined || id === broker ? subscribersOf(config, data.topic).filter((receiver) => receiver !== id) : [broker];
+  return broker === undefined || id === broker
+    ? subscribersOf(config, data.topic).filter((receiver) => receiver !== id)
+    : [broker];
 }
 
 function partnerOf({ senders, receivers }: Config, sender: NodeId): readonly NodeId[] {

@@ -18,4 +18,6 @@ const inOrder: Invariant = {
 };
 
 export const quicInvariants: readonly Invariant[] = [inOrder];
-export const quicBugs: readonly BugSwitch[] = [{ name: 'stream-gap-ignored', rule: 'RFC 9000, section 2.2: behind a gap nothing of a stream is read' }];
+export const quicBugs: readonly BugSwitch[] = [
+  { name: 'stream-gap-ignored', rule: 'RFC 9000, section 2.2: behind a gap nothing of a stream is read' },
+];

@@ -56,8 +56,14 @@ function write(connection: Connection, parcel: Parcel): Connection {
   const from = connection.written.find((each) => each.stream === stream)?.bytes ?? 0;
   const to = from + Math.max(1, parcel.bytes);
   const frames: Frame[] = [];
-  for (let at = from; at < to; at += FRAME_MAX) frames.push({ stream, from: at, to: Math.min(to, at + FRAME_MAX), ...(at + FRAME_MAX >= to && { parcel }) });
-  return { ...connection, queue: [...connection.queue, ...frames], written: [...connection.written.filter((each) => each.stream !== stream), { stream, bytes: to }] };
+  for (let at = from; at < to; at += FRAME_MAX) {
+    frames.push({ stream, from: at, to: Math.min(to, at + FRAME_MAX), ...(at + FRAME_MAX >= to && { parcel }) });
+  }
+  return {
+    ...connection,
+    queue: [...connection.queue, ...frames],
+    written: [...connection.written.filter((each) => each.stream !== stream), { stream, bytes: to }],
+  };
 }
 
 function say(self: Process, state: State, parcel: Parcel): State {
@@ -73,7 +79,9 @@ function say(self: Process, state: State, parcel: Parcel): State {
 /** Somebody asks for a connection; who has one already has lost it. */
 function accept(self: Process, before: State, peer: NodeId, id: number): State {
   const known = before.connections.find((connection) => connection.id === id);
-  const old = before.connections.find((connection) => connection.peer === peer && !connection.asked && connection.id !== id);
+  const old = before.connections.find(
+    (connection) => connection.peer === peer && !connection.asked && connection.id !== id,
+  );
   const state = old ? lose(self, before, old) : before;
   if (!known) self.note('quic.accept', { node: self.id, peer });
   self.send(peer, { id, kind: 'Handshake' });

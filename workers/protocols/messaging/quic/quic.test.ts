@@ -7,10 +7,19 @@ import { registry } from '../../registry.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { overUdp } from '../scenarios/over-udp.ts';
 
-function loaded(set: JsonObject = {}, loss: number | null = null, more: Parameters<typeof run>[2] = [], bugs: readonly string[] = []): Run {
+function loaded(
+  set: JsonObject = {},
+  loss: number | null = null,
+  more: Parameters<typeof run>[2] = [],
+  bugs: readonly string[] = [],
+): Run {
   const scenario = applySettings(overUdp, { set: { transport: 'quic', ...set }, bugs }, registry);
   const lossy = at(0, { kind: 'set-link', link: 'C-S', set: { loss: loss ?? 0 } });
-  return run(loss === null ? scenario : { ...scenario, interventions: [] }, scenario.horizon, loss === null ? more : [lossy, ...more]);
+  return run(
+    loss === null ? scenario : { ...scenario, interventions: [] },
+    scenario.horizon,
+    loss === null ? more : [lossy, ...more],
+  );
 }
 
 describe('one datagram is lost', () => {
@@ -40,7 +49,10 @@ test.each([0.05, 0.2])('with a loss of %d everything still arrives, in order and
 });
 
 test('a browser that comes back is answered anew (section 10.3)', () => {
-  const done = loaded({}, 0, [at(180 * MILLISECOND, { kind: 'crash', node: 'C' }), at(200 * MILLISECOND, { kind: 'restart', node: 'C' })]);
+  const done = loaded({}, 0, [
+    at(180 * MILLISECOND, { kind: 'crash', node: 'C' }),
+    at(200 * MILLISECOND, { kind: 'restart', node: 'C' }),
+  ]);
   expect(notes(done, 'http.complete')).toHaveLength(1);
   expect(violations(done)).toEqual([]);
 });

@@ -8,7 +8,10 @@ const RANGES_MAX = 8;
 function withNumber(ranges: readonly Range[], number: number): readonly Range[] {
   const touched = ranges.filter(([from, to]) => number >= from - 1 && number <= to);
   const others = ranges.filter((range) => !touched.includes(range));
-  const joined: Range = [Math.min(number, ...touched.map(([from]) => from)), Math.max(number + 1, ...touched.map(([, to]) => to))];
+  const joined: Range = [
+    Math.min(number, ...touched.map(([from]) => from)),
+    Math.max(number + 1, ...touched.map(([, to]) => to)),
+  ];
   return [...others, joined].sort((a, b) => b[0] - a[0]).slice(0, RANGES_MAX);
 }
 
@@ -34,10 +37,20 @@ function readOn(self: Process, connection: Connection, frame: Frame): Connection
   const waiting = [...stream.beyond, frame].sort((a, b) => a.from - b.from);
   let { next } = stream;
   let ready = 0;
-  while (waiting[ready] && (waiting[ready]!.from === next || self.bug('stream-gap-ignored'))) next = waiting[ready++]!.to;
+  while (waiting[ready] && (waiting[ready]!.from === next || self.bug('stream-gap-ignored'))) {
+    next = waiting[ready++]!.to;
+  }
   const [first] = waiting;
-  if (ready > 0) self.note('quic.read', { node: self.id, peer, stream: frame.stream, from: first!.from, until: next, expected: stream.next });
-  else self.note('quic.gap', { node: self.id, peer, stream: frame.stream, missing: next, waiting: waiting.length });
+  if (ready > 0) {
+    self.note('quic.read', {
+      node: self.id,
+      peer,
+      stream: frame.stream,
+      from: first!.from,
+      until: next,
+      expected: stream.next,
+    });
+  } else self.note('quic.gap', { node: self.id, peer, stream: frame.stream, missing: next, waiting: waiting.length });
   for (const { parcel } of waiting.slice(0, ready)) if (parcel) self.deliver(parcel);
   const after: Stream = { id: stream.id, next, beyond: waiting.slice(ready) };
   return { ...connection, streams: [...streams.filter(({ id }) => id !== stream.id), after] };

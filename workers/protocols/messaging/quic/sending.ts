@@ -3,7 +3,10 @@ import { MILLISECOND, millisecondsOf, type Nanoseconds } from '../../../model/ti
 import { FRAME_MAX } from './size.ts';
 import type { Connection, Frame, Process, Range, Sent } from './state.ts';
 
-/** A packet counts as lost when one sent so much later has arrived (section 6.1.1), or after 9/8 of a round trip (6.1.2). */
+/**
+ * A packet counts as lost when one sent so much later has arrived (section 6.1.1), or after 9/8 of a round trip
+ * (6.1.2).
+ */
 const PACKETS_LATER = 3;
 /** Nothing is known of the way yet (section 6.2.2). */
 const FIRST_ROUND_TRIP = 333 * MILLISECOND;
@@ -27,13 +30,19 @@ export function wait(self: Process, connection: Connection): void {
   else self.setTimer(`probe:${connection.id}`, patience(connection));
 }
 
-/** Bytes that may be on their way. After a loss it is half of what arrives, so that nothing stands still until half of the window is empty. */
+/**
+ * Bytes that may be on their way. After a loss it is half of what arrives, so that nothing stands still until half of
+ * the window is empty.
+ */
 function roomOf(connection: Connection): number {
   const { window, shrinks } = connection;
   const bytes = flying(connection);
   if (!shrinks || bytes <= window) return window;
   // One packet goes at once: it is the lost one (RFC 9002, section 7.3.2).
-  return bytes + Math.max(shrinks.sent === 0 ? FRAME_MAX : 0, Math.ceil((shrinks.arrived * window) / shrinks.before) - shrinks.sent);
+  return (
+    bytes +
+    Math.max(shrinks.sent === 0 ? FRAME_MAX : 0, Math.ceil((shrinks.arrived * window) / shrinks.before) - shrinks.sent)
+  );
 }
 
 /** Sends what the window allows. */
@@ -45,19 +54,33 @@ export function pump(self: Process, before: Connection): Connection {
   let bytes = flying(before);
   for (let [frame] = queue; frame && (bytes + lengthOf(frame) <= window || flight.length === 0); [frame] = queue) {
     self.send(peer, { id, kind: 'Stream', number: next, frame });
-    self.note('quic.send', { node: self.id, peer, number: next, stream: frame.stream, flying: bytes + lengthOf(frame), window });
+    self.note('quic.send', {
+      node: self.id,
+      peer,
+      number: next,
+      stream: frame.stream,
+      flying: bytes + lengthOf(frame),
+      window,
+    });
     flight = [...flight, { number: next++, at: self.monotonic, frame }];
     bytes += lengthOf(frame);
     queue = queue.slice(1);
   }
   if (next === before.next) return before;
   const { shrinks } = before;
-  const after: Connection = { ...before, next, queue, flight, shrinks: shrinks && { ...shrinks, sent: shrinks.sent + bytes - flying(before) } };
+  const after: Connection = {
+    ...before,
+    next,
+    queue,
+    flight,
+    shrinks: shrinks && { ...shrinks, sent: shrinks.sent + bytes - flying(before) },
+  };
   wait(self, after);
   return after;
 }
 
-const isIn = (ranges: readonly Range[], number: number): boolean => ranges.some(([from, to]) => number >= from && number < to);
+const isIn = (ranges: readonly Range[], number: number): boolean =>
+  ranges.some(([from, to]) => number >= from && number < to);
 
 export function acknowledge(self: Process, before: Connection, ranges: readonly Range[]): Connection {
   const arrived = before.flight.filter(({ number }) => isIn(ranges, number));
@@ -70,14 +93,25 @@ export function acknowledge(self: Process, before: Connection, ranges: readonly 
     ? {}
     : smoothed === null
       ? { smoothed: took, variation: Math.floor(took / 2) }
-      : { smoothed: Math.floor((7 * smoothed + took) / 8), variation: Math.floor((3 * variation + Math.abs(smoothed - took)) / 4) };
+      : {
+          smoothed: Math.floor((7 * smoothed + took) / 8),
+          variation: Math.floor((3 * variation + Math.abs(smoothed - took)) / 4),
+        };
   const bytes = arrived.reduce((sum, { frame }) => sum + lengthOf(frame), 0);
   const isSlowStart = before.threshold === null || before.window < before.threshold;
   // What was lost and is mended does not widen the window (section 7.3.2).
   const isMending = last.at <= before.until;
   const { shrinks } = before;
   const grown = isMending ? 0 : isSlowStart ? bytes : Math.floor((FRAME_MAX * bytes) / before.window);
-  const after: Connection = { ...before, ...timing, shrinks: isMending && shrinks ? { ...shrinks, arrived: shrinks.arrived + bytes } : null, tries: 0, largest: Math.max(before.largest, last.number), window: before.window + grown, flight: before.flight.filter((sent) => !arrived.includes(sent)) };
+  const after: Connection = {
+    ...before,
+    ...timing,
+    shrinks: isMending && shrinks ? { ...shrinks, arrived: shrinks.arrived + bytes } : null,
+    tries: 0,
+    largest: Math.max(before.largest, last.number),
+    window: before.window + grown,
+    flight: before.flight.filter((sent) => !arrived.includes(sent)),
+  };
   const judged = findLost(self, after);
   const sent = pump(self, judged);
   if (sent === judged) wait(self, judged);
@@ -88,21 +122,39 @@ export function acknowledge(self: Process, before: Connection, ranges: readonly 
 export function findLost(self: Process, connection: Connection): Connection {
   const { id, peer, flight, largest, smoothed } = connection;
   const late = Math.floor((9 * (smoothed ?? FIRST_ROUND_TRIP)) / 8);
-  const isLost = ({ number, at }: Sent): boolean => number <= largest - PACKETS_LATER || (number < largest && self.monotonic - at >= late);
+  const isLost = ({ number, at }: Sent): boolean =>
+    number <= largest - PACKETS_LATER || (number < largest && self.monotonic - at >= late);
   const lost = flight.filter(isLost);
   const doubtful = flight.find((sent) => sent.number < largest && !isLost(sent));
   if (doubtful) self.setTimer(`late:${id}`, doubtful.at + late - self.monotonic);
   const [first] = lost;
   if (!first) return connection;
-  for (const { number, frame } of lost) self.note('quic.lost', { node: self.id, peer, number, stream: frame.stream, largest });
+  for (const { number, frame } of lost) {
+    self.note('quic.lost', { node: self.id, peer, number, stream: frame.stream, largest });
+  }
   // One round trip's losses halve the window once (section 7.3.2).
   const isNew = lost.at(-1)!.at > connection.until;
   const half = Math.max(2 * FRAME_MAX, Math.floor(connection.window / 2));
-  const reduced = isNew ? { window: half, threshold: half, until: self.monotonic, shrinks: { before: flying(connection), arrived: 0, sent: 0 } } : {};
-  return { ...connection, ...reduced, flight: flight.filter((sent) => !lost.includes(sent)), queue: [...lost.map(({ frame }) => frame), ...connection.queue] };
+  const reduced = isNew
+    ? {
+        window: half,
+        threshold: half,
+        until: self.monotonic,
+        shrinks: { before: flying(connection), arrived: 0, sent: 0 },
+      }
+    : {};
+  return {
+    ...connection,
+    ...reduced,
+    flight: flight.filter((sent) => !lost.includes(sent)),
+    queue: [...lost.map(({ frame }) => frame), ...connection.queue],
+  };
 }
 
-/** Nothing has come for long: the oldest packet is sent again, whatever the window says (section 6.2.4). Null: the connection is given up. */
+/**
+ * Nothing has come for long: the oldest packet is sent again, whatever the window says (section 6.2.4). Null: the
+ * connection is given up.
+ */
 export function probe(self: Process, connection: Connection): Connection | null {
   const { id, peer, asked, open, flight, next } = connection;
   const tries = connection.tries + 1;
@@ -116,7 +168,11 @@ export function probe(self: Process, connection: Connection): Connection | null 
     return after;
   }
   self.send(peer, { id, kind: 'Stream', number: next, frame: oldest.frame });
-  const sent: Connection = { ...after, next: next + 1, flight: [...flight.slice(1), { ...oldest, number: next, at: self.monotonic }] };
+  const sent: Connection = {
+    ...after,
+    next: next + 1,
+    flight: [...flight.slice(1), { ...oldest, number: next, at: self.monotonic }],
+  };
   wait(self, sent);
   return sent;
 }

@@ -4,7 +4,10 @@ import type { Packet } from './state.ts';
 export const LOWER_HEADERS = 46;
 /** The first datagrams are filled up to this size (RFC 9000, section 14.1). */
 const FIRST = 1200;
-/** A short header with a connection's id of 8 bytes and a number of 2, and the tag of AES-GCM; a stream's frame has its type, stream, offset and length. */
+/**
+ * A short header with a connection's id of 8 bytes and a number of 2, and the tag of AES-GCM; a stream's frame has its
+ * type, stream, offset and length.
+ */
 const AROUND = 1 + 8 + 2 + 16;
 const STREAM_HEAD = 1 + 2 + 4 + 2;
 /** As long as a short packet, so that nobody can tell it from one (section 10.3). */

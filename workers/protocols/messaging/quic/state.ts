@@ -1,6 +1,6 @@
 /**
- * QUIC (RFC 9000 and 9002): a connection over UDP whose streams do not wait for each other. Its keys are agreed on in the same round trip.
- * To read in this order: `protocol.ts`, `sending.ts`, `receiving.ts`.
+ * QUIC (RFC 9000 and 9002): a connection over UDP whose streams do not wait for each other. Its keys are agreed on in
+ * the same round trip. To read in this order: `protocol.ts`, `sending.ts`, `receiving.ts`.
  */
 import type { Parcel } from '../../../model/packet.ts';
 import type { Self } from '../../../model/protocol.ts';
@@ -43,11 +43,16 @@ export type Connection = {
   readonly largest: number;
   /** Bytes written to each stream so far. */
   readonly written: readonly { readonly stream: number; readonly bytes: number }[];
-  /** Bytes that may be on their way; slow start ends at the threshold. Losses of packets sent before `until` count once. */
+  /**
+   * Bytes that may be on their way; slow start ends at the threshold. Losses of packets sent before `until` count once.
+   */
   readonly window: number;
   readonly threshold: number | null;
   readonly until: Nanoseconds;
-  /** After a loss the window shrinks as packets arrive (RFC 6937): bytes that were on their way then, and those that have arrived and were sent since; null outside. */
+  /**
+   * After a loss the window shrinks as packets arrive (RFC 6937): bytes that were on their way then, and those that
+   * have arrived and were sent since; null outside.
+   */
   readonly shrinks: { readonly before: number; readonly arrived: number; readonly sent: number } | null;
   readonly smoothed: Nanoseconds | null;
   readonly variation: Nanoseconds;

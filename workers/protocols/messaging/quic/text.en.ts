@@ -1,6 +1,7 @@
 /** What is said of QUIC. */
 export const texts = {
-  'quic.connect.sentence': '<n>{node}</n> opens a connection to <n>{peer}</n> over UDP, and starts the TLS handshake in the same datagram.',
+  'quic.connect.sentence':
+    '<n>{node}</n> opens a connection to <n>{peer}</n> over UDP, and starts the TLS handshake in the same datagram.',
   'quic.connect.why': '<v>Initial</v>1,200 bytes: TCP and TLS would need a round trip each',
   'quic.accept.sentence': '<n>{node}</n> answers <n>{peer}</n> with its public key for the key exchange.',
   'quic.open.sentence': '<n>{node}</n> has an encrypted connection to <n>{peer}</n>.',
@@ -11,9 +12,11 @@ export const texts = {
   'quic.read.why': '<v>offset</v>= {from} → <b>{until}</b>; expected {expected}',
   'quic.gap.sentence': 'Stream <b>{stream}</b> has a gap at <n>{node}</n>, but the other streams can still be read.',
   'quic.gap.why': '<v>missing from byte</v>= <b>{missing}</b>; datagrams that wait for it: <b>{waiting}</b>',
-  'quic.lost.sentence': '<n>{node}</n> declares datagram <b>{number}</b> lost, and retransmits its data for stream <b>{stream}</b>.',
+  'quic.lost.sentence':
+    '<n>{node}</n> declares datagram <b>{number}</b> lost, and retransmits its data for stream <b>{stream}</b>.',
   'quic.lost.why': '<v>acknowledged</v>= <b>{largest}</b>, which left later than {number}',
-  'quic.probe.sentence': '<n>{node}</n> has received no acknowledgement from <n>{peer}</n> in time, and retransmits as a probe.',
+  'quic.probe.sentence':
+    '<n>{node}</n> has received no acknowledgement from <n>{peer}</n> in time, and retransmits as a probe.',
   'quic.probe.why': '<v>waited</v>= <b>{waited}</b> ms; try {tries}',
   'quic.reset.sentence': '<n>{peer}</n> no longer has any state for this connection, so <n>{node}</n> closes it.',
   'quic.timer.probe.next': '{node} sends a probe',
@@ -27,7 +30,8 @@ export const texts = {
   'quic.field.roundTrip': 'Round trip, smoothed (ms)',
   'quic.field.gaps': 'Streams with a gap',
   'invariant.quic.stream-in-order': 'Each stream is read in order',
-  'invariant.quic.stream-in-order.broken': '<n>{node}</n> read byte {from} of stream {stream}, but byte {expected} should have come next.',
+  'invariant.quic.stream-in-order.broken':
+    '<n>{node}</n> read byte {from} of stream {stream}, but byte {expected} should have come next.',
   'rule.stream-gap-ignored': 'Nothing beyond a gap in a stream is read',
   'setting.quic.initialWindow': 'initial window (datagrams)',
 } as const;

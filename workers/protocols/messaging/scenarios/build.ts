@@ -30,11 +30,36 @@ type Draft = {
 } & Partial<Pick<Scenario, 'seed' | 'interventions' | 'horizon' | 'opening'>>;
 
 /** A scenario in which programs send each other messages, with what most of them share. */
-export function patternsScenario({ id, en, zh, nodes, links, config, parameters, quantities = [], ...rest }: Draft): Scenario {
+export function patternsScenario({
+  id,
+  en,
+  zh,
+  nodes,
+  links,
+  config,
+  parameters,
+  quantities = [],
+  ...rest
+}: Draft): Scenario {
   const processes: readonly ProcessSpec[] = [{ protocol: 'patterns', nodes: 'all', config }];
   const drafts: readonly ParameterDraft[] = [
     ...parameters.map((name) => ({ sets: [{ protocol: 'patterns', config: name }] })),
-    ...quantities.map((name) => ({ sets: [{ protocol: LINKS, config: name }], default: links[0]!.directions[0][name] })),
+    ...quantities.map((name) => ({
+      sets: [{ protocol: LINKS, config: name }],
+      default: links[0]!.directions[0][name],
+    })),
   ];
-  return scenarioOf({ id, family: 'message', text: { en, zh }, topology: { nodes, links }, processes, parameters: drafts, opening: { time: 0, speed: 0.01 }, ...rest }, new Map([['patterns', patternsSettings]]));
+  return scenarioOf(
+    {
+      id,
+      family: 'message',
+      text: { en, zh },
+      topology: { nodes, links },
+      processes,
+      parameters: drafts,
+      opening: { time: 0, speed: 0.01 },
+      ...rest,
+    },
+    new Map([['patterns', patternsSettings]]),
+  );
 }

@@ -5,7 +5,26 @@ import { link, placed } from './build.ts';
 /** Eight nodes in two rings that share a side: there are two ways to everybody. */
 export function rings(direction: Partial<LinkDirection>) {
   return {
-    nodes: placed(['a', 0, 30], ['b', 150, 0], ['c', 350, 0], ['d', 550, 0], ['e', 700, 30], ['f', 550, 60], ['g', 350, 60], ['h', 150, 60]),
-    links: [['a', 'b'], ['b', 'c'], ['c', 'd'], ['d', 'e'], ['e', 'f'], ['f', 'g'], ['g', 'h'], ['h', 'a'], ['c', 'g']].map(([from, to]) => link(from!, to!, { latency: 4 * MILLISECOND, ...direction })),
+    nodes: placed(
+      ['a', 0, 30],
+      ['b', 150, 0],
+      ['c', 350, 0],
+      ['d', 550, 0],
+      ['e', 700, 30],
+      ['f', 550, 60],
+      ['g', 350, 60],
+      ['h', 150, 60],
+    ),
+    links: [
+      ['a', 'b'],
+      ['b', 'c'],
+      ['c', 'd'],
+      ['d', 'e'],
+      ['e', 'f'],
+      ['f', 'g'],
+      ['g', 'h'],
+      ['h', 'a'],
+      ['c', 'g'],
+    ].map(([from, to]) => link(from!, to!, { latency: 4 * MILLISECOND, ...direction })),
   };
 }

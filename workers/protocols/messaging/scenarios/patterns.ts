@@ -10,4 +10,14 @@ import { storm } from './storm.ts';
 import { waitOrSend } from './wait-or-send.ts';
 
 /** Messages between programs, without a socket below them. */
-export const patternsScenarios: readonly Scenario[] = [receipt, endToEnd, waitOrSend, slowSubscriber, broadcast, storm, delivery, causalOrder, encodings];
+export const patternsScenarios: readonly Scenario[] = [
+  receipt,
+  endToEnd,
+  waitOrSend,
+  slowSubscriber,
+  broadcast,
+  storm,
+  delivery,
+  causalOrder,
+  encodings,
+];

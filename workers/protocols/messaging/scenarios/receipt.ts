@@ -6,7 +6,8 @@ export const receipt = patternsScenario({
   id: 'message-receipt',
   en: {
     title: 'A message and its receipt',
-    watch: 'Ann sends Ben a message twice a second, and Ben confirms each one. Without a receipt within 200 ms, Ann sends the message again.',
+    watch:
+      'Ann sends Ben a message twice a second, and Ben confirms each one. Without a receipt within 200 ms, Ann sends the message again.',
     try: 'Click a message on its way and press Drop. Then drop a receipt instead: what does Ben do with the message when it comes again?',
   },
   zh: {
@@ -16,7 +17,15 @@ export const receipt = patternsScenario({
   },
   nodes: placed(['Ann', 0, 0], ['Ben', 240, 0]),
   links: [link('Ann', 'Ben', { latency: 40 * MILLISECOND })],
-  config: { manner: 'asynchronous', senders: ['Ann'], receivers: ['Ben'], rate: 2, handling: [20 * MILLISECOND], delivery: 'exactly-once', timeout: 200 * MILLISECOND },
+  config: {
+    manner: 'asynchronous',
+    senders: ['Ann'],
+    receivers: ['Ben'],
+    rate: 2,
+    handling: [20 * MILLISECOND],
+    delivery: 'exactly-once',
+    timeout: 200 * MILLISECOND,
+  },
   parameters: ['delivery', 'rate', 'timeout', 'retries', 'handling'],
   horizon: 10 * SECOND,
   opening: { time: 480 * MILLISECOND, speed: 0.05 },

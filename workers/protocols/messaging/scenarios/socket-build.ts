@@ -21,18 +21,68 @@ type Draft = {
 } & Partial<Pick<Scenario, 'seed' | 'interventions' | 'horizon' | 'opening'>>;
 
 /** Two programs with a connection between them: C sends, S receives. */
-export function socketScenario({ id, en, zh, direction, config, parameters, links = ['latency'], datagrams, ...rest }: Draft): Scenario {
-  const full: LinkDirection = { ...defaultDirection, latency: 25 * MILLISECOND, bandwidth: 1_000_000_000, queue: 1_000_000_000, ...direction };
-  const processes: readonly ProcessSpec[] = [{ protocol: 'tcp', nodes: 'all', config: { from: 'C', to: 'S', ...config } }];
+export function socketScenario({
+  id,
+  en,
+  zh,
+  direction,
+  config,
+  parameters,
+  links = ['latency'],
+  datagrams,
+  ...rest
+}: Draft): Scenario {
+  const full: LinkDirection = {
+    ...defaultDirection,
+    latency: 25 * MILLISECOND,
+    bandwidth: 1_000_000_000,
+    queue: 1_000_000_000,
+    ...direction,
+  };
+  const processes: readonly ProcessSpec[] = [
+    { protocol: 'tcp', nodes: 'all', config: { from: 'C', to: 'S', ...config } },
+  ];
   const topology = {
-    nodes: [{ id: 'C', label: 'C', drawn: { x: 0, y: 0 } }, { id: 'S', label: 'S', drawn: { x: 1, y: 0 } }],
+    nodes: [
+      { id: 'C', label: 'C', drawn: { x: 0, y: 0 } },
+      { id: 'S', label: 'S', drawn: { x: 1, y: 0 } },
+    ],
     links: [{ id: 'C-S', ends: ['C', 'S'] as const, directions: [full, full] as const, detection: DEFAULT_DETECTION }],
   };
   const drafts: readonly ParameterDraft[] = [
-    ...parameters.map((name) => ({ sets: (datagrams && name in udpSettings ? ['tcp', 'udp'] : ['tcp']).map((protocol) => ({ protocol, config: name })) })),
+    ...parameters.map((name) => ({
+      sets: (datagrams && name in udpSettings ? ['tcp', 'udp'] : ['tcp']).map((protocol) => ({
+        protocol,
+        config: name,
+      })),
+    })),
     ...links.map((name) => ({ sets: [{ protocol: LINKS, config: name }], default: full[name] })),
-    ...(datagrams ? [{ name: 'transport', type: 'text', choices: ['tcp', 'udp'], default: 'tcp', sets: [], exchanges: true } as const] : []),
+    ...(datagrams
+      ? [
+          {
+            name: 'transport',
+            type: 'text',
+            choices: ['tcp', 'udp'],
+            default: 'tcp',
+            sets: [],
+            exchanges: true,
+          } as const,
+        ]
+      : []),
   ];
   const opening = { time: 0, speed: 0.01, select: 'C' };
-  return scenarioOf({ id, family: 'message', text: { en, zh }, topology, processes, parameters: drafts, horizon: 60 * SECOND, opening, ...rest }, new Map([['tcp', tcpSettings]]));
+  return scenarioOf(
+    {
+      id,
+      family: 'message',
+      text: { en, zh },
+      topology,
+      processes,
+      parameters: drafts,
+      horizon: 60 * SECOND,
+      opening,
+      ...rest,
+    },
+    new Map([['tcp', tcpSettings]]),
+  );
 }

@@ -27,15 +27,25 @@ export function webScenario({ id, en, zh, direction, spare, config, parameters, 
       id,
       family: 'message',
       text: { en, zh },
-      topology: { nodes: placed(['C', 0, 0], ['S', 1, 0], ...others), links: [link('C', 'S', way), ...others.map(([other]) => link('C', other, way))] },
+      topology: {
+        nodes: placed(['C', 0, 0], ['S', 1, 0], ...others),
+        links: [link('C', 'S', way), ...others.map(([other]) => link('C', other, way))],
+      },
       processes: [
         { protocol: 'tcp', nodes: 'all', config: { carries: ['http'], nagle: false } },
-        { protocol: 'http', nodes: 'all', config: { browser: 'C', server: 'S', ...(spare !== undefined && { spare }), ...config } },
+        {
+          protocol: 'http',
+          nodes: 'all',
+          config: { browser: 'C', server: 'S', ...(spare !== undefined && { spare }), ...config },
+        },
       ],
       parameters: parameters.map((name) => ({ sets: [{ protocol: 'http', config: name }] })),
       horizon: 2 * SECOND,
       ...rest,
     },
-    new Map<string, typeof httpSettings | typeof tcpSettings>([['http', httpSettings], ['tcp', tcpSettings]]),
+    new Map<string, typeof httpSettings | typeof tcpSettings>([
+      ['http', httpSettings],
+      ['tcp', tcpSettings],
+    ]),
   );
 }

@@ -22,7 +22,9 @@ export function received({ input, process }: TapeEvent): Passing | null {
 export function sent({ effects, process }: TapeEvent): readonly Passing[] {
   const segments: Passing[] = [];
   if (process !== 'tcp') return segments;
-  for (const effect of effects) if (effect.kind === 'send') segments.push({ peer: effect.to, segment: effect.message as Segment });
+  for (const effect of effects) {
+    if (effect.kind === 'send') segments.push({ peer: effect.to, segment: effect.message as Segment });
+  }
   return segments;
 }
 
@@ -31,7 +33,9 @@ export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'cam
   const { ports } = segment;
   const initial = initialOf(segment);
   const here = escapedName(node ?? '');
-  return way === 'came' ? `${here} ${keyOf(peer, ports[1], ports[0])} ${initial[0]}` : `${here} ${keyOf(peer, ports[0], ports[1])} ${initial[1]}`;
+  return way === 'came'
+    ? `${here} ${keyOf(peer, ports[1], ports[0])} ${initial[0]}`
+    : `${here} ${keyOf(peer, ports[0], ports[1])} ${initial[1]}`;
 }
 
 /** Ranges of bytes by the end at which they came. */

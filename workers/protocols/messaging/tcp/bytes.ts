@@ -22,8 +22,25 @@ function optionsOf(segment: Segment, stamps: JsonObject): readonly JsonObject[] 
   const [, other] = initialOf(segment);
   if (flags.includes('RST')) return [];
   const times = { kind: 8, ...stamps };
-  if (options) return [{ kind: 2, mss_val: options.segmentBytes + TIMES }, ...(options.sack ? [{ kind: 4 }] : [NO_OPERATION, NO_OPERATION]), times, NO_OPERATION, { kind: 3, shift: SHIFT }];
-  const ranges = sack ? [NO_OPERATION, NO_OPERATION, { kind: 5, block: sack.map(([left, right]) => ({ left: numberOf(left, other), right: numberOf(right, other) })) }] : [];
+  if (options) {
+    return [
+      { kind: 2, mss_val: options.segmentBytes + TIMES },
+      ...(options.sack ? [{ kind: 4 }] : [NO_OPERATION, NO_OPERATION]),
+      times,
+      NO_OPERATION,
+      { kind: 3, shift: SHIFT },
+    ];
+  }
+  const ranges = sack
+    ? [
+        NO_OPERATION,
+        NO_OPERATION,
+        {
+          kind: 5,
+          block: sack.map(([left, right]) => ({ left: numberOf(left, other), right: numberOf(right, other) })),
+        },
+      ]
+    : [];
   return [NO_OPERATION, NO_OPERATION, times, ...ranges];
 }
 
@@ -48,5 +65,13 @@ export const tcpBytes: StreamBytes<Segment> = {
       option: optionsOf(segment, stamps),
     };
   },
-  parts: ({ seq, carries = [] }) => carries.map(({ from, to, text, packet, parcel }) => ({ at: from - seq, from, to, ...(text !== undefined && { text }), ...(packet !== undefined && { packet }), ...(parcel && { parcel }) })),
+  parts: ({ seq, carries = [] }) =>
+    carries.map(({ from, to, text, packet, parcel }) => ({
+      at: from - seq,
+      from,
+      to,
+      ...(text !== undefined && { text }),
+      ...(packet !== undefined && { packet }),
+      ...(parcel && { parcel }),
+    })),
 };

@@ -20,8 +20,17 @@ export const tcpCharts: readonly ChartFold[] = [
     initial: [],
     step: (value, event) => step(value as readonly Curve[], event),
     read(value, time) {
-      const lines = (value as readonly Curve[]).map(({ name, points }): ChartLine => ({ name, points: [...points, [time, points.at(-1)![1]]] }));
-      return { charts: lines.length === 0 ? [] : [{ kind: 'lines', id: 'congestion-window', title: { key: 'tcp.chart.window' }, unit: 'count', lines }], warnings: [] };
+      const lines = (value as readonly Curve[]).map(({ name, points }): ChartLine => ({
+        name,
+        points: [...points, [time, points.at(-1)![1]]],
+      }));
+      return {
+        charts:
+          lines.length === 0
+            ? []
+            : [{ kind: 'lines', id: 'congestion-window', title: { key: 'tcp.chart.window' }, unit: 'count', lines }],
+        warnings: [],
+      };
     },
   },
 ];

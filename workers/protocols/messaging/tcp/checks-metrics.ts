@@ -48,5 +48,9 @@ export const tcpMetrics: readonly Metric[] = [
   metric('timeouts', ({ timeouts }) => timeouts),
   metric('windowsHalved', ({ halvings }) => halvings),
   metric('bytesReceivedInOrder', ({ read }) => read),
-  metric('throughputMbps', ({ read, firstAt, lastAt }) => (firstAt === null || lastAt === null || lastAt === firstAt ? null : (read * 8) / 1_000_000 / ((lastAt - firstAt) / SECOND))),
+  metric('throughputMbps', ({ read, firstAt, lastAt }) =>
+    firstAt === null || lastAt === null || lastAt === firstAt
+      ? null
+      : (read * 8) / 1_000_000 / ((lastAt - firstAt) / SECOND),
+  ),
 ];

@@ -16,7 +16,10 @@ import type { State } from './state.ts';
 export const tcpBugs: readonly BugSwitch[] = [
   { name: 'read-beyond-gap', rule: 'A program reads only bytes before which nothing is missing.' },
   { name: 'acknowledge-beyond-gap', rule: 'An acknowledgement covers only bytes before which nothing is missing.' },
-  { name: 'sequence-numbers-repeated', rule: 'After a restart, connections begin with other sequence numbers than before.' },
+  {
+    name: 'sequence-numbers-repeated',
+    rule: 'After a restart, connections begin with other sequence numbers than before.',
+  },
   { name: 'window-ignored', rule: 'A sender sends no more than the receiver has room for.' },
 ];
 
@@ -80,9 +83,17 @@ function withDelivery(messages: Messages, { input, node, process }: TapeEvent, b
   if (!waiting) return messages;
   const at = waiting.findIndex(({ packet }) => packet === input.packet);
   const parcel = waiting[at];
-  if (parcel?.message !== input.message && JSON.stringify(parcel?.message) !== JSON.stringify(input.message)) broken({ node, peer: input.from });
+  if (parcel?.message !== input.message && JSON.stringify(parcel?.message) !== JSON.stringify(input.message)) {
+    broken({ node, peer: input.from });
+  }
   // Those before it on the same connection were lost with it, and must not come any more.
-  return parcel ? tableSet(messages, way, waiting.filter((other, place) => place > at || other.connection !== parcel.connection)) : messages;
+  return parcel
+    ? tableSet(
+        messages,
+        way,
+        waiting.filter((other, place) => place > at || other.connection !== parcel.connection),
+      )
+    : messages;
 }
 
 function withMessage(messages: Messages, parcel: Parcel): Messages {
@@ -107,7 +118,11 @@ function isWhole(arrivals: Arrivals, event: TapeEvent, look: Look): boolean {
   const { peer, segment } = came;
   const state = look.state(event.node!, 'tcp') as State | undefined;
   const connection = state && tableGet(state.connections, keyOf(peer, segment.ports[1], segment.ports[0]));
-  return !connection || !isOfPeer(connection, segment) || connection.receiving.read <= Math.max(1, firstMissing(arrivals, endOf(event.node, came, 'came')));
+  return (
+    !connection ||
+    !isOfPeer(connection, segment) ||
+    connection.receiving.read <= Math.max(1, firstMissing(arrivals, endOf(event.node, came, 'came')))
+  );
 }
 
 type Read = { readonly arrivals: Arrivals; readonly messages: Messages };
@@ -122,7 +137,15 @@ const readAsWritten: Invariant = {
     const { arrivals, messages } = value as Read;
     const { input, process, node } = event;
     if (process !== 'tcp') return { arrivals, messages: withDelivery(messages, event, broken) };
-    if (input.kind === 'told') return { arrivals, messages: input.layer === 'config' || 'kind' in (input.data as Parcel | Wish) ? messages : withMessage(messages, input.data as Parcel) };
+    if (input.kind === 'told') {
+      return {
+        arrivals,
+        messages:
+          input.layer === 'config' || 'kind' in (input.data as Parcel | Wish)
+            ? messages
+            : withMessage(messages, input.data as Parcel),
+      };
+    }
     const came = received(event);
     if (!came) return value;
     const after = withArrival(arrivals, event);

@@ -4,18 +4,26 @@ import type { Config, Congestion, Connection, Draft, Outlet } from './state.ts';
 /** The smallest threshold, in segments (RFC 5681, equation 4). */
 const THRESHOLD_MIN = 2;
 
-/** Segments that may be on their way before anything was acknowledged (RFC 5681, 3.1, unless another number is wanted). */
+/**
+ * Segments that may be on their way before anything was acknowledged (RFC 5681, 3.1, unless another number is wanted).
+ */
 export function initialWindowOf({ initialWindow, segmentBytes }: Config): number {
   if (initialWindow > 0) return initialWindow;
   return segmentBytes > 2190 ? 2 : segmentBytes > 1095 ? 3 : 4;
 }
 
-/** Segments that are on their way. Without selective acknowledgements, each duplicate says that one has left the network. */
+/**
+ * Segments that are on their way. Without selective acknowledgements, each duplicate says that one has left the
+ * network.
+ */
 export function flyingOf({ sending, congestion }: Connection | Draft): number {
   return Math.max(0, sending.flying - congestion.duplicates);
 }
 
-/** The window as it is told. While a loss is mended it is half of what it was, though fewer segments may leave at a time (RFC 6937). */
+/**
+ * The window as it is told. While a loss is mended it is half of what it was, though fewer segments may leave at a time
+ * (RFC 6937).
+ */
 export function windowOf({ phase, window, threshold }: Congestion): number {
   return phase === 'recovery' ? (threshold ?? window) : window;
 }
@@ -30,7 +38,10 @@ export function halve(congestion: Draft['congestion']): void {
   congestion.credit = 0;
 }
 
-/** One segment more for each that was acknowledged; from the threshold on, one more for each window of them (RFC 5681, 3.1). */
+/**
+ * One segment more for each that was acknowledged; from the threshold on, one more for each window of them (RFC 5681,
+ * 3.1).
+ */
 export function grow(congestion: Draft['congestion'], acknowledged: number): void {
   if (!isUsed(congestion)) return;
   let left = acknowledged;
@@ -53,13 +64,18 @@ function isUsed(congestion: Congestion): boolean {
 
 /** After sending: whether it was the window that kept more from being sent. */
 export function judgeUse({ sending, congestion }: Draft, limited: boolean): void {
-  if (sending.una < congestion.judged && !limited && (congestion.limited || sending.flight.length <= congestion.most)) return;
+  if (sending.una < congestion.judged && !limited && (congestion.limited || sending.flight.length <= congestion.most)) {
+    return;
+  }
   congestion.limited = limited;
   congestion.most = sending.flight.length;
   congestion.judged = sending.next;
 }
 
-/** A loss was noticed by what arrived after it: the window is to be halved within one round trip, while segments go on being sent. */
+/**
+ * A loss was noticed by what arrived after it: the window is to be halved within one round trip, while segments go on
+ * being sent.
+ */
 export function beginRecovery({ sending, congestion }: Draft): void {
   congestion.before = congestion.window;
   congestion.delivered = 0;
@@ -77,7 +93,10 @@ export function reduce(draft: Draft, delivered: number, isForward: boolean): voi
   const threshold = congestion.threshold ?? congestion.window;
   congestion.delivered += delivered;
   const room = threshold - flying;
-  const due = room < 0 ? Math.ceil((threshold * congestion.delivered) / congestion.before) - congestion.sent : Math.min(room, Math.max(congestion.delivered - congestion.sent, delivered) + (isForward ? 1 : 0));
+  const due =
+    room < 0
+      ? Math.ceil((threshold * congestion.delivered) / congestion.before) - congestion.sent
+      : Math.min(room, Math.max(congestion.delivered - congestion.sent, delivered) + (isForward ? 1 : 0));
   // The first one is sent at once, whatever the sum says.
   congestion.window = flying + Math.max(due, congestion.sent === 0 ? 1 : 0);
 }
@@ -102,5 +121,7 @@ export function collapse({ sending, congestion }: Draft): void {
 export function restart({ sending, congestion, timing }: Draft, outlet: Outlet, timeout: number): void {
   const first = Math.min(initialWindowOf(outlet.config), congestion.window);
   if (timing.smoothed === null || sending.flight.length > 0) return;
-  for (let idle = outlet.now - sending.at - timeout; idle > 0 && congestion.window > first; idle -= timeout) congestion.window = Math.max(first, congestion.window >> 1);
+  for (let idle = outlet.now - sending.at - timeout; idle > 0 && congestion.window > first; idle -= timeout) {
+    congestion.window = Math.max(first, congestion.window >> 1);
+  }
 }

@@ -16,15 +16,28 @@ function runWith(set: JsonObject, bugs: readonly string[] = []): Run {
 }
 
 function segmentsFrom({ events }: Run, node: string): readonly Sent[] {
-  return events.flatMap((event) => (event.node === node ? event.effects.flatMap((effect) => (effect.kind === 'send' ? [{ ...(effect.message as Segment), at: event.time / MILLISECOND }] : [])) : []));
+  return events.flatMap((event) =>
+    event.node === node
+      ? event.effects.flatMap((effect) =>
+          effect.kind === 'send' ? [{ ...(effect.message as Segment), at: event.time / MILLISECOND }] : [],
+        )
+      : [],
+  );
 }
 
 const dataOf = (done: Run): readonly Sent[] => segmentsFrom(done, 'C').filter(({ length }) => length > 0);
 
 test('slow start: 10, 20, 40 and then the rest of 104 segments, a round trip apart', () => {
   const trips = new Map<number, number>();
-  for (const { at } of dataOf(runWith({ lose: [] }))) trips.set(Math.floor(at / 50), (trips.get(Math.floor(at / 50)) ?? 0) + 1);
-  expect([...trips]).toEqual([[1, 10], [2, 20], [3, 40], [4, 34]]);
+  for (const { at } of dataOf(runWith({ lose: [] }))) {
+    trips.set(Math.floor(at / 50), (trips.get(Math.floor(at / 50)) ?? 0) + 1);
+  }
+  expect([...trips]).toEqual([
+    [1, 10],
+    [2, 20],
+    [3, 40],
+    [4, 34],
+  ]);
 });
 
 test('the third duplicate acknowledgement brings the lost segment again (RFC 5681, 3.2)', () => {
@@ -32,7 +45,10 @@ test('the third duplicate acknowledgement brings the lost segment again (RFC 568
   const seqs = dataOf(done).map(({ seq }) => seq);
   expect(seqs.filter((seq, index) => seqs.indexOf(seq) < index)).toEqual([34_753]);
   const again = dataOf(done)[seqs.lastIndexOf(34_753)]!;
-  const asked = received(done, 'Segment').filter(({ node, time, input }) => node === 'C' && time / MILLISECOND <= again.at && (input.message as Segment).ack === 34_753);
+  const asked = received(done, 'Segment').filter(
+    ({ node, time, input }) =>
+      node === 'C' && time / MILLISECOND <= again.at && (input.message as Segment).ack === 34_753,
+  );
   expect(asked).toHaveLength(1 + 3);
 });
 

@@ -27,10 +27,45 @@ function fresh({ config, initial }: Outlet, peer: NodeId, port: number, peerPort
     phase,
     initial: [initial, 0],
     sack,
-    sending: { una: 0, next: 0, written: 1, ended: false, edge: 0, roomMost: 0, flight: [], flying: 0, lost: 0, count: 0, segmentBytes, small: 0, pieces: [], waitsFor: null, at: 0, tries: 0, quiet: true, below: null },
-    congestion: { phase: 'open', window: initialWindowOf(config), threshold: null, credit: 0, duplicates: 0, until: 0, before: 0, delivered: 0, sent: 0, limited: false, most: 0, judged: 0 },
+    sending: {
+      una: 0,
+      next: 0,
+      written: 1,
+      ended: false,
+      edge: 0,
+      roomMost: 0,
+      flight: [],
+      flying: 0,
+      lost: 0,
+      count: 0,
+      segmentBytes,
+      small: 0,
+      pieces: [],
+      waitsFor: null,
+      at: 0,
+      tries: 0,
+      quiet: true,
+      below: null,
+    },
+    congestion: {
+      phase: 'open',
+      window: initialWindowOf(config),
+      threshold: null,
+      credit: 0,
+      duplicates: 0,
+      until: 0,
+      before: 0,
+      delivered: 0,
+      sent: 0,
+      limited: false,
+      most: 0,
+      judged: 0,
+    },
     timing: { smoothed: null, variation: 0, least: 0, newest: null, probed: null },
-    receiving: { ...emptyReceiving, offer: firstOffer(phase === 'syn-sent' ? segmentBytes + TIMESTAMPS : segmentBytes, receiveBuffer) },
+    receiving: {
+      ...emptyReceiving,
+      offer: firstOffer(phase === 'syn-sent' ? segmentBytes + TIMESTAMPS : segmentBytes, receiveBuffer),
+    },
   };
 }
 
@@ -80,26 +115,64 @@ function agree(draft: Draft, { options, window, ...syn }: Pick<Segment, 'options
 
 /** Answers a segment that belongs to no connection (RFC 9293, 3.5.2). */
 export function refuse(outlet: Outlet, segment: Segment): void {
-  const { ports: [peerPort, port], seq, length, ack, flags } = segment;
+  const {
+    ports: [peerPort, port],
+    seq,
+    length,
+    ack,
+    flags,
+  } = segment;
   if (flags.includes('RST')) return;
   const ports = [port, peerPort] as const;
   const [other, own] = initialOf(segment);
-  if (ack !== undefined) outlet.emit(countedFrom([own, other], { kind: 'Segment', flags: 'RST', ports, seq: ack, length: 0, window: 0 }), true);
-  else outlet.emit(countedFrom([own, other], { kind: 'Segment', flags: 'RST,ACK', ports, seq: 0, ack: seq + length + (flags.includes('SYN') ? 1 : 0), length: 0, window: 0 }), false);
+  if (ack !== undefined) {
+    outlet.emit(
+      countedFrom([own, other], { kind: 'Segment', flags: 'RST', ports, seq: ack, length: 0, window: 0 }),
+      true,
+    );
+  } else {
+    outlet.emit(
+      countedFrom([own, other], {
+        kind: 'Segment',
+        flags: 'RST,ACK',
+        ports,
+        seq: 0,
+        ack: seq + length + (flags.includes('SYN') ? 1 : 0),
+        length: 0,
+        window: 0,
+      }),
+      false,
+    );
+  }
 }
 
 /** Ends the connection at once, and says so. */
 export function abort(draft: Draft, outlet: Outlet): void {
   const { port, peerPort, sending, receiving, phase, initial } = draft;
   if (phase !== 'syn-sent' && phase !== 'time-wait') {
-    outlet.emit(countedFrom(initial, { kind: 'Segment', flags: 'RST,ACK', ports: [port, peerPort], seq: sending.next, ack: receiving.next, length: 0, window: receiving.edge - receiving.next }), false);
+    outlet.emit(
+      countedFrom(initial, {
+        kind: 'Segment',
+        flags: 'RST,ACK',
+        ports: [port, peerPort],
+        seq: sending.next,
+        ack: receiving.next,
+        length: 0,
+        window: receiving.edge - receiving.next,
+      }),
+      false,
+    );
   }
   draft.phase = 'closed';
 }
 
 /** The program writes no more. What it wrote is still delivered. */
 export function close(draft: Draft, outlet: Outlet): void {
-  const after: { readonly [phase in Phase]?: Phase } = { 'syn-received': 'fin-wait-1', established: 'fin-wait-1', 'close-wait': 'last-ack' };
+  const after: { readonly [phase in Phase]?: Phase } = {
+    'syn-received': 'fin-wait-1',
+    established: 'fin-wait-1',
+    'close-wait': 'last-ack',
+  };
   if (draft.sending.ended) return;
   draft.sending.ended = true;
   draft.phase = after[draft.phase] ?? draft.phase;
@@ -126,7 +199,9 @@ export function arrive(draft: Draft, outlet: Outlet, segment: Segment): void {
     return;
   }
   // Whoever asks anew has forgotten this connection: the answer makes it say so (RFC 5961, 4).
-  if (flags === 'SYN') return draft.phase === 'syn-received' ? emit(draft, outlet, 0, 1) : emitAcknowledgement(draft, outlet);
+  if (flags === 'SYN') {
+    return draft.phase === 'syn-received' ? emit(draft, outlet, 0, 1) : emitAcknowledgement(draft, outlet);
+  }
   if (answersEarlier(draft, segment)) return recover(draft, outlet, segment);
   take(draft, outlet, segment);
 }
@@ -147,10 +222,15 @@ function take(draft: Draft, outlet: Outlet, segment: Segment): void {
   if (verdict) noteVerdict(draft, outlet, segment, verdict, outcome);
   // A number below what was acknowledged long ago asks whether anybody is there.
   if (isEmpty && seq < receiving.next) return emitAcknowledgement(draft, outlet);
-  if (arrival) acknowledge(draft, outlet, arrival, hasEnded && length === 0, arrival === 'known' ? [seq, seq + length] : null);
+  if (arrival) {
+    acknowledge(draft, outlet, arrival, hasEnded && length === 0, arrival === 'known' ? [seq, seq + length] : null);
+  }
 }
 
-/** The other side still has a connection from before this node restarted: it is told to give that up (RFC 9293, 3.5.1, figures 8 and 9). */
+/**
+ * The other side still has a connection from before this node restarted: it is told to give that up (RFC 9293, 3.5.1,
+ * figures 8 and 9).
+ */
 function recover(draft: Draft, outlet: Outlet, segment: Segment): void {
   if (draft.phase !== 'syn-received') return emitAcknowledgement(draft, outlet);
   outlet.note('tcp.half-open', { node: outlet.node, peer: draft.peer });
@@ -161,7 +241,9 @@ function recover(draft: Draft, outlet: Outlet, segment: Segment): void {
 function goOn(draft: Draft, outlet: Outlet, verdict: Verdict | null): ReturnType<typeof transmit> {
   const outcome = transmit(draft, outlet);
   const isNews = verdict !== null && (verdict.isForward || verdict.wait > 0);
-  if (isNews || outcome.fresh + outcome.again.length > 0 || draft.sending.waitsFor === null) wait(draft, outlet, outcome.held, verdict?.wait ?? 0);
+  if (isNews || outcome.fresh + outcome.again.length > 0 || draft.sending.waitsFor === null) {
+    wait(draft, outlet, outcome.held, verdict?.wait ?? 0);
+  }
   return outcome;
 }
 
@@ -192,7 +274,14 @@ function established(draft: Draft, outlet: Outlet, segment: Segment): void {
   draft.phase = sending.ended ? 'fin-wait-1' : 'established';
   const { smoothed } = draft.timing;
   const form = smoothed === null ? 'unmeasured' : null;
-  outlet.note('tcp.open', { node: outlet.node, peer: draft.peer, roundTrip: (smoothed ?? 0) / MILLISECOND, window: congestion.window, room: segment.window, form });
+  outlet.note('tcp.open', {
+    node: outlet.node,
+    peer: draft.peer,
+    roundTrip: (smoothed ?? 0) / MILLISECOND,
+    window: congestion.window,
+    room: segment.window,
+    form,
+  });
 }
 
 /** What a segment acknowledges. Null where it says nothing that counts. */
@@ -210,7 +299,9 @@ function acknowledged(draft: Draft, outlet: Outlet, segment: Segment): Verdict |
     established(draft, outlet, segment);
   }
   const isWindowNew = ack + window !== sending.edge;
-  if (isWindowNew && sending.edge <= sending.next && ack + window > sending.next && sending.waitsFor === 'persist') outlet.note('tcp.window-opens', { node: outlet.node, peer: draft.peer, room: window });
+  if (isWindowNew && sending.edge <= sending.next && ack + window > sending.next && sending.waitsFor === 'persist') {
+    outlet.note('tcp.window-opens', { node: outlet.node, peer: draft.peer, room: window });
+  }
   sending.edge = Math.max(sending.edge, ack + window);
   sending.roomMost = Math.max(sending.roomMost, window);
   const verdict = judge(draft, outlet, segment, ack, isWindowNew);
@@ -227,7 +318,10 @@ function acknowledged(draft: Draft, outlet: Outlet, segment: Segment): Verdict |
   return verdict;
 }
 
-/** Moves on when the last byte of either direction is there. @returns whether the other side's FIN has just come in order */
+/**
+ * Moves on when the last byte of either direction is there.
+ * @returns whether the other side's FIN has just come in order
+ */
 function finish(draft: Draft, outlet: Outlet): boolean {
   const before = draft.phase;
   const hasEnded = moveOn(draft);
@@ -242,11 +336,19 @@ function finish(draft: Draft, outlet: Outlet): boolean {
 function moveOn(draft: Draft): boolean {
   const { receiving } = draft;
   if (isAllAcknowledged(draft)) {
-    const after: { readonly [phase in Phase]?: Phase } = { 'fin-wait-1': 'fin-wait-2', closing: 'time-wait', 'last-ack': 'closed' };
+    const after: { readonly [phase in Phase]?: Phase } = {
+      'fin-wait-1': 'fin-wait-2',
+      closing: 'time-wait',
+      'last-ack': 'closed',
+    };
     draft.phase = after[draft.phase] ?? draft.phase;
   }
   if (receiving.end === null || receiving.next <= receiving.end) return false;
-  const after: { readonly [phase in Phase]?: Phase } = { established: 'close-wait', 'fin-wait-1': 'closing', 'fin-wait-2': 'time-wait' };
+  const after: { readonly [phase in Phase]?: Phase } = {
+    established: 'close-wait',
+    'fin-wait-1': 'closing',
+    'fin-wait-2': 'time-wait',
+  };
   const next = after[draft.phase];
   if (!next) return false;
   draft.phase = next;
@@ -261,7 +363,9 @@ function acknowledge(draft: Draft, outlet: Outlet, arrival: Arrival, isFinAlone:
   const isDue = receiving.told < receiving.next || arrival !== 'in-order';
   if (!isDue) return;
   const canWait = phase === 'close-wait' && isFinAlone;
-  if (!canWait && (phase === 'time-wait' || phase === 'closing' || isAcknowledgedAtOnce(draft, outlet, arrival))) return emitAcknowledgement(draft, outlet, again);
+  if (!canWait && (phase === 'time-wait' || phase === 'closing' || isAcknowledgedAtOnce(draft, outlet, arrival))) {
+    return emitAcknowledgement(draft, outlet, again);
+  }
   if (receiving.ackWaits) return;
   receiving.ackWaits = true;
   outlet.arm('acknowledge', outlet.config.delayedAck, isQuiet(draft));
@@ -270,7 +374,12 @@ function acknowledge(draft: Draft, outlet: Outlet, arrival: Arrival, isFinAlone:
 /** Nothing came along that could have carried the acknowledgement. */
 export function acknowledgeLate(draft: Draft, outlet: Outlet): void {
   draft.receiving.inTurn = false;
-  outlet.note('tcp.acknowledge-late', { node: outlet.node, peer: draft.peer, ack: draft.receiving.next, waited: outlet.config.delayedAck / MILLISECOND });
+  outlet.note('tcp.acknowledge-late', {
+    node: outlet.node,
+    peer: draft.peer,
+    ack: draft.receiving.next,
+    waited: outlet.config.delayedAck / MILLISECOND,
+  });
   emitAcknowledgement(draft, outlet);
 }
 

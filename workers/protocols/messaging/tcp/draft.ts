@@ -1,13 +1,55 @@
-/** Copies that one event may work on. Written out key by key: this runs for every segment, and spreading costs several times as much. */
+/**
+ * Copies that one event may work on. Written out key by key: this runs for every segment, and spreading costs several
+ * times as much.
+ */
 import type { Congestion, Connection, Draft, Receiving, Sending, State, Timing } from './state.ts';
 
 function sendingOf(sending: Sending): Draft['sending'] {
-  const { una, next, written, ended, edge, roomMost, flight, flying, lost, count, segmentBytes, small, pieces, waitsFor, at, tries, quiet, below } = sending;
-  return { una, next, written, ended, edge, roomMost, flight, flying, lost, count, segmentBytes, small, pieces, waitsFor, at, tries, quiet, below };
+  const {
+    una,
+    next,
+    written,
+    ended,
+    edge,
+    roomMost,
+    flight,
+    flying,
+    lost,
+    count,
+    segmentBytes,
+    small,
+    pieces,
+    waitsFor,
+    at,
+    tries,
+    quiet,
+    below,
+  } = sending;
+  return {
+    una,
+    next,
+    written,
+    ended,
+    edge,
+    roomMost,
+    flight,
+    flying,
+    lost,
+    count,
+    segmentBytes,
+    small,
+    pieces,
+    waitsFor,
+    at,
+    tries,
+    quiet,
+    below,
+  };
 }
 
 function congestionOf(congestion: Congestion): Draft['congestion'] {
-  const { phase, window, threshold, credit, duplicates, until, before, delivered, sent, limited, most, judged } = congestion;
+  const { phase, window, threshold, credit, duplicates, until, before, delivered, sent, limited, most, judged } =
+    congestion;
   return { phase, window, threshold, credit, duplicates, until, before, delivered, sent, limited, most, judged };
 }
 
@@ -17,16 +59,42 @@ function timingOf(timing: Timing): Draft['timing'] {
 }
 
 function receivingOf(receiving: Receiving): Draft['receiving'] {
-  const { next, read, told, edge, offer, beyond, newest, pieces, end, quick, inTurn, at, ackWaits, quiet, appetite } = receiving;
+  const { next, read, told, edge, offer, beyond, newest, pieces, end, quick, inTurn, at, ackWaits, quiet, appetite } =
+    receiving;
   return { next, read, told, edge, offer, beyond, newest, pieces, end, quick, inTurn, at, ackWaits, quiet, appetite };
 }
 
 /** A copy of a connection and its parts. */
-export function draftOf({ peer, port, peerPort, phase, initial, sack, sending, congestion, timing, receiving }: Connection): Draft {
-  return { peer, port, peerPort, phase, initial, sack, sending: sendingOf(sending), congestion: congestionOf(congestion), timing: timingOf(timing), receiving: receivingOf(receiving) };
+export function draftOf({
+  peer,
+  port,
+  peerPort,
+  phase,
+  initial,
+  sack,
+  sending,
+  congestion,
+  timing,
+  receiving,
+}: Connection): Draft {
+  return {
+    peer,
+    port,
+    peerPort,
+    phase,
+    initial,
+    sack,
+    sending: sendingOf(sending),
+    congestion: congestionOf(congestion),
+    timing: timingOf(timing),
+    receiving: receivingOf(receiving),
+  };
 }
 
 /** A node's state with other connections. */
-export function withConnections({ initial, speaking, hearing, programs, written, reads, text }: State, connections: State['connections']): State {
+export function withConnections(
+  { initial, speaking, hearing, programs, written, reads, text }: State,
+  connections: State['connections'],
+): State {
   return { initial, connections, speaking, hearing, programs, written, reads, text };
 }

@@ -1,6 +1,7 @@
 /**
- * Initial sequence numbers. All connections of a node count from 0 until it restarts, and from elsewhere then: so a segment that was under
- * way for an earlier connection between the same ports is never taken for one of the new connection (RFC 9293, 3.4 and 3.5.1).
+ * Initial sequence numbers. All connections of a node count from 0 until it restarts, and from elsewhere then: so a
+ * segment that was under way for an earlier connection between the same ports is never taken for one of the new
+ * connection (RFC 9293, 3.4 and 3.5.1).
  */
 import type { Connection, Draft, Initial, Segment } from './state.ts';
 

@@ -13,11 +13,17 @@ function raftWith(set: JsonObject): Run {
 }
 
 test('without loss a follower applies the same entries over TCP as over datagrams, and Raft sends no packet of its own', () => {
-  const applied = (done: Run) => notes(done, 'raft.apply').flatMap(({ node, args }) => (node === 'S3' ? [args['command']] : [])).slice(0, 200);
+  const applied = (done: Run) =>
+    notes(done, 'raft.apply')
+      .flatMap(({ node, args }) => (node === 'S3' ? [args['command']] : []))
+      .slice(0, 200);
   const [carried, datagrams] = [raftWith({ loss: 0 }), raftWith({ loss: 0, carries: [] })];
   expect(applied(datagrams)).toHaveLength(200);
   expect(applied(carried)).toEqual(applied(datagrams));
-  const own = ({ events }: Run) => events.filter(({ process, effects }) => process === 'raft' && effects.some((effect) => effect.kind === 'send' && effect.flight));
+  const own = ({ events }: Run) =>
+    events.filter(
+      ({ process, effects }) => process === 'raft' && effects.some((effect) => effect.kind === 'send' && effect.flight),
+    );
   expect(own(carried)).toEqual([]);
   expect(own(datagrams).length).toBeGreaterThan(200);
 });
@@ -26,15 +32,28 @@ test('behind a lost segment whole messages wait, and are delivered at one instan
   const done = raftWith({ loss: 0.03 });
   const gaps = notes(done, 'tcp.gap').filter(({ args }) => Number(args['messages']) >= 3);
   const [closed] = notes(done, 'tcp.gap-closed').filter(({ time }) => time > gaps[0]!.time);
-  const together = done.events.filter(({ process, input, time, node }) => process === 'raft' && input.kind === 'receive' && time === closed!.time && node === closed!.node);
+  const together = done.events.filter(
+    ({ process, input, time, node }) =>
+      process === 'raft' && input.kind === 'receive' && time === closed!.time && node === closed!.node,
+  );
   expect(together.length).toBeGreaterThan(3);
   expect(violations(done)).toEqual([]);
 });
 
 test('the parts of a carried message’s delay add up to the time since it was sent', () => {
   const { events } = raftWith({ loss: 0.03 });
-  const sentAt = new Map(events.flatMap(({ process, effects, time }) => (process === 'raft' ? effects.flatMap((effect) => (effect.kind === 'send' ? [[effect.packet, time] as const] : [])) : [])));
-  const late = events.flatMap(({ process, input, time }) => (process === 'raft' && input.kind === 'receive' ? [[time - sentAt.get(input.packet)!, input.queueing + input.transmission + input.propagation] as const] : []));
+  const sentAt = new Map(
+    events.flatMap(({ process, effects, time }) =>
+      process === 'raft'
+        ? effects.flatMap((effect) => (effect.kind === 'send' ? [[effect.packet, time] as const] : []))
+        : [],
+    ),
+  );
+  const late = events.flatMap(({ process, input, time }) =>
+    process === 'raft' && input.kind === 'receive'
+      ? [[time - sentAt.get(input.packet)!, input.queueing + input.transmission + input.propagation] as const]
+      : [],
+  );
   expect(late.length).toBeGreaterThan(100);
   expect(late.filter(([whole, parts]) => whole !== parts)).toEqual([]);
 });
@@ -43,13 +62,17 @@ test('who starts again has forgotten its connections: the others learn it by a r
   const crash = [at(SECOND, { kind: 'crash', node: 'S3' }), at(1100 * MILLISECOND, { kind: 'restart', node: 'S3' })];
   const done = run(applySettings(raftOverTcp, { set: { loss: 0 } }, registry), 4 * SECOND, crash);
   expect(notes(done, 'tcp.reset').length).toBeGreaterThan(0);
-  expect(received(done, 'AppendEntries').filter(({ node, time }) => node === 'S3' && time > 2 * SECOND).length).toBeGreaterThan(0);
+  expect(
+    received(done, 'AppendEntries').filter(({ node, time }) => node === 'S3' && time > 2 * SECOND).length,
+  ).toBeGreaterThan(0);
   expect(violations(done)).toEqual([]);
 });
 
 test('a balancer loses what it sends to a server that refuses connections, until health checks find it', () => {
   const done = run(refused, refused.horizon);
-  const lost = done.events.filter(({ input }) => input.kind === 'drop' && input.reason === 'connection' && input.to === 'S2');
+  const lost = done.events.filter(
+    ({ input }) => input.kind === 'drop' && input.reason === 'connection' && input.to === 'S2',
+  );
   expect(lost.length).toBeGreaterThan(3);
   expect(notes(done, 'balance.down').map(({ args }) => args['target'])).toEqual(['S2']);
   expect(metric(done, 'requestsDropped')).toBeLessThan(10);

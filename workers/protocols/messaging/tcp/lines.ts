@@ -1,6 +1,6 @@
 /**
- * Lines: what a program takes for its connection to another node. A line has the other node's name, and a number where it is not the only
- * one. Below it is a connection, until that is no more.
+ * Lines: what a program takes for its connection to another node. A line has the other node's name, and a number where
+ * it is not the only one. Below it is a connection, until that is no more.
  */
 import type { Parcel } from '../../../model/packet.ts';
 import { tableForEach, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../model/table.ts';
@@ -33,7 +33,10 @@ export function tellNews(self: Process, state: State, key: string, peer: NodeId,
 }
 
 function without(lines: Table<string>, key: string): Table<string> {
-  return tableKeys(lines).reduce((left, line) => (tableGet(left, line) === key ? tableRemove(left, line) : left), lines);
+  return tableKeys(lines).reduce(
+    (left, line) => (tableGet(left, line) === key ? tableRemove(left, line) : left),
+    lines,
+  );
 }
 
 /** A connection is no more, or nothing more will be heard over it: its lines are free for another one. */
@@ -43,8 +46,9 @@ export function hangUp(self: Process, state: State, key: string, peer: NodeId, c
 }
 
 /**
- * A message came over a connection. If those before it on the same line came over another one, the other side has lost that, perhaps in a
- * crash: what was still to be said over it is meant for nobody, and whoever has asked anew is answered where it asked.
+ * A message came over a connection. If those before it on the same line came over another one, the other side has lost
+ * that, perhaps in a crash: what was still to be said over it is meant for nobody, and whoever has asked anew is
+ * answered where it asked.
  */
 export function hear(self: Process, state: State, peer: NodeId, line: string, key: string): State {
   const before = tableGet(state.hearing, line);

@@ -1,4 +1,7 @@
-/** What an acknowledgement says of the segments under way: which have arrived, and which count as lost (RFC 5681, 6582, 8985). */
+/**
+ * What an acknowledgement says of the segments under way: which have arrived, and which count as lost (RFC 5681, 6582,
+ * 8985).
+ */
 import { beginRecovery, endRecovery, grow, reduce } from './congestion.ts';
 import type { Draft, Outlet, Range, Segment, Sending, Sent } from './state.ts';
 import { measure } from './timing.ts';
@@ -19,7 +22,9 @@ function learn({ timing }: Draft, now: number, arrived: readonly Sent[]): void {
   for (const sent of arrived) {
     const took = now - sent.at;
     if (sent.times > 1 && took < timing.least) continue;
-    if (!timing.newest || isSentAfter(sent, timing.newest)) timing.newest = { number: sent.number, end: sent.end, took };
+    if (!timing.newest || isSentAfter(sent, timing.newest)) {
+      timing.newest = { number: sent.number, end: sent.end, took };
+    }
   }
 }
 
@@ -35,7 +40,9 @@ function takeOff(sending: Draft['sending'], ack: number): readonly Sent[] {
   }
   if (count > 0) sending.flight = flight.slice(count);
   sending.una = ack;
-  if (sending.pieces.length > 0 && sending.pieces[0]!.to <= ack) sending.pieces = sending.pieces.filter(({ to }) => to > ack);
+  if (sending.pieces.length > 0 && sending.pieces[0]!.to <= ack) {
+    sending.pieces = sending.pieces.filter(({ to }) => to > ack);
+  }
   return gone;
 }
 
@@ -72,7 +79,9 @@ function arrivedBeyond({ flight, flying, lost }: Sending): number {
   return flight.length - flying - lost;
 }
 
-/** How long a missing segment may only be late (RFC 8985, 6.2, step 4): not at all once three others have overtaken it. */
+/**
+ * How long a missing segment may only be late (RFC 8985, 6.2, step 4): not at all once three others have overtaken it.
+ */
 function lateness({ sending, congestion, timing }: Draft): number {
   if (congestion.phase !== 'open' || arrivedBeyond(sending) >= DUPLICATES) return 0;
   return Math.min(Math.floor(timing.least / 4), Math.floor((timing.smoothed ?? 0) / 8));
@@ -96,7 +105,10 @@ export function loseOvertaken(draft: Draft, now: number): { readonly count: numb
   return { count, wait };
 }
 
-/** Without selective acknowledgements: the third duplicate, and in recovery every acknowledgement that does not mend all (RFC 6582). */
+/**
+ * Without selective acknowledgements: the third duplicate, and in recovery every acknowledgement that does not mend all
+ * (RFC 6582).
+ */
 function loseFirst({ sending, congestion }: Draft, isForward: boolean): number {
   const isAskedFor = congestion.phase === 'open' && congestion.duplicates >= DUPLICATES;
   const isPartial = congestion.phase === 'recovery' && isForward && sending.una < congestion.until;
@@ -139,7 +151,8 @@ export function judge(draft: Draft, outlet: Outlet, segment: Segment, ack: numbe
   const { sending, congestion } = draft;
   const { window } = congestion;
   const isForward = ack > sending.una;
-  const isSame = !isForward && !isWindowNew && segment.length === 0 && sending.flight.length > 0 && !segment.flags.includes('FIN');
+  const isSame =
+    !isForward && !isWindowNew && segment.length === 0 && sending.flight.length > 0 && !segment.flags.includes('FIN');
   const inOrder = isForward ? takeOff(sending, ack) : [];
   const beyond = draft.sack && segment.sack ? mark(sending, segment.sack) : [];
   const unknown = inOrder.filter(({ fate }) => fate !== 'arrived');
@@ -153,11 +166,25 @@ export function judge(draft: Draft, outlet: Outlet, segment: Segment, ack: numbe
   if (noticed) beginRecovery(draft);
   if (congestion.phase === 'recovery') reduce(draft, delivered, isForward && found.count === 0);
   else if (inOrder.length > 0) grow(congestion, delivered);
-  return { isForward, isDuplicate: isSame || beyond.length > 0, duplicates, noticed, mended, wait: found.wait, window, next: sending.next };
+  return {
+    isForward,
+    isDuplicate: isSame || beyond.length > 0,
+    duplicates,
+    noticed,
+    mended,
+    wait: found.wait,
+    window,
+    next: sending.next,
+  };
 }
 
-/** All that was under way when the loss was noticed has arrived. Without selective acknowledgements one byte more, so that late duplicates start nothing anew (RFC 6582, 4). */
+/**
+ * All that was under way when the loss was noticed has arrived. Without selective acknowledgements one byte more, so
+ * that late duplicates start nothing anew (RFC 6582, 4).
+ */
 function isMended({ sack, sending, congestion }: Draft): boolean {
   if (congestion.phase === 'open') return false;
-  return sack || congestion.phase === 'loss' ? sending.una >= congestion.until : sending.una > congestion.until || sending.flight.length === 0;
+  return sack || congestion.phase === 'loss'
+    ? sending.una >= congestion.until
+    : sending.una > congestion.until || sending.flight.length === 0;
 }

@@ -7,7 +7,13 @@ import type { Draft, Outlet, Segment } from './state.ts';
 
 /** Each change of the congestion window, for the chart. */
 export function noteWindow({ peer, congestion }: Draft, outlet: Outlet): void {
-  outlet.note('tcp.window', { node: outlet.node, peer, window: windowOf(congestion), threshold: congestion.threshold, ...(congestion.threshold === null && { form: 'open' }) });
+  outlet.note('tcp.window', {
+    node: outlet.node,
+    peer,
+    window: windowOf(congestion),
+    threshold: congestion.threshold,
+    ...(congestion.threshold === null && { form: 'open' }),
+  });
 }
 
 /** New bytes that left, or why some did not. */
@@ -17,7 +23,17 @@ export function noteSent(draft: Draft, outlet: Outlet, from: number, { fresh, he
   if (fresh > 0) {
     const bytes = dataIn(sending, from, sending.next);
     if (bytes === 0) return outlet.note('tcp.finish', { node, peer, bytes: sending.written - 1 });
-    outlet.note('tcp.send', { node, peer, from, until: from + bytes - 1, bytes, segments: fresh, flying: flyingOf(draft), window: congestion.window, form: bytes === 1 ? 'byte' : null });
+    outlet.note('tcp.send', {
+      node,
+      peer,
+      from,
+      until: from + bytes - 1,
+      bytes,
+      segments: fresh,
+      flying: flyingOf(draft),
+      window: congestion.window,
+      form: bytes === 1 ? 'byte' : null,
+    });
   } else if (held === 'small') {
     outlet.note('tcp.small', { node, peer, bytes: sending.written - sending.next, segment: sending.segmentBytes });
   } else if (held === 'window' && sending.flight.length === 0) {
@@ -32,27 +48,67 @@ export function noteArrival(draft: Draft, outlet: Outlet, { seq, length }: Segme
   const beyond = receiving.beyond.reduce((sum, [from, to]) => sum + to - from, 0);
   switch (arrival) {
     case 'in-order':
-      return length === 0 ? undefined : outlet.note('tcp.received', { node, peer, seq, bytes: length, until: seq + length - 1 });
+      return length === 0
+        ? undefined
+        : outlet.note('tcp.received', { node, peer, seq, bytes: length, until: seq + length - 1 });
     case 'closes-gap':
-      return outlet.note('tcp.gap-closed', { node, peer, seq, bytes: length, until: receiving.next - 1, readable: receiving.next - seq });
+      return outlet.note('tcp.gap-closed', {
+        node,
+        peer,
+        seq,
+        bytes: length,
+        until: receiving.next - 1,
+        readable: receiving.next - seq,
+      });
     case 'beyond-gap':
-      return outlet.note('tcp.gap', { node, peer, seq, bytes: length, missing: receiving.next, beyond, messages: receiving.pieces.filter(({ parcel }) => parcel).length });
+      return outlet.note('tcp.gap', {
+        node,
+        peer,
+        seq,
+        bytes: length,
+        missing: receiving.next,
+        beyond,
+        messages: receiving.pieces.filter(({ parcel }) => parcel).length,
+      });
     case 'known':
       return outlet.note('tcp.twice', { node, peer, seq, bytes: length });
   }
 }
 
 /** What an acknowledgement said, and what follows from it. */
-export function noteVerdict(draft: Draft, outlet: Outlet, { ack = 0 }: Segment, verdict: Verdict, outcome: Outcome): void {
+export function noteVerdict(
+  draft: Draft,
+  outlet: Outlet,
+  { ack = 0 }: Segment,
+  verdict: Verdict,
+  outcome: Outcome,
+): void {
   const { sending, congestion, peer } = draft;
   const { node } = outlet;
   const window = windowOf(congestion);
   const [again] = outcome.again;
   const threshold = congestion.threshold ?? window;
   if (verdict.noticed && verdict.duplicates < DUPLICATES) {
-    outlet.note('tcp.late-is-lost', { node: outlet.node, peer, seq: again?.seq ?? ack, window: congestion.before, threshold });
+    outlet.note('tcp.late-is-lost', {
+      node: outlet.node,
+      peer,
+      seq: again?.seq ?? ack,
+      window: congestion.before,
+      threshold,
+    });
   } else if (verdict.noticed) {
-    outlet.note('tcp.fast-retransmit', { node, peer, ack, seq: again?.seq ?? ack, duplicates: verdict.duplicates, needed: DUPLICATES, before: congestion.before, threshold, segment: sending.segmentBytes, bytes: threshold * sending.segmentBytes });
+    outlet.note('tcp.fast-retransmit', {
+      node,
+      peer,
+      ack,
+      seq: again?.seq ?? ack,
+      duplicates: verdict.duplicates,
+      needed: DUPLICATES,
+      before: congestion.before,
+      threshold,
+      segment: sending.segmentBytes,
+      bytes: threshold * sending.segmentBytes,
+    });
   } else if (again) {
     outlet.note('tcp.again', { node, peer, ack, seq: again.seq, window, flying: flyingOf(draft) });
   } else if (verdict.mended) {
@@ -60,11 +116,27 @@ export function noteVerdict(draft: Draft, outlet: Outlet, { ack = 0 }: Segment, 
   } else if (verdict.isDuplicate) {
     outlet.note('tcp.duplicate', { node, peer, ack, duplicates: verdict.duplicates, needed: DUPLICATES });
   } else if (verdict.isForward) {
-    const args = { node, peer, ack, until: Math.min(ack, sending.written) - 1, was: verdict.window, window, threshold: congestion.threshold };
+    const args = {
+      node,
+      peer,
+      ack,
+      until: Math.min(ack, sending.written) - 1,
+      was: verdict.window,
+      window,
+      threshold: congestion.threshold,
+    };
     if (args.until === 0) outlet.note('tcp.acknowledged', Object.assign(args, { form: 'fin' }));
     else if (!isSlowStart(congestion)) outlet.note('tcp.acknowledged-steadily', args);
     else if (window > verdict.window) outlet.note('tcp.acknowledged', args);
-    else outlet.note('tcp.acknowledged', Object.assign(args, outcome.held === 'window' ? { form: 'room', room: sending.edge - sending.una } : { form: 'unused' }));
+    else {
+      outlet.note(
+        'tcp.acknowledged',
+        Object.assign(
+          args,
+          outcome.held === 'window' ? { form: 'room', room: sending.edge - sending.una } : { form: 'unused' },
+        ),
+      );
+    }
   }
   if (outcome.fresh > 0) noteSent(draft, outlet, verdict.next, outcome);
 }

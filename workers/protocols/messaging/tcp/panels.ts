@@ -37,7 +37,10 @@ function connectionPanel(connection: Connection): Panel {
       { name: 'tcp.field.flying', value: String(flyingOf(connection)) },
       { name: 'tcp.field.acknowledged', value: String(Math.max(0, Math.min(sending.una, sending.written) - 1)) },
       { name: 'tcp.field.waiting', value: String(Math.max(0, sending.written - sending.next)) },
-      { name: 'tcp.field.received', value: String(Math.max(0, Math.min(receiving.next, receiving.end ?? receiving.next) - 1)) },
+      {
+        name: 'tcp.field.received',
+        value: String(Math.max(0, Math.min(receiving.next, receiving.end ?? receiving.next) - 1)),
+      },
       { name: 'tcp.field.beyond', value: String(beyond) },
       { name: 'tcp.field.round-trip', value: timing.smoothed === null ? '–' : milliseconds(timing.smoothed) },
       { name: 'tcp.field.rate', value: timing.smoothed === null ? '–' : rateOf(connection, timing.smoothed) },
@@ -51,7 +54,13 @@ function connectionsPanel(connections: readonly Connection[]): Panel {
     kind: 'table',
     id: 'connections',
     title: { key: 'tcp.panel.connections' },
-    columns: [{ title: 'tcp.column.peer' }, { title: 'tcp.column.state' }, { title: 'tcp.column.window', align: 'end' }, { title: 'tcp.column.flying', align: 'end' }, { title: 'tcp.column.waiting', align: 'end' }],
+    columns: [
+      { title: 'tcp.column.peer' },
+      { title: 'tcp.column.state' },
+      { title: 'tcp.column.window', align: 'end' },
+      { title: 'tcp.column.flying', align: 'end' },
+      { title: 'tcp.column.waiting', align: 'end' },
+    ],
     rows: connections.slice(0, ROWS_MAX).map((connection) => ({
       cells: [
         { value: connection.peer, node: connection.peer },
@@ -71,7 +80,9 @@ function streamOf(connection: Connection): Stream {
     peer,
     segmentBytes: sending.segmentBytes,
     acknowledged: sending.una,
-    flight: sending.flight.slice(0, SEGMENTS_MAX).map(({ seq, end, fate, times }) => ({ from: seq, to: end, fate, times })),
+    flight: sending.flight
+      .slice(0, SEGMENTS_MAX)
+      .map(({ seq, end, fate, times }) => ({ from: seq, to: end, fate, times })),
     next: sending.next,
     allowed: Math.max(sending.next, Math.min(sending.edge, sending.una + windowOf(congestion) * sending.segmentBytes)),
     written: sending.written,

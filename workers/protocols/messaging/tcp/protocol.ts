@@ -47,7 +47,15 @@ function consume(self: Process, state: State, draft: Draft, outlet: ConnectionOu
   }
   // Who was told that there is no room learns that there is some again.
   const room = roomIn(draft, buffer);
-  if (before < draft.sending.segmentBytes && room >= 2 * before && room > before && draft.phase !== 'syn-sent' && draft.phase !== 'syn-received') emitAcknowledgement(draft, outlet);
+  if (
+    before < draft.sending.segmentBytes &&
+    room >= 2 * before &&
+    room > before &&
+    draft.phase !== 'syn-sent' &&
+    draft.phase !== 'syn-received'
+  ) {
+    emitAcknowledgement(draft, outlet);
+  }
   if (hasSaidAll(draft) && isProgrammed(self.config)) {
     after = hangUp(self, after, key, peer, true);
     if (draft.phase === 'close-wait') close(draft, outlet);
@@ -84,7 +92,12 @@ function forget(self: Process, state: State, key: string, { sending, peer }: Con
 }
 
 /** Changes a connection in one event. */
-function change(self: Process, state: State, key: string, work: (draft: Draft, outlet: ConnectionOutlet) => void): State {
+function change(
+  self: Process,
+  state: State,
+  key: string,
+  work: (draft: Draft, outlet: ConnectionOutlet) => void,
+): State {
   const connection = tableGet(state.connections, key);
   if (!connection) return state;
   const draft = draftOf(connection);
@@ -103,7 +116,11 @@ function speakTo(self: Process, state: State, peer: NodeId, isBackground: boolea
   while (tableGet(state.connections, keyOf(peer, port, LISTENING))) port = DYNAMIC + self.random(16_384);
   const key = keyOf(peer, port, LISTENING);
   const draft = connect(new ConnectionOutlet(self, key, peer, state), peer, port, LISTENING, isBackground);
-  return { ...state, connections: tableSet(state.connections, key, draft), speaking: tableSet(state.speaking, line, key) };
+  return {
+    ...state,
+    connections: tableSet(state.connections, key, draft),
+    speaking: tableSet(state.speaking, line, key),
+  };
 }
 
 /** Does what a program wishes with its connections. */
@@ -122,7 +139,14 @@ function obey(self: Process, state: State, program: string, wish: Wish): State {
     });
   }
   // It knows that this connection ends, and is not told.
-  return key === undefined ? known : change(self, { ...known, speaking: tableRemove(known.speaking, line) }, key, wish.kind === 'close' ? close : abort);
+  return key === undefined
+    ? known
+    : change(
+        self,
+        { ...known, speaking: tableRemove(known.speaking, line) },
+        key,
+        wish.kind === 'close' ? close : abort,
+      );
 }
 
 /** Whether a program holds its connections itself, and this one is no more. */
@@ -132,7 +156,14 @@ function isGone({ programs, speaking, connections }: State, parcel: Parcel): boo
   return key === undefined || tableGet(connections, key)?.sending.ended !== false;
 }
 
-function say(self: Process, state: State, peer: NodeId, bytes: number, content: Omit<Piece, 'from' | 'to'>, isLast: boolean): State {
+function say(
+  self: Process,
+  state: State,
+  peer: NodeId,
+  bytes: number,
+  content: Omit<Piece, 'from' | 'to'>,
+  isLast: boolean,
+): State {
   const line = lineOf(peer, content.parcel);
   const ready = speakTo(self, state, peer, content.background === true, line);
   return change(self, ready, tableGet(ready.speaking, line)!, (draft, outlet) => {
@@ -155,7 +186,9 @@ function writeOn(self: Process, state: State): State {
 
 /** A clock and a keyed function choose it (RFC 9293, 3.4.1). */
 function initialAfterRestart(self: Process): number {
-  return self.bug('sequence-numbers-repeated') ? 0 : 1 + self.draw(['initial sequence number', self.monotonic], SEQUENCES - 1);
+  return self.bug('sequence-numbers-repeated')
+    ? 0
+    : 1 + self.draw(['initial sequence number', self.monotonic], SEQUENCES - 1);
 }
 
 /** Reliable streams of bytes between two programs, or under other protocols. */
@@ -170,8 +203,19 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
   start(self, { from, to, bytes, text, readAfter }, _disk, reason) {
     const reads = readAfter === 0 || self.id !== to;
     if (!reads) self.setTimer('read', readAfter);
-    const state: State = { initial: reason === 'restart' ? initialAfterRestart(self) : 0, connections: emptyTable(), speaking: emptyTable(), hearing: emptyTable(), programs: [], written: 0, reads, text: '' };
-    return self.id === from && to !== '' && to !== from && (bytes > 0 || text !== '') ? speakTo(self, state, to, false) : state;
+    const state: State = {
+      initial: reason === 'restart' ? initialAfterRestart(self) : 0,
+      connections: emptyTable(),
+      speaking: emptyTable(),
+      hearing: emptyTable(),
+      programs: [],
+      written: 0,
+      reads,
+      text: '',
+    };
+    return self.id === from && to !== '' && to !== from && (bytes > 0 || text !== '')
+      ? speakTo(self, state, to, false)
+      : state;
   },
   receive(self, state, from, segment) {
     const [peerPort, port] = segment.ports;
@@ -189,13 +233,20 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
       return state;
     }
     const connections = tableSet(state.connections, key, answer(outlet, from, segment));
-    // Whoever has asked at the same time goes on speaking over the connection for which it asked: so each direction stays in order.
+    // Whoever has asked at the same time goes on speaking over the connection for which it asked: so each direction
+    // stays in order.
     const line = lineOf(from);
-    return { ...state, connections, speaking: tableGet(state.speaking, line) === undefined ? tableSet(state.speaking, line, key) : state.speaking };
+    return {
+      ...state,
+      connections,
+      speaking: tableGet(state.speaking, line) === undefined ? tableSet(state.speaking, line, key) : state.speaking,
+    };
   },
   expire(self, state, name) {
     // A program whose connection has broken is told so when it writes, and stops.
-    if (name === 'write') return tableGet(state.speaking, lineOf(self.config.to)) === undefined ? state : writeOn(self, state);
+    if (name === 'write') {
+      return tableGet(state.speaking, lineOf(self.config.to)) === undefined ? state : writeOn(self, state);
+    }
     if (name === 'read') return readAll(self, { ...state, reads: true });
     const colon = name.indexOf(':');
     const timer = name.slice(0, colon);
@@ -208,7 +259,9 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
   request(self, state, request) {
     if (request.to === self.id) return state;
     if (request.kind === 'write') return say(self, state, request.to, request.bytes, {}, false);
-    const key = tableGet(state.speaking, lineOf(request.to)) ?? tableKeys(state.connections).find((name) => tableGet(state.connections, name)!.peer === request.to);
+    const key =
+      tableGet(state.speaking, lineOf(request.to)) ??
+      tableKeys(state.connections).find((name) => tableGet(state.connections, name)!.peer === request.to);
     return key === undefined ? state : change(self, state, key, request.kind === 'close' ? close : abort);
   },
   lastWords(self, state) {
@@ -228,7 +281,14 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
       self.abandon(parcel);
       return state;
     }
-    return say(self, state, parcel.to, Math.max(1, parcel.bytes), parcel.background ? { packet: parcel.packet, parcel, background: true } : { packet: parcel.packet, parcel }, false);
+    return say(
+      self,
+      state,
+      parcel.to,
+      Math.max(1, parcel.bytes),
+      parcel.background ? { packet: parcel.packet, parcel, background: true } : { packet: parcel.packet, parcel },
+      false,
+    );
   },
 };
 

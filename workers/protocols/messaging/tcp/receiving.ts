@@ -12,7 +12,23 @@ const QUICK = 16;
 /** Ranges that fit into a segment beside its timestamps (RFC 2018, 3). */
 const RANGES_MAX = 3;
 
-export const emptyReceiving: Receiving = { next: 0, read: 1, told: 0, edge: 0, offer: 0, beyond: [], newest: 0, pieces: [], end: null, quick: QUICK, inTurn: false, at: 0, ackWaits: false, quiet: true, appetite: null };
+export const emptyReceiving: Receiving = {
+  next: 0,
+  read: 1,
+  told: 0,
+  edge: 0,
+  offer: 0,
+  beyond: [],
+  newest: 0,
+  pieces: [],
+  end: null,
+  quick: QUICK,
+  inTurn: false,
+  at: 0,
+  ackWaits: false,
+  quiet: true,
+  appetite: null,
+};
 
 /** In units of this many bytes a window is told: its field has 16 bits (RFC 7323, 2). */
 function unitOf(buffer: number): number {
@@ -21,7 +37,10 @@ function unitOf(buffer: number): number {
   return unit;
 }
 
-/** Bytes of room from `next` on. What was offered once is not taken back, and a little more is not worth being told (RFC 9293, 3.8.6.2.2). */
+/**
+ * Bytes of room from `next` on. What was offered once is not taken back, and a little more is not worth being told (RFC
+ * 9293, 3.8.6.2.2).
+ */
 export function roomIn({ receiving, sending }: Connection | Draft, buffer: number): number {
   const { next, read, edge, offer } = receiving;
   const promised = Math.max(0, edge - next);
@@ -35,14 +54,20 @@ export function roomIn({ receiving, sending }: Connection | Draft, buffer: numbe
 /** The ranges beyond the gap, the newest first. */
 function rangesBeyond({ beyond, newest }: Receiving): readonly Range[] {
   const latest = beyond.find(([from, to]) => newest >= from && newest < to);
-  return latest ? [latest, ...beyond.filter((range) => range !== latest)].slice(0, RANGES_MAX) : beyond.slice(0, RANGES_MAX);
+  return latest
+    ? [latest, ...beyond.filter((range) => range !== latest)].slice(0, RANGES_MAX)
+    : beyond.slice(0, RANGES_MAX);
 }
 
 /**
  * What a segment that is about to leave says of the other direction; from then on the other side has been told.
  * @param again bytes that have just come a second time (RFC 2883)
  */
-export function acknowledgementIn(draft: Draft, outlet: Outlet, again: Range | null = null): Pick<Segment, 'window' | 'sack'> & { readonly ack: number } {
+export function acknowledgementIn(
+  draft: Draft,
+  outlet: Outlet,
+  again: Range | null = null,
+): Pick<Segment, 'window' | 'sack'> & { readonly ack: number } {
   const { receiving } = draft;
   const window = roomIn(draft, outlet.config.receiveBuffer);
   const ack = outlet.bug('acknowledge-beyond-gap') ? (receiving.beyond.at(-1)?.[1] ?? receiving.next) : receiving.next;
@@ -98,12 +123,20 @@ export function accept(draft: Draft, outlet: Outlet, segment: Segment): Arrival 
 }
 
 function withPieces({ pieces, next }: Receiving, fresh: readonly Piece[]): readonly Piece[] {
-  const missing = fresh.filter((piece) => (piece.parcel || piece.text !== undefined) && piece.to > next && !pieces.some(({ from, to }) => from === piece.from && to === piece.to));
+  const missing = fresh.filter(
+    (piece) =>
+      (piece.parcel || piece.text !== undefined) &&
+      piece.to > next &&
+      !pieces.some(({ from, to }) => from === piece.from && to === piece.to),
+  );
   if (missing.length === 0) return pieces;
   return [...pieces, ...missing].sort((a, b) => a.to - b.to);
 }
 
-/** The window grows by twice what arrives, so that it is never what a sender in slow start waits for (Linux: `tcp_grow_window`). */
+/**
+ * The window grows by twice what arrives, so that it is never what a sender in slow start waits for (Linux:
+ * `tcp_grow_window`).
+ */
 function offerMore({ receiving }: Draft, { config }: Outlet, length: number): void {
   if (receiving.offer >= config.receiveBuffer) return;
   receiving.offer = Math.min(config.receiveBuffer, receiving.offer + 2 * length);
@@ -122,7 +155,9 @@ export function readableUntil({ receiving }: Connection | Draft): number {
 /** What the program reads: the contents of all bytes in order. */
 export function takeReadable(draft: Draft, outlet: Outlet): readonly Piece[] {
   const { receiving } = draft;
-  const until = outlet.bug('read-beyond-gap') ? Math.max(receiving.next, receiving.beyond.at(-1)?.[1] ?? 0) : readableUntil(draft);
+  const until = outlet.bug('read-beyond-gap')
+    ? Math.max(receiving.next, receiving.beyond.at(-1)?.[1] ?? 0)
+    : readableUntil(draft);
   const readable = receiving.pieces.filter(({ to }) => to <= until);
   if (readable.length > 0) receiving.pieces = receiving.pieces.filter(({ to }) => to > until);
   receiving.read = until;
@@ -130,12 +165,21 @@ export function takeReadable(draft: Draft, outlet: Outlet): readonly Piece[] {
   return readable;
 }
 
-/** Whether bytes that arrived are to be acknowledged at once (RFC 1122, 4.2.3.2; RFC 5681, 4.2), or may wait for something to travel with. */
-export function isAcknowledgedAtOnce({ receiving, sending }: Draft, { config, now }: Outlet, arrival: Arrival): boolean {
+/**
+ * Whether bytes that arrived are to be acknowledged at once (RFC 1122, 4.2.3.2; RFC 5681, 4.2), or may wait for
+ * something to travel with.
+ */
+export function isAcknowledgedAtOnce(
+  { receiving, sending }: Draft,
+  { config, now }: Outlet,
+  arrival: Arrival,
+): boolean {
   if (arrival !== 'in-order' || receiving.beyond.length > 0 || config.delayedAck === 0) return true;
   if (receiving.next - receiving.told > sending.segmentBytes) return true;
   // An answer came soon after the last question: the next one may, too.
-  if (sending.at > receiving.at && sending.at - receiving.at < config.delayedAck && receiving.at > 0) receiving.inTurn = true;
+  if (sending.at > receiving.at && sending.at - receiving.at < config.delayedAck && receiving.at > 0) {
+    receiving.inTurn = true;
+  }
   receiving.at = now;
   return receiving.quick > 0 && !receiving.inTurn;
 }

@@ -7,7 +7,10 @@ import { at, notes, received, run, violations, type Run } from '../../routing/te
 import { hello } from '../scenarios/hello.ts';
 import { post } from '../scenarios/post.ts';
 
-/** S reads C's request and restarts; what it has answered is lost. Then C's first SYN arrives, in whose place C had long sent another one. */
+/**
+ * S reads C's request and restarts; what it has answered is lost. Then C's first SYN arrives, in whose place C had long
+ * sent another one.
+ */
 function restarted(bugs: readonly string[] = []): Run {
   return run(applySettings(post, { set: {}, bugs }, registry), 5 * SECOND, [
     at(MILLISECOND, { kind: 'delay', packet: 'C.2', by: 1180 * MILLISECOND }),
@@ -31,7 +34,10 @@ test('RFC 9293, 3.4: if sequence numbers begin again where they began before, wh
 });
 
 test('RFC 9293, 3.10.7.4: a program whose connection was reset does not write the rest of its text over another one', () => {
-  const actions = [at(130 * MILLISECOND, { kind: 'crash', node: 'S', disk: 'synced' }), at(130 * MILLISECOND, { kind: 'restart', node: 'S' })];
+  const actions = [
+    at(130 * MILLISECOND, { kind: 'crash', node: 'S', disk: 'synced' }),
+    at(130 * MILLISECOND, { kind: 'restart', node: 'S' }),
+  ];
   const done = run(hello, 5 * SECOND, actions);
   expect(notes(done, 'tcp.reset').map(({ node }) => node)).toEqual(['C']);
   expect(notes(done, 'tcp.connect')).toHaveLength(1);

@@ -40,7 +40,10 @@ export function emit(draft: Draft, outlet: Outlet, seq: number, end: number): vo
   const flags = flagsOf(draft, seq, end, length);
   const { ack, window, sack } = acknowledgementIn(draft, outlet);
   const ports = [port, peerPort] as const;
-  const segment: Mutable<Segment> = phase === 'syn-sent' ? { kind: 'Segment', flags, ports, seq, length, window } : { kind: 'Segment', flags, ports, seq, ack, length, window };
+  const segment: Mutable<Segment> =
+    phase === 'syn-sent'
+      ? { kind: 'Segment', flags, ports, seq, length, window }
+      : { kind: 'Segment', flags, ports, seq, ack, length, window };
   if (length > 0) segment.number = ++sending.count;
   if (sack) segment.sack = sack;
   if (seq === 0) segment.options = { segmentBytes: outlet.config.segmentBytes, sack: draft.sack };
@@ -53,9 +56,23 @@ export function emit(draft: Draft, outlet: Outlet, seq: number, end: number): vo
  * @param again bytes that have just come a second time
  * @param seq a number that was acknowledged long ago asks for an answer: so a closed window is probed
  */
-export function emitAcknowledgement(draft: Draft, outlet: Outlet, again: Range | null = null, seq: number = draft.sending.next): void {
+export function emitAcknowledgement(
+  draft: Draft,
+  outlet: Outlet,
+  again: Range | null = null,
+  seq: number = draft.sending.next,
+): void {
   const { ack, window, sack } = acknowledgementIn(draft, outlet, again);
-  const segment: Segment = { kind: 'Segment', flags: 'ACK', ports: [draft.port, draft.peerPort], seq, ack, length: 0, window, ...(sack && { sack }) };
+  const segment: Segment = {
+    kind: 'Segment',
+    flags: 'ACK',
+    ports: [draft.port, draft.peerPort],
+    seq,
+    ack,
+    length: 0,
+    window,
+    ...(sack && { sack }),
+  };
   outlet.emit(countedFrom(draft.initial, segment), isQuiet(draft));
 }
 
@@ -92,7 +109,14 @@ function sendAgain(draft: Draft, outlet: Outlet, index: number): Sent {
   }
   congestion.sent++;
   emit(draft, outlet, sent.seq, sent.end);
-  const after: Sent = { seq: sent.seq, end: sent.end, at: outlet.now, number: sending.count, times: sent.times + 1, fate: 'flying' };
+  const after: Sent = {
+    seq: sent.seq,
+    end: sent.end,
+    at: outlet.now,
+    number: sending.count,
+    times: sent.times + 1,
+    fate: 'flying',
+  };
   sending.flight = sending.flight.with(index, after);
   return after;
 }
@@ -144,7 +168,9 @@ export function write({ sending }: Draft, bytes: number, content: Omit<Piece, 'f
   const from = sending.written;
   sending.quiet = content.background === true && (sending.quiet || sending.una === from);
   sending.written = from + bytes;
-  if (content.text !== undefined || content.parcel) sending.pieces = [...sending.pieces, { from, to: from + bytes, ...content }];
+  if (content.text !== undefined || content.parcel) {
+    sending.pieces = [...sending.pieces, { from, to: from + bytes, ...content }];
+  }
 }
 
 /** Whether the run may come to rest while this connection is at work. */

@@ -3,8 +3,8 @@ import { DAY, MILLISECOND } from '../../../model/time.ts';
 
 /**
  * What can be set of TCP. Of what Linux has under such a name, the default is its own.
- * With `from` and `to`, a program on the one node sends bytes to a program on the other, and closes; the other reads, and closes too.
- * Without them, programs read whatever comes, and write and close when they are asked to.
+ * With `from` and `to`, a program on the one node sends bytes to a program on the other, and closes; the other reads,
+ * and closes too. Without them, programs read whatever comes, and write and close when they are asked to.
  */
 export const tcpSettings = {
   from: { type: 'node', default: '', fixed: true },
@@ -24,7 +24,9 @@ export const tcpSettings = {
   /** Nodes that accept no connection. */
   refusing: { type: 'node', list: true, default: [] },
 
-  /** Segments that may be on their way before the first acknowledgement (RFC 6928); 0: 2 to 4, by their size (RFC 5681). */
+  /**
+   * Segments that may be on their way before the first acknowledgement (RFC 6928); 0: 2 to 4, by their size (RFC 5681).
+   */
   initialWindow: { type: 'integer', default: 10, minimum: 0, maximum: 1_000, fixed: true },
   /** Selective acknowledgements (RFC 2018). */
   sack: { type: 'boolean', default: true, fixed: true },

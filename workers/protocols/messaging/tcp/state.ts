@@ -9,7 +9,10 @@ import type { tcpRequests, tcpSettings } from './settings.ts';
 export type Config = ConfigOf<typeof tcpSettings>;
 export type Request = RequestOf<typeof tcpRequests>;
 
-/** Bytes of one direction of a connection, counted from its start: the SYN is 0, the first byte of data 1. `to` is not among them. */
+/**
+ * Bytes of one direction of a connection, counted from its start: the SYN is 0, the first byte of data 1. `to` is not
+ * among them.
+ */
 export type Range = readonly [from: number, to: number];
 
 /** Bytes whose content is known: a text, or a message of another protocol (in the segment that has its last byte). */
@@ -23,7 +26,10 @@ export type Piece = {
   readonly background?: true;
 };
 
-/** Initial sequence numbers, the sender's first: from these its numbers and the other side's are counted (RFC 9293, 3.4.1). */
+/**
+ * Initial sequence numbers, the sender's first: from these its numbers and the other side's are counted (RFC 9293,
+ * 3.4.1).
+ */
 export type Initial = readonly [own: number, other: number];
 
 export type Segment = {
@@ -48,7 +54,17 @@ export type Segment = {
 };
 
 /** RFC 9293, 3.3.2. Without a connection a node listens; one that is `closed` is forgotten at once. */
-export type Phase = 'syn-sent' | 'syn-received' | 'established' | 'fin-wait-1' | 'fin-wait-2' | 'close-wait' | 'closing' | 'last-ack' | 'time-wait' | 'closed';
+export type Phase =
+  | 'syn-sent'
+  | 'syn-received'
+  | 'established'
+  | 'fin-wait-1'
+  | 'fin-wait-2'
+  | 'close-wait'
+  | 'closing'
+  | 'last-ack'
+  | 'time-wait'
+  | 'closed';
 
 /** A segment that is not acknowledged. */
 export type Sent = {
@@ -62,7 +78,10 @@ export type Sent = {
   readonly fate: 'flying' | 'arrived' | 'lost';
 };
 
-/** What the sending side waits for, one thing at a time: an acknowledgement (or it sends again), the same for the last segments, a segment that may only be late, a window. */
+/**
+ * What the sending side waits for, one thing at a time: an acknowledgement (or it sends again), the same for the last
+ * segments, a segment that may only be late, a window.
+ */
 export type Patience = 'retransmit' | 'tail' | 'reorder' | 'persist';
 
 export type Sending = {
@@ -114,7 +133,10 @@ export type Congestion = {
   readonly before: number;
   readonly delivered: number;
   readonly sent: number;
-  /** Whether the window, not the program, kept more from being sent; and the most segments under way, up to which byte that is judged. */
+  /**
+   * Whether the window, not the program, kept more from being sent; and the most segments under way, up to which byte
+   * that is judged.
+   */
   readonly limited: boolean;
   readonly most: number;
   readonly judged: number;

@@ -7,18 +7,23 @@ export const texts = {
   'tcp.accept.sentence': '<n>{node}</n> accepts the connection, and answers with SYN-ACK.',
   'tcp.accept.why': '<v>receive window</v>of {peer} = <b>{room}</b> bytes',
   'tcp.open.sentence': '<n>{node}</n> and <n>{peer}</n> are connected.',
-  'tcp.open.why': '<v>round trip</v>= <b>{roundTrip}</b> ms; initial window <b>{window}</b> {window:segment|segments}; receive window of {peer} {room} bytes',
-  'tcp.open.why_unmeasured': '<v>round trip</v>unknown, since the SYN was resent; initial window <b>{window}</b> {window:segment|segments}; receive window of {peer} {room} bytes',
+  'tcp.open.why':
+    '<v>round trip</v>= <b>{roundTrip}</b> ms; initial window <b>{window}</b> {window:segment|segments}; receive window of {peer} {room} bytes',
+  'tcp.open.why_unmeasured':
+    '<v>round trip</v>unknown, since the SYN was resent; initial window <b>{window}</b> {window:segment|segments}; receive window of {peer} {room} bytes',
   'tcp.refuse.sentence': '<n>{node}</n> accepts no connections, and answers <n>{peer}</n> with a reset (RST).',
   'tcp.refused.sentence': '<n>{node}</n> cannot connect: <n>{peer}</n> refused the connection.',
-  'tcp.half-open.sentence': '<n>{peer}</n> still has a connection from before <n>{node}</n> restarted: <n>{node}</n> resets it.',
+  'tcp.half-open.sentence':
+    '<n>{peer}</n> still has a connection from before <n>{node}</n> restarted: <n>{node}</n> resets it.',
   'tcp.half-open.why': '{peer} acknowledges a number that {node} has not sent since its restart',
   'tcp.reset.sentence': '<n>{node}</n> loses its connection: <n>{peer}</n> has reset it.',
-  'tcp.give-up.sentence': '<n>{node}</n> aborts its connection to <n>{peer}</n> after too many attempts without an answer.',
+  'tcp.give-up.sentence':
+    '<n>{node}</n> aborts its connection to <n>{peer}</n> after too many attempts without an answer.',
   'tcp.give-up.why': '<v>tries</v>= <b>{tries}</b>, none of them answered',
   'tcp.send.sentence': '<n>{node}</n> sends data to <n>{peer}</n>: bytes {from} to {until}.',
   'tcp.send.sentence_byte': '<n>{node}</n> sends data to <n>{peer}</n>: byte {from}.',
-  'tcp.send.why': '<v>segments</v>= <b>{segments}</b> with {bytes} {bytes:byte|bytes}; in flight <b>{flying}</b> ≤ window <b>{window}</b>',
+  'tcp.send.why':
+    '<v>segments</v>= <b>{segments}</b> with {bytes} {bytes:byte|bytes}; in flight <b>{flying}</b> ≤ window <b>{window}</b>',
   'tcp.small.sentence': '<n>{node}</n> holds back a small segment until the previous small one is acknowledged.',
   'tcp.small.why': '<v>bytes</v>= <b>{bytes}</b> < full segment = <b>{segment}</b> (Nagle’s algorithm)',
   'tcp.finish.sentence': '<n>{node}</n> has no more data, and sends FIN to <n>{peer}</n>.',
@@ -31,45 +36,66 @@ export const texts = {
   'tcp.received.why': '<v>bytes</v>+ <b>{bytes}</b>',
   'tcp.read.sentence': 'The program on <n>{node}</n> reads “{text}”.',
   'tcp.read.why': '<v>bytes</v>{from} to {until}',
-  'tcp.gap.sentence': '<n>{node}</n> buffers the out-of-order segment at byte {seq}, and reports that byte {missing} is still missing.',
-  'tcp.gap.why': '<v>kept beyond the gap</v>= <b>{beyond}</b> {beyond:byte|bytes}, not readable yet; whole messages among them: <b>{messages}</b>',
+  'tcp.gap.sentence':
+    '<n>{node}</n> buffers the out-of-order segment at byte {seq}, and reports that byte {missing} is still missing.',
+  'tcp.gap.why':
+    '<v>kept beyond the gap</v>= <b>{beyond}</b> {beyond:byte|bytes}, not readable yet; whole messages among them: <b>{messages}</b>',
   'tcp.gap-closed.sentence': 'The gap is filled: <n>{node}</n> can now read up to byte {until}.',
-  'tcp.gap-closed.why': '<v>readable</v>= <b>{readable}</b> {readable:byte|bytes}, though only <b>{bytes}</b> arrived just now',
+  'tcp.gap-closed.why':
+    '<v>readable</v>= <b>{readable}</b> {readable:byte|bytes}, though only <b>{bytes}</b> arrived just now',
   'tcp.twice.sentence': '<n>{node}</n> already has the segment at byte {seq}, and discards the duplicate.',
   'tcp.twice.why': '<v>duplicate bytes</v>= <b>{bytes}</b>',
   'tcp.acknowledge-late.sentence': '<n>{node}</n> sends a delayed ACK: there was no outgoing data to carry it.',
   'tcp.acknowledge-late.why': '<v>waited</v>= <b>{waited}</b> ms, at most',
-  'tcp.acknowledged.sentence': '<n>{peer}</n> has everything up to byte {until}: the congestion window of <n>{node}</n> grows.',
-  'tcp.acknowledged.why': '<v>window</v><b>{was}</b> → <b>{window}</b> segments: slow start, one more for each that is acknowledged',
-  'tcp.acknowledged.sentence_room': '<n>{peer}</n> has everything up to byte {until}. Its receive window limits how much <n>{node}</n> sends.',
-  'tcp.acknowledged.why_room': '<v>receive window</v>= <b>{room}</b> bytes at {peer}; the congestion window of <b>{window}</b> segments would allow more',
+  'tcp.acknowledged.sentence':
+    '<n>{peer}</n> has everything up to byte {until}: the congestion window of <n>{node}</n> grows.',
+  'tcp.acknowledged.why':
+    '<v>window</v><b>{was}</b> → <b>{window}</b> segments: slow start, one more for each that is acknowledged',
+  'tcp.acknowledged.sentence_room':
+    '<n>{peer}</n> has everything up to byte {until}. Its receive window limits how much <n>{node}</n> sends.',
+  'tcp.acknowledged.why_room':
+    '<v>receive window</v>= <b>{room}</b> bytes at {peer}; the congestion window of <b>{window}</b> segments would allow more',
   'tcp.acknowledged.sentence_unused': '<n>{peer}</n> has everything up to byte {until}.',
-  'tcp.acknowledged.why_unused': '<v>window</v>= <b>{window}</b> {window:segment|segments}: it was not full, so it does not grow',
+  'tcp.acknowledged.why_unused':
+    '<v>window</v>= <b>{window}</b> {window:segment|segments}: it was not full, so it does not grow',
   'tcp.acknowledged.sentence_fin': '<n>{peer}</n> has acknowledged the FIN of <n>{node}</n>, which sent no data.',
   'tcp.acknowledged.why_fin': '<v>ack</v>= <b>{ack}</b>: the SYN and the FIN take one sequence number each',
-  'tcp.acknowledged-steadily.sentence': '<n>{peer}</n> has everything up to byte {until}. <n>{node}</n> is in congestion avoidance.',
-  'tcp.acknowledged-steadily.why': '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, one more each round trip',
+  'tcp.acknowledged-steadily.sentence':
+    '<n>{peer}</n> has everything up to byte {until}. <n>{node}</n> is in congestion avoidance.',
+  'tcp.acknowledged-steadily.why':
+    '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, one more each round trip',
   'tcp.duplicate.sentence': '<n>{node}</n> gets a duplicate ACK: <n>{peer}</n> is still waiting for byte {ack}.',
   'tcp.duplicate.why': '<v>duplicates</v>= <b>{duplicates}</b>; at <b>{needed}</b>, byte {ack} counts as lost',
-  'tcp.fast-retransmit.sentence': 'After duplicate ACKs, <n>{node}</n> resends the segment at byte {seq} without waiting for its timer (fast retransmit).',
-  'tcp.fast-retransmit.why': '<v>duplicates</v><b>{duplicates}</b> ≥ {needed}, so byte {seq} counts as lost; <v>window</v><b>{before}</b> / 2 = <b>{threshold}</b> segments; <v>bytes</v>{threshold} × {segment} = <b>{bytes}</b>',
-  'tcp.late-is-lost.sentence': '<n>{node}</n> resends the segment at byte {seq}: it has been missing for longer than reordering can explain.',
+  'tcp.fast-retransmit.sentence':
+    'After duplicate ACKs, <n>{node}</n> resends the segment at byte {seq} without waiting for its timer (fast retransmit).',
+  'tcp.fast-retransmit.why':
+    '<v>duplicates</v><b>{duplicates}</b> ≥ {needed}, so byte {seq} counts as lost; <v>window</v><b>{before}</b> / 2 = <b>{threshold}</b> segments; <v>bytes</v>{threshold} × {segment} = <b>{bytes}</b>',
+  'tcp.late-is-lost.sentence':
+    '<n>{node}</n> resends the segment at byte {seq}: it has been missing for longer than reordering can explain.',
   'tcp.late-is-lost.why': '<v>window</v><b>{window}</b> / 2 = <b>{threshold}</b> segments',
   'tcp.again.sentence': '<n>{node}</n> considers the segment at byte {seq} lost too, and retransmits it.',
   'tcp.again.why': '<v>in flight</v>= <b>{flying}</b> ≤ window <b>{window}</b>',
-  'tcp.mended.sentence': '<n>{node}</n> leaves loss recovery: everything sent before the loss was noticed is acknowledged.',
+  'tcp.mended.sentence':
+    '<n>{node}</n> leaves loss recovery: everything sent before the loss was noticed is acknowledged.',
   'tcp.mended.why': '<v>window</v>= <b>{window}</b> {window:segment|segments}, one more each round trip',
-  'tcp.timeout.sentence': 'The retransmission timer of <n>{node}</n> expires: it resends from byte {seq}, with a window of one segment.',
-  'tcp.timeout.why': '<v>waited</v>= <b>{waited}</b> ms; <v>window</v><b>{window}</b> → <b>1</b>; next timeout <b>{next}</b> ms, twice as long',
-  'tcp.tail-probe.sentence': '<n>{node}</n> sends its last segment again, to find out whether any were lost (tail loss probe).',
+  'tcp.timeout.sentence':
+    'The retransmission timer of <n>{node}</n> expires: it resends from byte {seq}, with a window of one segment.',
+  'tcp.timeout.why':
+    '<v>waited</v>= <b>{waited}</b> ms; <v>window</v><b>{window}</b> → <b>1</b>; next timeout <b>{next}</b> ms, twice as long',
+  'tcp.tail-probe.sentence':
+    '<n>{node}</n> sends its last segment again, to find out whether any were lost (tail loss probe).',
   'tcp.tail-probe.why': '<v>silence</v>of two round trips of <b>{roundTrip}</b> ms; the timeout would come later',
-  'tcp.window-closed.sentence': 'The receive window of <n>{peer}</n> is zero or too small for the next segment, so <n>{node}</n> stops sending.',
+  'tcp.window-closed.sentence':
+    'The receive window of <n>{peer}</n> is zero or too small for the next segment, so <n>{node}</n> stops sending.',
   'tcp.window-closed.why': '<v>waiting</v>= <b>{left}</b> {left:byte|bytes}',
-  'tcp.window-probe.sentence': '<n>{node}</n> probes the receive window of <n>{peer}</n>, in case a window update was lost.',
-  'tcp.window-probe.why': '<v>waited</v>= <b>{waited}</b> ms; next probe in <b>{next}</b> ms; unsent: <b>{left}</b> {left:byte|bytes}',
+  'tcp.window-probe.sentence':
+    '<n>{node}</n> probes the receive window of <n>{peer}</n>, in case a window update was lost.',
+  'tcp.window-probe.why':
+    '<v>waited</v>= <b>{waited}</b> ms; next probe in <b>{next}</b> ms; unsent: <b>{left}</b> {left:byte|bytes}',
   'tcp.window-opens.sentence': 'The receive window of <n>{peer}</n> opens, and <n>{node}</n> resumes sending.',
   'tcp.window-opens.why': '<v>receive window</v>= <b>{room}</b> bytes',
-  'tcp.window.sentence': 'The congestion window of <n>{node}</n> for its connection to <n>{peer}</n> is now <b>{window}</b> {window:segment|segments}.',
+  'tcp.window.sentence':
+    'The congestion window of <n>{node}</n> for its connection to <n>{peer}</n> is now <b>{window}</b> {window:segment|segments}.',
   'tcp.window.why': '<v>slow start</v> up to <b>{threshold}</b> segments',
   'tcp.window.why_open': '<v>slow start</v> until the first loss',
 
@@ -82,9 +108,11 @@ export const texts = {
   'invariant.tcp.read-as-written': 'Programs read what was written: in order, once, unchanged',
   'invariant.tcp.read-as-written.broken': 'What <n>{node}</n> read differs from what <n>{peer}</n> wrote.',
   'invariant.tcp.acknowledged-arrived': 'Nothing is acknowledged that did not arrive',
-  'invariant.tcp.acknowledged-arrived.broken': '<n>{node}</n> acknowledged all bytes before {ack}, but byte {missing} from <n>{peer}</n> has not arrived.',
+  'invariant.tcp.acknowledged-arrived.broken':
+    '<n>{node}</n> acknowledged all bytes before {ack}, but byte {missing} from <n>{peer}</n> has not arrived.',
   'invariant.tcp.window-respected': 'Nothing is sent for which the receiver has no room',
-  'invariant.tcp.window-respected.broken': '<n>{node}</n> sent byte {until}, but <n>{peer}</n> has room only for bytes before {room}.',
+  'invariant.tcp.window-respected.broken':
+    '<n>{node}</n> sent byte {until}, but <n>{peer}</n> has room only for bytes before {room}.',
 
   'metric.dataSegmentsSent': 'Data segments sent',
   'metric.timeouts': 'Timeouts',

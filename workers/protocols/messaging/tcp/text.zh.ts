@@ -8,7 +8,8 @@ export const texts = {
   'tcp.accept.why': '{peer} 的<v>接收窗口</v>= <b>{room}</b> 字节',
   'tcp.open.sentence': '<n>{node}</n> 与 <n>{peer}</n> 之间的连接已建立。',
   'tcp.open.why': '<v>往返时间</v>= <b>{roundTrip}</b> ms；初始窗口 <b>{window}</b> 段；{peer} 的接收窗口 {room} 字节',
-  'tcp.open.why_unmeasured': '<v>往返时间</v>未知，因为 SYN 重传过；初始窗口 <b>{window}</b> 段；{peer} 的接收窗口 {room} 字节',
+  'tcp.open.why_unmeasured':
+    '<v>往返时间</v>未知，因为 SYN 重传过；初始窗口 <b>{window}</b> 段；{peer} 的接收窗口 {room} 字节',
   'tcp.refuse.sentence': '<n>{node}</n> 不接受连接，向 <n>{peer}</n> 回复 RST。',
   'tcp.refused.sentence': '<n>{node}</n> 的连接请求被 <n>{peer}</n> 拒绝。',
   'tcp.half-open.sentence': '<n>{peer}</n> 还留着 <n>{node}</n> 重启之前的连接，<n>{node}</n> 发送 RST 将其重置。',
@@ -42,17 +43,20 @@ export const texts = {
   'tcp.acknowledged.sentence': '<n>{peer}</n> 已收齐前 {until} 字节，<n>{node}</n> 的拥塞窗口增大。',
   'tcp.acknowledged.why': '<v>窗口</v><b>{was}</b> → <b>{window}</b> 段：慢启动，每确认一段就加一段',
   'tcp.acknowledged.sentence_room': '<n>{peer}</n> 已收齐前 {until} 字节，<n>{node}</n> 的发送量受对方的接收窗口限制。',
-  'tcp.acknowledged.why_room': '{peer} 的<v>接收窗口</v>= <b>{room}</b> 字节；<b>{window}</b> 段的拥塞窗口本可以发得更多',
+  'tcp.acknowledged.why_room':
+    '{peer} 的<v>接收窗口</v>= <b>{room}</b> 字节；<b>{window}</b> 段的拥塞窗口本可以发得更多',
   'tcp.acknowledged.sentence_unused': '<n>{peer}</n> 已收齐前 {until} 字节。',
   'tcp.acknowledged.why_unused': '<v>窗口</v>= <b>{window}</b> 段：没有用满，所以不再增大',
   'tcp.acknowledged.sentence_fin': '<n>{peer}</n> 确认了 <n>{node}</n> 的 FIN，这个方向没有传过数据。',
   'tcp.acknowledged.why_fin': '<v>确认号</v>= <b>{ack}</b>：SYN 和 FIN 各占一个序号',
   'tcp.acknowledged-steadily.sentence': '<n>{peer}</n> 已收齐前 {until} 字节，<n>{node}</n> 处于拥塞避免阶段。',
-  'tcp.acknowledged-steadily.why': '<v>窗口</v><b>{was}</b> → <b>{window}</b> 段：达到 <b>{threshold}</b> 之后，每个往返只加一段',
+  'tcp.acknowledged-steadily.why':
+    '<v>窗口</v><b>{was}</b> → <b>{window}</b> 段：达到 <b>{threshold}</b> 之后，每个往返只加一段',
   'tcp.duplicate.sentence': '<n>{node}</n> 收到重复确认：<n>{peer}</n> 仍在等待第 {ack} 字节。',
   'tcp.duplicate.why': '<v>重复确认</v>= <b>{duplicates}</b>；达到 <b>{needed}</b> 个，{ack} 就算丢失',
   'tcp.fast-retransmit.sentence': '<n>{node}</n> 收到多个重复确认，不等超时就快速重传序号为 {seq} 的报文段。',
-  'tcp.fast-retransmit.why': '<v>重复确认</v><b>{duplicates}</b> ≥ {needed}，{seq} 算作丢失；<v>窗口</v><b>{before}</b> / 2 = <b>{threshold}</b> 段；<v>字节</v>{threshold} × {segment} = <b>{bytes}</b>',
+  'tcp.fast-retransmit.why':
+    '<v>重复确认</v><b>{duplicates}</b> ≥ {needed}，{seq} 算作丢失；<v>窗口</v><b>{before}</b> / 2 = <b>{threshold}</b> 段；<v>字节</v>{threshold} × {segment} = <b>{bytes}</b>',
   'tcp.late-is-lost.sentence': '<n>{node}</n> 重传序号为 {seq} 的报文段：它迟迟未到，已不能用乱序解释。',
   'tcp.late-is-lost.why': '<v>窗口</v><b>{window}</b> / 2 = <b>{threshold}</b> 段',
   'tcp.again.sentence': '<n>{node}</n> 判定序号为 {seq} 的报文段也已丢失，将其重传。',
@@ -60,7 +64,8 @@ export const texts = {
   'tcp.mended.sentence': '发现丢包之前发出的数据都已确认，<n>{node}</n> 退出丢包恢复。',
   'tcp.mended.why': '<v>窗口</v>= <b>{window}</b> 段，每个往返加一段',
   'tcp.timeout.sentence': '<n>{node}</n> 的重传定时器到期：从第 {seq} 字节起重传，拥塞窗口降为一段。',
-  'tcp.timeout.why': '<v>已等待</v>= <b>{waited}</b> ms；<v>窗口</v><b>{window}</b> → <b>1</b>；下次超时加倍，为 <b>{next}</b> ms',
+  'tcp.timeout.why':
+    '<v>已等待</v>= <b>{waited}</b> ms；<v>窗口</v><b>{window}</b> → <b>1</b>；下次超时加倍，为 <b>{next}</b> ms',
   'tcp.tail-probe.sentence': '<n>{node}</n> 重传最后一个报文段，探测末尾是否有丢包（尾部丢包探测）。',
   'tcp.tail-probe.why': '<v>已等待</v>两个往返（每个 <b>{roundTrip}</b> ms）仍无确认；重传定时器还没到期',
   'tcp.window-closed.sentence': '<n>{peer}</n> 的接收窗口为零或容不下下一个报文段，<n>{node}</n> 暂停发送。',
@@ -82,9 +87,11 @@ export const texts = {
   'invariant.tcp.read-as-written': '程序读到的就是写入的：按顺序、只一次、不改变',
   'invariant.tcp.read-as-written.broken': '<n>{node}</n> 读到的内容与 <n>{peer}</n> 写入的不一致。',
   'invariant.tcp.acknowledged-arrived': '只确认已经到达的数据',
-  'invariant.tcp.acknowledged-arrived.broken': '<n>{node}</n> 确认了序号 {ack} 之前的全部字节，但 <n>{peer}</n> 发来的第 {missing} 字节还没有到。',
+  'invariant.tcp.acknowledged-arrived.broken':
+    '<n>{node}</n> 确认了序号 {ack} 之前的全部字节，但 <n>{peer}</n> 发来的第 {missing} 字节还没有到。',
   'invariant.tcp.window-respected': '发送的数据不超出接收窗口',
-  'invariant.tcp.window-respected.broken': '<n>{node}</n> 发送了第 {until} 字节，但 <n>{peer}</n> 的接收窗口只容得下第 {room} 字节之前的数据。',
+  'invariant.tcp.window-respected.broken':
+    '<n>{node}</n> 发送了第 {until} 字节，但 <n>{peer}</n> 的接收窗口只容得下第 {room} 字节之前的数据。',
 
   'metric.dataSegmentsSent': '发送的数据段',
   'metric.timeouts': '超时次数',

@@ -9,7 +9,10 @@ import { FIRST_TIMEOUT, timeoutOf } from './timing.ts';
 /** The longest that an acknowledgement is delayed anywhere (RFC 8985, 7.2). */
 const DELAYED_MAX = 200 * MILLISECOND;
 
-/** So often the first segment of a connection is sent again after 1 s each; only then does the wait double (Linux: `tcp_syn_linear_timeouts`). */
+/**
+ * So often the first segment of a connection is sent again after 1 s each; only then does the wait double (Linux:
+ * `tcp_syn_linear_timeouts`).
+ */
 const SYN_LINEAR = 4;
 
 /** So often a segment is sent again before the connection is given up (Linux: `tcp_syn_retries`, `tcp_retries2`). */
@@ -26,10 +29,15 @@ function timeout(draft: Draft, outlet: Outlet): Nanoseconds {
   return timeoutOf(draft.timing, outlet.config.timeoutMin, tries);
 }
 
-/** Where the last segments are lost, nothing that follows shows it: they are asked about before the timeout (RFC 8985, 7.2). */
+/**
+ * Where the last segments are lost, nothing that follows shows it: they are asked about before the timeout (RFC 8985,
+ * 7.2).
+ */
 function tailTimeout(draft: Draft, outlet: Outlet): Nanoseconds | null {
   const { sack, congestion, timing, sending } = draft;
-  if (!sack || congestion.phase !== 'open' || timing.smoothed === null || timing.probed !== null || isOpening(draft)) return null;
+  if (!sack || congestion.phase !== 'open' || timing.smoothed === null || timing.probed !== null || isOpening(draft)) {
+    return null;
+  }
   return Math.min(timeout(draft, outlet), 2 * timing.smoothed + (sending.flight.length === 1 ? DELAYED_MAX : 0));
 }
 
@@ -91,8 +99,19 @@ function sendAgain(draft: Draft, outlet: Outlet): void {
   }
   repeat(draft, outlet, 'first');
   const next = timeout(draft, outlet);
-  const args = { node: outlet.node, peer: draft.peer, seq: first.seq, waited: waited / MILLISECOND, next: next / MILLISECOND, tries: sending.tries };
-  outlet.note(isOpening(draft) ? 'tcp.connect-again' : isData ? 'tcp.timeout' : 'tcp.close-again', { ...args, window: before, threshold: congestion.threshold });
+  const args = {
+    node: outlet.node,
+    peer: draft.peer,
+    seq: first.seq,
+    waited: waited / MILLISECOND,
+    next: next / MILLISECOND,
+    tries: sending.tries,
+  };
+  outlet.note(isOpening(draft) ? 'tcp.connect-again' : isData ? 'tcp.timeout' : 'tcp.close-again', {
+    ...args,
+    window: before,
+    threshold: congestion.threshold,
+  });
   arm(draft, outlet, 'retransmit', next);
 }
 
@@ -100,7 +119,12 @@ function probeTail(draft: Draft, outlet: Outlet): void {
   const { sending, timing } = draft;
   const sent = repeat(draft, outlet, 'last');
   timing.probed = sending.next;
-  outlet.note('tcp.tail-probe', { node: outlet.node, peer: draft.peer, seq: sent.seq, roundTrip: (timing.smoothed ?? 0) / MILLISECOND });
+  outlet.note('tcp.tail-probe', {
+    node: outlet.node,
+    peer: draft.peer,
+    seq: sent.seq,
+    roundTrip: (timing.smoothed ?? 0) / MILLISECOND,
+  });
   arm(draft, outlet, 'retransmit', timeout(draft, outlet));
 }
 
@@ -114,7 +138,15 @@ function giveUpLate(draft: Draft, outlet: Outlet): void {
     congestion.window = flyingOf(draft) + 1;
   }
   const { held, again } = transmit(draft, outlet);
-  if (again[0]) outlet.note('tcp.late-is-lost', { node: outlet.node, peer: draft.peer, seq: again[0].seq, window, threshold: congestion.threshold });
+  if (again[0]) {
+    outlet.note('tcp.late-is-lost', {
+      node: outlet.node,
+      peer: draft.peer,
+      seq: again[0].seq,
+      window,
+      threshold: congestion.threshold,
+    });
+  }
   wait(draft, outlet, held, late);
 }
 
@@ -125,6 +157,12 @@ function probeWindow(draft: Draft, outlet: Outlet): void {
   sending.tries++;
   emitAcknowledgement(draft, outlet, null, sending.una - 1);
   const next = timeout(draft, outlet);
-  outlet.note('tcp.window-probe', { node: outlet.node, peer: draft.peer, waited: waited / MILLISECOND, next: next / MILLISECOND, left: sending.written - sending.next });
+  outlet.note('tcp.window-probe', {
+    node: outlet.node,
+    peer: draft.peer,
+    waited: waited / MILLISECOND,
+    next: next / MILLISECOND,
+    left: sending.written - sending.next,
+  });
   arm(draft, outlet, 'persist', next);
 }

@@ -29,7 +29,10 @@ export function measure(timing: Draft['timing'], sample: Nanoseconds): void {
  * Like Linux, it adds at least 200 ms to SRTT, unless a shorter timeout is wanted.
  */
 export function timeoutOf({ smoothed, variation }: Timing, shortest: Nanoseconds, tries: number): Nanoseconds {
-  const once = smoothed === null ? FIRST_TIMEOUT : Math.max(shortest, smoothed + Math.max(4 * variation, Math.min(shortest, VARIATION_MIN)));
+  const once =
+    smoothed === null
+      ? FIRST_TIMEOUT
+      : Math.max(shortest, smoothed + Math.max(4 * variation, Math.min(shortest, VARIATION_MIN)));
   let timeout = once;
   for (let doubled = 0; doubled < tries && timeout < TIMEOUT_MAX; doubled++) timeout *= 2;
   return Math.min(timeout, TIMEOUT_MAX);

@@ -18,8 +18,12 @@ export const tcpLooks: ProtocolLooks<Segment> = {
     FIN: { shape: 'hexagon', hue: 'slate' },
     RST: { shape: 'hexagon', hue: 'orange' },
   },
-  line: ({ flags, seq, ack, length, window }) => `[${flags}] seq ${seq}, ${ack === undefined ? '' : `ack ${ack}, `}length ${length}, window ${window}`,
-  called: ({ flags, length }) => (length > 0 ? 'Segment' : (['SYN,ACK', 'SYN', 'FIN', 'RST'].find((flag) => flags.includes(flag)) ?? 'ACK').replace(',', '-')),
+  line: ({ flags, seq, ack, length, window }) =>
+    `[${flags}] seq ${seq}, ${ack === undefined ? '' : `ack ${ack}, `}length ${length}, window ${window}`,
+  called: ({ flags, length }) =>
+    length > 0
+      ? 'Segment'
+      : (['SYN,ACK', 'SYN', 'FIN', 'RST'].find((flag) => flags.includes(flag)) ?? 'ACK').replace(',', '-'),
   holds: ({ carries }) => carries?.findLast(({ parcel }) => parcel !== undefined)?.parcel,
   streams: true,
   carries: () => [],
@@ -33,7 +37,11 @@ export const tcpLooks: ProtocolLooks<Segment> = {
     'tcp.half-open': { weight: 85, slots: ends },
     'tcp.reset': { weight: 86, slots: ends },
     'tcp.give-up': { weight: 88, slots: [...ends, 'tries'] },
-    'tcp.send': { weight: 50, slots: [...ends, 'from', 'until', 'bytes', 'segments', 'flying', 'window'], forms: { byte: [] } },
+    'tcp.send': {
+      weight: 50,
+      slots: [...ends, 'from', 'until', 'bytes', 'segments', 'flying', 'window'],
+      forms: { byte: [] },
+    },
     'tcp.small': { weight: 70, slots: [...ends, 'bytes', 'segment'] },
     'tcp.finish': { weight: 72, slots: [...ends, 'bytes'] },
     'tcp.close-again': { weight: 74, slots: timeout },
@@ -47,7 +55,10 @@ export const tcpLooks: ProtocolLooks<Segment> = {
     'tcp.acknowledged': { weight: 52, slots: acknowledged, forms: { room: ['room'], unused: [], fin: [] } },
     'tcp.acknowledged-steadily': { weight: 52, slots: acknowledged },
     'tcp.duplicate': { weight: 66, slots: [...ends, 'ack', 'duplicates', 'needed'] },
-    'tcp.fast-retransmit': { weight: 90, slots: [...ends, 'ack', 'seq', 'duplicates', 'needed', 'before', 'threshold', 'segment', 'bytes'] },
+    'tcp.fast-retransmit': {
+      weight: 90,
+      slots: [...ends, 'ack', 'seq', 'duplicates', 'needed', 'before', 'threshold', 'segment', 'bytes'],
+    },
     'tcp.late-is-lost': { weight: 85, slots: [...ends, 'seq', 'window', 'threshold'] },
     'tcp.again': { weight: 76, slots: [...ends, 'ack', 'seq', 'window', 'flying'] },
     'tcp.mended': { weight: 82, slots: [...ends, 'ack', 'window'] },

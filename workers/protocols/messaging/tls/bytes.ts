@@ -1,4 +1,7 @@
-/** Records of TLS 1.3 (RFC 8446, sections 4 and 5). Without the keys nobody reads what is encrypted, so noise stands in its place. */
+/**
+ * Records of TLS 1.3 (RFC 8446, sections 4 and 5). Without the keys nobody reads what is encrypted, so noise stands in
+ * its place.
+ */
 import type { MessageBytes } from '../../../model/bytes.ts';
 import type { JsonObject } from '../../../model/json.ts';
 import { encode } from '../../../wire/protocol.ts';
@@ -16,10 +19,18 @@ const AROUND = 1 + 16;
 const CONTENT_MAX = 16_384;
 
 /**
- * Handshake messages that are encrypted: no extensions; a request for a certificate, with one algorithm for its signature; a certificate with a key on P-256, and a signature with it, as OpenSSL makes them; and
- * the HMAC of SHA-256 over all of them. Each has a type and a length before it.
+ * Handshake messages that are encrypted: no extensions; a request for a certificate, with one algorithm for its
+ * signature; a certificate with a key on P-256, and a signature with it, as OpenSSL makes them; and the HMAC of SHA-256
+ * over all of them. Each has a type and a length before it.
  */
-const lengths = { extensions: 4 + 2, request: 4 + 1 + 2 + 8, certificate: 426, noCertificate: 4 + 1 + 3, verify: 4 + 4 + 71, finished: 4 + 32 };
+const lengths = {
+  extensions: 4 + 2,
+  request: 4 + 1 + 2 + 8,
+  certificate: 426,
+  noCertificate: 4 + 1 + 3,
+  verify: 4 + 4 + 71,
+  finished: 4 + 32,
+};
 
 /** It says nothing: old boxes on the way expect it (appendix D.4). */
 const change: JsonObject = { content_type: CHANGE, version: TLS_1_2 };
@@ -27,7 +38,9 @@ const change: JsonObject = { content_type: CHANGE, version: TLS_1_2 };
 /** The server repeats the client's (4.1.3). */
 const sessionId = noiseOf('session')(32);
 
-const share = (noise: Noise): JsonObject => ({ 'Key Share Entry': { extensions_key_share_group: X25519, extensions_key_share_key_exchange: noise(32) } });
+const share = (noise: Noise): JsonObject => ({
+  'Key Share Entry': { extensions_key_share_group: X25519, extensions_key_share_key_exchange: noise(32) },
+});
 
 const clientHello = (noise: Noise): JsonObject => ({
   content_type: HANDSHAKE,
@@ -51,7 +64,18 @@ const clientHello = (noise: Noise): JsonObject => ({
 const serverHello = (noise: Noise): JsonObject => ({
   content_type: HANDSHAKE,
   version: TLS_1_2,
-  handshake: { type: 2, version: TLS_1_2, random: noise(32), session_id: sessionId, ciphersuite: AES_128_GCM, comp_method: 0, Extension: [{ type: 43, supported_version: TLS_1_3 }, { type: 51, 'Key Share extension': share(noise) }] },
+  handshake: {
+    type: 2,
+    version: TLS_1_2,
+    random: noise(32),
+    session_id: sessionId,
+    ciphersuite: AES_128_GCM,
+    comp_method: 0,
+    Extension: [
+      { type: 43, supported_version: TLS_1_3 },
+      { type: 51, 'Key Share extension': share(noise) },
+    ],
+  },
 });
 
 /** Who has a certificate signs with its key; who has none says so. */
@@ -61,19 +85,35 @@ function certificateOf({ certificate }: Finished): readonly number[] {
 }
 
 function recordsOf(message: Message, noise: Noise): readonly JsonObject[] {
-  const sealed = (bytes: number): JsonObject => ({ opaque_type: DATA, version: TLS_1_2, app_data: noise(bytes + AROUND) });
+  const sealed = (bytes: number): JsonObject => ({
+    opaque_type: DATA,
+    version: TLS_1_2,
+    app_data: noise(bytes + AROUND),
+  });
   switch (message.kind) {
     case 'ClientHello':
       return [clientHello(noise)];
     case 'ServerHello':
-      return [serverHello(noise), change, ...[lengths.extensions, ...(message.requests ? [lengths.request] : []), lengths.certificate, lengths.verify, lengths.finished].map(sealed)];
+      return [
+        serverHello(noise),
+        change,
+        ...[
+          lengths.extensions,
+          ...(message.requests ? [lengths.request] : []),
+          lengths.certificate,
+          lengths.verify,
+          lengths.finished,
+        ].map(sealed),
+      ];
     case 'Finished':
       return [change, ...[...certificateOf(message), lengths.finished].map(sealed)];
     case 'Alert':
       return [sealed(2)];
     case 'Record': {
       const { bytes } = message.parcel;
-      return Array.from({ length: Math.max(1, Math.ceil(bytes / CONTENT_MAX)) }, (_, at) => sealed(Math.min(CONTENT_MAX, bytes - at * CONTENT_MAX)));
+      return Array.from({ length: Math.max(1, Math.ceil(bytes / CONTENT_MAX)) }, (_, at) =>
+        sealed(Math.min(CONTENT_MAX, bytes - at * CONTENT_MAX)),
+      );
     }
   }
 }
@@ -89,7 +129,10 @@ export function sizeOf(message: Message): number {
   const name = JSON.stringify({ ...message, connection: 0 });
   const before = known.get(name);
   if (before !== undefined) return before;
-  const size = recordsOf(message, noiseOf(name)).reduce((sum, record) => sum + encode(tls13, record, message.by).bytes.length, 0);
+  const size = recordsOf(message, noiseOf(name)).reduce(
+    (sum, record) => sum + encode(tls13, record, message.by).bytes.length,
+    0,
+  );
   known.set(name, size);
   return size;
 }

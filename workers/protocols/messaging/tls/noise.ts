@@ -3,7 +3,10 @@ import { hexOf } from '../../../wire/kinds/hex.ts';
 /** The next so many bytes, in hexadecimal digits. */
 export type Noise = (bytes: number) => { readonly hex: string };
 
-/** Bytes that look as ciphertext and keys do, and are the same for the same name. Nothing is encrypted: FNV-1a of the name seeds Marsaglia's xorshift. */
+/**
+ * Bytes that look as ciphertext and keys do, and are the same for the same name. Nothing is encrypted: FNV-1a of the
+ * name seeds Marsaglia's xorshift.
+ */
 export function noiseOf(name: string): Noise {
   let state = 0x811c_9dc5;
   for (let at = 0; at < name.length; at++) state = Math.imul(state ^ name.charCodeAt(at), 0x0100_0193);

@@ -13,7 +13,8 @@ const LOWER_HEADERS = 70;
 /** Stands for the tag of AES-GCM: it changes with every bit of the content. */
 const tagOf = ({ message }: Parcel): string => crc32(bytesOf(JSON.stringify(message)));
 
-const isOf = (session: Session, peer: NodeId, connection: number): boolean => session.peer === peer && session.connection === connection;
+const isOf = (session: Session, peer: NodeId, connection: number): boolean =>
+  session.peer === peer && session.connection === connection;
 
 /** The state with this session in the place of the one with the same ends; without it where there is none. */
 function withSession(state: State, peer: NodeId, connection: number, session: Session | null): State {
@@ -22,7 +23,9 @@ function withSession(state: State, peer: NodeId, connection: number, session: Se
 }
 
 function encrypt(self: Process, state: State, { connection, role, peer }: Session, parcels: readonly Parcel[]): State {
-  for (const parcel of parcels) self.send(peer, { kind: 'Record', connection, by: role, parcel, tag: tagOf(parcel) }, undefined, parcel.background);
+  for (const parcel of parcels) {
+    self.send(peer, { kind: 'Record', connection, by: role, parcel, tag: tagOf(parcel) }, undefined, parcel.background);
+  }
   return { ...state, records: state.records + parcels.length };
 }
 
@@ -38,7 +41,12 @@ function say(self: Process, state: State, parcel: Parcel): State {
 }
 
 function opened(self: Process, state: State, session: Session): State {
-  return encrypt(self, withSession(state, session.peer, session.connection, { ...session, open: true, waiting: [] }), session, session.waiting);
+  return encrypt(
+    self,
+    withSession(state, session.peer, session.connection, { ...session, open: true, waiting: [] }),
+    session,
+    session.waiting,
+  );
 }
 
 /** Ends a session: what waited for it is never said. */
@@ -66,11 +74,19 @@ function greeted(self: Process, state: State, session: Session, requests = false
   }
   self.note('tls.open', { node: self.id, peer });
   const { clientCertificate: certificate } = self.config;
-  self.send(peer, { kind: 'Finished', connection: session.connection, by: 'client', ...(requests && certificate !== 'not-requested' && { certificate }) });
+  self.send(peer, {
+    kind: 'Finished',
+    connection: session.connection,
+    by: 'client',
+    ...(requests && certificate !== 'not-requested' && { certificate }),
+  });
   return opened(self, state, session);
 }
 
-/** The server learns who the client is, where it has asked for that (section 4.4.2.4). What the client has said meanwhile nobody reads. */
+/**
+ * The server learns who the client is, where it has asked for that (section 4.4.2.4). What the client has said
+ * meanwhile nobody reads.
+ */
 function identified(self: Process, state: State, session: Session, certificate: Finished['certificate']): State {
   const ends = { node: self.id, peer: session.peer };
   switch (certificate) {
@@ -97,7 +113,10 @@ function decrypt(self: Process, state: State, session: Session, { parcel, tag }:
   return { ...end(self, state, session, 'bad_record_mac'), refused: state.refused + 1 };
 }
 
-/** TLS 1.3 (RFC 8446): two hellos and a certificate, then records that only both ends can read, and nobody can change unnoticed. */
+/**
+ * TLS 1.3 (RFC 8446): two hellos and a certificate, then records that only both ends can read, and nobody can change
+ * unnoticed.
+ */
 export const tls: Protocol<Config, State, Message, never, never> = {
   name: 'tls',
   behaviour: 1,
@@ -117,7 +136,12 @@ export const tls: Protocol<Config, State, Message, never, never> = {
     const { connection } = message;
     if (message.kind === 'ClientHello') {
       self.note('tls.answer', { node: self.id, peer: from });
-      self.send(from, { kind: 'ServerHello', connection, by: 'server', ...(self.config.clientCertificate !== 'not-requested' && { requests: true }) });
+      self.send(from, {
+        kind: 'ServerHello',
+        connection,
+        by: 'server',
+        ...(self.config.clientCertificate !== 'not-requested' && { requests: true }),
+      });
       return withSession(state, from, connection, { peer: from, connection, role: 'server', open: false, waiting: [] });
     }
     const session = state.sessions.find((one) => isOf(one, from, connection));

@@ -10,6 +10,13 @@ export const tlsSettings = {
   untrusted: { type: 'node', list: true, default: [] },
   /** Whether a client says why it refuses such a server (RFC 8446, 6.2). Node.js only closes the connection. */
   alerts: { type: 'boolean', default: true },
-  /** Whether servers ask for a certificate of the client, and what it has: one that they trust, one that nobody vouches for, or none. */
-  clientCertificate: { type: 'text', choices: ['not-requested', 'trusted', 'untrusted', 'missing'], default: 'not-requested' },
+  /**
+   * Whether servers ask for a certificate of the client, and what it has: one that they trust, one that nobody vouches
+   * for, or none.
+   */
+  clientCertificate: {
+    type: 'text',
+    choices: ['not-requested', 'trusted', 'untrusted', 'missing'],
+    default: 'not-requested',
+  },
 } as const satisfies Settings;

@@ -6,14 +6,30 @@ import type { tlsSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof tlsSettings>;
 
-type Said = { /** Over which of several connections to the same node. */ readonly connection: number; readonly by: 'client' | 'server' };
-/** `tag` is what authenticated encryption computes over the content (RFC 8446, section 5.2): without the key, nobody can make another one that fits. */
+type Said = {
+  /** Over which of several connections to the same node. */
+  readonly connection: number;
+  readonly by: 'client' | 'server';
+};
+/**
+ * `tag` is what authenticated encryption computes over the content (RFC 8446, section 5.2): without the key, nobody can
+ * make another one that fits.
+ */
 export type Data = Said & { readonly kind: 'Record'; readonly parcel: Parcel; readonly tag: string };
-export type Alert = Said & { readonly kind: 'Alert'; readonly alert: 'unknown_ca' | 'certificate_required' | 'bad_record_mac' };
+export type Alert = Said & {
+  readonly kind: 'Alert';
+  readonly alert: 'unknown_ca' | 'certificate_required' | 'bad_record_mac';
+};
 /** `requests`: with it comes a request for the client's certificate (4.3.2). */
 export type ServerHello = Said & { readonly kind: 'ServerHello'; readonly requests?: true };
-/** The end of the client's handshake, with its certificate where one was requested (4.4.2): an empty list where it has none. */
-export type Finished = Said & { readonly kind: 'Finished'; readonly certificate?: Exclude<Config['clientCertificate'], 'not-requested'> };
+/**
+ * The end of the client's handshake, with its certificate where one was requested (4.4.2): an empty list where it has
+ * none.
+ */
+export type Finished = Said & {
+  readonly kind: 'Finished';
+  readonly certificate?: Exclude<Config['clientCertificate'], 'not-requested'>;
+};
 export type Message = (Said & { readonly kind: 'ClientHello' }) | ServerHello | Finished | Data | Alert;
 
 export type Session = {

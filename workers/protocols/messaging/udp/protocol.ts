@@ -30,7 +30,12 @@ export const udp: Protocol<Config, State, Datagram, 'next', never> = {
     const { highest } = state;
     const args = { node: self.id, peer: from, number, bytes: length, missing: highest + 1 };
     self.note(number === highest + 1 ? 'udp.received' : number > highest ? 'udp.gap' : 'udp.late', args);
-    return { sent: state.sent, received: state.received + 1, bytes: state.bytes + length, highest: Math.max(highest, number) };
+    return {
+      sent: state.sent,
+      received: state.received + 1,
+      bytes: state.bytes + length,
+      highest: Math.max(highest, number),
+    };
   },
   expire: sendNext,
 };

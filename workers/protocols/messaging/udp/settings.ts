@@ -1,7 +1,10 @@
 import type { Settings } from '../../../model/setting.ts';
 import { DAY, MICROSECOND } from '../../../model/time.ts';
 
-/** A program on `from` sends bytes to one on `to`. What TCP has as well is called the same, so that one can run in the place of the other. */
+/**
+ * A program on `from` sends bytes to one on `to`. What TCP has as well is called the same, so that one can run in the
+ * place of the other.
+ */
 export const udpSettings = {
   from: { type: 'node', default: '', fixed: true },
   to: { type: 'node', default: '', fixed: true },

@@ -4,7 +4,8 @@ export const texts = {
   'udp.send.why': '<v>bytes</v>= <b>{bytes}</b>; no handshake, no acknowledgement',
   'udp.received.sentence': '<n>{node}</n> gets datagram {number}, and its program reads it at once.',
   'udp.received.why': '<v>bytes</v>= <b>{bytes}</b>',
-  'udp.gap.sentence': '<n>{node}</n> gets datagram {number}, but datagram {missing} has not arrived. UDP does not retransmit.',
+  'udp.gap.sentence':
+    '<n>{node}</n> gets datagram {number}, but datagram {missing} has not arrived. UDP does not retransmit.',
   'udp.gap.why': '<v>readable</v>at once: <b>{bytes}</b> {bytes:byte|bytes}, even though earlier data is missing',
   'udp.late.sentence': '<n>{node}</n> gets datagram {number} out of order, or as a duplicate.',
   'udp.late.why': '<v>next</v>= <b>{missing}</b> was expected; UDP leaves it to the program to notice',

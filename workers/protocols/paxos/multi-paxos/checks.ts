@@ -5,13 +5,25 @@ import type { NodeId } from '../../../model/topology.ts';
 import { logMetric, sameApplied, type LogWords } from '../checks-log.ts';
 import type { Accepted, State } from './state.ts';
 
-const words: LogWords = { process: 'multi-paxos', leads: 'multi-paxos.leader', commits: 'multi-paxos.chosen', applies: 'multi-paxos.apply', index: 'slot' };
+const words: LogWords = {
+  process: 'multi-paxos',
+  leads: 'multi-paxos.leader',
+  commits: 'multi-paxos.chosen',
+  applies: 'multi-paxos.apply',
+  index: 'slot',
+};
 
 /** "Only a single value is chosen", in each slot; all servers apply the same log. */
 const slotAgreement = sameApplied(
   words,
-  { name: 'multi-paxos.slot-agreement', source: 'Paxos Made Simple, sections 2.1 and 3: only a single command is chosen in each slot' },
-  { logOf: (state) => ({ log: (state as State).log, applied: (state as State).chosen }), commandOf: (accepted) => (accepted as Accepted).command },
+  {
+    name: 'multi-paxos.slot-agreement',
+    source: 'Paxos Made Simple, sections 2.1 and 3: only a single command is chosen in each slot',
+  },
+  {
+    logOf: (state) => ({ log: (state as State).log, applied: (state as State).chosen }),
+    commandOf: (accepted) => (accepted as Accepted).command,
+  },
 );
 
 /** A ballot belongs to one server, so two leaders have two ballots: the older one can have nothing chosen any more. */

@@ -26,8 +26,18 @@ export function applyTo(self: Process, state: State, to: number): State {
   for (let next = placeAt(state.log, chosen + 1); next && chosen < to; next = placeAt(state.log, chosen + 1)) {
     chosen++;
     const { command, ballot } = next;
-    self.note('multi-paxos.apply', { node: self.id, slot: chosen, ballot, ...(command.kind === 'command' ? { command: dataText(command.data) } : { command: '', form: 'no-op' }) });
-    tellAbove(self, { kind: 'apply', index: chosen, term: command.kind === 'command' ? command.origin : ballot, data: command.kind === 'command' ? command.data : null });
+    self.note('multi-paxos.apply', {
+      node: self.id,
+      slot: chosen,
+      ballot,
+      ...(command.kind === 'command' ? { command: dataText(command.data) } : { command: '', form: 'no-op' }),
+    });
+    tellAbove(self, {
+      kind: 'apply',
+      index: chosen,
+      term: command.kind === 'command' ? command.origin : ballot,
+      data: command.kind === 'command' ? command.data : null,
+    });
   }
   return chosen === state.chosen ? state : { ...state, chosen };
 }
@@ -38,5 +48,15 @@ export function follow(self: Process, state: State, ballot: number, leader: Node
     self.clearTimer('heartbeat');
     tellAbove(self, { kind: 'stepped-down', term: state.ballot, leader });
   }
-  return { ...state, role: 'follower', ballot, leader, promises: [], pending: [], waiting: [], reads: [], confirmed: [] };
+  return {
+    ...state,
+    role: 'follower',
+    ballot,
+    leader,
+    promises: [],
+    pending: [],
+    waiting: [],
+    reads: [],
+    confirmed: [],
+  };
 }

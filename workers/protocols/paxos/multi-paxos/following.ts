@@ -9,7 +9,12 @@ import type { Message, State } from './state.ts';
 /** Slots that are sent at once to somebody who lacks them. */
 const ENTRIES_MAX = 64;
 
-export function onAccept(self: Process, state: State, from: NodeId, { ballot, slot, command, chosen }: Extract<Message, { kind: 'Accept' }>): State {
+export function onAccept(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { ballot, slot, command, chosen }: Extract<Message, { kind: 'Accept' }>,
+): State {
   const follower = heard(self, state, from, ballot);
   if (!follower) return state;
   if (slot <= follower.chosen) {
@@ -22,7 +27,12 @@ export function onAccept(self: Process, state: State, from: NodeId, { ballot, sl
   return learn(self, after, from, chosen);
 }
 
-export function onHeartbeat(self: Process, state: State, from: NodeId, { ballot, chosen, round }: Extract<Message, { kind: 'Heartbeat' }>): State {
+export function onHeartbeat(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { ballot, chosen, round }: Extract<Message, { kind: 'Heartbeat' }>,
+): State {
   const follower = heard(self, state, from, ballot);
   if (!follower) return state;
   self.send(from, { kind: 'HeartbeatReply', ballot, round }, undefined, true);
@@ -30,8 +40,8 @@ export function onHeartbeat(self: Process, state: State, from: NodeId, { ballot,
 }
 
 /**
- * The leader says that all slots up to `chosen` are decided. What was accepted in its ballot is what was chosen; anything older may
- * have been replaced, and what is missing was never heard of: both are asked for.
+ * The leader says that all slots up to `chosen` are decided. What was accepted in its ballot is what was chosen;
+ * anything older may have been replaced, and what is missing was never heard of: both are asked for.
  */
 function learn(self: Process, state: State, leader: NodeId, chosen: number): State {
   let known = state.chosen;
@@ -44,7 +54,12 @@ function learn(self: Process, state: State, leader: NodeId, chosen: number): Sta
 }
 
 /** Somebody lacks what is chosen. */
-export function onFetch(self: Process, state: State, from: NodeId, { from: slot }: Extract<Message, { kind: 'Fetch' }>): State {
+export function onFetch(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { from: slot }: Extract<Message, { kind: 'Fetch' }>,
+): State {
   const entries = slotsFrom(state, slot, state.chosen, ENTRIES_MAX);
   if (entries.length === 0) return state;
   self.note('multi-paxos.teach', { node: self.id, from, first: slot, last: entries.at(-1)!.slot });
@@ -52,7 +67,12 @@ export function onFetch(self: Process, state: State, from: NodeId, { from: slot 
   return state;
 }
 
-export function onChosen(self: Process, state: State, from: NodeId, { entries }: Extract<Message, { kind: 'Chosen' }>): State {
+export function onChosen(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { entries }: Extract<Message, { kind: 'Chosen' }>,
+): State {
   const fresh = entries.filter(({ slot }) => slot > state.chosen);
   const last = fresh.at(-1);
   if (!last || state.role === 'leader') return state;

@@ -6,19 +6,33 @@ import { drain, heartbeat, offer } from './proposing.ts';
 import { slotsFrom } from './slots.ts';
 import type { Accepted, Command, Message, State } from './state.ts';
 
-/** It has heard no leader for too long: "a new leader … executes phase 1 of infinitely many instances" with one message. */
+/**
+ * It has heard no leader for too long: "a new leader … executes phase 1 of infinitely many instances" with one message.
+ */
 export function campaign(self: Process, state: State): State {
   const from = state.chosen + 1;
   const ballot = ballotAbove(self, state.ballot);
   waitForLeader(self);
-  self.note('multi-paxos.campaign', { node: self.id, ballot, was: state.ballot, slot: from, majority: majorityOf(self), servers: self.peers.length });
+  self.note('multi-paxos.campaign', {
+    node: self.id,
+    ballot,
+    was: state.ballot,
+    slot: from,
+    majority: majorityOf(self),
+    servers: self.peers.length,
+  });
   const after = remember(self, { ...follow(self, state, ballot, null), role: 'candidate' });
   sendToOthers(self, { kind: 'Prepare', ballot, from });
   return counted(self, after, self.id, slotsFrom(after, from));
 }
 
 /** Answers a candidate: from now on it accepts nothing below its ballot. */
-export function onPrepare(self: Process, state: State, from: NodeId, { ballot, from: slot }: Extract<Message, { kind: 'Prepare' }>): State {
+export function onPrepare(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { ballot, from: slot }: Extract<Message, { kind: 'Prepare' }>,
+): State {
   if (ballot <= state.ballot) {
     self.note('multi-paxos.prepare-refused', { node: self.id, from, ballot, promised: state.ballot });
     self.send(from, { kind: 'Refused', ballot, promised: state.ballot });
@@ -32,21 +46,34 @@ export function onPrepare(self: Process, state: State, from: NodeId, { ballot, f
   return after;
 }
 
-export function onPromise(self: Process, state: State, from: NodeId, { ballot, accepted }: Extract<Message, { kind: 'Promise' }>): State {
+export function onPromise(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { ballot, accepted }: Extract<Message, { kind: 'Promise' }>,
+): State {
   return state.role === 'candidate' && ballot === state.ballot ? counted(self, state, from, accepted) : state;
 }
 
 function counted(self: Process, state: State, from: NodeId, accepted: readonly Accepted[]): State {
   const promises = [...state.promises.filter((known) => known.from !== from), { from, accepted }];
   const majority = majorityOf(self);
-  if (from !== self.id) self.note('multi-paxos.promised', { node: self.id, from, ballot: state.ballot, promises: promises.length, majority });
+  if (from !== self.id) {
+    self.note('multi-paxos.promised', {
+      node: self.id,
+      from,
+      ballot: state.ballot,
+      promises: promises.length,
+      majority,
+    });
+  }
   const after: State = { ...state, promises };
   return promises.length >= majority ? lead(self, after) : after;
 }
 
 /**
- * A majority has promised. Whatever they have accepted may be chosen, so it is proposed again in this ballot; in a slot between
- * of which nobody has told, nothing can be chosen, and a no-op closes the gap.
+ * A majority has promised. Whatever they have accepted may be chosen, so it is proposed again in this ballot; in a slot
+ * between of which nobody has told, nothing can be chosen, and a no-op closes the gap.
  */
 function lead(self: Process, state: State): State {
   const told = new Map<number, Accepted>();
@@ -57,7 +84,14 @@ function lead(self: Process, state: State): State {
   self.clearTimer('election');
   let after: State = { ...state, role: 'leader', leader: self.id, promises: [] };
   const gaps = last - state.chosen - [...told.keys()].filter((slot) => slot > state.chosen).length;
-  self.note('multi-paxos.leader', { node: self.id, ballot: state.ballot, promises: state.promises.length, majority: majorityOf(self), slots: last - state.chosen - gaps, gaps });
+  self.note('multi-paxos.leader', {
+    node: self.id,
+    ballot: state.ballot,
+    promises: state.promises.length,
+    majority: majorityOf(self),
+    slots: last - state.chosen - gaps,
+    gaps,
+  });
   for (let slot = state.chosen + 1; slot <= last; slot++) {
     const command: Command = told.get(slot)?.command ?? { kind: 'no-op' };
     after = offer(self, after, slot, command);
@@ -66,7 +100,12 @@ function lead(self: Process, state: State): State {
 }
 
 /** Somebody has promised a higher ballot to another server. */
-export function onRefused(self: Process, state: State, from: NodeId, { ballot, promised }: Extract<Message, { kind: 'Refused' }>): State {
+export function onRefused(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { ballot, promised }: Extract<Message, { kind: 'Refused' }>,
+): State {
   if (ballot !== state.ballot || promised <= ballot || state.role === 'follower') return state;
   self.note('multi-paxos.step-down', { node: self.id, from, ballot, promised });
   waitForLeader(self);
@@ -86,4 +125,3 @@ export function heard(self: Process, state: State, leader: NodeId, ballot: numbe
   const after = follow(self, state, Math.max(ballot, state.ballot), leader);
   return ballot <= state.ballot ? after : remember(self, after);
 }
-

@@ -1,4 +1,5 @@
-// Multi-Paxos: what its scenarios promise in their words, and each rule that can be turned off with the run that misses it.
+// Multi-Paxos: what its scenarios promise in their words, and each rule that can be turned off with the run that misses
+// it.
 import { describe, expect, test } from 'vitest';
 import { applySettings } from '../../../formats/settings.ts';
 import { Explorer } from '../../../checks/explore/explore.ts';
@@ -17,10 +18,14 @@ import type { State } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
 const commands = (done: Run, node: NodeId): unknown[] =>
-  slotsFrom(done.kernel.look.state(node, 'multi-paxos') as State, 1).map(({ command }) => (command.kind === 'no-op' ? null : command.data));
+  slotsFrom(done.kernel.look.state(node, 'multi-paxos') as State, 1).map(({ command }) =>
+    command.kind === 'no-op' ? null : command.data,
+  );
 
 test('promises are asked for once; then every command is one round trip to each server', () => {
-  const sent = toEnd(multi).events.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'send' ? [(effect.message as { readonly kind: string }).kind] : [])));
+  const sent = toEnd(multi).events.flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.kind === 'send' ? [(effect.message as { readonly kind: string }).kind] : [])),
+  );
   const count = (kind: string): number => sent.filter((each) => each === kind).length;
   expect([count('Prepare'), count('Promise'), count('Accept'), count('Accepted')]).toEqual([4, 4, 80, 80]);
 });
@@ -32,7 +37,10 @@ test('a gap: the next leader closes it with a no-op, and all logs are the same',
 });
 
 test('the one that had failed learns the log of the others, and gives up its own command', () => {
-  const back = { ...gap, interventions: [...gap.interventions, happens('back', 900 * MILLISECOND, { kind: 'restart', node: 'S1' })] };
+  const back = {
+    ...gap,
+    interventions: [...gap.interventions, happens('back', 900 * MILLISECOND, { kind: 'restart', node: 'S1' })],
+  };
   expect(commands(toEnd(back), 'S1')).toEqual([null, 'x ← 2']);
 });
 
@@ -41,8 +49,14 @@ test('the clients of the store are served as on Raft', () => {
   expect(metric(done, 'operationsOk')! + metric(done, 'operationsFailed')!).toBe(240);
 });
 
-const asks = (time: number, node: NodeId, process: string, request: WorkloadRequest['request']): WorkloadRequest => ({ time: time * MILLISECOND, node, process, request });
-const apart = (left: readonly NodeId[], right: readonly NodeId[]): string[] => left.flatMap((a) => right.map((b) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
+const asks = (time: number, node: NodeId, process: string, request: WorkloadRequest['request']): WorkloadRequest => ({
+  time: time * MILLISECOND,
+  node,
+  process,
+  request,
+});
+const apart = (left: readonly NodeId[], right: readonly NodeId[]): string[] =>
+  left.flatMap((a) => right.map((b) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
 
 describe('without the rule', () => {
   test('any-ballot-accepted: an old leader has another command chosen in a slot that is decided', () => {
@@ -51,11 +65,21 @@ describe('without the rule', () => {
       ...multi,
       topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 5 * MILLISECOND, jitter: 0 }) },
       processes: [multiPaxosOn(servers)],
-      workload: [asks(20, 'S1', 'multi-paxos', { kind: 'campaign' }), asks(110, 'S2', 'multi-paxos', { kind: 'campaign' }), asks(149, 'S2', 'multi-paxos', { kind: 'propose', data: 'new' }), asks(150, 'S1', 'multi-paxos', { kind: 'propose', data: 'old' })],
-      interventions: [happens('apart', 100 * MILLISECOND, { kind: 'partition', cuts: links.map((link) => ({ link })) }), happens('heal', 140 * MILLISECOND, { kind: 'heal', links: links.slice(1) })],
+      workload: [
+        asks(20, 'S1', 'multi-paxos', { kind: 'campaign' }),
+        asks(110, 'S2', 'multi-paxos', { kind: 'campaign' }),
+        asks(149, 'S2', 'multi-paxos', { kind: 'propose', data: 'new' }),
+        asks(150, 'S1', 'multi-paxos', { kind: 'propose', data: 'old' }),
+      ],
+      interventions: [
+        happens('apart', 100 * MILLISECOND, { kind: 'partition', cuts: links.map((link) => ({ link })) }),
+        happens('heal', 140 * MILLISECOND, { kind: 'heal', links: links.slice(1) }),
+      ],
     };
     expect(violations(toEnd(story))).toEqual([]);
-    expect(violations(toEnd({ ...story, bugs: ['any-ballot-accepted'] })).join()).toContain('multi-paxos.slot-agreement');
+    expect(violations(toEnd({ ...story, bugs: ['any-ballot-accepted'] })).join()).toContain(
+      'multi-paxos.slot-agreement',
+    );
   });
 
   test('read-unconfirmed: a leader that has been replaced answers with an old value', () => {
@@ -66,23 +90,38 @@ describe('without the rule', () => {
   test('majority-floor-half: exploring finds two servers that apply different commands', () => {
     const servers = serversOf(3);
     const workload = ['S1', 'S2'].map((node) => asks(10, node, 'multi-paxos', { kind: 'propose', data: node }));
-    const small: Scenario = { ...multi, topology: { nodes: nodesOf(servers), links: meshOf(servers) }, processes: [multiPaxosOn(servers)], workload };
-    const broken = (bugs: readonly string[]) => new Explorer({ ...small, bugs }, registry, { losses: 0, duplicates: 0, crashes: 0 }).explore({ states: 100_000, depth: 4 }).violations;
+    const small: Scenario = {
+      ...multi,
+      topology: { nodes: nodesOf(servers), links: meshOf(servers) },
+      processes: [multiPaxosOn(servers)],
+      workload,
+    };
+    const broken = (bugs: readonly string[]) =>
+      new Explorer({ ...small, bugs }, registry, { losses: 0, duplicates: 0, crashes: 0 }).explore({
+        states: 100_000,
+        depth: 4,
+      }).violations;
     expect(broken(['majority-floor-half'])).toMatchObject([{ invariant: 'multi-paxos.slot-agreement', depth: 4 }]);
     expect(broken([])).toEqual([]);
   });
 
   test.each(['accepted-forgotten', 'majority-floor-half'])('%s: hunting finds it', (bug) => {
     const hunt = { scenario: { ...chaos, bugs: [bug] }, registry, faults: survivableFaults };
-    const failed = Array.from({ length: 80 }, (_item, at) => at + 1).find((seed) => huntSeed(hunt, seed).outcome.result === 'violation');
+    const failed = Array.from({ length: 80 }, (_item, at) => at + 1).find(
+      (seed) => huntSeed(hunt, seed).outcome.result === 'violation',
+    );
     expect(failed).toBeDefined();
   });
 });
 
-
 test('beside Raft: another protocol below the same clients, who ask for the same', () => {
-  const [raft, paxos] = ['raft', 'multi-paxos'].map((protocol) => toEnd(applySettings(besideRaft, { set: { protocol } }, registry)));
-  const asked = (done: Run): unknown[] => notes(done, 'client.invoke').map(({ args }) => [args['client'], args['text']]).slice(0, 100);
+  const [raft, paxos] = ['raft', 'multi-paxos'].map((protocol) =>
+    toEnd(applySettings(besideRaft, { set: { protocol } }, registry)),
+  );
+  const asked = (done: Run): unknown[] =>
+    notes(done, 'client.invoke')
+      .map(({ args }) => [args['client'], args['text']])
+      .slice(0, 100);
   expect(asked(paxos!)).toEqual(asked(raft!));
   expect([metric(raft!, 'leaderElections'), metric(paxos!, 'ballotsWon')]).toEqual([2, 2]);
 });

@@ -7,12 +7,25 @@ import type { Accepted, Message, State } from './state.ts';
 import { multiPaxosLooks } from './view.ts';
 
 function shown({ log, lastSlot, chosen }: State): ShownLog<Accepted> {
-  return { log, last: lastSlot, committed: chosen, termOf: ({ ballot }) => ballot, commandOf: ({ command }) => (command.kind === 'command' ? dataText(command.data) : 'no-op') };
+  return {
+    log,
+    last: lastSlot,
+    committed: chosen,
+    termOf: ({ ballot }) => ballot,
+    commandOf: ({ command }) => (command.kind === 'command' ? dataText(command.data) : 'no-op'),
+  };
 }
 
 function project(state: State): View {
   const { ballot, role, lastSlot, chosen } = state;
-  return { glyph: 'disc', badge: `B${ballot}`, role, strip: stripOf(shown(state)), voters: state.servers, numbers: { ballot, lastSlot, chosen } };
+  return {
+    glyph: 'disc',
+    badge: `B${ballot}`,
+    role,
+    strip: stripOf(shown(state)),
+    voters: state.servers,
+    numbers: { ballot, lastSlot, chosen },
+  };
 }
 
 export const multiPaxosView: ProtocolView<State, Message> = {
@@ -26,7 +39,11 @@ export const multiPaxosView: ProtocolView<State, Message> = {
       title: { key: 'multi-paxos.panel.state' },
       fields: [
         { name: 'multi-paxos.field.ballot', value: String(state.ballot) },
-        { name: 'multi-paxos.field.leader', value: state.leader === null ? '–' : '', ...(state.leader !== null && { nodes: [{ node: state.leader }] }) },
+        {
+          name: 'multi-paxos.field.leader',
+          value: state.leader === null ? '–' : '',
+          ...(state.leader !== null && { nodes: [{ node: state.leader }] }),
+        },
         { name: 'multi-paxos.field.chosen', value: String(state.chosen) },
         { name: 'multi-paxos.field.last', value: String(state.lastSlot) },
       ],

@@ -16,7 +16,11 @@ export function offer(self: Process, state: State, slot: number, command: Comman
   return choose(self, { ...after, pending: [...after.pending, { slot, by: [self.id], round: state.round }] });
 }
 
-export function propose(self: Process, state: State, { data, ref = null }: { readonly data: Extract<Command, { kind: 'command' }>['data']; readonly ref?: string | null }): State {
+export function propose(
+  self: Process,
+  state: State,
+  { data, ref = null }: { readonly data: Extract<Command, { kind: 'command' }>['data']; readonly ref?: string | null },
+): State {
   if (state.role !== 'leader') {
     self.note('multi-paxos.propose-refused', { node: self.id, leader: state.leader });
     if (ref !== null) tellAbove(self, { kind: 'refused', ref, leader: state.leader });
@@ -31,14 +35,26 @@ export function drain(self: Process, state: State): State {
   while (after.waiting.length > 0 && after.pending.length < self.config.window) {
     const [{ data, ref }, ...waiting] = after.waiting as readonly [State['waiting'][number], ...State['waiting']];
     const slot = after.lastSlot + 1;
-    self.note('multi-paxos.propose', { node: self.id, slot, ballot: after.ballot, command: dataText(data), majority: majorityOf(self), servers: self.peers.length });
+    self.note('multi-paxos.propose', {
+      node: self.id,
+      slot,
+      ballot: after.ballot,
+      command: dataText(data),
+      majority: majorityOf(self),
+      servers: self.peers.length,
+    });
     if (ref !== null) tellAbove(self, { kind: 'proposed', ref, index: slot, term: after.ballot });
     after = offer(self, { ...after, waiting }, slot, { kind: 'command', data, origin: after.ballot });
   }
   return after;
 }
 
-export function onAccepted(self: Process, state: State, from: NodeId, { ballot, slot }: Extract<Message, { kind: 'Accepted' }>): State {
+export function onAccepted(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { ballot, slot }: Extract<Message, { kind: 'Accepted' }>,
+): State {
   const at = state.pending.findIndex((pending) => pending.slot === slot);
   const pending = state.pending[at];
   if (state.role !== 'leader' || ballot !== state.ballot || !pending) return state;
@@ -54,14 +70,28 @@ function choose(self: Process, state: State): State {
   const ended = open < 0 ? state.pending : state.pending.slice(0, open);
   const last = ended.at(-1);
   if (!last) return state;
-  self.note('multi-paxos.chosen', { node: self.id, slot: last.slot, ballot: state.ballot, accepts: last.by.length, majority, was: state.chosen });
+  self.note('multi-paxos.chosen', {
+    node: self.id,
+    slot: last.slot,
+    ballot: state.ballot,
+    accepts: last.by.length,
+    majority,
+    was: state.chosen,
+  });
   return readable(self, applyTo(self, { ...state, pending: state.pending.slice(ended.length) }, last.slot));
 }
 
-/** Tells everybody that it still leads, and what is chosen. Whoever answers confirms it for all reads that were asked for before. */
+/**
+ * Tells everybody that it still leads, and what is chosen. Whoever answers confirms it for all reads that were asked
+ * for before.
+ */
 function confirm(self: Process, state: State): State {
   const round = state.round + 1;
-  sendToOthers(self, { kind: 'Heartbeat', ballot: state.ballot, chosen: state.chosen, round }, state.reads.length === 0);
+  sendToOthers(
+    self,
+    { kind: 'Heartbeat', ballot: state.ballot, chosen: state.chosen, round },
+    state.reads.length === 0,
+  );
   return { ...state, round };
 }
 
@@ -71,7 +101,9 @@ export function heartbeat(self: Process, state: State): State {
   self.setTimer('heartbeat', self.config.heartbeatInterval, state.pending.length === 0 && state.reads.length === 0);
   for (const { slot, by } of state.pending.filter((pending) => pending.round < state.round)) {
     const { command } = placeAt(state.log, slot)!;
-    for (const peer of self.peers) if (!by.includes(peer)) self.send(peer, { kind: 'Accept', ballot, slot, command, chosen });
+    for (const peer of self.peers) {
+      if (!by.includes(peer)) self.send(peer, { kind: 'Accept', ballot, slot, command, chosen });
+    }
   }
   return confirm(self, state);
 }
@@ -89,18 +121,27 @@ export function read(self: Process, state: State, { ref }: Extract<Request, { ki
   return readable(self, confirm(self, { ...state, reads: [...state.reads, waits] }));
 }
 
-export function onHeartbeatReply(self: Process, state: State, from: NodeId, { ballot, round }: Extract<Message, { kind: 'HeartbeatReply' }>): State {
+export function onHeartbeatReply(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { ballot, round }: Extract<Message, { kind: 'HeartbeatReply' }>,
+): State {
   if (state.role !== 'leader' || ballot !== state.ballot) return state;
   const before = state.confirmed.find((known) => known.from === from);
   if (before && before.round >= round) return state;
-  return readable(self, { ...state, confirmed: [...state.confirmed.filter((known) => known !== before), { from, round }] });
+  return readable(self, {
+    ...state,
+    confirmed: [...state.confirmed.filter((known) => known !== before), { from, round }],
+  });
 }
 
 /** Reads whose round a majority has answered, and whose slot is applied. */
 function readable(self: Process, state: State): State {
   if (state.reads.length === 0) return state;
   const majority = self.bug('read-unconfirmed') ? 1 : majorityOf(self);
-  const isConfirmed = (round: number): boolean => 1 + state.confirmed.filter((known) => known.round >= round).length >= majority;
+  const isConfirmed = (round: number): boolean =>
+    1 + state.confirmed.filter((known) => known.round >= round).length >= majority;
   const done = state.reads.filter(({ round, slot }) => slot <= state.chosen && isConfirmed(round));
   for (const { ref } of done) tellAbove(self, { kind: 'readable', ref });
   return done.length === 0 ? state : { ...state, reads: state.reads.filter((waits) => !done.includes(waits)) };

@@ -3,10 +3,19 @@ import { placesFrom, withPlace } from '../log.ts';
 import type { Accepted, State } from './state.ts';
 
 export function withSlot(state: State, accepted: Accepted): State {
-  return { ...state, log: withPlace(state.log, accepted.slot, accepted), lastSlot: Math.max(state.lastSlot, accepted.slot) };
+  return {
+    ...state,
+    log: withPlace(state.log, accepted.slot, accepted),
+    lastSlot: Math.max(state.lastSlot, accepted.slot),
+  };
 }
 
 /** What stands in the slots from one to another, at most so many. */
-export function slotsFrom({ log, lastSlot }: Pick<State, 'log' | 'lastSlot'>, from: number, to = lastSlot, most?: number): readonly Accepted[] {
+export function slotsFrom(
+  { log, lastSlot }: Pick<State, 'log' | 'lastSlot'>,
+  from: number,
+  to = lastSlot,
+  most?: number,
+): readonly Accepted[] {
   return placesFrom(log, from, to, most);
 }

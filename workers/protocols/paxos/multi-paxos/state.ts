@@ -1,8 +1,9 @@
 /**
- * Multi-Paxos: a log in which every slot is decided by Paxos, with one ballot for all slots, so that a leader asks for promises
- * once and then needs one round trip a command (Lamport, "Paxos Made Simple", 2001, section 3; for what a system needs besides:
- * Chandra, Griesemer, Redstone, "Paxos Made Live", 2007, and van Renesse, Altinbuken, "Paxos Made Moderately Complex", 2015).
- * To read in this order: `protocol.ts`, `leading.ts` (how one becomes leader), `proposing.ts` (what a leader does), `following.ts`.
+ * Multi-Paxos: a log in which every slot is decided by Paxos, with one ballot for all slots, so that a leader asks for
+ * promises once and then needs one round trip a command (Lamport, "Paxos Made Simple", 2001, section 3; for what a
+ * system needs besides: Chandra, Griesemer, Redstone, "Paxos Made Live", 2007, and van Renesse, Altinbuken, "Paxos Made
+ * Moderately Complex", 2015). To read in this order: `protocol.ts`, `leading.ts` (how one becomes leader),
+ * `proposing.ts` (what a leader does), `following.ts`.
  */
 import type { Json } from '../../../model/json.ts';
 import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
@@ -13,8 +14,13 @@ import type { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
 export type Config = ConfigOf<typeof multiPaxosSettings>;
 export type Request = RequestOf<typeof multiPaxosRequests>;
 
-/** A command with the ballot in which it was proposed first, by which the one who proposed it knows it again; a no-op fills a gap. */
-export type Command = { readonly kind: 'command'; readonly data: Json; readonly origin: number } | { readonly kind: 'no-op' };
+/**
+ * A command with the ballot in which it was proposed first, by which the one who proposed it knows it again; a no-op
+ * fills a gap.
+ */
+export type Command =
+  | { readonly kind: 'command'; readonly data: Json; readonly origin: number }
+  | { readonly kind: 'no-op' };
 
 /** What an acceptor has accepted in a slot, newest ballot first come. */
 export type Accepted = { readonly slot: number; readonly ballot: number; readonly command: Command };
@@ -24,7 +30,13 @@ export type Message =
   /** Everything that was accepted from the slot asked about on. */
   | { readonly kind: 'Promise'; readonly ballot: number; readonly accepted: readonly Accepted[] }
   /** All slots up to `chosen` are decided; the receiver asks for what it lacks of them. */
-  | { readonly kind: 'Accept'; readonly ballot: number; readonly slot: number; readonly command: Command; readonly chosen: number }
+  | {
+      readonly kind: 'Accept';
+      readonly ballot: number;
+      readonly slot: number;
+      readonly command: Command;
+      readonly chosen: number;
+    }
   | { readonly kind: 'Accepted'; readonly ballot: number; readonly slot: number }
   | { readonly kind: 'Heartbeat'; readonly ballot: number; readonly chosen: number; readonly round: number }
   | { readonly kind: 'HeartbeatReply'; readonly ballot: number; readonly round: number }
@@ -32,7 +44,10 @@ export type Message =
   | { readonly kind: 'Fetch'; readonly from: number }
   | { readonly kind: 'Chosen'; readonly entries: readonly Accepted[] };
 
-/** A slot whose command is under way: who has accepted it in the leader's ballot, in the order of the servers, and the round in which it was asked for. */
+/**
+ * A slot whose command is under way: who has accepted it in the leader's ballot, in the order of the servers, and the
+ * round in which it was asked for.
+ */
 export type Pending = { readonly slot: number; readonly by: readonly NodeId[]; readonly round: number };
 
 /** A read that waits until a majority has confirmed, in a round begun after it, that this server still leads. */

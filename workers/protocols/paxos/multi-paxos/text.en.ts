@@ -1,31 +1,43 @@
 /** What is said of each step of Multi-Paxos. */
 export const texts = {
   'multi-paxos.recover.sentence': '<n>{node}</n> restarted and read its promise and its accepted slots from disk.',
-  'multi-paxos.recover.why': '<v>ballot</v>= <b>{ballot}</b>; slots <b>{slots}</b>. It learns from the leader which are chosen',
-  'multi-paxos.campaign.sentence': '<n>{node}</n> tries to become leader: it asks for promises for ballot {ballot}, in all slots from {slot} on.',
-  'multi-paxos.campaign.why': '<v>ballot</v>= <b>{ballot}</b> > <b>{was}</b>; it needs <b>{majority}</b> of <b>{servers}</b> promises, its own included',
+  'multi-paxos.recover.why':
+    '<v>ballot</v>= <b>{ballot}</b>; slots <b>{slots}</b>. It learns from the leader which are chosen',
+  'multi-paxos.campaign.sentence':
+    '<n>{node}</n> tries to become leader: it asks for promises for ballot {ballot}, in all slots from {slot} on.',
+  'multi-paxos.campaign.why':
+    '<v>ballot</v>= <b>{ballot}</b> > <b>{was}</b>; it needs <b>{majority}</b> of <b>{servers}</b> promises, its own included',
   'multi-paxos.promise.sentence': '<n>{node}</n> promised <n>{from}</n> to accept nothing below ballot {ballot}.',
-  'multi-paxos.promise.why': '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>; it reports <b>{slots}</b> accepted {slots:slot|slots}',
-  'multi-paxos.prepare-refused.sentence': '<n>{node}</n> refused the Prepare from <n>{from}</n>: it has already promised this ballot or a higher one.',
+  'multi-paxos.promise.why':
+    '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>; it reports <b>{slots}</b> accepted {slots:slot|slots}',
+  'multi-paxos.prepare-refused.sentence':
+    '<n>{node}</n> refused the Prepare from <n>{from}</n>: it has already promised this ballot or a higher one.',
   'multi-paxos.prepare-refused.why': '<v>ballot</v>= <b>{ballot}</b> ≤ promised = <b>{promised}</b>',
   'multi-paxos.promised.sentence': '<n>{node}</n> received the promise of <n>{from}</n>.',
   'multi-paxos.promised.why': '<v>promises</v>= <b>{promises}</b>; majority = <b>{majority}</b>',
-  'multi-paxos.leader.sentence': '<n>{node}</n> became leader with ballot {ballot}. It now proposes a value for any slot left undecided.',
-  'multi-paxos.leader.why': '<v>promises</v>= <b>{promises}</b> ≥ majority = <b>{majority}</b>; proposed again <b>{slots}</b>, gaps closed by a no-op <b>{gaps}</b>',
+  'multi-paxos.leader.sentence':
+    '<n>{node}</n> became leader with ballot {ballot}. It now proposes a value for any slot left undecided.',
+  'multi-paxos.leader.why':
+    '<v>promises</v>= <b>{promises}</b> ≥ majority = <b>{majority}</b>; proposed again <b>{slots}</b>, gaps closed by a no-op <b>{gaps}</b>',
   'multi-paxos.follow.sentence': '<n>{node}</n> now follows <n>{leader}</n>, the leader of ballot {ballot}.',
-  'multi-paxos.step-down.sentence': '<n>{node}</n> learned of a higher ballot from <n>{from}</n>, and becomes a follower.',
+  'multi-paxos.step-down.sentence':
+    '<n>{node}</n> learned of a higher ballot from <n>{from}</n>, and becomes a follower.',
   'multi-paxos.step-down.why': '<v>promised</v>= <b>{promised}</b> > <b>{ballot}</b>',
-  'multi-paxos.old-leader.sentence': '<n>{node}</n> rejected a message from <n>{from}</n>, which still acts as leader with an outdated ballot.',
+  'multi-paxos.old-leader.sentence':
+    '<n>{node}</n> rejected a message from <n>{from}</n>, which still acts as leader with an outdated ballot.',
   'multi-paxos.old-leader.why': '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>',
-  'multi-paxos.propose.sentence': '<n>{node}</n> proposed <b>{command}</b> for slot {slot}, without asking for promises again.',
+  'multi-paxos.propose.sentence':
+    '<n>{node}</n> proposed <b>{command}</b> for slot {slot}, without asking for promises again.',
   'multi-paxos.propose.why': '<v>ballot</v>= <b>{ballot}</b>; it needs <b>{majority}</b> of <b>{servers}</b> to accept',
   'multi-paxos.propose-refused.sentence': '<n>{node}</n> refused the request: it is not the leader.',
   'multi-paxos.accept.sentence': '<n>{node}</n> accepted the command of <n>{from}</n> for slot {slot}.',
   'multi-paxos.accept.why': '<v>ballot</v>= <b>{ballot}</b>',
   'multi-paxos.accepted.sentence': '<n>{node}</n> learned that <n>{from}</n> has accepted the command for slot {slot}.',
   'multi-paxos.accepted.why': '<v>accepted by</v>= <b>{accepts}</b>; majority = <b>{majority}</b>',
-  'multi-paxos.chosen.sentence': 'The log is decided up to slot {slot}: a majority has accepted the command in each slot.',
-  'multi-paxos.chosen.why': '<v>accepted by</v>= <b>{accepts}</b> ≥ majority = <b>{majority}</b>; decided before: up to <b>{was}</b>; ballot <b>{ballot}</b>',
+  'multi-paxos.chosen.sentence':
+    'The log is decided up to slot {slot}: a majority has accepted the command in each slot.',
+  'multi-paxos.chosen.why':
+    '<v>accepted by</v>= <b>{accepts}</b> ≥ majority = <b>{majority}</b>; decided before: up to <b>{was}</b>; ballot <b>{ballot}</b>',
   'multi-paxos.apply.sentence': '<n>{node}</n> applied slot {slot}: <b>{command}</b>.',
   'multi-paxos.apply.sentence_no-op': '<n>{node}</n> applied slot {slot}, a no-op, which changes nothing.',
   'multi-paxos.apply.why': '<v>ballot</v>= <b>{ballot}</b>',
@@ -35,7 +47,8 @@ export const texts = {
   'multi-paxos.teach.why': '<v>slots</v>= <b>{first}</b> to <b>{last}</b>',
   'multi-paxos.learn.sentence': '<n>{node}</n> added the missing entries from <n>{from}</n> to its log.',
   'multi-paxos.learn.why': '<v>slots</v>= <b>{first}</b> to <b>{last}</b>',
-  'multi-paxos.read.sentence': 'Before it answers a read, <n>{node}</n> confirms with a majority that it is still the leader.',
+  'multi-paxos.read.sentence':
+    'Before it answers a read, <n>{node}</n> confirms with a majority that it is still the leader.',
   'multi-paxos.read.why': '<v>majority</v>= <b>{majority}</b>; it answers when slot <b>{slot}</b> is applied',
   'multi-paxos.timer.election.next': 'the election timeout of {node} expires',
   'multi-paxos.timer.heartbeat.next': '{node} sends a heartbeat',
@@ -50,9 +63,11 @@ export const texts = {
   'multi-paxos.field.chosen': 'Decided up to slot',
   'multi-paxos.field.last': 'Newest slot',
   'invariant.multi-paxos.slot-agreement': 'All servers apply the same command in each slot',
-  'invariant.multi-paxos.slot-agreement.broken': '<n>{node}</n> and <n>{other}</n> applied different commands in slot {slot}.',
+  'invariant.multi-paxos.slot-agreement.broken':
+    '<n>{node}</n> and <n>{other}</n> applied different commands in slot {slot}.',
   'invariant.multi-paxos.ballot-owner': 'A ballot has one leader',
-  'invariant.multi-paxos.ballot-owner.broken': '<n>{node}</n> leads with ballot {ballot}, which <n>{other}</n> has already used.',
+  'invariant.multi-paxos.ballot-owner.broken':
+    '<n>{node}</n> leads with ballot {ballot}, which <n>{other}</n> has already used.',
   'metric.multiPaxosMessages': 'Messages sent by Multi-Paxos',
   'metric.multiPaxosBytes': 'Bytes sent by Multi-Paxos',
   'metric.ballotsWon': 'Leaders so far',
@@ -61,7 +76,8 @@ export const texts = {
   'multi-paxos.node.server': 'server',
   'multi-paxos.term': 'ballot {term}',
   'multi-paxos.disagree': 'Make two servers apply different commands in one slot.',
-  'multi-paxos.disagree.answer': 'Cuts, delays and crashes cannot do it. A new leader asks a majority, which includes a server that accepted the chosen command, and proposes that command again. Different commands require lost disks or a rule turned off. For instance, once a command is chosen, crash every server so that it loses its disk, restart them all, and propose another command to the new leader.',
+  'multi-paxos.disagree.answer':
+    'Cuts, delays and crashes cannot do it. A new leader asks a majority, which includes a server that accepted the chosen command, and proposes that command again. Different commands require lost disks or a rule turned off. For instance, once a command is chosen, crash every server so that it loses its disk, restart them all, and propose another command to the new leader.',
   'setting.multi-paxos.electionTimeoutMin': 'shortest election timeout',
   'setting.multi-paxos.electionTimeoutMax': 'longest election timeout',
   'setting.multi-paxos.heartbeatInterval': 'heartbeat interval',

@@ -2,20 +2,25 @@
 export const texts = {
   'multi-paxos.recover.sentence': '<n>{node}</n> 重启，从磁盘读出了自己的承诺和各槽位已接受的命令。',
   'multi-paxos.recover.why': '<v>ballot</v>= <b>{ballot}</b>；槽位 <b>{slots}</b> 个。哪些已选定，需从领导者得知',
-  'multi-paxos.campaign.sentence': '<n>{node}</n> 尝试成为领导者：请求各服务器对第 {ballot} 轮作出承诺，范围是从 {slot} 起的所有槽位。',
-  'multi-paxos.campaign.why': '<v>ballot</v>= <b>{ballot}</b> > <b>{was}</b>；需要 <b>{servers}</b> 台中 <b>{majority}</b> 台的承诺，包括它自己',
+  'multi-paxos.campaign.sentence':
+    '<n>{node}</n> 尝试成为领导者：请求各服务器对第 {ballot} 轮作出承诺，范围是从 {slot} 起的所有槽位。',
+  'multi-paxos.campaign.why':
+    '<v>ballot</v>= <b>{ballot}</b> > <b>{was}</b>；需要 <b>{servers}</b> 台中 <b>{majority}</b> 台的承诺，包括它自己',
   'multi-paxos.promise.sentence': '<n>{node}</n> 向 <n>{from}</n> 承诺：不再接受低于第 {ballot} 轮的命令。',
-  'multi-paxos.promise.why': '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>；告知了 <b>{slots}</b> 个已接受的槽位',
+  'multi-paxos.promise.why':
+    '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>；告知了 <b>{slots}</b> 个已接受的槽位',
   'multi-paxos.prepare-refused.sentence': '<n>{node}</n> 没有向 <n>{from}</n> 作出承诺：自己已承诺过相同或更高的轮次。',
   'multi-paxos.prepare-refused.why': '<v>ballot</v>= <b>{ballot}</b> ≤ promised = <b>{promised}</b>，不作承诺',
   'multi-paxos.promised.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的承诺。',
   'multi-paxos.promised.why': '<v>承诺</v>= <b>{promises}</b>；多数派 = <b>{majority}</b>',
   'multi-paxos.leader.sentence': '<n>{node}</n> 在第 {ballot} 轮成为领导者；如有尚未决定的槽位，就为它们提议值。',
-  'multi-paxos.leader.why': '<v>承诺</v>= <b>{promises}</b> ≥ 多数派 = <b>{majority}</b>；重新提议 <b>{slots}</b> 个，用空操作填补空缺 <b>{gaps}</b> 个',
+  'multi-paxos.leader.why':
+    '<v>承诺</v>= <b>{promises}</b> ≥ 多数派 = <b>{majority}</b>；重新提议 <b>{slots}</b> 个，用空操作填补空缺 <b>{gaps}</b> 个',
   'multi-paxos.follow.sentence': '<n>{node}</n> 开始跟随第 {ballot} 轮的领导者 <n>{leader}</n>。',
   'multi-paxos.step-down.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知有更高的轮次，转为跟随者。',
   'multi-paxos.step-down.why': '<v>promised</v>= <b>{promised}</b> > 自己的轮次 <b>{ballot}</b>',
-  'multi-paxos.old-leader.sentence': '<n>{node}</n> 拒绝了 <n>{from}</n> 的消息：对方仍以领导者身份发送，但轮次已过期。',
+  'multi-paxos.old-leader.sentence':
+    '<n>{node}</n> 拒绝了 <n>{from}</n> 的消息：对方仍以领导者身份发送，但轮次已过期。',
   'multi-paxos.old-leader.why': '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>，不能接受',
   'multi-paxos.propose.sentence': '<n>{node}</n> 为槽位 {slot} 提议 <b>{command}</b>，不必再请求承诺。',
   'multi-paxos.propose.why': '<v>ballot</v>= <b>{ballot}</b>；需要 <b>{servers}</b> 台中的 <b>{majority}</b> 台接受',
@@ -25,7 +30,8 @@ export const texts = {
   'multi-paxos.accepted.sentence': '<n>{node}</n> 得知 <n>{from}</n> 已接受槽位 {slot} 的命令。',
   'multi-paxos.accepted.why': '<v>已接受</v>= <b>{accepts}</b>；多数派 = <b>{majority}</b>',
   'multi-paxos.chosen.sentence': '日志到槽位 {slot} 为止都已决定：每个槽位的命令都已被多数派接受。',
-  'multi-paxos.chosen.why': '<v>已接受</v>= <b>{accepts}</b> ≥ 多数派 = <b>{majority}</b>；此前决定到 <b>{was}</b>；第 <b>{ballot}</b> 轮',
+  'multi-paxos.chosen.why':
+    '<v>已接受</v>= <b>{accepts}</b> ≥ 多数派 = <b>{majority}</b>；此前决定到 <b>{was}</b>；第 <b>{ballot}</b> 轮',
   'multi-paxos.apply.sentence': '<n>{node}</n> 应用了槽位 {slot} 的命令：<b>{command}</b>。',
   'multi-paxos.apply.sentence_no-op': '<n>{node}</n> 应用了槽位 {slot} 的空操作，状态不变。',
   'multi-paxos.apply.why': '<v>轮次</v>= <b>{ballot}</b>',
@@ -52,7 +58,8 @@ export const texts = {
   'invariant.multi-paxos.slot-agreement': '所有服务器在每个槽位应用相同的命令',
   'invariant.multi-paxos.slot-agreement.broken': '在槽位 {slot}，<n>{node}</n> 应用的命令与 <n>{other}</n> 不同。',
   'invariant.multi-paxos.ballot-owner': '每个轮次只有一个领导者',
-  'invariant.multi-paxos.ballot-owner.broken': '<n>{node}</n> 以第 {ballot} 轮担任领导者，而 <n>{other}</n> 已用过这一轮。',
+  'invariant.multi-paxos.ballot-owner.broken':
+    '<n>{node}</n> 以第 {ballot} 轮担任领导者，而 <n>{other}</n> 已用过这一轮。',
   'metric.multiPaxosMessages': 'Multi-Paxos 发出的消息',
   'metric.multiPaxosBytes': 'Multi-Paxos 发出的字节',
   'metric.ballotsWon': '至今的领导者',
@@ -61,7 +68,8 @@ export const texts = {
   'multi-paxos.node.server': '服务器',
   'multi-paxos.term': '第 {term} 轮',
   'multi-paxos.disagree': '让两台服务器在同一槽位应用不同的命令。',
-  'multi-paxos.disagree.answer': '断网、延迟和崩溃都做不到。新领导者要询问多数派，其中必有一台接受过已选定的命令，于是它会重新提议这条命令。只有磁盘数据丢失，或关掉某条规则，才会出现不同的命令。例如：等一条命令选定后，让所有服务器崩溃并丢失磁盘，全部重启，再向新领导者提出另一条命令。',
+  'multi-paxos.disagree.answer':
+    '断网、延迟和崩溃都做不到。新领导者要询问多数派，其中必有一台接受过已选定的命令，于是它会重新提议这条命令。只有磁盘数据丢失，或关掉某条规则，才会出现不同的命令。例如：等一条命令选定后，让所有服务器崩溃并丢失磁盘，全部重启，再向新领导者提出另一条命令。',
   'setting.multi-paxos.electionTimeoutMin': '最短选举超时',
   'setting.multi-paxos.electionTimeoutMax': '最长选举超时',
   'setting.multi-paxos.heartbeatInterval': '心跳间隔',

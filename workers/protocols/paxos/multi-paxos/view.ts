@@ -26,10 +26,15 @@ export const multiPaxosLooks: ProtocolLooks<Message> = {
   carries: () => [],
   marks(message) {
     if (message.kind === 'Refused') return { refused: true };
-    const entries = message.kind === 'Promise' ? message.accepted.length : message.kind === 'Chosen' ? message.entries.length : 0;
+    const entries =
+      message.kind === 'Promise' ? message.accepted.length : message.kind === 'Chosen' ? message.entries.length : 0;
     return entries > 0 ? { entries } : {};
   },
-  compares: { ballot: ({ numbers }) => numbers['ballot'], slot: ({ numbers }) => numbers['lastSlot'], chosen: ({ numbers }) => numbers['chosen'] },
+  compares: {
+    ballot: ({ numbers }) => numbers['ballot'],
+    slot: ({ numbers }) => numbers['lastSlot'],
+    chosen: ({ numbers }) => numbers['chosen'],
+  },
   termOf: ({ numbers }) => numbers['ballot'],
   termName: 'multi-paxos.term',
   roles: {
@@ -38,11 +43,22 @@ export const multiPaxosLooks: ProtocolLooks<Message> = {
     follower: { look: 'open', hue: 'slate' },
   },
   asks: [
-    { id: 'propose-slot', fields: [{ name: 'command', kind: 'text' }], offered: ({ role }) => role === 'leader', request: (values): Request => ({ kind: 'propose', data: values['command'] ?? '' }) },
-    { id: 'lead', fields: [], offered: ({ role }) => role !== 'leader', request: (): Request => ({ kind: 'campaign' }) },
+    {
+      id: 'propose-slot',
+      fields: [{ name: 'command', kind: 'text' }],
+      offered: ({ role }) => role === 'leader',
+      request: (values): Request => ({ kind: 'propose', data: values['command'] ?? '' }),
+    },
+    {
+      id: 'lead',
+      fields: [],
+      offered: ({ role }) => role !== 'leader',
+      request: (): Request => ({ kind: 'campaign' }),
+    },
   ],
   challenges: [{ id: 'multi-paxos.disagree', violates: 'multi-paxos.slot-agreement' }],
-  requestText: (request) => (isPropose(request) ? (typeof request.data === 'string' ? request.data : JSON.stringify(request.data)) : ''),
+  requestText: (request) =>
+    isPropose(request) ? (typeof request.data === 'string' ? request.data : JSON.stringify(request.data)) : '',
   notes: {
     'multi-paxos.recover': { weight: 82, slots: ['node', 'ballot', 'slots'] },
     'multi-paxos.campaign': { weight: 86, slots: ['node', 'ballot', 'was', 'slot', 'majority', 'servers'] },

@@ -15,7 +15,10 @@ export function reported(self: Process, state: ServerState): Proposal | null {
   return self.bug('accepted-forgotten') ? null : state.accepted;
 }
 
-/** Phase 1 (b): it promises a ballot above all that it has answered. @returns null where it has promised as much already */
+/**
+ * Phase 1 (b): it promises a ballot above all that it has answered.
+ * @returns null where it has promised as much already
+ */
 function promise(self: Process, state: ServerState, ballot: number): ServerState | null {
   if (ballot <= state.ballot) return null;
   return self.bug('no-promise') ? state : remember(self, { ...state, ballot });

@@ -2,8 +2,20 @@ import type { BugSwitch } from '../../../model/protocol.ts';
 
 /** Rules of Paxos that can be turned off, each with where it stands. */
 export const paxosBugs: readonly BugSwitch[] = [
-  { name: 'accepted-forgotten', rule: 'Paxos Made Simple, section 2.2, phase 1 (b): a promise tells the highest-numbered proposal that was accepted' },
-  { name: 'any-ballot-accepted', rule: 'Paxos Made Simple, section 2.2, phase 2 (b): nothing is accepted below a ballot that was promised' },
-  { name: 'no-promise', rule: 'Paxos Made Simple, section 2.2, phase 1 (b): an answer to prepare promises to accept nothing below its ballot' },
-  { name: 'majority-floor-half', rule: 'Paxos Made Simple, section 2.2: a majority of n acceptors is ⌊n / 2⌋ + 1 of them' },
+  {
+    name: 'accepted-forgotten',
+    rule: 'Paxos Made Simple, section 2.2, phase 1 (b): a promise tells the highest-numbered proposal that was accepted',
+  },
+  {
+    name: 'any-ballot-accepted',
+    rule: 'Paxos Made Simple, section 2.2, phase 2 (b): nothing is accepted below a ballot that was promised',
+  },
+  {
+    name: 'no-promise',
+    rule: 'Paxos Made Simple, section 2.2, phase 1 (b): an answer to prepare promises to accept nothing below its ballot',
+  },
+  {
+    name: 'majority-floor-half',
+    rule: 'Paxos Made Simple, section 2.2: a majority of n acceptors is ⌊n / 2⌋ + 1 of them',
+  },
 ];

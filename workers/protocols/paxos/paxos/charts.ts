@@ -1,4 +1,7 @@
-/** The stairs of promises: each acceptor's highest ballot over time, the accepts that came too late for it, and where two majorities overlap. */
+/**
+ * The stairs of promises: each acceptor's highest ballot over time, the accepts that came too late for it, and where
+ * two majorities overlap.
+ */
 import type { Chart, ChartFold, ChartMark } from '../../../model/chart.ts';
 import type { NoteArgs } from '../../../model/event.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
@@ -15,7 +18,9 @@ type Stairs = {
   readonly ballots: number;
   /** How many acceptors a value needs. */
   readonly majority: number;
-  /** Who has accepted in which ballot, whatever became of them afterwards: most accepts first, then the newer ballot. */
+  /**
+   * Who has accepted in which ballot, whatever became of them afterwards: most accepts first, then the newer ballot.
+   */
   readonly tallies: readonly Tally[];
   /** When the ballots that are shown began, and when the last thing happened in them. */
   readonly begun: readonly Nanoseconds[];
@@ -27,7 +32,18 @@ type Stairs = {
   readonly chosen: NoteArgs | null;
 };
 
-const nothing: Stairs = { promised: [], marks: [], ballots: 0, majority: 0, tallies: [], begun: [], until: 0, majorities: [], refused: null, chosen: null };
+const nothing: Stairs = {
+  promised: [],
+  marks: [],
+  ballots: 0,
+  majority: 0,
+  tallies: [],
+  begun: [],
+  until: 0,
+  majorities: [],
+  refused: null,
+  chosen: null,
+};
 
 /** So many ballots can be read at once; with the next one, the older half leaves the chart. */
 const BALLOTS_SHOWN = 6;
@@ -36,11 +52,24 @@ const TALLIES_MAX = 64;
 
 type Step = (stairs: Stairs, args: NoteArgs, time: Nanoseconds) => Partial<Stairs>;
 
-function withMark({ marks }: Stairs, key: string, args: NoteArgs, time: Nanoseconds, refused: boolean): readonly ChartMark[] {
-  return [...marks, { name: String(args['node']), time, value: Number(args['ballot']), refused, text: { key, args } }].slice(-MARKS_MAX);
+function withMark(
+  { marks }: Stairs,
+  key: string,
+  args: NoteArgs,
+  time: Nanoseconds,
+  refused: boolean,
+): readonly ChartMark[] {
+  return [
+    ...marks,
+    { name: String(args['node']), time, value: Number(args['ballot']), refused, text: { key, args } },
+  ].slice(-MARKS_MAX);
 }
 
-const begin: Step = ({ ballots, begun }, { majority }, time) => ({ ballots: ballots + 1, majority: Number(majority), begun: [...(begun.length < BALLOTS_SHOWN ? begun : begun.slice(BALLOTS_SHOWN / 2)), time] });
+const begin: Step = ({ ballots, begun }, { majority }, time) => ({
+  ballots: ballots + 1,
+  majority: Number(majority),
+  begun: [...(begun.length < BALLOTS_SHOWN ? begun : begun.slice(BALLOTS_SHOWN / 2)), time],
+});
 
 const promise: Step = (stairs, args, time) => ({
   promised: withPoint(stairs.promised, String(args['node']), [time, Number(args['ballot'])]),
@@ -51,22 +80,34 @@ const accept: Step = ({ tallies }, args) => {
   const [ballot, node] = [Number(args['ballot']), String(args['node'])];
   const before = tallies.find((tally) => tally.ballot === ballot);
   const tally = { ballot, value: String(args['value']), by: [...new Set([...(before?.by ?? []), node])] };
-  return { tallies: [...tallies.filter((other) => other !== before), tally].toSorted((a, b) => b.by.length - a.by.length || b.ballot - a.ballot).slice(0, TALLIES_MAX) };
+  return {
+    tallies: [...tallies.filter((other) => other !== before), tally]
+      .toSorted((a, b) => b.by.length - a.by.length || b.ballot - a.ballot)
+      .slice(0, TALLIES_MAX),
+  };
 };
 
 /** A proposer that is an acceptor too accepts its own proposal without a message. */
 const gather: Step = (stairs, args, time) => {
   const members = args['from'] as readonly NodeId[];
-  return { majorities: [...stairs.majorities.slice(-1), { ballot: Number(args['ballot']), members }], ...(members.includes(String(args['node'])) && accept(stairs, args, time)) };
+  return {
+    majorities: [...stairs.majorities.slice(-1), { ballot: Number(args['ballot']), members }],
+    ...(members.includes(String(args['node'])) && accept(stairs, args, time)),
+  };
 };
 
 const refuse: Step = (stairs, said, time) => {
-  const outdone = stairs.promised.find(({ name }) => name === said['node'])?.points.find(([, ballot]) => ballot > Number(said['ballot']));
+  const outdone = stairs.promised
+    .find(({ name }) => name === said['node'])
+    ?.points.find(([, ballot]) => ballot > Number(said['ballot']));
   // An acceptor that has outdone the ballot with a proposal of its own has sent no promise.
   if (!outdone) return { marks: withMark(stairs, 'paxos.chart.refused', said, time, true) };
   const args = { ...said, promised: outdone[1], late: millisecondsOf(time - outdone[0]) };
   const isNewer = Number(said['ballot']) > Number(stairs.refused?.['ballot'] ?? 0);
-  return { marks: withMark(stairs, 'paxos.chart.too-late', args, time, true), refused: isNewer ? args : stairs.refused };
+  return {
+    marks: withMark(stairs, 'paxos.chart.too-late', args, time, true),
+    refused: isNewer ? args : stairs.refused,
+  };
 };
 
 const steps = new Map<string, Step>([
@@ -122,9 +163,16 @@ export const paxosCharts: readonly ChartFold[] = [
     initial: nothing,
     step(value, { effects, time }) {
       let stairs = value as Stairs;
-      for (const effect of effects) if (effect.kind === 'note') stairs = { ...stairs, ...steps.get(effect.key)?.(stairs, effect.args, time), until: time };
+      for (const effect of effects) {
+        if (effect.kind === 'note') {
+          stairs = { ...stairs, ...steps.get(effect.key)?.(stairs, effect.args, time), until: time };
+        }
+      }
       return stairs;
     },
-    read: (value) => ({ charts: (value as Stairs).promised.length === 0 ? [] : [chartOf(value as Stairs)], warnings: [] }),
+    read: (value) => ({
+      charts: (value as Stairs).promised.length === 0 ? [] : [chartOf(value as Stairs)],
+      warnings: [],
+    }),
   },
 ];

@@ -30,16 +30,22 @@ function disagreement(look: Look): NoteArgs | null {
 
 const agreement: Invariant = ofState({
   name: 'paxos.agreement',
-  source: 'Paxos Made Simple, section 2.1: only a single value is chosen, and a process never learns that another one was',
+  source:
+    'Paxos Made Simple, section 2.1: only a single value is chosen, and a process never learns that another one was',
   on: CHANGES,
   wrong: disagreement,
 });
 
 /** What the acceptor of this event has just accepted; null where it accepted nothing. */
-function acceptedAt({ process, node, effects }: TapeEvent, look: Look): { readonly node: NodeId; readonly ballot: number; readonly value: string } | null {
+function acceptedAt(
+  { process, node, effects }: TapeEvent,
+  look: Look,
+): { readonly node: NodeId; readonly ballot: number; readonly value: string } | null {
   if (process !== 'paxos' || node === null || !effects.some(({ kind }) => kind === 'persist')) return null;
   const state = look.state(node, 'paxos') as State | undefined;
-  return state?.role === 'server' && state.accepted ? { node, ballot: state.accepted.ballot, value: state.accepted.wish.value } : null;
+  return state?.role === 'server' && state.accepted
+    ? { node, ballot: state.accepted.ballot, value: state.accepted.wish.value }
+    : null;
 }
 
 const validity: Invariant = {
@@ -72,7 +78,8 @@ type Promised = { readonly [node: NodeId]: number };
 
 const promisesKept: Invariant = {
   name: 'paxos.promises-kept',
-  source: 'Paxos Made Simple, section 2.2, P1a: an acceptor accepts a proposal numbered n if and only if it has not answered a prepare request above n',
+  source:
+    'Paxos Made Simple, section 2.2, P1a: an acceptor accepts a proposal numbered n if and only if it has not answered a prepare request above n',
   sense: 'always',
   on: ['paxos.promise', 'paxos.promise-accepted', 'paxos.accept'],
   initial: {},
@@ -83,7 +90,9 @@ const promisesKept: Invariant = {
       const message = effect.message as Message;
       if (message.kind === 'Promise') return { ...promised, [node]: message.ballot };
       const highest = lookUp(promised, node) ?? 0;
-      if (message.kind === 'Accepted' && message.ballot < highest) broken({ node, ballot: message.ballot, promised: highest });
+      if (message.kind === 'Accepted' && message.ballot < highest) {
+        broken({ node, ballot: message.ballot, promised: highest });
+      }
     }
     return value;
   },
@@ -97,7 +106,8 @@ type Ballots = {
 
 const chosenStays: Invariant = {
   name: 'paxos.chosen-stays',
-  source: 'Paxos Made Simple, section 2.2, P2a: if a proposal with value v is chosen, every higher-numbered proposal that is accepted has value v',
+  source:
+    'Paxos Made Simple, section 2.2, P2a: if a proposal with value v is chosen, every higher-numbered proposal that is accepted has value v',
   sense: 'always',
   on: CHANGES,
   initial: { accepted: [], chosen: null },
@@ -109,11 +119,17 @@ const chosenStays: Invariant = {
     const before = ballots.accepted.find((known) => known.ballot === ballot);
     if (before?.by.includes(node)) return value;
     const { chosen } = ballots;
-    if (chosen && ballot > chosen.ballot && accepted.value !== chosen.value) broken({ node, ballot, value: accepted.value, chosen: chosen.value, before: chosen.ballot });
+    if (chosen && ballot > chosen.ballot && accepted.value !== chosen.value) {
+      broken({ node, ballot, value: accepted.value, chosen: chosen.value, before: chosen.ballot });
+    }
     const now = { ballot, value: accepted.value, by: [...(before?.by ?? []), node] };
     const all = [...ballots.accepted.filter((known) => known !== before), now];
     const config = look.config(node, 'paxos') as Config;
-    const majority = majorityOf({ config, peers: look.nodes.filter((other) => look.config(other, 'paxos') !== undefined), bug: () => false });
+    const majority = majorityOf({
+      config,
+      peers: look.nodes.filter((other) => look.config(other, 'paxos') !== undefined),
+      bug: () => false,
+    });
     const isChosen = now.by.length >= majority && (!chosen || ballot < chosen.ballot);
     return { accepted: all, chosen: isChosen ? { ballot, value: now.value } : chosen };
   },
@@ -121,7 +137,13 @@ const chosenStays: Invariant = {
 
 export const paxosInvariants: readonly Invariant[] = [agreement, validity, promisesKept, chosenStays];
 
-type Counts = { readonly messages: number; readonly bytes: number; readonly ballots: number; readonly refusals: number; readonly chosenAt: Nanoseconds | null };
+type Counts = {
+  readonly messages: number;
+  readonly bytes: number;
+  readonly ballots: number;
+  readonly refusals: number;
+  readonly chosenAt: Nanoseconds | null;
+};
 
 const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
   on: CHANGES,

@@ -5,24 +5,45 @@ import type { TextRef, View } from '../../../model/view.ts';
 import type { Message, Proposal, ServerState, State } from './state.ts';
 import { paxosLooks } from './view.ts';
 
-function saysOf({ acceptor, ballot, wish, chosen, accepted, promises, majority, accepts }: ServerState): TextRef | null {
+function saysOf({
+  acceptor,
+  ballot,
+  wish,
+  chosen,
+  accepted,
+  promises,
+  majority,
+  accepts,
+}: ServerState): TextRef | null {
   if (chosen) return { key: 'paxos.says.chosen', args: { value: accepted!.wish.value } };
   // `majority` is that of an earlier ballot until this one has as many promises.
   const isInPhaseTwo = accepts.length > 0 || (majority.length > 0 && promises.length >= majority.length);
-  if (wish) return isInPhaseTwo ? { key: 'paxos.says.accepts', args: { value: wish.value, accepts: accepts.length } } : { key: 'paxos.says.promises', args: { value: wish.value, promises: promises.length } };
+  if (wish) {
+    return isInPhaseTwo
+      ? { key: 'paxos.says.accepts', args: { value: wish.value, accepts: accepts.length } }
+      : { key: 'paxos.says.promises', args: { value: wish.value, promises: promises.length } };
+  }
   if (accepted) return { key: 'paxos.says.accepted', args: { ballot: accepted.ballot, value: accepted.wish.value } };
   return acceptor && ballot > 0 ? { key: 'paxos.says.nothing' } : null;
 }
 
 function project(state: State): View {
-  if (state.role === 'client') return { glyph: 'client', role: 'client', numbers: {}, ...(state.read !== null && { says: { key: 'paxos.says.chosen', args: { value: state.read } } }) };
+  if (state.role === 'client') {
+    return {
+      glyph: 'client',
+      role: 'client',
+      numbers: {},
+      ...(state.read !== null && { says: { key: 'paxos.says.chosen', args: { value: state.read } } }),
+    };
+  }
   const says = saysOf(state);
   return {
     glyph: 'disc',
     role: state.chosen ? 'informed' : state.wish ? 'proposer' : state.acceptor ? 'acceptor' : 'learner',
     ...(state.ballot > 0 && { badge: `B${state.ballot}` }),
     ...(says && { says }),
-    ...(state.wish && !state.chosen && { quorum: state.majority.length > 0 ? state.majority : state.promises.map(({ from }) => from) }),
+    ...(state.wish &&
+      !state.chosen && { quorum: state.majority.length > 0 ? state.majority : state.promises.map(({ from }) => from) }),
     numbers: { ballot: state.ballot, accepted: state.accepted?.ballot ?? 0 },
   };
 }
@@ -37,7 +58,12 @@ function knowledgePanel({ acceptor, ballot, accepted, chosen }: ServerState): Pa
     id: 'knowledge',
     title: { key: 'paxos.panel.knowledge' },
     fields: [
-      ...(acceptor ? [{ name: 'paxos.field.promised', value: ballot > 0 ? String(ballot) : '–' }, { name: 'paxos.field.accepted', value: proposalText(accepted) }] : []),
+      ...(acceptor
+        ? [
+            { name: 'paxos.field.promised', value: ballot > 0 ? String(ballot) : '–' },
+            { name: 'paxos.field.accepted', value: proposalText(accepted) },
+          ]
+        : []),
       { name: 'paxos.field.chosen', value: chosen ? accepted!.wish.value : { key: 'paxos.field.unknown' } },
     ],
   };
@@ -51,10 +77,22 @@ function ballotPanel({ promises, accepts, wish }: ServerState): Panel {
     id: 'ballot',
     title: { key: 'paxos.panel.ballot' },
     aside: { key: 'paxos.panel.ballot.wants', args: { value: wish!.value } },
-    columns: [{ title: 'paxos.column.acceptor' }, { title: 'paxos.column.promised' }, { title: 'paxos.column.told' }, { title: 'paxos.column.accepted' }],
+    columns: [
+      { title: 'paxos.column.acceptor' },
+      { title: 'paxos.column.promised' },
+      { title: 'paxos.column.told' },
+      { title: 'paxos.column.accepted' },
+    ],
     rows: nodes.map((node) => {
       const promise = promises.find(({ from }) => from === node);
-      return { cells: [{ value: node, node }, { value: promise ? '✓' : '…' }, { value: proposalText(promise?.accepted ?? null), style: 'muted' }, { value: accepts.includes(node) ? '✓' : '…' }] };
+      return {
+        cells: [
+          { value: node, node },
+          { value: promise ? '✓' : '…' },
+          { value: proposalText(promise?.accepted ?? null), style: 'muted' },
+          { value: accepts.includes(node) ? '✓' : '…' },
+        ],
+      };
     }),
   };
 }

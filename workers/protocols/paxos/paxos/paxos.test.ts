@@ -14,13 +14,21 @@ import type { Message, ServerState } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
 const stateOf = (done: Run, node: string): ServerState => done.kernel.look.state(node, 'paxos') as ServerState;
-const chosenBy = (done: Run): (string | null)[] => ['S1', 'S2', 'S3', 'S4', 'S5'].map((node) => (stateOf(done, node).chosen ? stateOf(done, node).accepted!.wish.value : null));
-const said = (done: Run, key: string): unknown[] => notes(done, key).map(({ node, args }) => [node, args['ballot'], args['value']]);
+const chosenBy = (done: Run): (string | null)[] =>
+  ['S1', 'S2', 'S3', 'S4', 'S5'].map((node) =>
+    stateOf(done, node).chosen ? stateOf(done, node).accepted!.wish.value : null,
+  );
+const said = (done: Run, key: string): unknown[] =>
+  notes(done, key).map(({ node, args }) => [node, args['ballot'], args['value']]);
 
 test('section 2.1: a value that nobody proposed, put into a message on its way, violates validity', () => {
   const sends = toEnd(round).events.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'send'));
   const { packet, flight } = sends.find(({ message }) => (message as Message).kind === 'Accept')!;
-  const forged = at(flight!.arrive - 1, { kind: 'change', packet, message: { kind: 'Accept', ballot: 2, wish: { value: 'milk', client: null } } });
+  const forged = at(flight!.arrive - 1, {
+    kind: 'change',
+    packet,
+    message: { kind: 'Accept', ballot: 2, wish: { value: 'milk', client: null } },
+  });
   expect(violations(run(round, round.horizon, [forged]))[0]).toMatch(/^paxos.validity .*milk/);
 });
 
@@ -36,12 +44,16 @@ describe('section 2.2', () => {
 
   test('"v is the value of the highest-numbered proposal among the responses": what may be chosen is proposed again', () => {
     const done = toEnd(forgetful);
-    expect(notes(done, 'paxos.adopt').map(({ node, args }) => [node, args['value'], args['own']])).toEqual([['S2', 'tea', 'coffee']]);
+    expect(notes(done, 'paxos.adopt').map(({ node, args }) => [node, args['value'], args['own']])).toEqual([
+      ['S2', 'tea', 'coffee'],
+    ]);
     expect(stateOf(done, 'S2').accepted!.wish.value).toBe('tea');
   });
 
   test('an acceptor that loses its disk lets another value be chosen, and the checks say so', () => {
-    const interventions = forgetful.interventions.map((action) => (action.id === 'crash' ? happens('crash', action.at.time, { kind: 'crash', node: 'S4', disk: 'lost' }) : action));
+    const interventions = forgetful.interventions.map((action) =>
+      action.id === 'crash' ? happens('crash', action.at.time, { kind: 'crash', node: 'S4', disk: 'lost' }) : action,
+    );
     expect(violations(toEnd({ ...forgetful, interventions })).join()).toContain('paxos.chosen-stays');
   });
 });
@@ -57,9 +69,19 @@ describe('section 2.4: "two proposers each keep issuing a sequence of proposals 
     const done = run(twoProposersNoDecision, 1255 * MILLISECOND);
     const { folds, world, look } = done.kernel;
     expect(folds.chartReading(world, look).charts).toMatchObject([
-      { findings: [{ key: 'paxos.chart.open' }, { args: { node: 'S4', ballot: 4, promised: 7, late: 10 } }, { args: { accepts: 1, majority: 2 } }, { args: { members: ['S4', 'S5'], others: ['S3', 'S4'], shared: ['S4'] } }] },
+      {
+        findings: [
+          { key: 'paxos.chart.open' },
+          { args: { node: 'S4', ballot: 4, promised: 7, late: 10 } },
+          { args: { accepts: 1, majority: 2 } },
+          { args: { members: ['S4', 'S5'], others: ['S3', 'S4'], shared: ['S4'] } },
+        ],
+      },
     ]);
-    expect(['S1', 'S2'].map((node) => stateOf(done, node).majority)).toEqual([['S3', 'S4'], ['S4', 'S5']]);
+    expect(['S1', 'S2'].map((node) => stateOf(done, node).majority)).toEqual([
+      ['S3', 'S4'],
+      ['S4', 'S5'],
+    ]);
   });
 
   test.each([1, 2, 3, 4, 5, 6, 7, 8])('a pause at random ends it (seed %i)', (seed) => {
@@ -76,15 +98,40 @@ describe('section 2.4: "two proposers each keep issuing a sequence of proposals 
 
 describe('section 2.5', () => {
   test('"different proposers choose their numbers from disjoint sets", each above all it has met', () => {
-    const self = (id: string) => ({ id, peers: ['S1', 'S2', 'S3'], config: { proposers: ['S1', 'S2'], acceptors: [], clients: [], distinguished: '', refusals: true, timeout: 0, backoff: 0 } });
-    expect([0, 2, 3, 4, 5, 9].map((seen) => [ballotAbove(self('S1'), seen), ballotAbove(self('S2'), seen)])).toEqual([[2, 3], [4, 5], [4, 5], [6, 7], [6, 7], [10, 11]]);
+    const self = (id: string) => ({
+      id,
+      peers: ['S1', 'S2', 'S3'],
+      config: {
+        proposers: ['S1', 'S2'],
+        acceptors: [],
+        clients: [],
+        distinguished: '',
+        refusals: true,
+        timeout: 0,
+        backoff: 0,
+      },
+    });
+    expect([0, 2, 3, 4, 5, 9].map((seen) => [ballotAbove(self('S1'), seen), ballotAbove(self('S2'), seen)])).toEqual([
+      [2, 3],
+      [4, 5],
+      [4, 5],
+      [6, 7],
+      [6, 7],
+      [10, 11],
+    ]);
   });
 
   test('a proposer that was down does not use a ballot twice', () => {
     // S1 is no acceptor: only its own disk remembers what it has tried.
-    const interventions = [happens('down', 30 * MILLISECOND, { kind: 'crash', node: 'S1' }), happens('up', 200 * MILLISECOND, { kind: 'restart', node: 'S1' })];
+    const interventions = [
+      happens('down', 30 * MILLISECOND, { kind: 'crash', node: 'S1' }),
+      happens('up', 200 * MILLISECOND, { kind: 'restart', node: 'S1' }),
+    ];
     const workload = [...round.workload, wants(300 * MILLISECOND, 'S1', 'water')];
-    expect(said(toEnd({ ...round, interventions, workload }), 'paxos.prepare')).toEqual([['S1', 2, 'tea'], ['S1', 4, 'water']]);
+    expect(said(toEnd({ ...round, interventions, workload }), 'paxos.prepare')).toEqual([
+      ['S1', 2, 'tea'],
+      ['S1', 4, 'water'],
+    ]);
   });
 });
 
@@ -106,7 +153,9 @@ test('section 2.2: a value is chosen when a majority has accepted it, before its
 
 test('a value stays chosen when one of the acceptors that chose it crashes', () => {
   const { kernel } = run(round, 140 * MILLISECOND, [at(135 * MILLISECOND, { kind: 'crash', node: 'S4' })]);
-  expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toMatchObject([{ findings: [{ key: 'paxos.chart.unlearned' }] }]);
+  expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toMatchObject([
+    { findings: [{ key: 'paxos.chart.unlearned' }] },
+  ]);
 });
 
 test('every rule that can be turned off says where it stands', () => {

@@ -1,4 +1,6 @@
-/** The proposer: it asks a majority for their promises, and then to accept a value ("Paxos Made Simple", section 2.2). */
+/**
+ * The proposer: it asks a majority for their promises, and then to accept a value ("Paxos Made Simple", section 2.2).
+ */
 import { millisecondsOf } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { accept, remember, reported } from './acceptor.ts';
@@ -25,8 +27,8 @@ export function propose(self: Process, state: ServerState, wish: Wish): ServerSt
 }
 
 /**
- * Phase 1 (a): a ballot above every one that it has met. It is on the disk before it is used (section 2.5), so that none is used
- * twice. What the node is as acceptor promises at once.
+ * Phase 1 (a): a ballot above every one that it has met. It is on the disk before it is used (section 2.5), so that
+ * none is used twice. What the node is as acceptor promises at once.
  */
 export function prepare(self: Process, state: ServerState): ServerState {
   const ballot = ballotAbove(self, state.ballot);
@@ -52,7 +54,13 @@ function isLate({ ballot: now, wish }: ServerState, ballot: number): boolean {
   return ballot !== now || wish === null;
 }
 
-export function onPromise(self: Process, state: ServerState, from: NodeId, ballot: number, accepted: Proposal | null): ServerState {
+export function onPromise(
+  self: Process,
+  state: ServerState,
+  from: NodeId,
+  ballot: number,
+  accepted: Proposal | null,
+): ServerState {
   if (isLate(state, ballot)) {
     self.note('paxos.late', { node: self.id, from, ballot, now: state.ballot });
     return state;
@@ -63,29 +71,43 @@ export function onPromise(self: Process, state: ServerState, from: NodeId, ballo
 /** Another promise. The one that completes the majority begins phase 2; later ones change nothing. */
 function counted(self: Process, state: ServerState, from: NodeId, accepted: Proposal | null): ServerState {
   const heard = new Map([...state.promises.map((known) => [known.from, known.accepted] as const), [from, accepted]]);
-  const promises = acceptorsOf(self).flatMap((node) => (heard.has(node) ? [{ from: node, accepted: heard.get(node)! }] : []));
+  const promises = acceptorsOf(self).flatMap((node) =>
+    heard.has(node) ? [{ from: node, accepted: heard.get(node)! }] : [],
+  );
   const majority = majorityOf(self);
   const after: ServerState = { ...state, promises };
   if (promises.length === majority && state.promises.length < majority) return ask(self, after);
-  if (from !== self.id) self.note('paxos.promised', { node: self.id, from, ballot: state.ballot, promises: promises.length, majority });
+  if (from !== self.id) {
+    self.note('paxos.promised', { node: self.id, from, ballot: state.ballot, promises: promises.length, majority });
+  }
   return after;
 }
 
 /** The newest proposal among those that the promises tell of. */
 function newestOf(promises: ServerState['promises']): Proposal | null {
-  return promises.reduce<Proposal | null>((newest, { accepted }) => (accepted && accepted.ballot > (newest?.ballot ?? 0) ? accepted : newest), null);
+  return promises.reduce<Proposal | null>(
+    (newest, { accepted }) => (accepted && accepted.ballot > (newest?.ballot ?? 0) ? accepted : newest),
+    null,
+  );
 }
 
 /**
- * Phase 2 (a): it asks to accept the value of the newest proposal among the answers, or its own where there is none. That is
- * what makes Paxos safe: a value that may be chosen already is the only one that can follow.
+ * Phase 2 (a): it asks to accept the value of the newest proposal among the answers, or its own where there is none.
+ * That is what makes Paxos safe: a value that may be chosen already is the only one that can follow.
  */
 function ask(self: Process, state: ServerState): ServerState {
   const { ballot, promises } = state;
   const newest = newestOf(promises);
   const wish = newest?.wish ?? state.wish!;
   const acceptors = acceptorsOf(self);
-  const said = { node: self.id, ballot, promises: promises.length, majority: majorityOf(self), from: promises.map(({ from }) => from), value: wish.value };
+  const said = {
+    node: self.id,
+    ballot,
+    promises: promises.length,
+    majority: majorityOf(self),
+    from: promises.map(({ from }) => from),
+    value: wish.value,
+  };
   if (newest) self.note('paxos.adopt', { ...said, newest: newest.ballot, own: state.wish!.value });
   else self.note('paxos.ask', said);
   sendToOthers(self, acceptors, { kind: 'Accept', ballot, wish });
@@ -110,11 +132,31 @@ function countedAccept(self: Process, state: ServerState, from: NodeId): ServerS
   const majority = majorityOf(self);
   const after: ServerState = { ...state, accepts };
   if (accepts.length < majority) {
-    if (from !== self.id) self.note('paxos.accepted', { node: self.id, from, ballot, accepts: accepts.length, majority, value: wish.value });
+    if (from !== self.id) {
+      self.note('paxos.accepted', {
+        node: self.id,
+        from,
+        ballot,
+        accepts: accepts.length,
+        majority,
+        value: wish.value,
+      });
+    }
     return after;
   }
-  self.note('paxos.chosen', { node: self.id, ballot, accepts: accepts.length, majority, by: accepts, value: wish.value });
-  sendToOthers(self, self.peers.filter((node) => !self.config.clients.includes(node)), { kind: 'Chosen', ballot, wish });
+  self.note('paxos.chosen', {
+    node: self.id,
+    ballot,
+    accepts: accepts.length,
+    majority,
+    by: accepts,
+    value: wish.value,
+  });
+  sendToOthers(
+    self,
+    self.peers.filter((node) => !self.config.clients.includes(node)),
+    { kind: 'Chosen', ballot, wish },
+  );
   if (wish.client !== null) self.send(wish.client, { kind: 'Proposed' });
   return learn(self, after, { ballot, wish });
 }
@@ -126,8 +168,17 @@ export function learn(self: Process, state: ServerState, proposal: Proposal): Se
   return remember(self, { ...state, ballot: proposal.ballot, accepted: proposal, chosen: true });
 }
 
-/** A higher ballot is about. It tries again above that one: at once, or after a pause at random that lets the other one through. */
-export function onRefused(self: Process, state: ServerState, from: NodeId, ballot: number, promised: number): ServerState {
+/**
+ * A higher ballot is about. It tries again above that one: at once, or after a pause at random that lets the other one
+ * through.
+ */
+export function onRefused(
+  self: Process,
+  state: ServerState,
+  from: NodeId,
+  ballot: number,
+  promised: number,
+): ServerState {
   if (isLate(state, ballot) || promised <= ballot) {
     self.note('paxos.late', { node: self.id, from, ballot, now: state.ballot });
     return state;
@@ -142,6 +193,13 @@ export function onRefused(self: Process, state: ServerState, from: NodeId, ballo
   const pause = self.random(most + 1);
   self.clearTimer('timeout');
   self.setTimer('backoff', pause);
-  self.note('paxos.back-off', { node: self.id, from, ballot, promised, pause: millisecondsOf(pause), most: millisecondsOf(most) });
+  self.note('paxos.back-off', {
+    node: self.id,
+    from,
+    ballot,
+    promised,
+    pause: millisecondsOf(pause),
+    most: millisecondsOf(most),
+  });
   return outdone;
 }

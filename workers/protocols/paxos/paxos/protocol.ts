@@ -9,14 +9,26 @@ import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { paxosService } from '../../../wire/protocols/consensus-services.ts';
 import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
 
-const blank: ServerState = { role: 'server', acceptor: false, ballot: 0, accepted: null, wish: null, promises: [], majority: [], accepts: [], attempts: 0, chosen: false };
+const blank: ServerState = {
+  role: 'server',
+  acceptor: false,
+  ballot: 0,
+  accepted: null,
+  wish: null,
+  promises: [],
+  majority: [],
+  accepts: [],
+  attempts: 0,
+  chosen: false,
+};
 
 function startServer(self: Process, disk: Disk | undefined): ServerState {
   const fresh = { ...blank, acceptor: acceptorsOf(self).includes(self.id) };
   if (!disk) return fresh;
   const { ballot: promised, accepted } = disk;
-  if (accepted) self.note('paxos.recover', { node: self.id, promised, accepted: accepted.ballot, value: accepted.wish.value });
-  else self.note('paxos.recover-blank', { node: self.id, promised });
+  if (accepted) {
+    self.note('paxos.recover', { node: self.id, promised, accepted: accepted.ballot, value: accepted.wish.value });
+  } else self.note('paxos.recover-blank', { node: self.id, promised });
   return { ...fresh, ...disk };
 }
 
@@ -63,9 +75,12 @@ export const paxos: Protocol<Config, State, Message, Timer, Request> = {
   header: LOWER_HEADERS,
   settling: () => 0,
   size: grpcLengths(paxosService),
-  start: (self, config, disk) => (config.clients.includes(self.id) ? startClient(self) : startServer(self, disk as Disk | undefined)),
-  receive: (self, state, from, message) => (state.role === 'client' ? receiveAtClient(self, state, from, message) : receiveAtServer(self, state, from, message)),
-  expire: (self, state) => (state.role === 'client' || state.chosen || state.wish === null ? state : prepare(self, state)),
+  start: (self, config, disk) =>
+    config.clients.includes(self.id) ? startClient(self) : startServer(self, disk as Disk | undefined),
+  receive: (self, state, from, message) =>
+    state.role === 'client' ? receiveAtClient(self, state, from, message) : receiveAtServer(self, state, from, message),
+  expire: (self, state) =>
+    state.role === 'client' || state.chosen || state.wish === null ? state : prepare(self, state),
   request(self, state, { value }) {
     if (state.role === 'client') return state;
     if (!state.chosen) return propose(self, state, { value, client: null });

@@ -32,8 +32,9 @@ export function majorityOf(self: Pick<Process, 'config' | 'peers' | 'bug'>): num
 }
 
 /**
- * The next ballot of the proposer at this place: one round above the highest that it has met. "Different proposers choose their
- * numbers from disjoint sets" (section 2.5): of n proposers, the one at place p takes n + p in round 1, 2n + p in round 2 and so on.
+ * The next ballot of the proposer at this place: one round above the highest that it has met. "Different proposers
+ * choose their numbers from disjoint sets" (section 2.5): of n proposers, the one at place p takes n + p in round 1, 2n
+ * + p in round 2 and so on.
  */
 export function nextBallot(seen: number, place: number, count: number): number {
   return (Math.floor(seen / count) + 1) * count + place;

@@ -1,7 +1,10 @@
 import type { Requests, Settings } from '../../../model/setting.ts';
 import { DAY, MILLISECOND } from '../../../model/time.ts';
 
-/** Who has which role ("Paxos Made Simple", section 2); a node may have several. Empty: every node that runs Paxos and is no client. */
+/**
+ * Who has which role ("Paxos Made Simple", section 2); a node may have several. Empty: every node that runs Paxos and
+ * is no client.
+ */
 export const paxosSettings = {
   proposers: { type: 'node', list: true, default: [] },
   acceptors: { type: 'node', list: true, default: [] },
@@ -13,7 +16,10 @@ export const paxosSettings = {
   refusals: { type: 'boolean', default: true },
   /** How long a proposer waits for a majority before it tries a higher ballot; 0: for ever. */
   timeout: { type: 'duration', default: 100 * MILLISECOND, maximum: DAY },
-  /** After a refusal it waits at random, at most this long, and twice as long after each further refusal; 0: it tries again at once. */
+  /**
+   * After a refusal it waits at random, at most this long, and twice as long after each further refusal; 0: it tries
+   * again at once.
+   */
   backoff: { type: 'duration', default: 0, maximum: DAY },
 } as const satisfies Settings;
 

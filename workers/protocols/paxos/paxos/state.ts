@@ -1,7 +1,7 @@
 /**
  * Single-decree Paxos (Lamport, "Paxos Made Simple", 2001): nodes agree on one value.
- * To read in this order: `protocol.ts`, `proposer.ts` (phases 1 and 2 as the proposer sees them), `acceptor.ts` (what it may
- * answer), `client.ts`.
+ * To read in this order: `protocol.ts`, `proposer.ts` (phases 1 and 2 as the proposer sees them), `acceptor.ts` (what
+ * it may answer), `client.ts`.
  */
 import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -34,7 +34,10 @@ export type ServerState = {
   readonly role: 'server';
   /** Whether its promises and votes count; the others propose and learn. */
   readonly acceptor: boolean;
-  /** As acceptor, what it has promised: nothing below this. As proposer, the ballot that it tries, unless it has met a higher one. */
+  /**
+   * As acceptor, what it has promised: nothing below this. As proposer, the ballot that it tries, unless it has met a
+   * higher one.
+   */
   readonly ballot: number;
   /** As acceptor: the newest proposal that it has accepted. */
   readonly accepted: Proposal | null;
@@ -42,7 +45,10 @@ export type ServerState = {
   readonly wish: Wish | null;
   /** Who has promised in its ballot, and what they had accepted, in the order of the acceptors. */
   readonly promises: readonly { readonly from: NodeId; readonly accepted: Proposal | null }[];
-  /** Its last majority of promises, which stays on show while it tries again. Empty without refusals, so that the explored states are those of the published model. */
+  /**
+   * Its last majority of promises, which stays on show while it tries again. Empty without refusals, so that the
+   * explored states are those of the published model.
+   */
   readonly majority: readonly NodeId[];
   /** Who has accepted in its ballot, in the order of the acceptors. */
   readonly accepts: readonly NodeId[];
@@ -62,5 +68,8 @@ export type ClientState = {
 export type State = ServerState | ClientState;
 /** The `timeout` of an attempt, and the pause after a refusal. */
 export type Timer = 'timeout' | 'backoff';
-/** What an acceptor must remember (section 2.5): "the highest-numbered proposal that it has ever accepted and the … highest-numbered prepare request to which it has responded". */
+/**
+ * What an acceptor must remember (section 2.5): "the highest-numbered proposal that it has ever accepted and the …
+ * highest-numbered prepare request to which it has responded".
+ */
 export type Disk = { readonly ballot: number; readonly accepted: Proposal | null; readonly chosen: boolean };

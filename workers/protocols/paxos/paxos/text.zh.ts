@@ -7,41 +7,53 @@ export const texts = {
   'paxos.recover-blank.sentence': '<n>{node}</n> 恢复运行，从磁盘读出了自己的承诺，尚未接受过任何值。',
   'paxos.recover-blank.why': '<v>promised</v>= <b>{promised}</b>，来自磁盘',
   'paxos.hand-on.sentence': '<n>{node}</n> 不是指定的提议者，于是把 <b>{value}</b> 转交给 <n>{to}</n>。',
-  'paxos.prepare.sentence': '<n>{node}</n> 要提议 <b>{value}</b>，先发出第 {ballot} 轮的 Prepare，请求各接受者作出承诺。',
-  'paxos.prepare.why': '<v>ballot</v>= <b>{ballot}</b> > 已知的最高轮次 <b>{was}</b>；需要 <b>{acceptors}</b> 个接受者中 <b>{majority}</b> 个的承诺',
+  'paxos.prepare.sentence':
+    '<n>{node}</n> 要提议 <b>{value}</b>，先发出第 {ballot} 轮的 Prepare，请求各接受者作出承诺。',
+  'paxos.prepare.why':
+    '<v>ballot</v>= <b>{ballot}</b> > 已知的最高轮次 <b>{was}</b>；需要 <b>{acceptors}</b> 个接受者中 <b>{majority}</b> 个的承诺',
   'paxos.prepare-again.sentence': '<n>{node}</n> 改用更高的第 {ballot} 轮，再次尝试提议 <b>{value}</b>。',
-  'paxos.prepare-again.why': '<v>ballot</v>= <b>{ballot}</b> > <b>{was}</b>；第 <b>{attempt}</b> 次尝试；需要 <b>{acceptors}</b> 个接受者中 <b>{majority}</b> 个的承诺',
+  'paxos.prepare-again.why':
+    '<v>ballot</v>= <b>{ballot}</b> > <b>{was}</b>；第 <b>{attempt}</b> 次尝试；需要 <b>{acceptors}</b> 个接受者中 <b>{majority}</b> 个的承诺',
   'paxos.promise.sentence': '<n>{node}</n> 向 <n>{from}</n> 承诺：不再接受低于第 {ballot} 轮的提案。',
   'paxos.promise.why': '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>；尚未接受过任何值',
-  'paxos.promise-accepted.sentence': '<n>{node}</n> 对 <n>{from}</n> 的第 {ballot} 轮作出承诺，并告知自己已接受 <b>{value}</b>。',
-  'paxos.promise-accepted.why': '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>；在第 <b>{accepted}</b> 轮接受了 <b>{value}</b>',
-  'paxos.prepare-refused.sentence': '<n>{node}</n> 没有对 <n>{from}</n> 的第 {ballot} 轮作出承诺：自己已承诺过相同或更高的轮次。',
+  'paxos.promise-accepted.sentence':
+    '<n>{node}</n> 对 <n>{from}</n> 的第 {ballot} 轮作出承诺，并告知自己已接受 <b>{value}</b>。',
+  'paxos.promise-accepted.why':
+    '<v>ballot</v>= <b>{ballot}</b> > promised = <b>{promised}</b>；在第 <b>{accepted}</b> 轮接受了 <b>{value}</b>',
+  'paxos.prepare-refused.sentence':
+    '<n>{node}</n> 没有对 <n>{from}</n> 的第 {ballot} 轮作出承诺：自己已承诺过相同或更高的轮次。',
   'paxos.prepare-refused.why': '<v>ballot</v>= <b>{ballot}</b> ≤ promised = <b>{promised}</b>，不作承诺',
   'paxos.promised.sentence': '<n>{node}</n> 收到 <n>{from}</n> 对第 {ballot} 轮的承诺。',
   'paxos.promised.why': '<v>承诺</v>= <b>{promises}</b>；多数派 = <b>{majority}</b>',
   'paxos.ask.sentence': '<n>{node}</n> 得到了多数派的承诺，请各接受者接受 <b>{value}</b>。',
-  'paxos.ask.why': '<v>承诺</v>= <b>{promises}</b> ≥ 多数派 = <b>{majority}</b>；它们都没有接受过值，所以 {node} 可以提议自己的值',
+  'paxos.ask.why':
+    '<v>承诺</v>= <b>{promises}</b> ≥ 多数派 = <b>{majority}</b>；它们都没有接受过值，所以 {node} 可以提议自己的值',
   'paxos.adopt.sentence': '<n>{node}</n> 现在必须提议 <b>{value}</b>：已有接受者接受了它，它可能已被选定。',
-  'paxos.adopt.why': '<v>最新接受的值</v>= <b>{value}</b>，第 <b>{newest}</b> 轮，来自 <b>{promises}</b> 个承诺之一；{node} 原本想要 <b>{own}</b>',
+  'paxos.adopt.why':
+    '<v>最新接受的值</v>= <b>{value}</b>，第 <b>{newest}</b> 轮，来自 <b>{promises}</b> 个承诺之一；{node} 原本想要 <b>{own}</b>',
   'paxos.adopt.reached': '提议者沿用已被接受的值',
   'paxos.accept.sentence': '<n>{node}</n> 在第 {ballot} 轮接受了 <n>{from}</n> 提议的 <b>{value}</b>。',
   'paxos.accept.why': '<v>ballot</v>= <b>{ballot}</b> ≥ promised = <b>{promised}</b>，可以接受',
-  'paxos.accept-refused.sentence': '<n>{node}</n> 拒绝了 <n>{from}</n> 提议的 <b>{value}</b>：自己承诺过不接受低于第 {promised} 轮的提案。',
+  'paxos.accept-refused.sentence':
+    '<n>{node}</n> 拒绝了 <n>{from}</n> 提议的 <b>{value}</b>：自己承诺过不接受低于第 {promised} 轮的提案。',
   'paxos.accept-refused.why': '<v>ballot</v>= <b>{ballot}</b> < promised = <b>{promised}</b>，不能接受',
   'paxos.accepted.sentence': '<n>{node}</n> 得知 <n>{from}</n> 已接受 <b>{value}</b>。',
   'paxos.accepted.why': '<v>已接受</v>= <b>{accepts}</b>；多数派 = <b>{majority}</b>',
   'paxos.chosen.sentence': '<n>{node}</n> 得知 <b>{value}</b> 已被选定：多数派在第 {ballot} 轮接受了它。',
-  'paxos.chosen.why': '<v>已接受</v>= <b>{accepts}</b> ≥ 多数派 = <b>{majority}</b>；以后的任何多数派都与这一个有共同成员',
+  'paxos.chosen.why':
+    '<v>已接受</v>= <b>{accepts}</b> ≥ 多数派 = <b>{majority}</b>；以后的任何多数派都与这一个有共同成员',
   'paxos.chosen.reached': '提议者得知值已被选定',
   'paxos.learn.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知 <b>{value}</b> 已被选定。',
   'paxos.learn.why': '<v>ballot</v>= <b>{ballot}</b>，多数派在这一轮接受了它',
-  'paxos.tell.sentence': '<n>{node}</n> 已知道结果，不再参与第 {ballot} 轮，直接告诉 <n>{from}</n>：<b>{value}</b> 已被选定。',
+  'paxos.tell.sentence':
+    '<n>{node}</n> 已知道结果，不再参与第 {ballot} 轮，直接告诉 <n>{from}</n>：<b>{value}</b> 已被选定。',
   'paxos.late.sentence': '<n>{from}</n> 的答复到达 <n>{node}</n> 时，那一轮已经结束。',
   'paxos.late.why': '<v>答复的轮次</v>= <b>{ballot}</b>；现在是 <b>{now}</b>',
   'paxos.outdone.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知有比自己更高的轮次，立即开始新的一轮。',
   'paxos.outdone.why': '<v>promised</v>= <b>{promised}</b> > 自己的轮次 <b>{ballot}</b>',
   'paxos.back-off.sentence': '<n>{node}</n> 遇到更高的轮次，等待 {pause} ms，让另一个提议者先完成。',
-  'paxos.back-off.why': '<v>等待</v>= random(0, {most}) = <b>{pause}</b> ms；<n>{from}</n> 告知 promised = <b>{promised}</b> > <b>{ballot}</b>',
+  'paxos.back-off.why':
+    '<v>等待</v>= random(0, {most}) = <b>{pause}</b> ms；<n>{from}</n> 告知 promised = <b>{promised}</b> > <b>{ballot}</b>',
   'paxos.read.sentence': '<n>{node}</n> 答复 <n>{from}</n>：<b>{value}</b> 已被选定。',
   'paxos.read.reached': '读请求得到被选定的值',
   'paxos.client-asks.sentence': '<n>{node}</n> 请 <n>{to}</n> 提议 <b>{value}</b>。',
@@ -84,18 +96,23 @@ export const texts = {
   'paxos.chart.unlearned': '“{value}”已被选定，但还没有节点知道',
   'paxos.chart.short': '第 {ballot} 轮（{value}）需要 <b>{majority}</b> 个接受者接受，目前只有 <b>{accepts}</b> 个。',
   'paxos.chart.open_other': '已发起 {count} 轮，尚无结果',
-  'paxos.chart.reason': '<n>{node}</n> 拒绝了 <n>{from}</n> 的 Accept {ballot}：自己在 <b>{late} ms</b> 前已承诺第 {promised} 轮。',
-  'paxos.chart.overlap': '第 {ballot} 轮的多数派（{members}）和第 {next} 轮的多数派（{others}）都包含 <b>{shared}</b>。任意两个多数派必有交集。',
-  'paxos.chart.disjoint': '第 {ballot} 轮（{members}）和第 {next} 轮（{others}）的法定人数集合没有交集，两轮可能选定不同的值。',
+  'paxos.chart.reason':
+    '<n>{node}</n> 拒绝了 <n>{from}</n> 的 Accept {ballot}：自己在 <b>{late} ms</b> 前已承诺第 {promised} 轮。',
+  'paxos.chart.overlap':
+    '第 {ballot} 轮的多数派（{members}）和第 {next} 轮的多数派（{others}）都包含 <b>{shared}</b>。任意两个多数派必有交集。',
+  'paxos.chart.disjoint':
+    '第 {ballot} 轮（{members}）和第 {next} 轮（{others}）的法定人数集合没有交集，两轮可能选定不同的值。',
 
   'invariant.paxos.agreement': '不会有两个选定的值',
-  'invariant.paxos.agreement.broken': '<n>{node}</n> 认为选定的是 <b>{value}</b>，<n>{other}</n> 认为是 <b>{otherValue}</b>。',
+  'invariant.paxos.agreement.broken':
+    '<n>{node}</n> 认为选定的是 <b>{value}</b>，<n>{other}</n> 认为是 <b>{otherValue}</b>。',
   'invariant.paxos.validity': '只接受有人提议过的值',
   'invariant.paxos.validity.broken': '<n>{node}</n> 接受了 <b>{value}</b>，但没有人提议过它。',
   'invariant.paxos.promises-kept': '接受者信守承诺',
   'invariant.paxos.promises-kept.broken': '<n>{node}</n> 承诺第 {promised} 轮之后，又在第 {ballot} 轮接受了提案。',
   'invariant.paxos.chosen-stays': '选定的值不会改变',
-  'invariant.paxos.chosen-stays.broken': '<n>{node}</n> 在第 {ballot} 轮接受了 <b>{value}</b>，但第 {before} 轮已选定 <b>{chosen}</b>。',
+  'invariant.paxos.chosen-stays.broken':
+    '<n>{node}</n> 在第 {ballot} 轮接受了 <b>{value}</b>，但第 {before} 轮已选定 <b>{chosen}</b>。',
   'metric.paxosMessages': '发出的消息',
   'metric.paxosBytes': '发出的字节',
   'metric.ballots': '发起的轮次',
@@ -103,7 +120,8 @@ export const texts = {
   'metric.firstChosenMs': '到选定为止的时间（ms）',
   'paxos.over.sentence': '<n>{node}</n> 不能再提议 <b>{value}</b>：它知道 <b>{chosen}</b> 已被选定。',
   'paxos.disagree': '让两台服务器得出不同的决定。',
-  'paxos.disagree.answer': '断网、延迟和崩溃都做不到。被选定的值已被多数派接受，之后的任何多数派都包含其中至少一个接受者，所以后来的提议者必定沿用这个值。只有让接受者丢失磁盘，或在设置里关掉一条规则，才会出现分歧。',
+  'paxos.disagree.answer':
+    '断网、延迟和崩溃都做不到。被选定的值已被多数派接受，之后的任何多数派都包含其中至少一个接受者，所以后来的提议者必定沿用这个值。只有让接受者丢失磁盘，或在设置里关掉一条规则，才会出现分歧。',
   'setting.paxos.backoff': '首次被拒后的最长等待（0：不等待）',
   'setting.paxos.timeout': '等待多数派的时限（0：一直等）',
   'setting.paxos.distinguished': '唯一的提议者',

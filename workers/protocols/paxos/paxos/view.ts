@@ -29,7 +29,12 @@ export const paxosLooks: ProtocolLooks<Message> = {
   },
   carries: () => [],
   remembers: true,
-  marks: (message) => (message.kind === 'Refused' ? { refused: true } : message.kind === 'Promise' && message.accepted ? { entries: 1 } : {}),
+  marks: (message) =>
+    message.kind === 'Refused'
+      ? { refused: true }
+      : message.kind === 'Promise' && message.accepted
+        ? { entries: 1 }
+        : {},
   compares: { ballot: ({ numbers }) => numbers['ballot'] },
   roles: {
     proposer: { look: 'dashed', hue: 'orange' },
@@ -38,7 +43,14 @@ export const paxosLooks: ProtocolLooks<Message> = {
     informed: { look: 'solid', hue: 'blue' },
     client: { look: 'open', hue: 'slate' },
   },
-  asks: [{ id: 'propose-value', fields: [{ name: 'wanted', kind: 'text' }], offered: ({ role }) => role !== 'client' && role !== 'informed', request: (values): Request => ({ kind: 'propose', value: values['wanted'] ?? '' }) }],
+  asks: [
+    {
+      id: 'propose-value',
+      fields: [{ name: 'wanted', kind: 'text' }],
+      offered: ({ role }) => role !== 'client' && role !== 'informed',
+      request: (values): Request => ({ kind: 'propose', value: values['wanted'] ?? '' }),
+    },
+  ],
   challenges: [{ id: 'paxos.disagree', violates: 'paxos.agreement' }],
   requestText: valueOf,
   notes: {
@@ -46,7 +58,10 @@ export const paxosLooks: ProtocolLooks<Message> = {
     'paxos.recover-blank': { weight: 81, slots: ['node', 'promised'] },
     'paxos.hand-on': { weight: 50, slots: ['node', 'to', 'value'] },
     'paxos.prepare': { weight: 78, slots: ['node', 'ballot', 'was', 'value', 'majority', 'acceptors'] },
-    'paxos.prepare-again': { weight: 80, slots: ['node', 'ballot', 'was', 'value', 'majority', 'acceptors', 'attempt'] },
+    'paxos.prepare-again': {
+      weight: 80,
+      slots: ['node', 'ballot', 'was', 'value', 'majority', 'acceptors', 'attempt'],
+    },
     'paxos.promise': { weight: 60, slots: asked },
     'paxos.promise-accepted': { weight: 70, slots: [...asked, 'accepted', 'value'] },
     'paxos.prepare-refused': { weight: 68, slots: asked },

@@ -40,7 +40,10 @@ export function viewstampedOn(nodes: readonly NodeId[], config: JsonObject = {})
 
 /** The times that can be set before any run of these protocols. */
 export function timingOf(...protocols: readonly string[]): readonly ParameterDraft[] {
-  return ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'].map((config) => ({ sets: protocols.map((protocol) => ({ protocol, config })), maximum: 60 * SECOND }));
+  return ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'].map((config) => ({
+    sets: protocols.map((protocol) => ({ protocol, config })),
+    maximum: 60 * SECOND,
+  }));
 }
 
 /** Somebody asks this proposer to have a value chosen. */
@@ -75,8 +78,16 @@ export const twoAboveThree: Topology = {
 
 /** S1 and S2 propose, S3 to S5 accept. */
 export function twoProposers(config: JsonObject = {}): readonly ProcessSpec[] {
-  return [paxosOn(places.map(([id]) => id), { proposers: ['S1', 'S2'], acceptors: ['S3', 'S4', 'S5'], timeout: 500 * MILLISECOND, ...config })];
+  return [
+    paxosOn(
+      places.map(([id]) => id),
+      { proposers: ['S1', 'S2'], acceptors: ['S3', 'S4', 'S5'], timeout: 500 * MILLISECOND, ...config },
+    ),
+  ];
 }
 
 /** What can be set before any run of two proposers. */
-export const retryParameters: readonly ParameterDraft[] = (['backoff', 'timeout'] as const).map((config) => ({ sets: [{ protocol: 'paxos', config }], maximum: 60 * SECOND }));
+export const retryParameters: readonly ParameterDraft[] = (['backoff', 'timeout'] as const).map((config) => ({
+  sets: [{ protocol: 'paxos', config }],
+  maximum: 60 * SECOND,
+}));

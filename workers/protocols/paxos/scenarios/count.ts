@@ -6,13 +6,17 @@ import { paxosOn, paxosScenario } from './build.ts';
 const servers = serversOf(3);
 const clients = clientsOf(2);
 
-/** Small enough that every order of its messages can be tried: three servers with all roles, and clients with a value each. */
+/**
+ * Small enough that every order of its messages can be tried: three servers with all roles, and clients with a value
+ * each.
+ */
 export const count: Scenario = paxosScenario({
   id: 'paxos-count',
   text: {
     en: {
       title: 'Small enough to try everything',
-      watch: 'Three servers propose, accept and learn; two clients each propose a different value. The system is small enough to check every state it can reach.',
+      watch:
+        'Three servers propose, accept and learn; two clients each propose a different value. The system is small enough to check every state it can reach.',
       try: 'Open “Try every order” (⋯) and start it. Then turn off one of the first three rules: ten steps lead to a disagreement.',
     },
     zh: {
@@ -24,8 +28,24 @@ export const count: Scenario = paxosScenario({
   topology: { nodes: nodesOf([...servers, ...clients]), links: meshOf([...servers, ...clients]) },
   processes: [paxosOn([...servers, ...clients], { acceptors: servers, clients, refusals: false, timeout: 0 })],
   parameters: [
-    { name: 'servers', type: 'integer', minimum: 1, maximum: 9, default: 3, sets: [], counts: { protocol: 'paxos', config: 'acceptors' } },
-    { name: 'clients', type: 'integer', minimum: 1, maximum: 9, default: 2, sets: [], counts: { protocol: 'paxos', config: 'clients' } },
+    {
+      name: 'servers',
+      type: 'integer',
+      minimum: 1,
+      maximum: 9,
+      default: 3,
+      sets: [],
+      counts: { protocol: 'paxos', config: 'acceptors' },
+    },
+    {
+      name: 'clients',
+      type: 'integer',
+      minimum: 1,
+      maximum: 9,
+      default: 2,
+      sets: [],
+      counts: { protocol: 'paxos', config: 'clients' },
+    },
   ],
   horizon: SECOND,
   opening: { time: 0, speed: 0.005 },

@@ -1,6 +1,15 @@
 import { MILLISECOND, SECOND } from '../../../model/time.ts';
 import type { WorkloadRequest } from '../../../model/scenario.ts';
-import { clientMesh, clientParameters, clientsOf, happens, kvOn, meshOf, nodesOf, serversOf } from '../../consensus/scenarios/build.ts';
+import {
+  clientMesh,
+  clientParameters,
+  clientsOf,
+  happens,
+  kvOn,
+  meshOf,
+  nodesOf,
+  serversOf,
+} from '../../consensus/scenarios/build.ts';
 import { multiPaxosOn, paxosScenario, timingOf } from './build.ts';
 
 const servers = serversOf(5);
@@ -9,7 +18,12 @@ function proposes(time: number, node: string, data: string): WorkloadRequest {
   return { time: time * MILLISECOND, node, process: 'multi-paxos', request: { kind: 'propose', data } };
 }
 
-const campaign: WorkloadRequest = { time: 20 * MILLISECOND, node: 'S1', process: 'multi-paxos', request: { kind: 'campaign' } };
+const campaign: WorkloadRequest = {
+  time: 20 * MILLISECOND,
+  node: 'S1',
+  process: 'multi-paxos',
+  request: { kind: 'campaign' },
+};
 
 /** The first phase once, the second for every command. */
 export const multi = paxosScenario({
@@ -17,7 +31,8 @@ export const multi = paxosScenario({
   text: {
     en: {
       title: 'Multi-Paxos: ask once, decide often',
-      watch: 'S1 asks for promises once, for all slots of the log. After that each command takes one round trip: an Accept and its reply.',
+      watch:
+        'S1 asks for promises once, for all slots of the log. After that each command takes one round trip: an Accept and its reply.',
       try: 'Count the messages of the first command and of the second. Then crash S1: what does the next leader have to do first?',
     },
     zh: {
@@ -40,12 +55,14 @@ export const gap = paxosScenario({
   text: {
     en: {
       title: 'A gap in the log',
-      watch: 'Every Accept for the first command is lost; the second command arrives. Then S1 crashes. The next leader finds a value for slot 2 but none for slot 1, and fills the gap with a no-op.',
+      watch:
+        'Every Accept for the first command is lost; the second command arrives. Then S1 crashes. The next leader finds a value for slot 2 but none for slot 1, and fills the gap with a no-op.',
       try: 'Restart S1. Which command does it find in slot 1, and what becomes of its own?',
     },
     zh: {
       title: '日志中的空缺',
-      watch: '第一条命令的 Accept 全部丢失，第二条正常到达，随后 S1 崩溃。新的领导者发现槽位 2 有值而槽位 1 没有，于是用空操作填补空缺。',
+      watch:
+        '第一条命令的 Accept 全部丢失，第二条正常到达，随后 S1 崩溃。新的领导者发现槽位 2 有值而槽位 1 没有，于是用空操作填补空缺。',
       try: '重启 S1。它在槽位 1 里会看到什么命令，它自己的那条又怎样了？',
     },
   },
@@ -53,8 +70,22 @@ export const gap = paxosScenario({
   processes: [multiPaxosOn(servers)],
   workload: [campaign, proposes(60, 'S1', 'x ← 1'), proposes(70, 'S1', 'x ← 2')],
   interventions: [
-    ...servers.slice(1).map((server) => happens(`lose-${server}`, 59 * MILLISECOND, { kind: 'set-link', link: `S1-${server}`, from: 'S1', set: { loss: 1 } })),
-    ...servers.slice(1).map((server) => happens(`mend-${server}`, 65 * MILLISECOND, { kind: 'set-link', link: `S1-${server}`, from: 'S1', set: { loss: 0 } })),
+    ...servers.slice(1).map((server) =>
+      happens(`lose-${server}`, 59 * MILLISECOND, {
+        kind: 'set-link',
+        link: `S1-${server}`,
+        from: 'S1',
+        set: { loss: 1 },
+      }),
+    ),
+    ...servers.slice(1).map((server) =>
+      happens(`mend-${server}`, 65 * MILLISECOND, {
+        kind: 'set-link',
+        link: `S1-${server}`,
+        from: 'S1',
+        set: { loss: 0 },
+      }),
+    ),
     happens('crash', 76 * MILLISECOND, { kind: 'crash', node: 'S1' }),
   ],
   parameters: timingOf('multi-paxos'),
@@ -64,9 +95,27 @@ export const gap = paxosScenario({
 
 const [three, two] = [serversOf(3), clientsOf(2)];
 /** S1 stays with C1. Each link is cut where it crosses x = 425, so that the cuts are drawn as one. */
-const aroundLeader = [{ link: 'S1-S2', position: 0.5 }, { link: 'S1-S3', position: 0.5 }, { link: 'S1-C2', position: 0.29 }, { link: 'S2-C1', position: 0.31 }, { link: 'S3-C1', position: 0.31 }];
-const oneKey = { log: 'multi-paxos', interval: 80 * MILLISECOND, keys: ['x'], compareAndSets: 0, timeout: 100 * MILLISECOND };
-const failoverPlaces = new Map([['C1', [0, 200]], ['S1', [230, 200]], ['S2', [620, 40]], ['S3', [620, 360]], ['C2', [900, 200]]] as const);
+const aroundLeader = [
+  { link: 'S1-S2', position: 0.5 },
+  { link: 'S1-S3', position: 0.5 },
+  { link: 'S1-C2', position: 0.29 },
+  { link: 'S2-C1', position: 0.31 },
+  { link: 'S3-C1', position: 0.31 },
+];
+const oneKey = {
+  log: 'multi-paxos',
+  interval: 80 * MILLISECOND,
+  keys: ['x'],
+  compareAndSets: 0,
+  timeout: 100 * MILLISECOND,
+};
+const failoverPlaces = new Map([
+  ['C1', [0, 200]],
+  ['S1', [230, 200]],
+  ['S2', [620, 40]],
+  ['S3', [620, 360]],
+  ['C2', [900, 200]],
+] as const);
 
 /** The leader is cut off and does not know it: it can neither decide nor answer a read. */
 export const failover = paxosScenario({
@@ -74,12 +123,14 @@ export const failover = paxosScenario({
   text: {
     en: {
       title: 'Multi-Paxos when its leader fails',
-      watch: 'C1 reads, C2 writes. At 1 s the leader S1 is cut off together with C1, and the others elect a new one. S1 still acts as leader, but no majority answers it, so C1 waits.',
+      watch:
+        'C1 reads, C2 writes. At 1 s the leader S1 is cut off together with C1, and the others elect a new one. S1 still acts as leader, but no majority answers it, so C1 waits.',
       try: 'In the settings, turn off the rule that a leader asks whether it still leads: C1 now reads stale values.',
     },
     zh: {
       title: 'Multi-Paxos 的领导者失联',
-      watch: 'C1 读，C2 写。1 s 时，领导者 S1 连同 C1 被隔离，其余服务器选出新的领导者。S1 仍认为自己是领导者，却得不到多数派的答复，C1 只能等待。',
+      watch:
+        'C1 读，C2 写。1 s 时，领导者 S1 连同 C1 被隔离，其余服务器选出新的领导者。S1 仍认为自己是领导者，却得不到多数派的答复，C1 只能等待。',
       try: '在设置里关掉“领导者在答复读请求之前确认自己仍在领导”：C1 就会读到旧值。',
     },
   },
@@ -93,7 +144,10 @@ export const failover = paxosScenario({
     { ...kvOn(three, [], { ...oneKey, gets: 1, puts: 0 }), nodes: ['C1'] },
   ],
   workload: [campaign],
-  interventions: [happens('apart', SECOND, { kind: 'partition', cuts: aroundLeader }), happens('whole', 4 * SECOND, { kind: 'heal', links: aroundLeader.map(({ link }) => link) })],
+  interventions: [
+    happens('apart', SECOND, { kind: 'partition', cuts: aroundLeader }),
+    happens('whole', 4 * SECOND, { kind: 'heal', links: aroundLeader.map(({ link }) => link) }),
+  ],
   parameters: timingOf('multi-paxos'),
   horizon: 6 * SECOND,
   opening: { time: 980 * MILLISECOND, speed: 0.05, select: 'S1' },
@@ -107,19 +161,33 @@ export const chaos = paxosScenario({
   text: {
     en: {
       title: 'The same store, on Multi-Paxos',
-      watch: 'Three clients read and write two keys, replicated on five servers by Multi-Paxos. Whichever servers and links fail, the clients must see one consistent store.',
+      watch:
+        'Three clients read and write two keys, replicated on five servers by Multi-Paxos. Whichever servers and links fail, the clients must see one consistent store.',
       try: 'Crash the leader, and see how long the clients wait. Then open the Raft scenario “Chaos, and a store that stays one” and do the same.',
     },
     zh: {
       title: '同一个存储，改用 Multi-Paxos',
-      watch: '三个客户端读写两个键，数据由 Multi-Paxos 复制到五台服务器。无论哪些服务器或链路出故障，客户端看到的数据都必须一致。',
+      watch:
+        '三个客户端读写两个键，数据由 Multi-Paxos 复制到五台服务器。无论哪些服务器或链路出故障，客户端看到的数据都必须一致。',
       try: '让领导者崩溃，看客户端要等多久。然后打开 Raft 的“故障不断，数据始终一致”，做同样的事。',
     },
   },
-  topology: { nodes: nodesOf([...cluster, ...clients]), links: clientMesh(cluster, clients, { latency: 2 * MILLISECOND, jitter: 3 * MILLISECOND }) },
+  topology: {
+    nodes: nodesOf([...cluster, ...clients]),
+    links: clientMesh(cluster, clients, { latency: 2 * MILLISECOND, jitter: 3 * MILLISECOND }),
+  },
   processes: [
     multiPaxosOn(cluster, { stateMachine: 'kv' }),
-    kvOn(cluster, clients, { log: 'multi-paxos', interval: 40 * MILLISECOND, count: 80, keys: ['x', 'y'], gets: 2, puts: 2, compareAndSets: 1, timeout: 200 * MILLISECOND }),
+    kvOn(cluster, clients, {
+      log: 'multi-paxos',
+      interval: 40 * MILLISECOND,
+      count: 80,
+      keys: ['x', 'y'],
+      gets: 2,
+      puts: 2,
+      compareAndSets: 1,
+      timeout: 200 * MILLISECOND,
+    }),
   ],
   parameters: [...timingOf('multi-paxos'), ...clientParameters.filter(({ name }) => name !== 'reads')],
   horizon: 8 * SECOND,
@@ -132,24 +200,46 @@ export const besideRaft = paxosScenario({
   text: {
     en: {
       title: 'Raft and Multi-Paxos, side by side',
-      watch: 'Run A uses Raft and run B Multi-Paxos, with the same clients and the same faults. S1 leads in both and crashes at 2 s. Compare how long the clients get no answer, and what the next leader does first.',
+      watch:
+        'Run A uses Raft and run B Multi-Paxos, with the same clients and the same faults. S1 leads in both and crashes at 2 s. Compare how long the clients get no answer, and what the next leader does first.',
       try: 'Play on past the crash, then read the tab “Compare”: messages, bytes and the time without a leader.',
     },
     zh: {
       title: 'Raft 与 Multi-Paxos 并排比较',
-      watch: '运行 A 用 Raft，运行 B 用 Multi-Paxos，客户端和故障都相同。两边都由 S1 领导，它在 2 s 时崩溃。比较客户端多久得不到答复，以及下一个领导者首先做什么。',
+      watch:
+        '运行 A 用 Raft，运行 B 用 Multi-Paxos，客户端和故障都相同。两边都由 S1 领导，它在 2 s 时崩溃。比较客户端多久得不到答复，以及下一个领导者首先做什么。',
       try: '播放到崩溃之后，再看“比较”页：消息数、字节数和没有领导者的时长。',
     },
   },
-  topology: { nodes: nodesOf([...cluster, ...clients]), links: clientMesh(cluster, clients, { latency: 5 * MILLISECOND, jitter: 0 }) },
+  topology: {
+    nodes: nodesOf([...cluster, ...clients]),
+    links: clientMesh(cluster, clients, { latency: 5 * MILLISECOND, jitter: 0 }),
+  },
   processes: [
     { protocol: 'raft', nodes: cluster, config: { stateMachine: 'kv' } },
-    kvOn(cluster, clients, { interval: 40 * MILLISECOND, keys: ['x', 'y'], gets: 2, puts: 2, compareAndSets: 1, timeout: 200 * MILLISECOND }),
+    kvOn(cluster, clients, {
+      interval: 40 * MILLISECOND,
+      keys: ['x', 'y'],
+      gets: 2,
+      puts: 2,
+      compareAndSets: 1,
+      timeout: 200 * MILLISECOND,
+    }),
   ],
   workload: [{ time: 10 * MILLISECOND, node: 'S1', process: 'raft', request: { kind: 'campaign' } }],
-  interventions: [happens('crash', 2 * SECOND, { kind: 'crash', node: 'S1' }), happens('back', 4 * SECOND, { kind: 'restart', node: 'S1' })],
+  interventions: [
+    happens('crash', 2 * SECOND, { kind: 'crash', node: 'S1' }),
+    happens('back', 4 * SECOND, { kind: 'restart', node: 'S1' }),
+  ],
   parameters: [
-    { name: 'protocol', type: 'text', choices: ['raft', 'multi-paxos', 'viewstamped'], default: 'raft', sets: [{ protocol: 'kv', config: 'log' }], exchanges: true },
+    {
+      name: 'protocol',
+      type: 'text',
+      choices: ['raft', 'multi-paxos', 'viewstamped'],
+      default: 'raft',
+      sets: [{ protocol: 'kv', config: 'log' }],
+      exchanges: true,
+    },
     ...timingOf('raft', 'multi-paxos', 'viewstamped'),
   ],
   horizon: 8 * SECOND,

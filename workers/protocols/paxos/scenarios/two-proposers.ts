@@ -9,12 +9,14 @@ export const twoProposersNoDecision = paxosScenario({
   text: {
     en: {
       title: 'Two proposers, no decision',
-      watch: 'S4 is in both majorities. Each time S1 asks it to accept, S4 has just promised S2 a higher ballot, and the other way round. Nothing is ever chosen.',
+      watch:
+        'S4 is in both majorities. Each time S1 asks it to accept, S4 has just promised S2 a higher ballot, and the other way round. Nothing is ever chosen.',
       try: 'Crash one proposer, or delay its Prepare to S4: the other one gets its value chosen.',
     },
     zh: {
       title: '两个提议者，没有结果',
-      watch: 'S4 同时属于两个提议者的多数派。每当 S1 请它接受提案时，S4 刚刚向 S2 承诺了更高的轮次；反过来也一样。于是永远选不出值。',
+      watch:
+        'S4 同时属于两个提议者的多数派。每当 S1 请它接受提案时，S4 刚刚向 S2 承诺了更高的轮次；反过来也一样。于是永远选不出值。',
       try: '让一个提议者崩溃，或推迟它发给 S4 的 Prepare：另一个就能让值被选定。',
     },
   },
@@ -32,7 +34,8 @@ export const backOff = paxosScenario({
   text: {
     en: {
       title: 'A pause at random ends the duel',
-      watch: 'The proposers begin as in “Two proposers, no decision”. But here a proposer that is refused waits a random time before its next ballot, so that the other one can finish.',
+      watch:
+        'The proposers begin as in “Two proposers, no decision”. But here a proposer that is refused waits a random time before its next ballot, so that the other one can finish.',
       try: 'Run it with other seeds: how long does the decision take? Then set the longest back-off to 0.',
     },
     zh: {
@@ -55,7 +58,8 @@ export const distinguished = paxosScenario({
   text: {
     en: {
       title: 'One proposer for all',
-      watch: 'S2 forwards its request to S1, the only proposer. There are no competing ballots, so one round is enough. That is why practical systems elect a leader.',
+      watch:
+        'S2 forwards its request to S1, the only proposer. There are no competing ballots, so one round is enough. That is why practical systems elect a leader.',
       try: 'Crash S1 before it is done: now nobody proposes. Then restart it: does any node still remember “tea”?',
     },
     zh: {

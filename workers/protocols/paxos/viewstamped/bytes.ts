@@ -2,4 +2,8 @@ import { viewstampedService } from '../../../wire/protocols/consensus-services.t
 import { grpcBytes } from '../../grpc.ts';
 import type { Message } from './state.ts';
 
-export const viewstampedBytes = grpcBytes<Message>(viewstampedService, '/netsplit.ViewstampedReplication/Talk', ['PrepareOk', 'RecoveryResponse', 'NewState']);
+export const viewstampedBytes = grpcBytes<Message>(viewstampedService, '/netsplit.ViewstampedReplication/Talk', [
+  'PrepareOk',
+  'RecoveryResponse',
+  'NewState',
+]);

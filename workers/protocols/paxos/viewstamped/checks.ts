@@ -6,21 +6,34 @@ import { logMetric, sameApplied, type LogWords } from '../checks-log.ts';
 import { placeAt } from '../log.ts';
 import type { Entry, State } from './state.ts';
 
-const words: LogWords = { process: 'viewstamped', leads: 'viewstamped.leader', commits: 'viewstamped.commit', applies: 'viewstamped.apply', index: 'op' };
+const words: LogWords = {
+  process: 'viewstamped',
+  leads: 'viewstamped.leader',
+  commits: 'viewstamped.commit',
+  applies: 'viewstamped.apply',
+  index: 'op',
+};
 
 const sameOperations = sameApplied(
   words,
-  { name: 'viewstamped.same-operations', source: 'Viewstamped Replication Revisited, section 4: all replicas execute the same operations in the same order' },
+  {
+    name: 'viewstamped.same-operations',
+    source: 'Viewstamped Replication Revisited, section 4: all replicas execute the same operations in the same order',
+  },
   { logOf: (state) => ({ log: (state as State).log, applied: (state as State).commit }), commandOf: (entry) => entry },
 );
 
-/** What is committed, and in which view: a replica in an earlier one may begin it late, and needs to know nothing of this. */
+/**
+ * What is committed, and in which view: a replica in an earlier one may begin it late, and needs to know nothing of
+ * this.
+ */
 type Committed = { readonly entry: Entry; readonly view: number };
 
 /** The primary of a new view has everything that was committed in the views before it, at the same numbers. */
 const committedKept: Invariant = {
   name: 'viewstamped.committed-kept',
-  source: 'Viewstamped Replication Revisited, section 8.1: every committed operation survives into all subsequent views in the same position',
+  source:
+    'Viewstamped Replication Revisited, section 8.1: every committed operation survives into all subsequent views in the same position',
   sense: 'always',
   on: [words.applies, words.leads],
   initial: nothing,

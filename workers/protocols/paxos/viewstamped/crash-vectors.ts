@@ -1,6 +1,7 @@
 /**
- * Which replicas have crashed, and since when each lives again (a crash vector). What a replica said in an earlier life it does not know any
- * more, so it counts no longer in any majority: "crash-consistent quorums" (Michael et al., DISC 2017, section 3).
+ * Which replicas have crashed, and since when each lives again (a crash vector). What a replica said in an earlier life
+ * it does not know any more, so it counts no longer in any majority: "crash-consistent quorums" (Michael et al., DISC
+ * 2017, section 3).
  */
 import type { Nanoseconds } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -21,7 +22,11 @@ export function newestLives(peers: readonly NodeId[], lives: readonly Life[]): r
 }
 
 /** Answers whose senders have not crashed since, as far as any of the answers or the receiver knows. */
-export function ofTheLiving<Answer extends { readonly from: NodeId; readonly message: { readonly lives: readonly Life[] } }>(answers: readonly Answer[], known: readonly Life[]): readonly Answer[] {
+export function ofTheLiving<
+  Answer extends { readonly from: NodeId; readonly message: { readonly lives: readonly Life[] } },
+>(answers: readonly Answer[], known: readonly Life[]): readonly Answer[] {
   const all = [...known, ...answers.flatMap(({ message }) => message.lives)];
-  return answers.filter(({ from, message }) => all.every(({ node, since }) => node !== from || since <= lifeOf(message.lives, from)));
+  return answers.filter(({ from, message }) =>
+    all.every(({ node, since }) => node !== from || since <= lifeOf(message.lives, from)),
+  );
 }

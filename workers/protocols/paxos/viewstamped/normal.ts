@@ -1,4 +1,7 @@
-/** A view at work: the primary gives each operation its number, and has it committed when a majority has it (section 4.1). */
+/**
+ * A view at work: the primary gives each operation its number, and has it committed when a majority has it (section
+ * 4.1).
+ */
 import type { Json } from '../../../model/json.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { tellAbove } from '../../consensus/raft/above.ts';
@@ -11,7 +14,14 @@ import { askForState } from './transfer.ts';
 function order(self: Process, state: State, data: Json, ref: string | null): State {
   const { view, commit } = state;
   const [op, entry]: [number, Entry] = [state.op + 1, { view, data }];
-  self.note('viewstamped.prepare', { node: self.id, op, view, command: commandOf(entry), majority: majorityOf(self), replicas: self.peers.length });
+  self.note('viewstamped.prepare', {
+    node: self.id,
+    op,
+    view,
+    command: commandOf(entry),
+    majority: majorityOf(self),
+    replicas: self.peers.length,
+  });
   if (ref !== null && data !== null) tellAbove(self, { kind: 'proposed', ref, index: op, term: view });
   sendToOthers(self, { kind: 'Prepare', view, op, entry, commit });
   const reads = ref !== null && data === null ? [...state.reads, { ref, op }] : state.reads;
@@ -28,27 +38,47 @@ export function propose(self: Process, state: State, asked: Exclude<Request, { k
   return state;
 }
 
-/** What a majority has is committed. Its log is as long as the primary's at most, so a number stands for all before it. */
+/**
+ * What a majority has is committed. Its log is as long as the primary's at most, so a number stands for all before it.
+ */
 export function settle(self: Process, state: State): State {
   const majority = majorityOf(self);
   const having = (op: number): number => 1 + state.prepared.filter((backup) => backup.op >= op).length;
   let op = state.commit;
   while (op < state.op && having(op + 1) >= majority) op++;
   if (op === state.commit) return state;
-  self.note('viewstamped.commit', { node: self.id, op, view: state.view, having: having(op), majority, was: state.commit });
+  self.note('viewstamped.commit', {
+    node: self.id,
+    op,
+    view: state.view,
+    having: having(op),
+    majority,
+    was: state.commit,
+  });
   const after = execute(self, state, op);
   for (const read of after.reads) if (read.op <= op) tellAbove(self, { kind: 'readable', ref: read.ref });
   return { ...after, reads: after.reads.filter((read) => read.op > op) };
 }
 
-export function onPrepareOk(self: Process, state: State, from: NodeId, { view, op }: Extract<Message, { kind: 'PrepareOk' }>): State {
+export function onPrepareOk(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { view, op }: Extract<Message, { kind: 'PrepareOk' }>,
+): State {
   const known = state.prepared.find(({ node }) => node === from);
   if (state.role !== 'primary' || view !== state.view || (known && known.op >= op)) return state;
   self.note('viewstamped.prepared', { node: self.id, from, op });
-  return settle(self, { ...state, prepared: [...state.prepared.filter((backup) => backup !== known), { node: from, op }] });
+  return settle(self, {
+    ...state,
+    prepared: [...state.prepared.filter((backup) => backup !== known), { node: from, op }],
+  });
 }
 
-/** Says what is committed. Who lacks what was already asked for the last time gets the newest operation again, and sees what is missing. */
+/**
+ * Says what is committed. Who lacks what was already asked for the last time gets the newest operation again, and sees
+ * what is missing.
+ */
 export function remind(self: Process, state: State): State {
   const { view, op, commit, reminded } = state;
   self.setTimer('heartbeat', self.config.heartbeatInterval, op === commit);
@@ -71,7 +101,12 @@ function isFollowed(self: Process, state: State, from: NodeId, view: number): bo
   return false;
 }
 
-export function onPrepare(self: Process, state: State, from: NodeId, { view, op, entry, commit }: Extract<Message, { kind: 'Prepare' }>): State {
+export function onPrepare(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { view, op, entry, commit }: Extract<Message, { kind: 'Prepare' }>,
+): State {
   if (!isFollowed(self, state, from, view)) return state;
   if (op > state.op + 1) {
     askForState(self, state, from, view);
@@ -84,7 +119,12 @@ export function onPrepare(self: Process, state: State, from: NodeId, { view, op,
   return execute(self, after, commit);
 }
 
-export function onCommit(self: Process, state: State, from: NodeId, { view, commit }: Extract<Message, { kind: 'Commit' }>): State {
+export function onCommit(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { view, commit }: Extract<Message, { kind: 'Commit' }>,
+): State {
   if (!isFollowed(self, state, from, view)) return state;
   if (commit > state.op) askForState(self, state, from, view);
   return execute(self, state, commit);

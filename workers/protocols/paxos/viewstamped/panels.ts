@@ -13,8 +13,23 @@ function shown({ log, op, commit }: State): ShownLog<Entry> {
 function project(state: State): View {
   const { role, view, op, commit } = state;
   const numbers = { view, op, commit };
-  if (role === 'recovering') return { glyph: 'replica', badge: '?', role, says: { key: 'viewstamped.says.recovering', args: { responses: state.responses.length } }, numbers };
-  return { glyph: 'replica', badge: `V${view}`, role: role === 'primary' ? 'view-primary' : role, strip: stripOf(shown(state)), voters: state.servers, numbers };
+  if (role === 'recovering') {
+    return {
+      glyph: 'replica',
+      badge: '?',
+      role,
+      says: { key: 'viewstamped.says.recovering', args: { responses: state.responses.length } },
+      numbers,
+    };
+  }
+  return {
+    glyph: 'replica',
+    badge: `V${view}`,
+    role: role === 'primary' ? 'view-primary' : role,
+    strip: stripOf(shown(state)),
+    voters: state.servers,
+    numbers,
+  };
 }
 
 export const viewstampedView: ProtocolView<State, Message> = {

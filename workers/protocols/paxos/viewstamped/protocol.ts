@@ -35,7 +35,16 @@ function start(self: Process, reason: 'boot' | 'restart'): State {
     waitForLeader(self);
     return fresh;
   }
-  self.note('viewstamped.leader', { node: self.id, view: fresh.view, from: self.id, last: 0, op: 0, logs: 0, majority: majorityOf(self), form: 'first' });
+  self.note('viewstamped.leader', {
+    node: self.id,
+    view: fresh.view,
+    from: self.id,
+    last: 0,
+    op: 0,
+    logs: 0,
+    majority: majorityOf(self),
+    form: 'first',
+  });
   return remind(self, { ...fresh, role: 'primary' });
 }
 

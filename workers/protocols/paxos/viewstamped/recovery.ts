@@ -7,7 +7,10 @@ import { lifeOf, newestLives, ofTheLiving } from './crash-vectors.ts';
 import type { Message, State } from './state.ts';
 import { follow } from './transfer.ts';
 
-/** It takes part in nothing until it knows what it may have promised. What its clock shows tells this recovery from any before it. */
+/**
+ * It takes part in nothing until it knows what it may have promised. What its clock shows tells this recovery from any
+ * before it.
+ */
 export function recover(self: Process, fresh: State): State {
   const nonce = Math.max(1, self.monotonic);
   self.note('viewstamped.recover', { node: self.id, majority: majorityOf(self), replicas: self.peers.length });
@@ -21,8 +24,16 @@ export function ask(self: Process, state: State, again: boolean): State {
   return state;
 }
 
-/** From now on, what that replica said before its crash does not count here. Only who is in a view that works can tell about it. */
-export function onRecovery(self: Process, state: State, from: NodeId, { nonce }: Extract<Message, { kind: 'Recovery' }>): State {
+/**
+ * From now on, what that replica said before its crash does not count here. Only who is in a view that works can tell
+ * about it.
+ */
+export function onRecovery(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { nonce }: Extract<Message, { kind: 'Recovery' }>,
+): State {
   if (nonce < lifeOf(state.lives, from)) return state;
   const lives = newestLives(self.peers, [...state.lives, { node: from, since: nonce }]);
   if (state.role === 'primary' || state.role === 'backup') {
@@ -34,17 +45,49 @@ export function onRecovery(self: Process, state: State, from: NodeId, { nonce }:
   return { ...state, lives };
 }
 
-/** A majority has answered, among them the primary of the latest view that they know of: its log is at least as new as what was forgotten. */
-export function onRecoveryResponse(self: Process, state: State, from: NodeId, message: Extract<Message, { kind: 'RecoveryResponse' }>): State {
+/**
+ * A majority has answered, among them the primary of the latest view that they know of: its log is at least as new as
+ * what was forgotten.
+ */
+export function onRecoveryResponse(
+  self: Process,
+  state: State,
+  from: NodeId,
+  message: Extract<Message, { kind: 'RecoveryResponse' }>,
+): State {
   const known = state.responses.find((response) => response.from === from);
-  if (state.role !== 'recovering' || message.nonce !== lifeOf(state.lives, self.id) || (known && known.message.view > message.view)) return state;
-  const responses = ofTheLiving([...state.responses.filter((response) => response !== known), { from, message }], state.lives);
+  if (
+    state.role !== 'recovering' ||
+    message.nonce !== lifeOf(state.lives, self.id) ||
+    (known && known.message.view > message.view)
+  ) {
+    return state;
+  }
+  const responses = ofTheLiving(
+    [...state.responses.filter((response) => response !== known), { from, message }],
+    state.lives,
+  );
   const majority = majorityOf(self);
   const view = Math.max(0, ...responses.map((response) => response.message.view));
-  const primary = responses.find((response) => response.message.view === view && response.from === primaryOf(self, view))?.message;
+  const primary = responses.find(
+    (response) => response.message.view === view && response.from === primaryOf(self, view),
+  )?.message;
   self.note('viewstamped.response', { node: self.id, from, view: message.view, responses: responses.length, majority });
   if (responses.length < majority || !primary?.log) return { ...state, responses };
   const lives = newestLives(self.peers, [...state.lives, ...responses.flatMap((response) => response.message.lives)]);
-  self.note('viewstamped.recovered', { node: self.id, leader: primaryOf(self, view), view, op: primary.log.length, responses: responses.length, majority });
-  return follow(self, { ...leave(self, state, null), lives }, { ...continued(state, 0, primary.log), view }, primaryOf(self, view), primary.commit);
+  self.note('viewstamped.recovered', {
+    node: self.id,
+    leader: primaryOf(self, view),
+    view,
+    op: primary.log.length,
+    responses: responses.length,
+    majority,
+  });
+  return follow(
+    self,
+    { ...leave(self, state, null), lives },
+    { ...continued(state, 0, primary.log), view },
+    primaryOf(self, view),
+    primary.commit,
+  );
 }

@@ -8,7 +8,9 @@ export const viewstampedSettings = {
   /** A backup that hears no primary for so long begins a view change; drawn anew each time from [min, max]. */
   electionTimeoutMin,
   electionTimeoutMax,
-  /** How often a primary says what is committed where it has nothing else to say, and a recovering replica asks again. */
+  /**
+   * How often a primary says what is committed where it has nothing else to say, and a recovering replica asks again.
+   */
   heartbeatInterval,
   stateMachine,
 } as const satisfies Settings;

@@ -1,8 +1,9 @@
 /**
- * Viewstamped Replication: a primary that follows from the number of the view orders what clients ask, and backups take over its log when
- * it fails (Liskov, Cowling, "Viewstamped Replication Revisited", MIT-CSAIL-TR-2012-021). Nothing is written to a disk: whoever has crashed
- * learns everything from the others. That a vote from before a crash must not count after it is from Michael, Ports, Sharma, Szekeres,
- * "Recovering Shared Objects Without Stable Storage", DISC 2017.
+ * Viewstamped Replication: a primary that follows from the number of the view orders what clients ask, and backups take
+ * over its log when it fails (Liskov, Cowling, "Viewstamped Replication Revisited", MIT-CSAIL-TR-2012-021). Nothing is
+ * written to a disk: whoever has crashed learns everything from the others. That a vote from before a crash must not
+ * count after it is from Michael, Ports, Sharma, Szekeres, "Recovering Shared Objects Without Stable Storage", DISC
+ * 2017.
  * To read in this order: `protocol.ts`, `normal.ts` (a view at work), `view-change.ts`, `recovery.ts`, `transfer.ts`.
  */
 import type { Json } from '../../../model/json.ts';
@@ -20,22 +21,51 @@ export type Entry = { readonly view: number; readonly data: Json };
 
 export type Message =
   /** Operation `op` is this one; all up to `commit` are committed. */
-  | { readonly kind: 'Prepare'; readonly view: number; readonly op: number; readonly entry: Entry; readonly commit: number }
+  | {
+      readonly kind: 'Prepare';
+      readonly view: number;
+      readonly op: number;
+      readonly entry: Entry;
+      readonly commit: number;
+    }
   /** It has everything up to `op`. */
   | { readonly kind: 'PrepareOk'; readonly view: number; readonly op: number }
   | { readonly kind: 'Commit'; readonly view: number; readonly commit: number }
   | { readonly kind: 'StartViewChange'; readonly view: number }
-  | { readonly kind: 'DoViewChange'; readonly view: number; readonly lastNormal: number; readonly log: readonly Entry[]; readonly commit: number; readonly lives: readonly Life[] }
+  | {
+      readonly kind: 'DoViewChange';
+      readonly view: number;
+      readonly lastNormal: number;
+      readonly log: readonly Entry[];
+      readonly commit: number;
+      readonly lives: readonly Life[];
+    }
   | { readonly kind: 'StartView'; readonly view: number; readonly log: readonly Entry[]; readonly commit: number }
   | { readonly kind: 'Recovery'; readonly nonce: number }
   /** Only the primary tells its log. */
-  | { readonly kind: 'RecoveryResponse'; readonly view: number; readonly nonce: number; readonly log: readonly Entry[] | null; readonly commit: number; readonly lives: readonly Life[] }
+  | {
+      readonly kind: 'RecoveryResponse';
+      readonly view: number;
+      readonly nonce: number;
+      readonly log: readonly Entry[] | null;
+      readonly commit: number;
+      readonly lives: readonly Life[];
+    }
   | { readonly kind: 'GetState'; readonly view: number; readonly op: number }
   /** What follows operation `op`. */
-  | { readonly kind: 'NewState'; readonly view: number; readonly op: number; readonly entries: readonly Entry[]; readonly commit: number };
+  | {
+      readonly kind: 'NewState';
+      readonly view: number;
+      readonly op: number;
+      readonly entries: readonly Entry[];
+      readonly commit: number;
+    };
 
 /** A message of this kind, and who sent it. */
-export type Received<Kind extends Message['kind']> = { readonly from: NodeId; readonly message: Extract<Message, { readonly kind: Kind }> };
+export type Received<Kind extends Message['kind']> = {
+  readonly from: NodeId;
+  readonly message: Extract<Message, { readonly kind: Kind }>;
+};
 
 export type State = {
   /** All servers, itself included. */

@@ -6,8 +6,8 @@ import { continued, execute, leave, type Process } from './common.ts';
 import type { Message, State } from './state.ts';
 
 /**
- * Asks for what follows its log; from a later view, for what follows the committed part, as the rest may have been replaced. It keeps
- * that rest until the answer is there: others may still need it.
+ * Asks for what follows its log; from a later view, for what follows the committed part, as the rest may have been
+ * replaced. It keeps that rest until the answer is there: others may still need it.
  */
 export function askForState(self: Process, state: State, from: NodeId, view: number): void {
   const op = view === state.view && state.role === 'backup' ? state.op : state.commit;
@@ -15,7 +15,12 @@ export function askForState(self: Process, state: State, from: NodeId, view: num
   self.send(from, { kind: 'GetState', view, op });
 }
 
-export function onGetState(self: Process, state: State, from: NodeId, { view, op }: Extract<Message, { kind: 'GetState' }>): State {
+export function onGetState(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { view, op }: Extract<Message, { kind: 'GetState' }>,
+): State {
   if ((state.role !== 'primary' && state.role !== 'backup') || view !== state.view || op > state.op) return state;
   const entries = placesFrom(state.log, op + 1, state.op);
   self.note('viewstamped.teach', { node: self.id, from, op, operations: entries.length });
@@ -23,17 +28,38 @@ export function onGetState(self: Process, state: State, from: NodeId, { view, op
   return state;
 }
 
-export function onNewState(self: Process, state: State, from: NodeId, { view, op, entries, commit }: Extract<Message, { kind: 'NewState' }>): State {
+export function onNewState(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { view, op, entries, commit }: Extract<Message, { kind: 'NewState' }>,
+): State {
   if (state.role === 'recovering' || view < state.view) return state;
   const isOwn = view === state.view && state.role !== 'view-change';
-  const isUseful = isOwn ? state.role === 'backup' && op <= state.op && op + entries.length > state.op : op <= state.commit;
+  const isUseful = isOwn
+    ? state.role === 'backup' && op <= state.op && op + entries.length > state.op
+    : op <= state.commit;
   if (!isUseful) return state;
   self.note('viewstamped.learn', { node: self.id, from, op: op + entries.length, was: state.op, view });
-  return follow(self, isOwn ? state : leave(self, state, from), { ...continued(state, op, entries), view }, from, commit);
+  return follow(
+    self,
+    isOwn ? state : leave(self, state, from),
+    { ...continued(state, op, entries), view },
+    from,
+    commit,
+  );
 }
 
-/** It is a backup of this view, with the log that the view has. What is not committed yet it confirms to the primary. */
-export function follow(self: Process, state: State, has: Pick<State, 'log' | 'op' | 'view'>, primary: NodeId, commit: number): State {
+/**
+ * It is a backup of this view, with the log that the view has. What is not committed yet it confirms to the primary.
+ */
+export function follow(
+  self: Process,
+  state: State,
+  has: Pick<State, 'log' | 'op' | 'view'>,
+  primary: NodeId,
+  commit: number,
+): State {
   waitForLeader(self);
   if (has.op > commit) self.send(primary, { kind: 'PrepareOk', view: has.view, op: has.op });
   return execute(self, { ...state, ...has, role: 'backup', lastNormal: has.view }, commit);

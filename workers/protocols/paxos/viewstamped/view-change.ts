@@ -11,7 +11,14 @@ import { follow } from './transfer.ts';
 /** It has heard no primary for too long. */
 export function suspect(self: Process, state: State): State {
   const view = state.view + 1;
-  self.note('viewstamped.view-change', { node: self.id, view, was: state.view, primary: primaryOf(self, view), majority: majorityOf(self), replicas: self.peers.length });
+  self.note('viewstamped.view-change', {
+    node: self.id,
+    view,
+    was: state.view,
+    primary: primaryOf(self, view),
+    majority: majorityOf(self),
+    replicas: self.peers.length,
+  });
   return change(self, state, view);
 }
 
@@ -33,7 +40,12 @@ function isChangingTo({ role, view }: State, next: number): boolean {
   return role === 'view-change' && view === next;
 }
 
-export function onStartViewChange(self: Process, state: State, from: NodeId, { view }: Extract<Message, { kind: 'StartViewChange' }>): State {
+export function onStartViewChange(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { view }: Extract<Message, { kind: 'StartViewChange' }>,
+): State {
   const after = join(self, state, from, view);
   return isChangingTo(after, view) ? want(self, after, from) : after;
 }
@@ -45,15 +57,35 @@ function want(self: Process, state: State, from: NodeId): State {
   const after = { ...state, wanting };
   if (wanting.length < majority || state.wanting.length >= majority) return after;
   const primary = primaryOf(self, view);
-  self.note('viewstamped.agreed', { node: self.id, view, primary, wanting: wanting.length, majority, last: lastNormal, op: state.op });
-  const message = { kind: 'DoViewChange', view, lastNormal, log: placesFrom(state.log, 1, state.op), commit, lives } as const;
+  self.note('viewstamped.agreed', {
+    node: self.id,
+    view,
+    primary,
+    wanting: wanting.length,
+    majority,
+    last: lastNormal,
+    op: state.op,
+  });
+  const message = {
+    kind: 'DoViewChange',
+    view,
+    lastNormal,
+    log: placesFrom(state.log, 1, state.op),
+    commit,
+    lives,
+  } as const;
   if (primary === self.id) return gather(self, after, { from: self.id, message });
   self.send(primary, message);
   return after;
 }
 
 /** Who sends its log wants the view as well. */
-export function onDoViewChange(self: Process, state: State, from: NodeId, message: Extract<Message, { kind: 'DoViewChange' }>): State {
+export function onDoViewChange(
+  self: Process,
+  state: State,
+  from: NodeId,
+  message: Extract<Message, { kind: 'DoViewChange' }>,
+): State {
   const { view } = message;
   const joined = join(self, state, from, view);
   const after = isChangingTo(joined, view) ? gather(self, joined, { from, message }) : joined;
@@ -63,15 +95,23 @@ export function onDoViewChange(self: Process, state: State, from: NodeId, messag
 function gather(self: Process, state: State, received: Received<'DoViewChange'>): State {
   const all = [...state.logs.filter(({ from }) => from !== received.from), received];
   const logs = ofTheLiving(all, state.lives);
-  for (const old of all) if (!logs.includes(old)) self.note('viewstamped.forgotten', { node: self.id, from: old.from, view: state.view });
+  for (const old of all) {
+    if (!logs.includes(old)) self.note('viewstamped.forgotten', { node: self.id, from: old.from, view: state.view });
+  }
   const majority = majorityOf(self);
-  if (received.from !== self.id) self.note('viewstamped.log', { node: self.id, from: received.from, view: state.view, logs: logs.length, majority });
+  if (received.from !== self.id) {
+    self.note('viewstamped.log', { node: self.id, from: received.from, view: state.view, logs: logs.length, majority });
+  }
   const after = { ...state, logs };
   return logs.length >= majority && logs.some(({ from }) => from === self.id) ? begin(self, after) : after;
 }
 
 /** Whether a log is to be taken rather than another: it is of a later view, or longer and of the same one. */
-function isNewer(self: Process, { message: a }: Received<'DoViewChange'>, { message: b }: Received<'DoViewChange'>): boolean {
+function isNewer(
+  self: Process,
+  { message: a }: Received<'DoViewChange'>,
+  { message: b }: Received<'DoViewChange'>,
+): boolean {
   if (a.lastNormal !== b.lastNormal && !self.bug('longest-log-taken')) return a.lastNormal > b.lastNormal;
   return a.log.length > b.log.length;
 }
@@ -84,14 +124,35 @@ function begin(self: Process, state: State): State {
   const commit = Math.max(...logs.map(({ message }) => message.commit));
   const lives = newestLives(self.peers, [...state.lives, ...logs.flatMap(({ message }) => message.lives)]);
   self.clearTimer('election');
-  self.note('viewstamped.leader', { node: self.id, view, from: best.from, last: lastNormal, op: log.length, logs: logs.length, majority: majorityOf(self) });
+  self.note('viewstamped.leader', {
+    node: self.id,
+    view,
+    from: best.from,
+    last: lastNormal,
+    op: log.length,
+    logs: logs.length,
+    majority: majorityOf(self),
+  });
   sendToOthers(self, { kind: 'StartView', view, log, commit });
-  const primary: State = { ...leave(self, state, null), ...continued(state, 0, log), lives, role: 'primary', lastNormal: view };
+  const primary: State = {
+    ...leave(self, state, null),
+    ...continued(state, 0, log),
+    lives,
+    role: 'primary',
+    lastNormal: view,
+  };
   return remind(self, settle(self, execute(self, primary, commit)));
 }
 
-export function onStartView(self: Process, state: State, from: NodeId, { view, log, commit }: Extract<Message, { kind: 'StartView' }>): State {
-  if (state.role === 'recovering' || view < state.view || (view === state.view && state.role !== 'view-change')) return state;
+export function onStartView(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { view, log, commit }: Extract<Message, { kind: 'StartView' }>,
+): State {
+  if (state.role === 'recovering' || view < state.view || (view === state.view && state.role !== 'view-change')) {
+    return state;
+  }
   self.note('viewstamped.follow', { node: self.id, leader: from, view, op: log.length, was: state.op });
   return follow(self, leave(self, state, from), { ...continued(state, 0, log), view }, from, commit);
 }

@@ -8,11 +8,16 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
 
 /** The operations that a message carries. */
 function carried(message: Message): number {
-  if (message.kind === 'DoViewChange' || message.kind === 'StartView' || message.kind === 'RecoveryResponse') return message.log?.length ?? 0;
+  if (message.kind === 'DoViewChange' || message.kind === 'StartView' || message.kind === 'RecoveryResponse') {
+    return message.log?.length ?? 0;
+  }
   return message.kind === 'NewState' ? message.entries.length : message.kind === 'Prepare' ? 1 : 0;
 }
 
-/** How Viewstamped Replication looks and how heavy its notes are: work is violet, a view change orange, recovery and catching up teal. */
+/**
+ * How Viewstamped Replication looks and how heavy its notes are: work is violet, a view change orange, recovery and
+ * catching up teal.
+ */
 export const viewstampedLooks: ProtocolLooks<Message> = {
   nodes: { replica: { name: 'viewstamped.node.replica', outline: 'disc' } },
   glyphs: {
@@ -34,7 +39,11 @@ export const viewstampedLooks: ProtocolLooks<Message> = {
   },
   termOf: ({ numbers }) => numbers['view'],
   termName: 'viewstamped.term',
-  compares: { view: ({ numbers }) => numbers['view'], op: ({ numbers }) => numbers['op'], commit: ({ numbers }) => numbers['commit'] },
+  compares: {
+    view: ({ numbers }) => numbers['view'],
+    op: ({ numbers }) => numbers['op'],
+    commit: ({ numbers }) => numbers['commit'],
+  },
   roles: {
     'view-primary': { look: 'solid', hue: 'blue', leads: true },
     backup: { look: 'open', hue: 'slate' },
@@ -42,10 +51,21 @@ export const viewstampedLooks: ProtocolLooks<Message> = {
     recovering: { look: 'dashed', hue: 'teal' },
   },
   asks: [
-    { id: 'order', fields: [{ name: 'command', kind: 'text' }], offered: ({ role }) => role === 'view-primary', request: (values): Request => ({ kind: 'propose', data: values['command'] ?? '' }) },
-    { id: 'change-view', fields: [], offered: ({ role }) => role === 'backup' || role === 'view-change', request: (): Request => ({ kind: 'campaign' }) },
+    {
+      id: 'order',
+      fields: [{ name: 'command', kind: 'text' }],
+      offered: ({ role }) => role === 'view-primary',
+      request: (values): Request => ({ kind: 'propose', data: values['command'] ?? '' }),
+    },
+    {
+      id: 'change-view',
+      fields: [],
+      offered: ({ role }) => role === 'backup' || role === 'view-change',
+      request: (): Request => ({ kind: 'campaign' }),
+    },
   ],
-  requestText: (request) => (isPropose(request) ? (typeof request.data === 'string' ? request.data : JSON.stringify(request.data)) : ''),
+  requestText: (request) =>
+    isPropose(request) ? (typeof request.data === 'string' ? request.data : JSON.stringify(request.data)) : '',
   notes: {
     'viewstamped.prepare': { weight: 70, slots: ['node', 'op', 'view', 'command', 'majority', 'replicas'] },
     'viewstamped.accept': { weight: 46, slots: ['node', 'from', 'op', 'view'] },
@@ -58,7 +78,11 @@ export const viewstampedLooks: ProtocolLooks<Message> = {
     'viewstamped.agreed': { weight: 72, slots: ['node', 'view', 'primary', 'wanting', 'majority', 'last', 'op'] },
     'viewstamped.log': { weight: 60, slots: ['node', 'from', 'view', 'logs', 'majority'] },
     'viewstamped.forgotten': { weight: 83, slots: ['node', 'from', 'view'] },
-    'viewstamped.leader': { weight: 95, slots: ['node', 'view', 'from', 'last', 'op', 'logs', 'majority'], forms: { first: [] } },
+    'viewstamped.leader': {
+      weight: 95,
+      slots: ['node', 'view', 'from', 'last', 'op', 'logs', 'majority'],
+      forms: { first: [] },
+    },
     'viewstamped.follow': { weight: 50, slots: ['node', 'leader', 'view', 'op', 'was'] },
     'viewstamped.fetch': { weight: 64, slots: ['node', 'from', 'op', 'view'] },
     'viewstamped.teach': { weight: 48, slots: ['node', 'from', 'op', 'operations'] },

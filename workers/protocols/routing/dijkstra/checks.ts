@@ -57,12 +57,17 @@ const routesOptimal: Invariant = {
     );
     const oracle = new RouteOracle(nodes.length, edges, scale);
     // Paths from another node are not routes of this one.
-    return firstWrongRoute(oracle, nodes, (node) => ((look.state(node, 'dijkstra') as State | undefined)?.source === node ? look.routes(node) : null));
+    return firstWrongRoute(oracle, nodes, (node) =>
+      (look.state(node, 'dijkstra') as State | undefined)?.source === node ? look.routes(node) : null,
+    );
   },
 };
 
 export const dijkstraInvariants: readonly Invariant[] = [settledInOrder, routesOptimal];
 
 export const dijkstraBugs: readonly BugSwitch[] = [
-  { name: 'keep-latest-path', rule: 'Dijkstra 1959, problem 2, step 1: a path takes the place of the known one only if it is shorter' },
+  {
+    name: 'keep-latest-path',
+    rule: 'Dijkstra 1959, problem 2, step 1: a path takes the place of the known one only if it is shorter',
+  },
 ];

@@ -29,7 +29,13 @@ export function compute(self: Self<Config, never, Timer>, source: NodeId, before
   const routes =
     start === undefined
       ? emptyTable<never>()
-      : routesFrom(graph, shortestPaths(graph, start), ids, (edge) => ({ link: edges.link[graph.edges[edge]!]!, node: ids[graph.targets[edge]!]! }), previous);
+      : routesFrom(
+          graph,
+          shortestPaths(graph, start),
+          ids,
+          (edge) => ({ link: edges.link[graph.edges[edge]!]!, node: ids[graph.targets[edge]!]! }),
+          previous,
+        );
   self.note('dijkstra.computed', { source, reached: routes.size, nodes: ids.length });
   if (source === self.id) self.installRoutes(routes);
   return {

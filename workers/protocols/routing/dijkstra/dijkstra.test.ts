@@ -9,11 +9,21 @@ import type { State } from './state.ts';
 
 type Edge = readonly [a: string, b: string, costThere: number, costBack: number];
 
-function scenarioOf(edges: readonly Edge[], config: { readonly source: string; readonly stepped: boolean }, nodes: readonly string[] | 'all' = [config.source]): Scenario {
+function scenarioOf(
+  edges: readonly Edge[],
+  config: { readonly source: string; readonly stepped: boolean },
+  nodes: readonly string[] | 'all' = [config.source],
+): Scenario {
   const base = network(edges.map(([a, b], index) => [a, b, {}, `l${index}`] as const));
   const links = base.topology.links.map((link, index) => {
     const [, , there, back] = edges[index]!;
-    return { ...link, directions: [{ ...link.directions[0], cost: there }, { ...link.directions[1], cost: back }] as const };
+    return {
+      ...link,
+      directions: [
+        { ...link.directions[0], cost: there },
+        { ...link.directions[1], cost: back },
+      ] as const,
+    };
   });
   return { ...base, topology: { ...base.topology, links }, processes: [{ protocol: 'dijkstra', nodes, config }] };
 }
@@ -57,10 +67,14 @@ describe('the stepped run, the fast one and the oracle', () => {
         const stepped = run(scenarioOf(edges, { source, stepped: true }), SECOND);
         const labels: Record<string, number | null> = {};
         tableForEach(stateOf(stepped, source).labels, (label, node) => (labels[node] = label.distance));
-        expect(labels).toEqual(Object.fromEntries(ids.map((id) => [id, distance(source, id) === Infinity ? null : distance(source, id)])));
+        expect(labels).toEqual(
+          Object.fromEntries(ids.map((id) => [id, distance(source, id) === Infinity ? null : distance(source, id)])),
+        );
         const fast = run(scenarioOf(edges, { source: '', stepped: false }, 'all'), SECOND);
         for (const from of ids) {
-          const costs = ids.flatMap((to) => (to === from || distance(from, to) === Infinity ? [] : [[to, distance(from, to)]]));
+          const costs = ids.flatMap((to) =>
+            to === from || distance(from, to) === Infinity ? [] : [[to, distance(from, to)]],
+          );
           const routes = fast.kernel.look.routes(from);
           expect(tableKeys(routes).map((to) => [to, tableGet(routes, to)!.cost])).toEqual(costs);
         }
@@ -76,7 +90,9 @@ describe('the stepped run, the fast one and the oracle', () => {
         const stepped = run(scenarioOf(edges, { source, stepped: true }), SECOND);
         const fast = run(scenarioOf(edges, { source, stepped: false }), SECOND);
         expect(tableKeys(stepped.kernel.look.routes(source))).toEqual(tableKeys(fast.kernel.look.routes(source)));
-        tableForEach(fast.kernel.look.routes(source), (route, to) => expect([to, tableGet(stepped.kernel.look.routes(source), to)]).toEqual([to, route]));
+        tableForEach(fast.kernel.look.routes(source), (route, to) =>
+          expect([to, tableGet(stepped.kernel.look.routes(source), to)]).toEqual([to, route]),
+        );
       }),
       { numRuns: 100 },
     );
@@ -89,7 +105,9 @@ describe('the stepped run, the fast one and the oracle', () => {
         const euros = edges.map(([a, b, there, back]): Edge => [a, b, there / 100, back / 100]);
         const [inCents, inEuros] = [edges, euros].map((costs) => run(scenarioOf(costs, { source, stepped }), SECOND));
         const found = tableValues(inEuros!.kernel.look.routes(source));
-        expect(found).toEqual(tableValues(inCents!.kernel.look.routes(source)).map(({ cost, next }) => ({ cost: cost / 100, next })));
+        expect(found).toEqual(
+          tableValues(inCents!.kernel.look.routes(source)).map(({ cost, next }) => ({ cost: cost / 100, next })),
+        );
         expect(violations(inEuros!)).toEqual([]);
       }),
       { numRuns: 100 },
@@ -102,11 +120,25 @@ describe('the stepped run, the fast one and the oracle', () => {
         const ids = [...new Set(edges.flatMap(([a, b]) => [a, b]))].sort();
         const source = ids[0]!;
         const distance = floydWarshall(ids, edges);
-        const directed = edges.flatMap(([a, b, there, back], index) => [{ from: a, to: b, cost: there, link: `l${index}` }, { from: b, to: a, cost: back, link: `l${index}` }]);
-        tableForEach(stateOf(run(scenarioOf(edges, { source, stepped: true }), SECOND), source).labels, (label, node) => {
-          const expected = directed.filter(({ from, to, cost }) => to === node && from !== node && distance(source, from) < Infinity && distance(source, from) + cost === distance(source, node));
-          expect(label.predecessors.map((predecessor) => predecessor.link).sort()).toEqual(expected.map((edge) => edge.link).sort());
-        });
+        const directed = edges.flatMap(([a, b, there, back], index) => [
+          { from: a, to: b, cost: there, link: `l${index}` },
+          { from: b, to: a, cost: back, link: `l${index}` },
+        ]);
+        tableForEach(
+          stateOf(run(scenarioOf(edges, { source, stepped: true }), SECOND), source).labels,
+          (label, node) => {
+            const expected = directed.filter(
+              ({ from, to, cost }) =>
+                to === node &&
+                from !== node &&
+                distance(source, from) < Infinity &&
+                distance(source, from) + cost === distance(source, node),
+            );
+            expect(label.predecessors.map((predecessor) => predecessor.link).sort()).toEqual(
+              expected.map((edge) => edge.link).sort(),
+            );
+          },
+        );
       }),
       { numRuns: 100 },
     );
@@ -118,7 +150,9 @@ function transcript({ events }: Run): string {
   const lines = events.flatMap(({ effects }) =>
     effects.flatMap((effect) => {
       if (effect.kind !== 'note') return [];
-      const { via, to, node, distanceVia, cost, distance, was, source, settled } = effect.args as { readonly [slot: string]: string | number };
+      const { via, to, node, distanceVia, cost, distance, was, source, settled } = effect.args as {
+        readonly [slot: string]: string | number;
+      };
       switch (effect.key) {
         case 'dijkstra.settle':
           return [`settle ${node} at ${distance}`];
@@ -129,7 +163,9 @@ function transcript({ events }: Run): string {
         case 'dijkstra.map-changed':
           return ['the map changed'];
         default:
-          return [`  ${via}→${to}: ${distanceVia} + ${cost} = ${distance}, was ${was ?? '∞'}: ${effect.key.slice('dijkstra.'.length)}`];
+          return [
+            `  ${via}→${to}: ${distanceVia} + ${cost} = ${distance}, was ${was ?? '∞'}: ${effect.key.slice('dijkstra.'.length)}`,
+          ];
       }
     }),
   );
@@ -173,7 +209,10 @@ describe('the textbook graph (Kurose & Ross)', () => {
   });
 
   test('u reaches z over x, at cost 4', () => {
-    expect(tableGet(run(textbook, SECOND).kernel.look.routes('u'), 'z')).toEqual({ cost: 4, next: [{ link: 'u-x', node: 'x' }] });
+    expect(tableGet(run(textbook, SECOND).kernel.look.routes('u'), 'z')).toEqual({
+      cost: 4,
+      next: [{ link: 'u-x', node: 'x' }],
+    });
   });
 
   test('one event a step, all at the same instant', () => {
@@ -184,13 +223,11 @@ describe('the textbook graph (Kurose & Ross)', () => {
 
   test('a cut begins it anew, and z is reached another way', () => {
     const done = run(textbook, SECOND, [at(1000, { kind: 'cut', link: 'y-z' })]);
-    expect(transcript(done).split('\n').filter((line) => /^(initialise|the map|done)/.test(line))).toEqual([
-      'initialise u',
-      'done, 6 settled',
-      'the map changed',
-      'initialise u',
-      'done, 6 settled',
-    ]);
+    expect(
+      transcript(done)
+        .split('\n')
+        .filter((line) => /^(initialise|the map|done)/.test(line)),
+    ).toEqual(['initialise u', 'done, 6 settled', 'the map changed', 'initialise u', 'done, 6 settled']);
     expect(tableGet(done.kernel.look.routes('u'), 'z')?.cost).toBe(8);
   });
 
@@ -202,18 +239,40 @@ describe('the textbook graph (Kurose & Ross)', () => {
 
   test('a source that does not exist is said, and nothing is computed', () => {
     const done = run(textbook, SECOND, [at(1000, { kind: 'configure', process: 'dijkstra', set: { source: 'q' } })]);
-    expect(done.events.at(-1)?.effects).toContainEqual({ kind: 'note', key: 'dijkstra.no-source', args: { source: 'q' } });
+    expect(done.events.at(-1)?.effects).toContainEqual({
+      kind: 'note',
+      key: 'dijkstra.no-source',
+      args: { source: 'q' },
+    });
     expect(stateOf(done, 'u').phase).toBe('done');
   });
 });
 
 test('of parallel edges the cheapest serves, and self-loops change nothing', () => {
-  const done = run(scenarioOf([['a', 'b', 5, 5], ['a', 'b', 3, 3], ['a', 'a', 1, 1]], { source: 'a', stepped: true }), SECOND);
+  const done = run(
+    scenarioOf(
+      [
+        ['a', 'b', 5, 5],
+        ['a', 'b', 3, 3],
+        ['a', 'a', 1, 1],
+      ],
+      { source: 'a', stepped: true },
+    ),
+    SECOND,
+  );
   expect(tableGet(done.kernel.look.routes('a'), 'b')).toEqual({ cost: 3, next: [{ link: 'l1', node: 'b' }] });
 });
 
 test('unstepped, every node computes in one event and again when the map changes', () => {
-  const scenario = scenarioOf([['a', 'b', 1, 1], ['b', 'c', 1, 1], ['a', 'c', 5, 5]], { source: '', stepped: false }, 'all');
+  const scenario = scenarioOf(
+    [
+      ['a', 'b', 1, 1],
+      ['b', 'c', 1, 1],
+      ['a', 'c', 5, 5],
+    ],
+    { source: '', stepped: false },
+    'all',
+  );
   const before = run(scenario, SECOND);
   expect(before.events).toHaveLength(3);
   expect(tableGet(before.kernel.look.routes('a'), 'c')?.cost).toBe(2);
@@ -227,7 +286,9 @@ describe('checks', () => {
     expect(violations(done).join()).toContain('dijkstra.routes-optimal');
     // Nothing that is said of such a path calls it shorter.
     expect(notes(done, 'dijkstra.replace').length).toBeGreaterThan(0);
-    expect(notes(done, 'dijkstra.improve').filter(({ args }) => Number(args['distance']) >= Number(args['was']))).toEqual([]);
+    expect(
+      notes(done, 'dijkstra.improve').filter(({ args }) => Number(args['distance']) >= Number(args['was'])),
+    ).toEqual([]);
   });
 
   test('a node that is settled too late is caught', () => {

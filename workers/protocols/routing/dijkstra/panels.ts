@@ -28,7 +28,11 @@ function settledIn(labels: Table<Label>): readonly { readonly node: NodeId; read
 const SEARCHED_MAX = 80;
 
 function searchOf({ labels, queue, tried }: State): Search {
-  const settled = settledIn(labels).map(({ node, label }): SearchedNode => ({ node, distance: label.distance, standing: 'settled' }));
+  const settled = settledIn(labels).map(({ node, label }): SearchedNode => ({
+    node,
+    distance: label.distance,
+    standing: 'settled',
+  }));
   const waiting = waitingIn(queue).map(({ node, distance }): SearchedNode => ({ node, distance, standing: 'queued' }));
   const unfound: SearchedNode[] = [];
   const ways: { link: LinkId; to: NodeId }[] = [];
@@ -50,9 +54,18 @@ function queuePanel(queue: Table<number>): Panel {
     kind: 'table',
     id: 'queue',
     title: { key: 'dijkstra.panel.queue' },
-    aside: shown.length < queue.size ? { key: 'dijkstra.panel.queue.nearest', args: { shown: shown.length, size: queue.size } } : { key: 'dijkstra.panel.queue.aside' },
+    aside:
+      shown.length < queue.size
+        ? { key: 'dijkstra.panel.queue.nearest', args: { shown: shown.length, size: queue.size } }
+        : { key: 'dijkstra.panel.queue.aside' },
     columns: [{ title: 'routing.column.router' }, { title: 'dijkstra.column.distance', align: 'end' }],
-    rows: shown.map(({ node, distance }, index) => ({ highlight: index === 0, cells: [{ value: node, node }, { value: distance, style: 'strong' }] })),
+    rows: shown.map(({ node, distance }, index) => ({
+      highlight: index === 0,
+      cells: [
+        { value: node, node },
+        { value: distance, style: 'strong' },
+      ],
+    })),
   };
 }
 
@@ -63,7 +76,9 @@ function distanceRow(node: NodeId, { distance, predecessors, settled }: Label, h
     cells: [
       { value: node, node },
       { value: distance ?? '∞', style: settled === null ? 'muted' : 'strong' },
-      from.length === 1 && from[0] !== undefined ? { value: from[0], node: from[0], style: 'code' } : { value: null, nodes: from.map((predecessor) => ({ node: predecessor })), style: 'code' },
+      from.length === 1 && from[0] !== undefined
+        ? { value: from[0], node: from[0], style: 'code' }
+        : { value: null, nodes: from.map((predecessor) => ({ node: predecessor })), style: 'code' },
       { value: settled === null ? null : settled + 1 },
     ],
   };
@@ -116,7 +131,9 @@ function treePanel(state: State): Panel {
 /** Settled nodes with the links over which they were reached. */
 function treeOf(state: State): Panel {
   const order = settledIn(state.labels);
-  const links = new Set<LinkId>(order.flatMap(({ label }) => label.predecessors.map((predecessor) => predecessor.link)));
+  const links = new Set<LinkId>(
+    order.flatMap(({ label }) => label.predecessors.map((predecessor) => predecessor.link)),
+  );
   return {
     kind: 'tree',
     id: 'tree',
@@ -141,7 +158,13 @@ export const dijkstraView: ProtocolView<State, never> = {
   },
   panels(state) {
     if (state.phase === 'computed') return [forwardingPanel(state.routes, state.previous)];
-    if (state.phase === 'done') return [distancesPanel(state), treePanel(state), forwardingPanel(state.routes, state.previous)];
-    return [queuePanel(state.queue), distancesPanel(state), ...(state.labels.size <= TREE_MAX ? [treePanel(state)] : [])];
+    if (state.phase === 'done') {
+      return [distancesPanel(state), treePanel(state), forwardingPanel(state.routes, state.previous)];
+    }
+    return [
+      queuePanel(state.queue),
+      distancesPanel(state),
+      ...(state.labels.size <= TREE_MAX ? [treePanel(state)] : []),
+    ];
   },
 };

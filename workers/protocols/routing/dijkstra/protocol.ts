@@ -13,8 +13,8 @@ function begin(self: Process, before: State | null): State {
 }
 
 /**
- * Dijkstra's algorithm on the map of the network (E. W. Dijkstra, A note on two problems in connexion with graphs, 1959).
- * It is told of every change of the map at once, and begins anew.
+ * Dijkstra's algorithm on the map of the network (E. W. Dijkstra, A note on two problems in connexion with graphs,
+ * 1959). It is told of every change of the map at once, and begins anew.
  */
 export const dijkstra: Protocol<Config, State, never, Timer, never> = {
   name: 'dijkstra',

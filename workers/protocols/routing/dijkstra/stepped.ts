@@ -1,5 +1,13 @@
 import type { NextHop, Route, Routes, Self } from '../../../model/protocol.ts';
-import { emptyTable, tableForEach, tableFrom, tableGet, tableRemove, tableSet, type Table } from '../../../model/table.ts';
+import {
+  emptyTable,
+  tableForEach,
+  tableFrom,
+  tableGet,
+  tableRemove,
+  tableSet,
+  type Table,
+} from '../../../model/table.ts';
 import { otherEnd, type NodeId } from '../../../model/topology.ts';
 import { addCosts, costScale } from '../shortest-path/cost-unit.ts';
 import type { TriedLink } from '../../../model/view.ts';
@@ -36,7 +44,10 @@ export function initialise(self: Process, source: NodeId, previous: State | null
   };
 }
 
-/** One step: relaxes the next edge of the node settled last; when there is none left settles the nearest; when there is none, ends. */
+/**
+ * One step: relaxes the next edge of the node settled last; when there is none left settles the nearest; when there is
+ * none, ends.
+ */
 export function step(self: Process, state: State): State {
   if (state.relaxed < state.edges.length) {
     self.setTimer('step', 0);
@@ -60,7 +71,9 @@ function nearestOf(queue: Table<number>): NodeId | null {
   return nearest;
 }
 
-/** The nearest node in the queue has its final distance: any other way to it leads through a node that is not nearer. */
+/**
+ * The nearest node in the queue has its final distance: any other way to it leads through a node that is not nearer.
+ */
 function settle(self: Process, state: State, node: NodeId): State {
   const label = tableGet(state.labels, node) ?? unknown;
   const edges = edgesFrom(self, node, state.scale);
@@ -89,8 +102,17 @@ function settle(self: Process, state: State, node: NodeId): State {
 function edgesFrom(self: Process, node: NodeId, scale: number): Edge[] {
   return self
     .map()
-    .links.filter((link) => link.ends[0] !== link.ends[1] && (link.ends[0] === node || link.ends[1] === node) && self.carries(link.id, node))
-    .map((link) => ({ link: link.id, to: otherEnd(link, node), cost: addCosts(0, link.directions[link.ends[0] === node ? 0 : 1].cost, scale) }));
+    .links.filter(
+      (link) =>
+        link.ends[0] !== link.ends[1] &&
+        (link.ends[0] === node || link.ends[1] === node) &&
+        self.carries(link.id, node),
+    )
+    .map((link) => ({
+      link: link.id,
+      to: otherEnd(link, node),
+      cost: addCosts(0, link.directions[link.ends[0] === node ? 0 : 1].cost, scale),
+    }));
 }
 
 /** d(v) = min over settled u of d(u) + w(u, v): one more u is compared with the least so far. */
@@ -104,16 +126,40 @@ function relax(self: Process, state: State): State {
   const after = (outcome: TriedLink['outcome'], replaced: readonly Predecessor[] = []): State => ({
     ...state,
     relaxed: state.relaxed + 1,
-    tried: { link, from: via, to, distance: distanceVia, cost, sum: distance, known: label.distance, outcome, replaced: replaced.map((predecessor) => predecessor.link) },
+    tried: {
+      link,
+      from: via,
+      to,
+      distance: distanceVia,
+      cost,
+      sum: distance,
+      known: label.distance,
+      outcome,
+      replaced: replaced.map((predecessor) => predecessor.link),
+    },
   });
   const predecessor: Predecessor = { node: via, link };
-  if (label.distance === null || distance < label.distance || (self.bug('keep-latest-path') && label.settled === null)) {
-    self.note(label.distance === null ? 'dijkstra.find' : distance < label.distance ? 'dijkstra.improve' : 'dijkstra.replace', args);
-    return { ...after('taken', label.predecessors), labels: tableSet(state.labels, to, { ...label, distance, predecessors: [predecessor] }), queue: tableSet(state.queue, to, distance) };
+  if (
+    label.distance === null ||
+    distance < label.distance ||
+    (self.bug('keep-latest-path') && label.settled === null)
+  ) {
+    self.note(
+      label.distance === null ? 'dijkstra.find' : distance < label.distance ? 'dijkstra.improve' : 'dijkstra.replace',
+      args,
+    );
+    return {
+      ...after('taken', label.predecessors),
+      labels: tableSet(state.labels, to, { ...label, distance, predecessors: [predecessor] }),
+      queue: tableSet(state.queue, to, distance),
+    };
   }
   if (distance === label.distance && to !== state.source) {
     self.note('dijkstra.equal', { ...args, ways: label.predecessors.length + 1 });
-    return { ...after('equal'), labels: tableSet(state.labels, to, { ...label, predecessors: [...label.predecessors, predecessor] }) };
+    return {
+      ...after('equal'),
+      labels: tableSet(state.labels, to, { ...label, predecessors: [...label.predecessors, predecessor] }),
+    };
   }
   self.note(label.settled === null ? 'dijkstra.keep' : 'dijkstra.already-settled', args);
   return after('refused');
@@ -121,12 +167,19 @@ function relax(self: Process, state: State): State {
 
 function finish(self: Process, state: State): State {
   const routes = routesOf(self, state);
-  self.note('dijkstra.done', { source: state.source, settled: state.settled, unreachable: state.labels.size - state.settled });
+  self.note('dijkstra.done', {
+    source: state.source,
+    settled: state.settled,
+    unreachable: state.labels.size - state.settled,
+  });
   if (state.source === self.id) self.installRoutes(routes);
   return { ...state, phase: 'done', current: null, edges: [], relaxed: 0, tried: null, routes };
 }
 
-/** Next hops of every settled node, by following predecessors: those of its predecessors, or its own link where that is the source. */
+/**
+ * Next hops of every settled node, by following predecessors: those of its predecessors, or its own link where that is
+ * the source.
+ */
 function routesOf(self: Process, state: State): Routes {
   const order: { node: NodeId; label: Label }[] = [];
   tableForEach(state.labels, (label, node) => {
@@ -134,7 +187,7 @@ function routesOf(self: Process, state: State): Routes {
   });
   const hops = new Map<NodeId, Set<string>>(order.map(({ node }) => [node, new Set<string>()]));
   // Zero-cost edges can make a later node a predecessor of an earlier one, so this goes on until nothing is added.
-  for (let grew = true; grew; ) {
+  for (let grew = true; grew;) {
     grew = false;
     for (const { node, label } of order) {
       const set = hops.get(node)!;
@@ -146,8 +199,18 @@ function routesOf(self: Process, state: State): Routes {
       if (set.size > before) grew = true;
     }
   }
-  const first: readonly NextHop[] = edgesFrom(self, state.source, state.scale).map(({ link, to }) => ({ link, node: to }));
+  const first: readonly NextHop[] = edgesFrom(self, state.source, state.scale).map(({ link, to }) => ({
+    link,
+    node: to,
+  }));
   const reached = order.filter(({ node }) => node !== state.source).sort((a, b) => (a.node < b.node ? -1 : 1));
-  const routes = reached.map(({ node, label }): Route => ({ cost: label.distance!, next: first.filter((hop) => hops.get(node)!.has(hop.link)) }));
-  return tableFrom(reached.map(({ node }) => node), routes, state.previous);
+  const routes = reached.map(({ node, label }): Route => ({
+    cost: label.distance!,
+    next: first.filter((hop) => hops.get(node)!.has(hop.link)),
+  }));
+  return tableFrom(
+    reached.map(({ node }) => node),
+    routes,
+    state.previous,
+  );
 }

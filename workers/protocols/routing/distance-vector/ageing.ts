@@ -42,8 +42,14 @@ export function ageExpired(self: Process, state: State): State {
   const lost = changes.filter(({ metric }) => metric >= self.config.infinity);
   const [first] = lost;
   const forgotten = after.entries.size - kept.entries.size;
-  if (first) self.note('distance-vector.timeout', { node: self.id, to: first.to, changed: lost.length, silence: routeTimeout / SECOND });
-  else if (forgotten > 0) self.note('distance-vector.forgotten', { node: self.id, count: forgotten });
+  if (first) {
+    self.note('distance-vector.timeout', {
+      node: self.id,
+      to: first.to,
+      changed: lost.length,
+      silence: routeTimeout / SECOND,
+    });
+  } else if (forgotten > 0) self.note('distance-vector.forgotten', { node: self.id, count: forgotten });
   else self.note('distance-vector.checked', { node: self.id, entries: kept.entries.size });
   return watch(self, announce(self, { ...kept, agesAt: null }));
 }

@@ -13,7 +13,14 @@ export const distanceVectorBytes: MessageBytes<Message> = {
   group: '224.0.0.9',
   fields(message, { addressOf }) {
     if (message.kind === 'Request') return { command: REQUEST, version: VERSION, 'Address not specified, Metric': ALL };
-    const routes = message.routes.map(([to, metric]) => ({ family: IP, route_tag: 0, ip: addressOf(to), netmask: '255.255.255.255', next_hop: '0.0.0.0', metric }));
+    const routes = message.routes.map(([to, metric]) => ({
+      family: IP,
+      route_tag: 0,
+      ip: addressOf(to),
+      netmask: '255.255.255.255',
+      next_hop: '0.0.0.0',
+      metric,
+    }));
     return { command: RESPONSE, version: VERSION, 'IP Address': routes };
   },
 };

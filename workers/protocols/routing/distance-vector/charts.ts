@@ -16,6 +16,17 @@ export const distanceCharts: ChartFold = {
   read(value) {
     const lines = value as readonly Curve[];
     if (lines.length === 0) return { charts: [], warnings: [] };
-    return { charts: [{ kind: 'lines', id: 'distance-vector.distances', title: { key: 'distance-vector.chart.distances' }, unit: 'count', lines }], warnings: [] };
+    return {
+      charts: [
+        {
+          kind: 'lines',
+          id: 'distance-vector.distances',
+          title: { key: 'distance-vector.chart.distances' },
+          unit: 'count',
+          lines,
+        },
+      ],
+      warnings: [],
+    };
   },
 };

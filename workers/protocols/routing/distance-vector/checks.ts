@@ -40,7 +40,10 @@ const horizonSplit: Invariant = {
       if (effect.kind !== 'send') continue;
       const message = effect.message as Message;
       if (message.kind !== 'Response') continue;
-      const back = message.routes.find(([to, metric]) => metric < infinity && tableGet(state.entries, to)?.ways.some(({ link }) => link === effect.link));
+      const back = message.routes.find(
+        ([to, metric]) =>
+          metric < infinity && tableGet(state.entries, to)?.ways.some(({ link }) => link === effect.link),
+      );
       if (back) broken({ node, neighbour: effect.to, to: back[0], metric: back[1] });
     }
     return value;
@@ -50,6 +53,12 @@ const horizonSplit: Invariant = {
 export const distanceVectorInvariants: readonly Invariant[] = [routesOptimal, horizonSplit];
 
 export const distanceVectorBugs: readonly BugSwitch[] = [
-  { name: 'no-split-horizon', rule: 'RFC 2453 3.4.3: a router does not tell a neighbour a distance whose way leads over that neighbour' },
-  { name: 'only-better-believed', rule: 'RFC 2453 3.9.2: what the next hop says counts, also when it is worse than what was known' },
+  {
+    name: 'no-split-horizon',
+    rule: 'RFC 2453 3.4.3: a router does not tell a neighbour a distance whose way leads over that neighbour',
+  },
+  {
+    name: 'only-better-believed',
+    rule: 'RFC 2453 3.9.2: what the next hop says counts, also when it is worse than what was known',
+  },
 ];

@@ -6,8 +6,16 @@ import type { Config, Entry, Message, State, Timer, Told, Way } from './state.ts
 
 export type Process = Self<Config, Message, Timer>;
 
-/** A route that became another one; `was` is null where there was none, `metric` is infinity where there is none any more. */
-export type Change = { readonly to: NodeId; readonly was: number | null; readonly metric: number; readonly told?: number };
+/**
+ * A route that became another one; `was` is null where there was none, `metric` is infinity where there is none any
+ * more.
+ */
+export type Change = {
+  readonly to: NodeId;
+  readonly was: number | null;
+  readonly metric: number;
+  readonly told?: number;
+};
 
 export type Changed = { readonly state: State; readonly changes: readonly Change[] };
 
@@ -56,8 +64,16 @@ class Revision {
     if (before && before.metric === entry.metric && sameWays(before.ways, entry.ways)) return;
     const next = entry.ways.map(({ link, node }) => ({ link, node }));
     const { routes } = this.#state;
-    this.#state = { ...this.#state, routes: next.length === 0 ? tableRemove(routes, to) : tableSet(routes, to, { cost: entry.metric, next }) };
-    this.#changes.push({ to, was: before && before.ways.length > 0 ? before.metric : null, metric: entry.metric, ...(told !== undefined && { told }) });
+    this.#state = {
+      ...this.#state,
+      routes: next.length === 0 ? tableRemove(routes, to) : tableSet(routes, to, { cost: entry.metric, next }),
+    };
+    this.#changes.push({
+      to,
+      was: before && before.ways.length > 0 ? before.metric : null,
+      metric: entry.metric,
+      ...(told !== undefined && { told }),
+    });
   }
 
   finish(self: Process): Changed {
@@ -72,7 +88,12 @@ class Revision {
 }
 
 /** Takes over what a neighbour tells. */
-export function learn(self: Process, state: State, from: { readonly link: LinkId; readonly neighbour: NodeId; readonly cost: number }, told: readonly Told[]): Changed {
+export function learn(
+  self: Process,
+  state: State,
+  from: { readonly link: LinkId; readonly neighbour: NodeId; readonly cost: number },
+  told: readonly Told[],
+): Changed {
   const revision = new Revision(state);
   const way: Way = { link: from.link, node: from.neighbour, heard: self.monotonic };
   for (const [to, metric] of told) {

@@ -18,7 +18,11 @@ export const distanceVectorView: ProtocolView<State, Message> = {
     const distance = distanceOf(state);
     const numbers = { routes: state.routes.size, untold: state.untold.length };
     if (distance === null) return { glyph: 'router', numbers };
-    return { glyph: 'router', badge: distance === Infinity ? '∞' : String(distance), numbers: distance === Infinity ? numbers : { ...numbers, distance } };
+    return {
+      glyph: 'router',
+      badge: distance === Infinity ? '∞' : String(distance),
+      numbers: distance === Infinity ? numbers : { ...numbers, distance },
+    };
   },
   panels: ({ routes, previous }) => [forwardingPanel(routes, previous)],
 };

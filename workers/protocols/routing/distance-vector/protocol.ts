@@ -10,17 +10,30 @@ const LOWER_HEADERS = 46;
 /** Command, version and zeros; and one entry (4). */
 const [HEADER, ENTRY] = [4, 20];
 
-/** Says which route changed most: the one that is followed, else one that was lost, became longer, is new, or shorter. */
+/**
+ * Says which route changed most: the one that is followed, else one that was lost, became longer, is new, or shorter.
+ */
 function noteChange(self: Process, { changes }: Changed, entries: number, from: string, cost: number): void {
   const { infinity, destination } = self.config;
   const formOf = ({ was, metric }: Changed['changes'][number]) =>
     metric >= infinity ? 'lost' : was === null ? 'first' : metric > was ? 'longer' : metric < was ? 'shorter' : 'other';
   const order = ['lost', 'longer', 'first', 'shorter', 'other'];
-  const rank = (change: Changed['changes'][number]): number => (change.to === destination ? -1 : order.indexOf(formOf(change)));
+  const rank = (change: Changed['changes'][number]): number =>
+    change.to === destination ? -1 : order.indexOf(formOf(change));
   const [first] = changes.toSorted((a, b) => rank(a) - rank(b));
   if (!first) return self.note('distance-vector.same', { node: self.id, from, entries });
   const { to, was, metric, told = 0 } = first;
-  self.note(`distance-vector.${formOf(first)}`, { node: self.id, from, to, was, metric, told, cost, infinity, changed: changes.length });
+  self.note(`distance-vector.${formOf(first)}`, {
+    node: self.id,
+    from,
+    to,
+    was,
+    metric,
+    told,
+    cost,
+    infinity,
+    changed: changes.length,
+  });
 }
 
 /** Interfaces that got or lost carrier, came or went. What a link costs counts from the neighbour's next update on. */
@@ -38,13 +51,15 @@ function linksChanged(self: Process, state: State): State {
     self.send(face.neighbour, { kind: 'Request' }, face.link);
     self.note('distance-vector.carrier-back', { node: self.id, neighbour: face.neighbour });
   }
-  if (lost.length === 0 && carried.length === state.carried.length) self.note('distance-vector.cost-changed', { node: self.id });
+  if (lost.length === 0 && carried.length === state.carried.length) {
+    self.note('distance-vector.cost-changed', { node: self.id });
+  }
   return watch(self, announce(self, after));
 }
 
 /**
- * Distance-vector routing after RIP version 2 (RFC 2453), between routers instead of subnets: a router's distance to itself is 0,
- * and each link adds its cost.
+ * Distance-vector routing after RIP version 2 (RFC 2453), between routers instead of subnets: a router's distance to
+ * itself is 0, and each link adds its cost.
  */
 export const distanceVector: Protocol<Config, State, Message, Timer, never> = {
   name: 'distance-vector',

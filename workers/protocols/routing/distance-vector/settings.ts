@@ -5,8 +5,16 @@ import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
 export const distanceVectorSettings = {
   /** A distance of this or more means: not reachable. */
   infinity: { type: 'integer', default: 16, minimum: 2, maximum: 1_000_000_000, fixed: true },
-  /** What a router tells a neighbour about routes that lead over that neighbour: all, nothing, or that they are not reachable. */
-  splitHorizon: { type: 'text', default: 'poisoned', choices: ['off', 'simple', 'poisoned'], live: { at: null, groups: [{ id: 'horizon', choices: ['off', 'simple', 'poisoned'] }] } },
+  /**
+   * What a router tells a neighbour about routes that lead over that neighbour: all, nothing, or that they are not
+   * reachable.
+   */
+  splitHorizon: {
+    type: 'text',
+    default: 'poisoned',
+    choices: ['off', 'simple', 'poisoned'],
+    live: { at: null, groups: [{ id: 'horizon', choices: ['off', 'simple', 'poisoned'] }] },
+  },
   updateInterval: { type: 'duration', default: 30 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** Each interval is longer or shorter by a random time of at most this, so that routers do not fall into step. */
   updateJitter: { type: 'duration', default: 5 * SECOND, maximum: DAY },

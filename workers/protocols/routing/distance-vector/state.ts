@@ -19,8 +19,15 @@ export type Message =
 /** The neighbour over which a route leads, and when it confirmed that last. */
 export type Way = { readonly link: LinkId; readonly node: NodeId; readonly heard: Nanoseconds };
 
-/** What a router knows of a destination. One that is gone has no ways, a metric of infinity, and a time at which it is forgotten. */
-export type Entry = { readonly metric: number; readonly ways: readonly Way[]; readonly forgottenAt: Nanoseconds | null };
+/**
+ * What a router knows of a destination. One that is gone has no ways, a metric of infinity, and a time at which it is
+ * forgotten.
+ */
+export type Entry = {
+  readonly metric: number;
+  readonly ways: readonly Way[];
+  readonly forgottenAt: Nanoseconds | null;
+};
 
 export type State = {
   readonly id: NodeId;

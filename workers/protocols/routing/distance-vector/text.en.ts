@@ -1,43 +1,60 @@
 /** What is said about each step of distance-vector routing. */
 export const texts = {
-  'distance-vector.on-graphs': 'Every router advertises its distances to its neighbours, and adds the link cost to the distances it receives.',
+  'distance-vector.on-graphs':
+    'Every router advertises its distances to its neighbours, and adds the link cost to the distances it receives.',
   'distance-vector.update.sentence': '<n>{node}</n> sent its whole table to all its neighbours: a periodic update.',
   'distance-vector.update.why': '<v>entries</v>= <b>{entries}</b>; neighbours: <b>{neighbours}</b>',
-  'distance-vector.triggered.sentence': '<n>{node}</n> sent its neighbours what changed in its table: a triggered update.',
+  'distance-vector.triggered.sentence':
+    '<n>{node}</n> sent its neighbours what changed in its table: a triggered update.',
   'distance-vector.triggered.why': '<v>changed</v>= <b>{entries}</b>; neighbours: <b>{neighbours}</b>',
   'distance-vector.asked.sentence': '<n>{node}</n> sent its whole table to <n>{from}</n>, which had asked for it.',
   'distance-vector.asked.why': '<v>entries</v>= <b>{entries}</b>',
-  'distance-vector.same.sentence': '<n>{node}</n> received the distance vector of <n>{from}</n>. Its own table does not change.',
+  'distance-vector.same.sentence':
+    '<n>{node}</n> received the distance vector of <n>{from}</n>. Its own table does not change.',
   'distance-vector.same.why': '<v>entries</v>= <b>{entries}</b>',
-  'distance-vector.first.sentence': '<n>{node}</n> learned from <n>{from}</n> that there is a route to <n>{to}</n> at distance {metric}.',
+  'distance-vector.first.sentence':
+    '<n>{node}</n> learned from <n>{from}</n> that there is a route to <n>{to}</n> at distance {metric}.',
   'distance-vector.first.why': '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> = <b>{metric}</b>',
   'distance-vector.shorter.sentence': 'The route to <n>{to}</n> via <n>{from}</n> is shorter: <n>{node}</n> takes it.',
-  'distance-vector.shorter.why': '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> = <b>{metric}</b> < <b>{was}</b>',
-  'distance-vector.longer.sentence': 'The distance to <n>{to}</n> via <n>{from}</n> has grown. <n>{node}</n> has to accept it, because <n>{from}</n> is its next hop.',
-  'distance-vector.longer.why': '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> = <b>{metric}</b>, was <b>{was}</b>',
-  'distance-vector.lost.sentence': '<n>{node}</n> gave up its route to <n>{to}</n>: via <n>{from}</n>, the distance has reached {infinity}, which stands for infinity.',
-  'distance-vector.lost.why': '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> ≥ <b>{infinity}</b>: this limit ends a count to infinity',
-  'distance-vector.other.sentence': '<n>{node}</n> changed its next hop to reach <n>{to}</n>. The distance stays the same.',
+  'distance-vector.shorter.why':
+    '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> = <b>{metric}</b> < <b>{was}</b>',
+  'distance-vector.longer.sentence':
+    'The distance to <n>{to}</n> via <n>{from}</n> has grown. <n>{node}</n> has to accept it, because <n>{from}</n> is its next hop.',
+  'distance-vector.longer.why':
+    '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> = <b>{metric}</b>, was <b>{was}</b>',
+  'distance-vector.lost.sentence':
+    '<n>{node}</n> gave up its route to <n>{to}</n>: via <n>{from}</n>, the distance has reached {infinity}, which stands for infinity.',
+  'distance-vector.lost.why':
+    '<v>distance to {to}</v>= <b>{told}</b> from {from} + <b>{cost}</b> ≥ <b>{infinity}</b>: this limit ends a count to infinity',
+  'distance-vector.other.sentence':
+    '<n>{node}</n> changed its next hop to reach <n>{to}</n>. The distance stays the same.',
   'distance-vector.other.why': '<v>distance to {to}</v>= <b>{metric}</b>, as before',
   'distance-vector.distance.sentence': 'In the table of <n>{node}</n>, the distance to <n>{to}</n> is now {metric}.',
-  'distance-vector.timeout.sentence': 'The route from <n>{node}</n> to <n>{to}</n> timed out: no update refreshed it for {silence} s.',
+  'distance-vector.timeout.sentence':
+    'The route from <n>{node}</n> to <n>{to}</n> timed out: no update refreshed it for {silence} s.',
   'distance-vector.timeout.why': '<v>given up</v>= <b>{changed}</b>; timeout <b>{silence}</b> s',
-  'distance-vector.forgotten.sentence': '<n>{node}</n> deleted unreachable routes whose garbage-collection timer has expired.',
+  'distance-vector.forgotten.sentence':
+    '<n>{node}</n> deleted unreachable routes whose garbage-collection timer has expired.',
   'distance-vector.forgotten.why': '<v>deleted</v>= <b>{count}</b>',
   'distance-vector.checked.sentence': '<n>{node}</n> checked for routes that have timed out.',
   'distance-vector.checked.why': '<v>entries</v>= <b>{entries}</b>',
-  'distance-vector.carrier-lost.sentence': '<n>{node}</n> lost the carrier signal of a link and invalidated all routes over it.',
+  'distance-vector.carrier-lost.sentence':
+    '<n>{node}</n> lost the carrier signal of a link and invalidated all routes over it.',
   'distance-vector.carrier-lost.why': '<v>link</v>= <b>{link}</b>; routes given up: <b>{changed}</b>',
-  'distance-vector.carrier-back.sentence': '<n>{node}</n> detects the carrier signal from <n>{neighbour}</n> and asks for its table.',
-  'distance-vector.cost-changed.sentence': 'The cost of a link at <n>{node}</n> changed. Its routes will reflect this after the neighbour’s next update.',
+  'distance-vector.carrier-back.sentence':
+    '<n>{node}</n> detects the carrier signal from <n>{neighbour}</n> and asks for its table.',
+  'distance-vector.cost-changed.sentence':
+    'The cost of a link at <n>{node}</n> changed. Its routes will reflect this after the neighbour’s next update.',
   'distance-vector.timer.update.next': '{node} tells its neighbours its whole table',
   'distance-vector.timer.trigger.next': '{node} may tell its neighbours of changes again',
   'distance-vector.timer.age.next': '{node} checks for routes that have timed out',
   'distance-vector.chart.distances': 'Distance to the destination in each router’s table',
   'invariant.distance-vector.routes-optimal': 'Every route below infinity is a shortest path',
-  'invariant.distance-vector.routes-optimal.broken': 'The route from <n>{node}</n> to <n>{to}</n> is not the shortest: expected {expected}, found {found}.',
+  'invariant.distance-vector.routes-optimal.broken':
+    'The route from <n>{node}</n> to <n>{to}</n> is not the shortest: expected {expected}, found {found}.',
   'invariant.distance-vector.horizon-is-split': 'No route is advertised to its own next hop',
-  'invariant.distance-vector.horizon-is-split.broken': '<n>{node}</n> advertised its route to <n>{to}</n> back to <n>{neighbour}</n>, the next hop of that route.',
+  'invariant.distance-vector.horizon-is-split.broken':
+    '<n>{node}</n> advertised its route to <n>{to}</n> back to <n>{neighbour}</n>, the next hop of that route.',
   'rule.no-split-horizon': 'A neighbour is not told distances whose route leads through it',
   'rule.only-better-believed': 'The next hop is believed, also when its route has become longer',
   'setting.distance-vector.infinity': 'distance that means “not reachable”',

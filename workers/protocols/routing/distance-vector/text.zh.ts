@@ -12,11 +12,16 @@ export const texts = {
   'distance-vector.first.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知一条到 <n>{to}</n> 的路由，距离为 {metric}。',
   'distance-vector.first.why': '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> = <b>{metric}</b>',
   'distance-vector.shorter.sentence': '经 <n>{from}</n> 去 <n>{to}</n> 更近，<n>{node}</n> 改用这条路由。',
-  'distance-vector.shorter.why': '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> = <b>{metric}</b> < <b>{was}</b>',
-  'distance-vector.longer.sentence': '经 <n>{from}</n> 到 <n>{to}</n> 的距离变大了。<n>{from}</n> 是这条路由的下一跳，所以 <n>{node}</n> 必须采用新距离。',
-  'distance-vector.longer.why': '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> = <b>{metric}</b>，原来是 <b>{was}</b>',
-  'distance-vector.lost.sentence': '<n>{node}</n> 到 <n>{to}</n> 的路由失效：经 <n>{from}</n> 的距离已达到 {infinity}，即无穷大。',
-  'distance-vector.lost.why': '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> ≥ <b>{infinity}</b>：有了这个上限，无穷计数才会停止',
+  'distance-vector.shorter.why':
+    '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> = <b>{metric}</b> < <b>{was}</b>',
+  'distance-vector.longer.sentence':
+    '经 <n>{from}</n> 到 <n>{to}</n> 的距离变大了。<n>{from}</n> 是这条路由的下一跳，所以 <n>{node}</n> 必须采用新距离。',
+  'distance-vector.longer.why':
+    '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> = <b>{metric}</b>，原来是 <b>{was}</b>',
+  'distance-vector.lost.sentence':
+    '<n>{node}</n> 到 <n>{to}</n> 的路由失效：经 <n>{from}</n> 的距离已达到 {infinity}，即无穷大。',
+  'distance-vector.lost.why':
+    '<v>到 {to} 的距离</v>= {from} 通告的 <b>{told}</b> + <b>{cost}</b> ≥ <b>{infinity}</b>：有了这个上限，无穷计数才会停止',
   'distance-vector.other.sentence': '<n>{node}</n> 到 <n>{to}</n> 的下一跳有变化，距离不变。',
   'distance-vector.other.why': '<v>到 {to} 的距离</v>= <b>{metric}</b>，和原来一样',
   'distance-vector.distance.sentence': '<n>{node}</n> 的路由表中，到 <n>{to}</n> 的距离现在是 {metric}。',
@@ -29,15 +34,18 @@ export const texts = {
   'distance-vector.carrier-lost.sentence': '<n>{node}</n> 的一条链路失去载波，经过它的路由全部失效。',
   'distance-vector.carrier-lost.why': '<v>链路</v>= <b>{link}</b>；失效的路由：<b>{changed}</b>',
   'distance-vector.carrier-back.sentence': '<n>{node}</n> 又检测到 <n>{neighbour}</n> 的载波，于是向它请求路由表。',
-  'distance-vector.cost-changed.sentence': '<n>{node}</n> 的一条链路代价改变，收到邻居的下一次更新后，路由才会随之变化。',
+  'distance-vector.cost-changed.sentence':
+    '<n>{node}</n> 的一条链路代价改变，收到邻居的下一次更新后，路由才会随之变化。',
   'distance-vector.timer.update.next': '{node} 把整张表告诉邻居',
   'distance-vector.timer.trigger.next': '{node} 又可以把变化告诉邻居',
   'distance-vector.timer.age.next': '{node} 检查超时的路由',
   'distance-vector.chart.distances': '各路由器表中到目的节点的距离',
   'invariant.distance-vector.routes-optimal': '小于无穷大的路由都是最短路径',
-  'invariant.distance-vector.routes-optimal.broken': '从 <n>{node}</n> 到 <n>{to}</n> 的路由不是最短的：应为 {expected}，实为 {found}。',
+  'invariant.distance-vector.routes-optimal.broken':
+    '从 <n>{node}</n> 到 <n>{to}</n> 的路由不是最短的：应为 {expected}，实为 {found}。',
   'invariant.distance-vector.horizon-is-split': '路由不会通告给它自己的下一跳',
-  'invariant.distance-vector.horizon-is-split.broken': '<n>{node}</n> 把到 <n>{to}</n> 的路由通告给了 <n>{neighbour}</n>，而它正是这条路由的下一跳。',
+  'invariant.distance-vector.horizon-is-split.broken':
+    '<n>{node}</n> 把到 <n>{to}</n> 的路由通告给了 <n>{neighbour}</n>，而它正是这条路由的下一跳。',
   'rule.no-split-horizon': '经过某个邻居的距离不再告诉它',
   'rule.only-better-believed': '下一跳说路变长了，也要相信',
   'setting.distance-vector.infinity': '表示“不可达”的距离',

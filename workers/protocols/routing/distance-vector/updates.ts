@@ -22,10 +22,21 @@ function toldOver(self: Process, state: State, { link }: Interface, only: Readon
 }
 
 /** Sends a neighbour the whole table, or only what changed. */
-export function tell(self: Process, state: State, face: Interface, only: ReadonlySet<string> | null, background: boolean): void {
+export function tell(
+  self: Process,
+  state: State,
+  face: Interface,
+  only: ReadonlySet<string> | null,
+  background: boolean,
+): void {
   const told = toldOver(self, state, face, only);
   for (let at = 0; at < told.length; at += ENTRIES_MAX) {
-    self.send(face.neighbour, { kind: 'Response', routes: told.slice(at, at + ENTRIES_MAX), triggered: only !== null }, face.link, background);
+    self.send(
+      face.neighbour,
+      { kind: 'Response', routes: told.slice(at, at + ENTRIES_MAX), triggered: only !== null },
+      face.link,
+      background,
+    );
   }
 }
 
@@ -49,7 +60,10 @@ export function updateExpired(self: Process, state: State): State {
   return { ...state, untold: [], updateAt: self.monotonic + wait };
 }
 
-/** What changed is told at once, but not more often than the wait allows (3.10.1); without triggered updates, with the next regular one. */
+/**
+ * What changed is told at once, but not more often than the wait allows (3.10.1); without triggered updates, with the
+ * next regular one.
+ */
 export function announce(self: Process, state: State): State {
   if (state.untold.length === 0) return state;
   const now = self.monotonic;

@@ -12,7 +12,9 @@ export function becomeFull(self: Process, state: State, neighbour: Neighbour): S
 
 /** The adjacency is gone: what was to be sent to the neighbour is forgotten, and our LSA says so at once. */
 export function breakOff(self: Process, state: State, neighbour: Neighbour, phase: 'Down' | 'Init' | '2-Way'): State {
-  for (const timer of ['database', 'request', 'gather', 'resend', 'ack'] as const) self.clearTimer(`${timer}:${neighbour.link}`);
+  for (const timer of ['database', 'request', 'gather', 'resend', 'ack'] as const) {
+    self.clearTimer(`${timer}:${neighbour.link}`);
+  }
   if (phase === 'Down') self.clearTimer(`dead:${neighbour.link}`);
   const wasFull = neighbour.phase === 'Full';
   const after = withNeighbour(state, { ...neighbour, phase, ...nothingExchanged });

@@ -8,10 +8,19 @@ import { partsOf } from './parts.ts';
 
 const BACKBONE = ['A', 'B', 'C'];
 const calm = { ...twoAreas, interventions: [] };
-const costOf = ({ kernel }: Run, from: string, to: string): number | undefined => tableGet(kernel.look.routes(from), to)?.cost;
+const costOf = ({ kernel }: Run, from: string, to: string): number | undefined =>
+  tableGet(kernel.look.routes(from), to)?.cost;
 /** Who has run Dijkstra since a moment. */
-const computed = (done: Run, since: number): string[] => [...new Set(done.events.flatMap(({ node, time, input }) => (node !== null && time >= since && input.kind === 'timer' && /^spf(:|$)/.test(input.timer) ? [node] : [])))].sort((a, b) => (a < b ? -1 : 1));
-const origins = (done: Run, node: string, part = 0): string[] => partsOf(stateOf(done, node))[part]!.database.chunks.flatMap(({ copies }) => copies.map(({ lsa }) => lsa.origin));
+const computed = (done: Run, since: number): string[] =>
+  [
+    ...new Set(
+      done.events.flatMap(({ node, time, input }) =>
+        node !== null && time >= since && input.kind === 'timer' && /^spf(:|$)/.test(input.timer) ? [node] : [],
+      ),
+    ),
+  ].sort((a, b) => (a < b ? -1 : 1));
+const origins = (done: Run, node: string, part = 0): string[] =>
+  partsOf(stateOf(done, node))[part]!.database.chunks.flatMap(({ copies }) => copies.map(({ lsa }) => lsa.origin));
 
 describe('two areas and a border router (RFC 2328, section 3)', () => {
   const done = run(twoAreas, 40 * SECOND);
@@ -32,7 +41,12 @@ describe('two areas and a border router (RFC 2328, section 3)', () => {
 
   test('16.5: a cut in one area makes nobody run Dijkstra in the other', () => {
     expect(computed(done, 12 * SECOND)).toEqual(['D', 'E', 'F', 'G']);
-    expect(notes(done, 'link-state.summary-route').filter(({ time }) => time > 12 * SECOND).map(({ node }) => node).sort((a, b) => (a! < b! ? -1 : 1))).toEqual(BACKBONE);
+    expect(
+      notes(done, 'link-state.summary-route')
+        .filter(({ time }) => time > 12 * SECOND)
+        .map(({ node }) => node)
+        .sort((a, b) => (a! < b! ? -1 : 1)),
+    ).toEqual(BACKBONE);
     const other = run(calm, 20 * SECOND, [at(12 * SECOND, { kind: 'cut', link: 'A-B' })]);
     expect(computed(other, 12 * SECOND)).toEqual(['A', 'B', 'C', 'D']);
   });
@@ -41,20 +55,33 @@ describe('two areas and a border router (RFC 2328, section 3)', () => {
     const gone = run(calm, 30 * SECOND, [at(12 * SECOND, { kind: 'crash', node: 'F' })]);
     expect(costOf(gone, 'A', 'F')).toBeUndefined();
     expect(violations(gone)).toEqual([]);
-    const back = run(calm, 60 * SECOND, [at(12 * SECOND, { kind: 'crash', node: 'F' }), at(30 * SECOND, { kind: 'restart', node: 'F' })]);
+    const back = run(calm, 60 * SECOND, [
+      at(12 * SECOND, { kind: 'crash', node: 'F' }),
+      at(30 * SECOND, { kind: 'restart', node: 'F' }),
+    ]);
     expect(costOf(back, 'A', 'F')).toBe(40);
     expect(violations(back)).toEqual([]);
   });
 
   test('13.4: a border router that comes back outbids what it told before', () => {
-    const back = run(calm, 70 * SECOND, [at(12 * SECOND, { kind: 'crash', node: 'D' }), at(30 * SECOND, { kind: 'restart', node: 'D' })]);
+    const back = run(calm, 70 * SECOND, [
+      at(12 * SECOND, { kind: 'crash', node: 'D' }),
+      at(30 * SECOND, { kind: 'restart', node: 'D' }),
+    ]);
     expect(costOf(back, 'A', 'F')).toBe(40);
     expect(violations(back)).toEqual([]);
   });
 });
 
 test('two areas hear of each other over the backbone, and take the nearer of two border routers', () => {
-  const edges = [['a', 'p', { cost: 1 }], ['p', 'm', { cost: 5 }], ['m', 'q', { cost: 5 }], ['q', 'z', { cost: 1 }], ['m', 'r', { cost: 1 }], ['r', 'z', { cost: 2 }]] as const;
+  const edges = [
+    ['a', 'p', { cost: 1 }],
+    ['p', 'm', { cost: 5 }],
+    ['m', 'q', { cost: 5 }],
+    ['q', 'z', { cost: 1 }],
+    ['m', 'r', { cost: 1 }],
+    ['r', 'z', { cost: 2 }],
+  ] as const;
   const areas = ['p m q r', 'a p', 'q r z'];
   const done = run(network(edges, {}, { processes: linkStateWithProbe('a', 'z', { areas }) }), 40 * SECOND);
   expect(tableGet(done.kernel.look.routes('a'), 'z')).toEqual({ cost: 9, next: [{ link: 'a-p', node: 'p' }] });

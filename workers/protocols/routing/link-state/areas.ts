@@ -1,4 +1,6 @@
-/** Areas: each has a database of its own, and its routers compute shortest paths only within it (RFC 2328, section 3). */
+/**
+ * Areas: each has a database of its own, and its routers compute shortest paths only within it (RFC 2328, section 3).
+ */
 import { splitNames } from '../../../model/names.ts';
 import type { Interface, Routes } from '../../../model/protocol.ts';
 import type { Json } from '../../../model/json.ts';
@@ -21,15 +23,22 @@ export function areaBetween(config: Pick<Config, 'areas'>, a: NodeId, b: NodeId)
   return areasOf(config, a).find((area) => other.includes(area)) ?? null;
 }
 
-/** Timers that a router has once for each of its areas: behind the name of one stands the area, but for its first one. */
+/**
+ * Timers that a router has once for each of its areas: behind the name of one stands the area, but for its first one.
+ */
 const SIGN = ':area ';
 
 export function areaOfTimer(timer: string): { readonly timer: Timer; readonly area: number | null } {
   const at = timer.lastIndexOf(SIGN);
-  return at < 0 ? { timer: timer as Timer, area: null } : { timer: timer.slice(0, at) as Timer, area: Number(timer.slice(at + SIGN.length)) };
+  return at < 0
+    ? { timer: timer as Timer, area: null }
+    : { timer: timer.slice(0, at) as Timer, area: Number(timer.slice(at + SIGN.length)) };
 }
 
-/** A router's surroundings as one of its areas has them: the links that lie there, and timers of their own. @param install what becomes of its routes */
+/**
+ * A router's surroundings as one of its areas has them: the links that lie there, and timers of their own.
+ * @param install what becomes of its routes
+ */
 export class AreaProcess implements Process {
   readonly #self: Process;
   readonly #area: number;

@@ -6,15 +6,23 @@ import { linkState } from './protocol.ts';
 import { linkStateDefaults } from './settings.ts';
 import type { Config, Message, State, Timer } from './state.ts';
 
-/** Plays database changes at these times (ms), with all timers. @returns when shortest paths were computed, and the states of the machine. */
+/**
+ * Plays database changes at these times (ms), with all timers.
+ * @returns when shortest paths were computed, and the states of the machine.
+ */
 function play(changes: readonly number[], until: number): { readonly runs: number[]; readonly states: string[] } {
   const self = new Recorder<Config, Message, Timer>('a', linkStateDefaults);
   let state: State = linkState.start(self, self.config);
   const runs: number[] = [];
   const states: string[] = [];
-  const due: { time: number; timer: Timer | null }[] = changes.map((time) => ({ time: time * MILLISECOND, timer: null }));
+  const due: { time: number; timer: Timer | null }[] = changes.map((time) => ({
+    time: time * MILLISECOND,
+    timer: null,
+  }));
   for (;;) {
-    const timers = (['spf', 'spf-learn', 'spf-holddown'] as const).flatMap((timer) => (self.timers.has(timer) ? [{ time: self.timers.get(timer)!, timer }] : []));
+    const timers = (['spf', 'spf-learn', 'spf-holddown'] as const).flatMap((timer) =>
+      self.timers.has(timer) ? [{ time: self.timers.get(timer)!, timer }] : [],
+    );
     const next = [...due, ...timers].sort((a, b) => a.time - b.time)[0];
     if (!next || next.time > until * MILLISECOND) return { runs, states };
     self.now = next.time;

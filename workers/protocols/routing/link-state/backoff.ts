@@ -7,7 +7,8 @@ const names: { readonly [backoff in Backoff]: string } = { quiet: 'QUIET', short
 
 /**
  * The database changed: a run is due after a delay that depends on how much has been going on (RFC 8405 section 5.1,
- * transitions 1, 2 and 4). Its learn and hold-down timers compute nothing, so they do not keep a run from being quiescent.
+ * transitions 1, 2 and 4). Its learn and hold-down timers compute nothing, so they do not keep a run from being
+ * quiescent.
  */
 export function scheduleSpf(self: Process, state: State): State {
   const { backoff, due } = state.spf;
@@ -16,7 +17,9 @@ export function scheduleSpf(self: Process, state: State): State {
   if (backoff === 'quiet') self.setTimer('spf-learn', config.spfLearn, true);
   const after = backoff === 'quiet' ? 'short' : backoff;
   if (due !== null) return { ...state, spf: { ...state.spf, backoff: after } };
-  const base = self.bug('spf-for-every-lsa') ? 0 : { quiet: config.spfInitial, short: config.spfShort, long: config.spfLong }[backoff];
+  const base = self.bug('spf-for-every-lsa')
+    ? 0
+    : { quiet: config.spfInitial, short: config.spfShort, long: config.spfLong }[backoff];
   const delay = base + (config.lateRouter === self.id ? config.lateBy : 0);
   self.setTimer('spf', delay);
   self.note('link-state.spf-scheduled', { node: self.id, delay: delay / MILLISECOND, backoff: names[backoff] });

@@ -1,4 +1,7 @@
-/** A router in several areas: in each it is a router like others, and tells each what lies in the others (RFC 2328, sections 3.3 and 12.4.3). */
+/**
+ * A router in several areas: in each it is a router like others, and tells each what lies in the others (RFC 2328,
+ * sections 3.3 and 12.4.3).
+ */
 import type { Route, Routes } from '../../../model/protocol.ts';
 import { emptyTable, tableForEach } from '../../../model/table.ts';
 import type { LinkId, NodeId } from '../../../model/topology.ts';
@@ -34,13 +37,18 @@ function within(self: Process, state: State, index: number, handle: (process: Pr
   const before = parts[index]!;
   let whole = state.together ?? state.routes;
   const process = new AreaProcess(self, before.area!, (routes) => {
-    whole = joined(self, parts.map((part, at) => (at === index ? { ...part, routes } : part)), whole);
+    whole = joined(
+      self,
+      parts.map((part, at) => (at === index ? { ...part, routes } : part)),
+      whole,
+    );
     self.installRoutes(whole);
   });
   const after = handle(process, before);
   if (parts.length === 1) return after;
   parts[index] = after;
-  const [first, ...beyond] = after.routes === before.routes ? parts : parts.map((part) => tellOfOthers(self, part, parts));
+  const [first, ...beyond] =
+    after.routes === before.routes ? parts : parts.map((part) => tellOfOthers(self, part, parts));
   return { ...first!, beyond, together: whole };
 }
 
@@ -66,7 +74,10 @@ function tellOfOthers(self: Process, part: State, parts: readonly State[]): Stat
 
 /** Where a link lies: −1 where both ends have no area in common. */
 function partOf(state: State, link: LinkId | null): number {
-  return partsOf(state).findIndex(({ neighbours, segments }) => neighbours.some((one) => one.link === link) || segments?.some((one) => one.link === link));
+  return partsOf(state).findIndex(
+    ({ neighbours, segments }) =>
+      neighbours.some((one) => one.link === link) || segments?.some((one) => one.link === link),
+  );
 }
 
 export function startIn(self: Process): State {
@@ -88,7 +99,12 @@ export function receiveIn(self: Process, state: State, from: NodeId, message: Me
 export function expireIn(self: Process, state: State, timer: Timer): State {
   const { timer: name, area } = areaOfTimer(timer);
   const at = name.indexOf(':');
-  const index = area === null ? (at < 0 ? 0 : partOf(state, name.slice(at + 1))) : partsOf(state).findIndex((part) => part.area === area);
+  const index =
+    area === null
+      ? at < 0
+        ? 0
+        : partOf(state, name.slice(at + 1))
+      : partsOf(state).findIndex((part) => part.area === area);
   return index < 0 ? state : within(self, state, index, (process, part) => expire(process, part, name));
 }
 

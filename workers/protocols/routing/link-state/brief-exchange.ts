@@ -1,6 +1,6 @@
 /**
- * The databases in one packet each way: whole lists of headers, and each end sends what the other lacks. It needs fewer steps than RFC 2328's
- * own exchange (exchange.ts), which real routers speak.
+ * The databases in one packet each way: whole lists of headers, and each end sends what the other lacks. It needs fewer
+ * steps than RFC 2328's own exchange (exchange.ts), which real routers speak.
  */
 import type { NodeId } from '../../../model/topology.ts';
 import { becomeFull, breakOff } from './adjacency.ts';
@@ -20,18 +20,35 @@ export function beginBriefExchange(self: Process, state: State, neighbour: Neigh
 }
 
 function sendDatabase(self: Process, state: State, neighbour: Neighbour): void {
-  tell(self, neighbour, { kind: 'Database', headers: headersAt(state.database, self.monotonic), heard: neighbour.received });
+  tell(self, neighbour, {
+    kind: 'Database',
+    headers: headersAt(state.database, self.monotonic),
+    heard: neighbour.received,
+  });
   self.setTimer(`database:${neighbour.link}`, self.config.retransmitInterval);
 }
 
 export function databaseExpired(self: Process, state: State, neighbour: Neighbour): State {
-  self.note('link-state.database-again', { node: self.id, neighbour: neighbour.node, wait: secondsOf(self.config.retransmitInterval) });
+  self.note('link-state.database-again', {
+    node: self.id,
+    neighbour: neighbour.node,
+    wait: secondsOf(self.config.retransmitInterval),
+  });
   sendDatabase(self, state, neighbour);
   return state;
 }
 
-/** The neighbour says what it has: it is acknowledged, and gets what it lacks. It does the same with ours, so both end with all. */
-export function receiveDatabase(self: Process, state: State, neighbour: Neighbour, headers: readonly Header[], heard: boolean): State {
+/**
+ * The neighbour says what it has: it is acknowledged, and gets what it lacks. It does the same with ours, so both end
+ * with all.
+ */
+export function receiveDatabase(
+  self: Process,
+  state: State,
+  neighbour: Neighbour,
+  headers: readonly Header[],
+  heard: boolean,
+): State {
   if (isWaiting(neighbour)) return state;
   let before = state;
   let current = neighbour;
@@ -59,7 +76,12 @@ function recordsLacking(self: Process, state: State, headers: readonly Header[],
   const lacking: { readonly learnt: number; readonly copies: Copy[] }[] = [];
   eachRecord(state.database, (copy, learnt) => {
     const header = theirs.get(copy.lsa.origin);
-    if (listed.has(copy.lsa.origin) || (header && compareInstances(headerOf(olderBy(copy, wholeSeconds(self.monotonic - learnt))), header) <= 0)) return;
+    if (
+      listed.has(copy.lsa.origin) ||
+      (header && compareInstances(headerOf(olderBy(copy, wholeSeconds(self.monotonic - learnt))), header) <= 0)
+    ) {
+      return;
+    }
     const last = lacking.at(-1);
     if (last?.learnt === learnt) last.copies.push(copy);
     else lacking.push({ learnt, copies: [copy] });
@@ -75,5 +97,7 @@ export function receiveDatabaseAck(self: Process, state: State, neighbour: Neigh
 
 function completeExchange(self: Process, state: State, { link }: Neighbour): State {
   const neighbour = neighbourOn(state, link)!;
-  return neighbour.phase === 'Exchange' && neighbour.acknowledged && neighbour.received ? becomeFull(self, state, neighbour) : state;
+  return neighbour.phase === 'Exchange' && neighbour.acknowledged && neighbour.received
+    ? becomeFull(self, state, neighbour)
+    : state;
 }

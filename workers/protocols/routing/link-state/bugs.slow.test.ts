@@ -23,6 +23,8 @@ const brokenWith = (seed: number, ...bugs: readonly string[]): string | undefine
 
 test.each(caught)('%s: %s', (bug, check, seed) => expect(brokenWith(seed, bug)).toBe(check));
 
-test('with all rules on, nothing is broken with these seeds', () => expect([1, 5].map((seed) => brokenWith(seed))).toEqual([undefined, undefined]));
+test('with all rules on, nothing is broken with these seeds', () =>
+  expect([1, 5].map((seed) => brokenWith(seed))).toEqual([undefined, undefined]));
 
-test('every rule has its case', () => expect(caught.map(([bug]) => bug)).toEqual(linkStateBugs.map(({ name }) => name)));
+test('every rule has its case', () =>
+  expect(caught.map(([bug]) => bug)).toEqual(linkStateBugs.map(({ name }) => name)));

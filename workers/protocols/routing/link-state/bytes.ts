@@ -37,13 +37,20 @@ function typeOf({ other }: Pick<Header, 'other'>): number {
 }
 
 /** Which advertisement it is: a segment is named by the address of its designated router. */
-function nameIn(named: Pick<Header, 'origin' | 'other'>, { addressOf }: Pick<Packet, 'addressOf'>): { readonly type: number; readonly id: string; readonly by: string } {
+function nameIn(
+  named: Pick<Header, 'origin' | 'other'>,
+  { addressOf }: Pick<Packet, 'addressOf'>,
+): { readonly type: number; readonly id: string; readonly by: string } {
   const { origin, other } = named;
   const by = addressOf(other ? other.by : origin);
   return { type: typeOf(named), id: other?.type === 'summary' ? addressOf(other.about) : by, by };
 }
 
-function headOf(header: Pick<Header, 'origin' | 'other' | 'sequence'>, age: number, packet: Pick<Packet, 'addressOf'>): JsonObject {
+function headOf(
+  header: Pick<Header, 'origin' | 'other' | 'sequence'>,
+  age: number,
+  packet: Pick<Packet, 'addressOf'>,
+): JsonObject {
   const { type, id, by } = nameIn(header, packet);
   return { age, options: OPTIONS, lsa: type, id, advrouter: by, seqnum: sequenceText(header.sequence) };
 }
@@ -51,7 +58,9 @@ function headOf(header: Pick<Header, 'origin' | 'other' | 'sequence'>, age: numb
 /** Advertisements as they stand in a packet: grouped by their types. */
 function grouped<Item extends Copy | Header>(items: readonly Item[], write: (item: Item) => JsonObject): JsonObject {
   const isOf = (item: Copy | Header, type: number): boolean => typeOf('lsa' in item ? item.lsa : item) === type;
-  return Object.fromEntries([1, 2, 3].map((type) => [`LSA-type ${type}`, items.filter((item) => isOf(item, type)).map(write)]));
+  return Object.fromEntries(
+    [1, 2, 3].map((type) => [`LSA-type ${type}`, items.filter((item) => isOf(item, type)).map(write)]),
+  );
 }
 
 /** What it costs has 16 bits. */
@@ -60,8 +69,16 @@ const metricOf = (cost: number): number => Math.min(Math.round(cost), MAX_LINK_M
 /** An advertisement with all that it says. */
 export function advertisementOf({ lsa, age }: Copy, packet: Pick<Packet, 'addressOf' | 'config'>): JsonObject {
   const { addressOf } = packet;
-  if (lsa.other?.type === 'summary') return { ...headOf(lsa, age, packet), netmask: ONE_HOST, tos: [0], metric: [lsa.links[0]!.cost] };
-  if (lsa.other) return { ...headOf(lsa, age, packet), netmask: SEGMENT_MASK, attchrtr: lsa.links.map(({ neighbour }) => addressOf(neighbour)) };
+  if (lsa.other?.type === 'summary') {
+    return { ...headOf(lsa, age, packet), netmask: ONE_HOST, tos: [0], metric: [lsa.links[0]!.cost] };
+  }
+  if (lsa.other) {
+    return {
+      ...headOf(lsa, age, packet),
+      netmask: SEGMENT_MASK,
+      attchrtr: lsa.links.map(({ neighbour }) => addressOf(neighbour)),
+    };
+  }
   const links = lsa.links.map(({ neighbour, cost, designated }, index) => ({
     linkid: addressOf(designated ?? neighbour),
     linkdata: designated === undefined ? `0.0.${(index + 1) >> 8}.${(index + 1) & 0xff}` : addressOf(lsa.origin),
@@ -69,7 +86,11 @@ export function advertisementOf({ lsa, age }: Copy, packet: Pick<Packet, 'addres
     nummetrics: 0,
     metric0: metricOf(cost),
   }));
-  return { ...headOf(lsa, age, packet), flags: areasOf(packet.config, lsa.origin).length > 1 ? BORDER : '0x00', Type: links };
+  return {
+    ...headOf(lsa, age, packet),
+    flags: areasOf(packet.config, lsa.origin).length > 1 ? BORDER : '0x00',
+    Type: links,
+  };
 }
 
 /** Checksums and lengths of advertisements: many routers tell of the same ones. */
@@ -78,9 +99,12 @@ const heads = new WeakMap<Lsa, JsonObject>();
 /** What is said of an advertisement without its links. */
 function summaryOf(header: Header, packet: Packet): JsonObject {
   const { origin, sequence, age } = header;
-  const known = partsOf(packet.state).map(({ database }) => recordOf(database, origin)?.copy.lsa).find((lsa) => lsa?.sequence === sequence && lsa.checksum === header.checksum);
+  const known = partsOf(packet.state)
+    .map(({ database }) => recordOf(database, origin)?.copy.lsa)
+    .find((lsa) => lsa?.sequence === sequence && lsa.checksum === header.checksum);
   const head = headOf(header, age, packet);
-  // A newer instance has taken its place meanwhile: what it held is gone. Only a router's may say nothing behind its header (A.4).
+  // A newer instance has taken its place meanwhile: what it held is gone. Only a router's may say nothing behind its
+  // header (A.4).
   if (!known) return { ...head, chksum: '0x0000', length: header.other ? 28 : 24 };
   let rest = heads.get(known);
   if (!rest) {
@@ -91,13 +115,28 @@ function summaryOf(header: Header, packet: Packet): JsonObject {
 }
 
 /** A brief exchange has one packet each way, and no sequence. */
-function descriptionOf({ initial = false, more = false, master, sequence = 1, headers }: Partial<Description> & Pick<Description, 'master' | 'headers'>, packet: Packet): JsonObject {
+function descriptionOf(
+  {
+    initial = false,
+    more = false,
+    master,
+    sequence = 1,
+    headers,
+  }: Partial<Description> & Pick<Description, 'master' | 'headers'>,
+  packet: Packet,
+): JsonObject {
   const flags = { dbd: '0x00', i: initial, m: more, ms: master ? 1 : 0 };
-  return { 'OSPF DB Description': { interface_mtu: MTU, options: OPTIONS, ...flags, dd_sequence: sequence }, ...grouped(headers, (header) => summaryOf(header, packet)) };
+  return {
+    'OSPF DB Description': { interface_mtu: MTU, options: OPTIONS, ...flags, dd_sequence: sequence },
+    ...grouped(headers, (header) => summaryOf(header, packet)),
+  };
 }
 
 function requestOf(origin: string, packet: Packet): JsonObject {
-  const wanted = partsOf(packet.state).flatMap(({ neighbours }) => neighbours).flatMap(({ exchange }) => exchange?.requests ?? []).find((header) => header.origin === origin);
+  const wanted = partsOf(packet.state)
+    .flatMap(({ neighbours }) => neighbours)
+    .flatMap(({ exchange }) => exchange?.requests ?? [])
+    .find((header) => header.origin === origin);
   const { type, id, by } = nameIn(wanted ?? { origin }, packet);
   return { lsa: type, link_state_id: id, advrouter: by };
 }
@@ -142,11 +181,26 @@ export const linkStateBytes: MessageBytes<Message, State, Config> = {
   format: 'ospfv2',
   group: groups.AllSPFRouters,
   addressed({ group, by }, to, state) {
-    const isAlone = partsOf(state).flatMap(({ neighbours }) => neighbours).some(({ node, shared }) => shared && node === to);
-    return { group: group ? groups[group] : isAlone ? null : groups.AllSPFRouters, ...(by !== undefined && { from: by }) };
+    const isAlone = partsOf(state)
+      .flatMap(({ neighbours }) => neighbours)
+      .some(({ node, shared }) => shared && node === to);
+    return {
+      group: group ? groups[group] : isAlone ? null : groups.AllSPFRouters,
+      ...(by !== undefined && { from: by }),
+    };
   },
   fields(message, packet) {
     const [msg, body] = bodyOf(message, packet);
-    return { header: { version: 2, msg, srcrouter: packet.addressOf(message.by ?? packet.from), area_id: `0.0.0.${areaBetween(packet.config, packet.from, packet.to) ?? 0}`, type: 0, none: { hex: '0000000000000000' } }, ...body };
+    return {
+      header: {
+        version: 2,
+        msg,
+        srcrouter: packet.addressOf(message.by ?? packet.from),
+        area_id: `0.0.0.${areaBetween(packet.config, packet.from, packet.to) ?? 0}`,
+        type: 0,
+        none: { hex: '0000000000000000' },
+      },
+      ...body,
+    };
   },
 };

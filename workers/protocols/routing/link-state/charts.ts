@@ -1,4 +1,6 @@
-/** Where the time to converge goes: detection, flooding and the SPF delay. Hellos are not counted among the messages. */
+/**
+ * Where the time to converge goes: detection, flooding and the SPF delay. Hellos are not counted among the messages.
+ */
 import type { ChartFold, Track } from '../../../model/chart.ts';
 import type { TapeEvent } from '../../../model/event.ts';
 import { emptyTable, tableRemove, tableGet, tableSet, type Table } from '../../../model/table.ts';
@@ -7,7 +9,10 @@ import type { NodeId } from '../../../model/topology.ts';
 import { convergenceTrack, nothingSpent, withChange, withMessage, type Spent } from '../convergence-track.ts';
 import type { Message } from './state.ts';
 
-/** Until a router announced the change, until the one that was last heard of it, and until that one had waited and computed. */
+/**
+ * Until a router announced the change, until the one that was last heard of it, and until that one had waited and
+ * computed.
+ */
 type Parts = { readonly notice: Nanoseconds; readonly tell: Nanoseconds; readonly wait: Nanoseconds };
 
 type Seen = Spent & {
@@ -21,13 +26,18 @@ type Seen = Spent & {
 };
 
 function see(value: Seen, { input, node, process, time, effects }: TapeEvent): Seen {
-  if (input.kind === 'intervention') return input.applied ? { ...value, since: time, announcedAt: null, parts: null, messages: 0, bytes: 0 } : value;
+  if (input.kind === 'intervention') {
+    return input.applied ? { ...value, since: time, announcedAt: null, parts: null, messages: 0, bytes: 0 } : value;
+  }
   if (process !== 'link-state' || node === null) return value;
   let seen = value;
   for (const effect of effects) {
-    if (effect.kind === 'send' && (effect.message as Message).kind !== 'Hello') seen = withMessage(seen, effect.bytes, time);
-    else if (effect.kind === 'note') seen = withNote(seen, node, effect.key, time);
-    else if (effect.kind === 'routes' && effect.changed > 0) seen = withRoutes(seen, tableGet(value.due, node) ?? time, time);
+    if (effect.kind === 'send' && (effect.message as Message).kind !== 'Hello') {
+      seen = withMessage(seen, effect.bytes, time);
+    } else if (effect.kind === 'note') seen = withNote(seen, node, effect.key, time);
+    else if (effect.kind === 'routes' && effect.changed > 0) {
+      seen = withRoutes(seen, tableGet(value.due, node) ?? time, time);
+    }
   }
   return seen;
 }
@@ -36,7 +46,9 @@ const COMPUTED = /^link-state\.spf-(?!scheduled)/;
 const ANNOUNCED = /^link-state\.originate(?!-wait)/;
 
 function withNote(seen: Seen, node: NodeId, key: string, time: Nanoseconds): Seen {
-  if (key === 'link-state.spf-scheduled') return tableGet(seen.due, node) === undefined ? { ...seen, due: tableSet(seen.due, node, time) } : seen;
+  if (key === 'link-state.spf-scheduled') {
+    return tableGet(seen.due, node) === undefined ? { ...seen, due: tableSet(seen.due, node, time) } : seen;
+  }
   if (COMPUTED.test(key)) return { ...seen, due: tableRemove(seen.due, node) };
   return seen.announcedAt === null && ANNOUNCED.test(key) ? { ...seen, announcedAt: time } : seen;
 }
@@ -45,12 +57,25 @@ function withNote(seen: Seen, node: NodeId, key: string, time: Nanoseconds): See
 function withRoutes(seen: Seen, due: Nanoseconds, time: Nanoseconds): Seen {
   const announced = seen.announcedAt ?? time;
   const told = Math.max(announced, due);
-  return { ...withChange(seen, time), parts: { notice: announced - seen.since, tell: told - announced, wait: time - told } };
+  return {
+    ...withChange(seen, time),
+    parts: { notice: announced - seen.since, tell: told - announced, wait: time - told },
+  };
 }
 
 function trackOf(seen: Seen): Track {
   const { parts } = seen;
-  return convergenceTrack('link-state', parts ? [['notice', parts.notice], ['tell', parts.tell], ['wait', parts.wait]] : [], seen);
+  return convergenceTrack(
+    'link-state',
+    parts
+      ? [
+          ['notice', parts.notice],
+          ['tell', parts.tell],
+          ['wait', parts.wait],
+        ]
+      : [],
+    seen,
+  );
 }
 
 export const linkStateCharts: readonly ChartFold[] = [

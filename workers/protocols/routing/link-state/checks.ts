@@ -21,9 +21,13 @@ const routesOptimal: Invariant = {
   step: (value) => value,
   settled(look) {
     for (const { area, routers, edges, isOnly } of areasIn(look)) {
-      const told = edges.map((edge) => (stateOf(look, routers[edge.from]!)!.withdrawn ? { ...edge, cost: MAX_LINK_METRIC } : edge));
+      const told = edges.map((edge) =>
+        stateOf(look, routers[edge.from]!)!.withdrawn ? { ...edge, cost: MAX_LINK_METRIC } : edge,
+      );
       const oracle = new RouteOracle(routers.length, told);
-      const fault = firstWrongRoute(oracle, routers, (node) => (isOnly ? look.routes(node) : (stateIn(look, node, area).within ?? emptyTable<Route>())));
+      const fault = firstWrongRoute(oracle, routers, (node) =>
+        isOnly ? look.routes(node) : (stateIn(look, node, area).within ?? emptyTable<Route>()),
+      );
       if (fault) return fault;
     }
     return faultBetweenAreas(look);
@@ -53,7 +57,7 @@ const databasesAgree: Invariant = {
 /** The lowest node of each node's connected part. */
 function partsOf(size: number, edges: readonly Edge[]): number[] {
   const part = Array.from({ length: size }, (_item, index) => index);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const { from, to } of edges) {
       if (part[from]! >= part[to]!) continue;
@@ -83,7 +87,10 @@ function lsasIn({ database }: State): Lsa[] {
   return database.chunks.flatMap(({ copies }) => copies.map(({ lsa }) => lsa));
 }
 
-/** How long a router has to wait at least between two runs (RFC 8405, section 5.1): one of the later delays, or until nothing has changed for the hold-down interval. */
+/**
+ * How long a router has to wait at least between two runs (RFC 8405, section 5.1): one of the later delays, or until
+ * nothing has changed for the hold-down interval.
+ */
 function leastBetweenRuns({ spfInitial, spfShort, spfLong, spfHolddown, lateBy }: Config): Nanoseconds {
   return Math.min(spfShort, spfLong, Math.max(0, spfHolddown - Math.max(spfInitial, spfShort, spfLong) - lateBy));
 }
@@ -102,7 +109,10 @@ const runsApart: Invariant = {
     const key = `${node} ${input.timer}`;
     const before = tableGet(value as Table<Nanoseconds>, key);
     // The first run after a start follows on no other. A clock runs at most twice as fast.
-    const isEarly = runs > 1 && before !== undefined && time - before < leastBetweenRuns(look.config(node, 'link-state') as Config) / 2;
+    const isEarly =
+      runs > 1 &&
+      before !== undefined &&
+      time - before < leastBetweenRuns(look.config(node, 'link-state') as Config) / 2;
     if (isEarly) broken({ node, apart: millisecondsOf(time - before) });
     return tableSet(value as Table<Nanoseconds>, key, time);
   },
@@ -119,7 +129,13 @@ const comesToRest: Invariant = {
   deadline: 90 * SECOND,
 };
 
-export const linkStateInvariants: readonly Invariant[] = [databasesAgree, routesOptimal, ...floodingInvariants, runsApart, comesToRest];
+export const linkStateInvariants: readonly Invariant[] = [
+  databasesAgree,
+  routesOptimal,
+  ...floodingInvariants,
+  runsApart,
+  comesToRest,
+];
 
 /** Counts packets of one kind as they are sent. */
 function sends(name: string, kind: Message['kind']): Metric {
@@ -130,7 +146,9 @@ function sends(name: string, kind: Message['kind']): Metric {
     step(value, event) {
       if (event.process !== 'link-state') return value;
       let count = value as number;
-      for (const effect of event.effects) if (effect.kind === 'send' && (effect.message as Message).kind === kind) count++;
+      for (const effect of event.effects) {
+        if (effect.kind === 'send' && (effect.message as Message).kind === kind) count++;
+      }
       return count;
     },
     read: (value) => value as number,
@@ -146,7 +164,10 @@ const spfRuns: Metric = {
   name: 'spfRuns',
   on: ['timer'],
   initial: 0,
-  step: (value, event) => (event.process === 'link-state' && event.input.kind === 'timer' && isSpf(event.input.timer) ? (value as number) + 1 : value),
+  step: (value, event) =>
+    event.process === 'link-state' && event.input.kind === 'timer' && isSpf(event.input.timer)
+      ? (value as number) + 1
+      : value,
   read: (value) => value as number,
 };
 

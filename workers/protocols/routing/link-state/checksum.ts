@@ -8,8 +8,8 @@ import type { Process } from './neighbours.ts';
 const AT = 16;
 
 /**
- * How a router makes the checksums of LSAs. With RFC 2328's own exchange they are those of the bytes that routers send (12.1.7); who uses the
- * brief exchange is content with a sum of the same kind over text.
+ * How a router makes the checksums of LSAs. With RFC 2328's own exchange they are those of the bytes that routers send
+ * (12.1.7); who uses the brief exchange is content with a sum of the same kind over text.
  */
 export function sumOf(self: Process): Sum {
   if (self.config.databaseExchange === 'brief') return sumOfText;
@@ -18,7 +18,11 @@ export function sumOf(self: Process): Sum {
     return `10.${number >> 16}.${(number >> 8) & 0xff}.${number & 0xff}`;
   };
   return (lsa) => {
-    const { bytes } = encode(advertisementAlone, advertisementOf({ lsa, age: 0 }, { addressOf, config: self.config }), 'client');
+    const { bytes } = encode(
+      advertisementAlone,
+      advertisementOf({ lsa, age: 0 }, { addressOf, config: self.config }),
+      'client',
+    );
     return bytes[AT]! * 256 + bytes[AT + 1]!;
   };
 }

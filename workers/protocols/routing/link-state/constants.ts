@@ -20,11 +20,17 @@ export const MAX_SEQUENCE = 0x7fffffff;
 
 /** The cost of a way that is none: no summary-LSA tells of it. */
 export const LS_INFINITY = 0xffffff;
-/** The highest cost of a link in a router-LSA: with it, paths lead over a router only where there is no other (RFC 6987). */
+/**
+ * The highest cost of a link in a router-LSA: with it, paths lead over a router only where there is no other (RFC
+ * 6987).
+ */
 export const MAX_LINK_METRIC = 0xffff;
 /** Seconds added to the age of an LSA on each link (C.3, InfTransDelay). */
 export const TRANSMIT_DELAY = 1;
-/** The largest OSPF packet: an IP datagram of 65,535 bytes less its header (IP splits it into fragments; they are not simulated). */
+/**
+ * The largest OSPF packet: an IP datagram of 65,535 bytes less its header (IP splits it into fragments; they are not
+ * simulated).
+ */
 export const PACKET_MAX = 65_515;
 /** The largest OSPF packet that needs no fragments: an MTU of 1,500 bytes less the IP header. */
 export const PACKET_USUAL = 1480;

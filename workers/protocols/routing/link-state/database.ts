@@ -38,7 +38,8 @@ export function install(self: Process, state: State, given: readonly Copy[]): In
     else changed ||= matters(before, copy);
     if (copy.age < MAX_AGE) oldest = Math.max(oldest, copy.age);
   }
-  const agesAt = oldest < 0 ? state.agesAt : Math.min(state.agesAt ?? Infinity, self.monotonic + (MAX_AGE - oldest) * SECOND);
+  const agesAt =
+    oldest < 0 ? state.agesAt : Math.min(state.agesAt ?? Infinity, self.monotonic + (MAX_AGE - oldest) * SECOND);
   const after: State = {
     ...state,
     agesAt,
@@ -55,7 +56,11 @@ export function originsOf(lsas: readonly Lsa[]): ReadonlySet<NodeId> {
   return new Set(lsas.map(({ origin }) => origin));
 }
 
-function withRecent(recent: readonly NodeId[], copies: readonly Copy[], replaced: ReadonlySet<NodeId>): readonly NodeId[] {
+function withRecent(
+  recent: readonly NodeId[],
+  copies: readonly Copy[],
+  replaced: ReadonlySet<NodeId>,
+): readonly NodeId[] {
   const kept = replaced.size === 0 ? recent : recent.filter((origin) => !replaced.has(origin));
   const news = copies.slice(-RECENT_MAX).map(({ lsa }) => lsa.origin);
   return [...kept.slice(Math.max(0, kept.length + news.length - RECENT_MAX)), ...news];
@@ -68,7 +73,11 @@ function withFlushed(flushed: readonly NodeId[], copies: readonly Copy[]): reado
 }
 
 /** @param except the link over which they came */
-export function floodInstalled(self: Process, { state, batch, replaced }: Installed, except: LinkId | null = null): State {
+export function floodInstalled(
+  self: Process,
+  { state, batch, replaced }: Installed,
+  except: LinkId | null = null,
+): State {
   return flood(self, state, batch, originsOf(replaced), except);
 }
 
@@ -88,7 +97,10 @@ export function ageExpired(self: Process, state: State): State {
   return forgetFlushed(floodInstalled(self, installed));
 }
 
-/** Whether an LSA whose age has come to a multiple of CheckAge since then no longer has the checksum that it came with (14). */
+/**
+ * Whether an LSA whose age has come to a multiple of CheckAge since then no longer has the checksum that it came with
+ * (14).
+ */
 export function corruptedSince(self: Process, { database, agesAt }: State, since: Nanoseconds): boolean {
   // The oldest one tells whether any has come that far.
   if (agesAt === null || agesAt - self.monotonic > (MAX_AGE - CHECK_AGE) * SECOND) return false;

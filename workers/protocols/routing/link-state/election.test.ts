@@ -1,7 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { elect, type Candidate } from './election.ts';
 
-const router = (node: string, more: Partial<Candidate> = {}): Candidate => ({ node, rank: Number(node.slice(1)), priority: 1, designated: null, backup: null, ...more });
+const router = (node: string, more: Partial<Candidate> = {}): Candidate => ({
+  node,
+  rank: Number(node.slice(1)),
+  priority: 1,
+  designated: null,
+  backup: null,
+  ...more,
+});
 const [r1, r2, r3] = [router('r1'), router('r2'), router('r3')];
 
 describe('who is designated on a shared segment (RFC 2328, section 9.4)', () => {
@@ -22,6 +29,9 @@ describe('who is designated on a shared segment (RFC 2328, section 9.4)', () => 
 
   test('(3) when the designated router is gone its backup takes its place, and (4) finds another backup', () => {
     const before = { designated: 'gone', backup: 'r1' };
-    expect(elect(router('r1', before), [router('r2', before), router('r3', before)])).toEqual({ designated: 'r1', backup: 'r3' });
+    expect(elect(router('r1', before), [router('r2', before), router('r3', before)])).toEqual({
+      designated: 'r1',
+      backup: 'r3',
+    });
   });
 });

@@ -8,7 +8,11 @@ export type Elected = Pick<Candidacy, 'designated' | 'backup'>;
 
 function best(candidates: readonly Candidate[]): NodeId | null {
   let first: Candidate | null = null;
-  for (const one of candidates) if (!first || one.priority > first.priority || (one.priority === first.priority && one.rank > first.rank)) first = one;
+  for (const one of candidates) {
+    if (!first || one.priority > first.priority || (one.priority === first.priority && one.rank > first.rank)) {
+      first = one;
+    }
+  }
   return first && first.node;
 }
 

@@ -29,7 +29,8 @@ function phases({ kernel, events }: Run, from: number, until: number): Neighbour
   const seen: NeighbourPhase[] = [];
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
     events.push(event);
-    const phase = (kernel.look.state('a', 'link-state') as { neighbours: { phase: NeighbourPhase }[] }).neighbours[0]!.phase;
+    const phase = (kernel.look.state('a', 'link-state') as { neighbours: { phase: NeighbourPhase }[] }).neighbours[0]!
+      .phase;
     if (event.time >= from && phase !== seen.at(-1)) seen.push(phase);
   }
   return seen;
@@ -56,7 +57,11 @@ describe('the database exchange (RFC 2328, 10)', () => {
   test('a description that is lost is sent again, and an answer that is lost is repeated (10.8)', () => {
     const first = run(pair, 41 * SECOND, actions);
     const sent = first.events.flatMap(({ time, effects }) =>
-      effects.flatMap((effect) => (effect.kind === 'send' && time >= 40 * SECOND && (effect.message as Message).kind === 'DatabaseDescription' ? [{ time, packet: effect.packet }] : [])),
+      effects.flatMap((effect) =>
+        effect.kind === 'send' && time >= 40 * SECOND && (effect.message as Message).kind === 'DatabaseDescription'
+          ? [{ time, packet: effect.packet }]
+          : [],
+      ),
     );
     expect(sent).toHaveLength(5);
     for (const { time, packet } of sent) {
@@ -71,15 +76,29 @@ describe('the database exchange (RFC 2328, 10)', () => {
     const done = run(ringOf(3, full), 15 * SECOND);
     const record = done.kernel.world.processes.find((process) => (process.state as { id: string }).id === 'r1')!;
     const state = stateOf(done, 'r1');
-    record.state = { ...state, neighbours: state.neighbours.map((neighbour) => ({ ...neighbour, phase: 'Init' as const, exchange: null })) };
-    for (let event = done.kernel.step(60 * SECOND); event; event = done.kernel.step(60 * SECOND)) done.events.push(event);
-    expect(notes(done, 'link-state.exchange-anew').map(({ node }) => `${node}`).sort()).toEqual(['r0', 'r2']);
-    for (const router of ['r0', 'r1', 'r2']) expect(stateOf(done, router).neighbours.map(({ phase }) => phase)).toEqual(['Full', 'Full']);
+    record.state = {
+      ...state,
+      neighbours: state.neighbours.map((neighbour) => ({ ...neighbour, phase: 'Init' as const, exchange: null })),
+    };
+    for (let event = done.kernel.step(60 * SECOND); event; event = done.kernel.step(60 * SECOND)) {
+      done.events.push(event);
+    }
+    expect(
+      notes(done, 'link-state.exchange-anew')
+        .map(({ node }) => `${node}`)
+        .sort(),
+    ).toEqual(['r0', 'r2']);
+    for (const router of ['r0', 'r1', 'r2']) {
+      expect(stateOf(done, router).neighbours.map(({ phase }) => phase)).toEqual(['Full', 'Full']);
+    }
     expect(violations(done)).toEqual([]);
   });
 
   test('a router that restarts asks for its own old LSA, and outbids it (13.4)', () => {
-    const done = run(ringOf(4, full), 60 * SECOND, [at(12 * SECOND, { kind: 'crash', node: 'r2' }), at(20 * SECOND, { kind: 'restart', node: 'r2' })]);
+    const done = run(ringOf(4, full), 60 * SECOND, [
+      at(12 * SECOND, { kind: 'crash', node: 'r2' }),
+      at(20 * SECOND, { kind: 'restart', node: 'r2' }),
+    ]);
     expect(notes(done, 'link-state.request').map(({ node }) => node)).toContain('r2');
     expect(recordOf(stateOf(done, 'r0').database, 'r2')?.copy.lsa.sequence).toBe(INITIAL_SEQUENCE + 1);
     expect(violations(done)).toEqual([]);

@@ -1,4 +1,7 @@
-/** The database exchange of RFC 2328 (10.3, 10.6, 10.8): one end leads, and each tells the other the headers of its LSAs. */
+/**
+ * The database exchange of RFC 2328 (10.3, 10.6, 10.8): one end leads, and each tells the other the headers of its
+ * LSAs.
+ */
 import { MILLISECOND } from '../../../model/time.ts';
 import type { NodeId } from '../../../model/topology.ts';
 import { breakOff } from './adjacency.ts';
@@ -13,16 +16,27 @@ import type { Copy, Description, Exchange, Header, Neighbour, State } from './st
 /** Headers that fit into one packet. */
 const HEADERS_MAX = Math.floor((PACKET_USUAL - DESCRIPTION_EMPTY) / LSA_HEADER);
 
-/** Sequence numbers begin with the time of day, so that a router that was restarted takes others (10.3, 2-WayReceived). */
+/**
+ * Sequence numbers begin with the time of day, so that a router that was restarted takes others (10.3, 2-WayReceived).
+ */
 function firstSequence(self: Process): number {
   return Math.floor(self.monotonic / MILLISECOND) % 0x100000000;
 }
 
 /** ExStart: we offer to lead, until we know better (10.8). */
-export function beginExchange(self: Process, state: State, neighbour: Neighbour, sequence = firstSequence(self)): State {
+export function beginExchange(
+  self: Process,
+  state: State,
+  neighbour: Neighbour,
+  sequence = firstSequence(self),
+): State {
   self.note('link-state.exchange-offered', { node: self.id, neighbour: neighbour.node, sequence });
   const sent: Description = { initial: true, more: true, master: true, sequence, headers: [] };
-  const next: Neighbour = { ...neighbour, phase: 'ExStart', exchange: { sent, summary: [], received: null, requests: [], asked: 0 } };
+  const next: Neighbour = {
+    ...neighbour,
+    phase: 'ExStart',
+    exchange: { sent, summary: [], received: null, requests: [], asked: 0 },
+  };
   sendDescription(self, next);
   return withNeighbour(state, next);
 }
@@ -35,7 +49,11 @@ function sendDescription(self: Process, neighbour: Neighbour): void {
 }
 
 export function descriptionExpired(self: Process, state: State, neighbour: Neighbour): State {
-  self.note('link-state.database-again', { node: self.id, neighbour: neighbour.node, wait: secondsOf(self.config.retransmitInterval) });
+  self.note('link-state.database-again', {
+    node: self.id,
+    neighbour: neighbour.node,
+    wait: secondsOf(self.config.retransmitInterval),
+  });
   sendDescription(self, neighbour);
   return state;
 }
@@ -59,12 +77,22 @@ export function receiveDescription(self: Process, state: State, neighbour: Neigh
     return state;
   }
   const expected = sent.master ? sent.sequence : received!.sequence + 1;
-  const fits = phase === 'Exchange' && !description.initial && description.master !== sent.master && description.sequence === expected;
+  const fits =
+    phase === 'Exchange' &&
+    !description.initial &&
+    description.master !== sent.master &&
+    description.sequence === expected;
   return fits ? accept(self, state, neighbour, exchange, description) : beginAnew(self, state, neighbour);
 }
 
 /** Who leads: the router with the higher ID (10.6, ExStart). */
-function negotiate(self: Process, state: State, neighbour: Neighbour, exchange: Exchange, description: Description): State {
+function negotiate(
+  self: Process,
+  state: State,
+  neighbour: Neighbour,
+  exchange: Exchange,
+  description: Description,
+): State {
   const leads = outranks(self, neighbour.node);
   const { initial, more, master, headers, sequence } = description;
   const isOffer = initial && more && master && headers.length === 0;
@@ -73,10 +101,21 @@ function negotiate(self: Process, state: State, neighbour: Neighbour, exchange: 
   self.clearTimer(`database:${neighbour.link}`);
   const all = headersAt(state.database, self.monotonic);
   const summary = all.filter(({ age }) => age < MAX_AGE);
-  self.note('link-state.exchange', { node: self.id, neighbour: neighbour.node, entries: summary.length, ...(!leads && { form: 'follows' }) });
+  self.note('link-state.exchange', {
+    node: self.id,
+    neighbour: neighbour.node,
+    entries: summary.length,
+    ...(!leads && { form: 'follows' }),
+  });
   const begun: Exchange = { ...exchange, sent: { ...exchange.sent, master: leads }, summary };
   const next: Neighbour = { ...neighbour, phase: 'Exchange', exchange: begun };
-  return accept(self, summary.length < all.length ? pushFlushed(self, state, next) : withNeighbour(state, next), next, begun, description);
+  return accept(
+    self,
+    summary.length < all.length ? pushFlushed(self, state, next) : withNeighbour(state, next),
+    next,
+    begun,
+    description,
+  );
 }
 
 /** LSAs that are being flushed stand in no list: they are sent as they are (10.3, NegotiationDone). */
@@ -89,16 +128,39 @@ function pushFlushed(self: Process, state: State, neighbour: Neighbour): State {
 }
 
 /** The next packet: what we lack is noted, and answered with our own next headers, until both have told all. */
-function accept(self: Process, state: State, { link }: Neighbour, exchange: Exchange, { initial, more, sequence, headers }: Description): State {
+function accept(
+  self: Process,
+  state: State,
+  { link }: Neighbour,
+  exchange: Exchange,
+  { initial, more, sequence, headers }: Description,
+): State {
   const neighbour = neighbourOn(state, link)!;
   const lacking = headers.filter((header) => isNewer(self, state, header));
-  if (headers.length > 0) self.note('link-state.described', { node: self.id, neighbour: neighbour.node, entries: headers.length, lacking: lacking.length });
-  const heard: Exchange = { ...exchange, received: { sequence, initial }, requests: lacking.length === 0 ? exchange.requests : [...exchange.requests, ...lacking] };
+  if (headers.length > 0) {
+    self.note('link-state.described', {
+      node: self.id,
+      neighbour: neighbour.node,
+      entries: headers.length,
+      lacking: lacking.length,
+    });
+  }
+  const heard: Exchange = {
+    ...exchange,
+    received: { sequence, initial },
+    requests: lacking.length === 0 ? exchange.requests : [...exchange.requests, ...lacking],
+  };
   const { master } = heard.sent;
   if (master && !heard.sent.more && !more) return endExchange(self, state, { ...neighbour, exchange: heard });
   const told = heard.summary.slice(0, HEADERS_MAX);
   const summary = heard.summary.slice(HEADERS_MAX);
-  const sent: Description = { initial: false, more: summary.length > 0, master, sequence: master ? heard.sent.sequence + 1 : sequence, headers: told };
+  const sent: Description = {
+    initial: false,
+    more: summary.length > 0,
+    master,
+    sequence: master ? heard.sent.sequence + 1 : sequence,
+    headers: told,
+  };
   const next: Neighbour = { ...neighbour, exchange: { ...heard, sent, summary } };
   sendDescription(self, next);
   return !master && !more && !sent.more ? endExchange(self, state, next) : withNeighbour(state, next);

@@ -23,7 +23,10 @@ function updatesOf(copies: readonly Copy[]): Packet[] {
     }
     size += bytes;
   }
-  return starts.map((start, index) => ({ kind: 'LinkStateUpdate', lsas: starts.length === 1 ? copies : copies.slice(start, starts[index + 1]) }));
+  return starts.map((start, index) => ({
+    kind: 'LinkStateUpdate',
+    lsas: starts.length === 1 ? copies : copies.slice(start, starts[index + 1]),
+  }));
 }
 
 /** LSAs as they are sent on now: older by what the link takes (13.3). */
@@ -38,10 +41,17 @@ function leaving(self: Process, batches: readonly Batch[]): readonly Copy[] {
 }
 
 /**
- * Sends these LSAs to every neighbour that exchanges with us but the one that sent them, until each acknowledges (13.3).
+ * Sends these LSAs to every neighbour that exchanges with us but the one that sent them, until each acknowledges
+ * (13.3).
  * @param replaced origins of which there was another instance before
  */
-export function flood(self: Process, state: State, batch: Batch, replaced: ReadonlySet<NodeId>, except: LinkId | null): State {
+export function flood(
+  self: Process,
+  state: State,
+  batch: Batch,
+  replaced: ReadonlySet<NodeId>,
+  except: LinkId | null,
+): State {
   if (batch.copies.length === 0) return state;
   const copies = self.config.floodPacing > 0 ? null : leaving(self, [batch]);
   const toSegments = new Set<LinkId>();
@@ -63,7 +73,13 @@ export function flood(self: Process, state: State, batch: Batch, replaced: Reado
 }
 
 /** On a shared segment an LSA is sent once, for all who are adjacent there; each is still waited for. */
-function floodSegments(self: Process, state: State, batch: Batch, wanted: ReadonlySet<LinkId>, except: LinkId | null): void {
+function floodSegments(
+  self: Process,
+  state: State,
+  batch: Batch,
+  wanted: ReadonlySet<LinkId>,
+  except: LinkId | null,
+): void {
   const sender = except === null ? undefined : neighbourOn(state, except);
   for (const segment of state.segments ?? []) {
     const isBack = sender?.shared?.over === segment.link;
@@ -80,7 +96,12 @@ export function floodWidth(state: State, except: LinkId | null): number {
 /** Sends these LSAs to one neighbour. */
 export function pushTo(self: Process, state: State, neighbour: Neighbour, batches: readonly Batch[]): State {
   if (batches.length === 0) return withNeighbour(state, neighbour);
-  return withNeighbour(state, self.config.floodPacing > 0 && !neighbour.shared ? gather(self, neighbour, batches) : send(self, neighbour, leaving(self, batches)));
+  return withNeighbour(
+    state,
+    self.config.floodPacing > 0 && !neighbour.shared
+      ? gather(self, neighbour, batches)
+      : send(self, neighbour, leaving(self, batches)),
+  );
 }
 
 function gather(self: Process, neighbour: Neighbour, batches: readonly Batch[]): Neighbour {
@@ -127,7 +148,11 @@ export function resendExpired(self: Process, state: State, neighbour: Neighbour)
   const { times, lists } = neighbour.sent;
   const later = times.findIndex((time) => time > self.monotonic - self.config.retransmitInterval);
   const due = later < 0 ? times.length : later;
-  const copies = lists.slice(0, due).flatMap((listed) => listed.map(({ lsa }) => olderBy(heldAt(state.database, lsa.origin, self.monotonic)!, TRANSMIT_DELAY)));
+  const copies = lists
+    .slice(0, due)
+    .flatMap((listed) =>
+      listed.map(({ lsa }) => olderBy(heldAt(state.database, lsa.origin, self.monotonic)!, TRANSMIT_DELAY)),
+    );
   const sent = { times: times.slice(due), lists: lists.slice(due) };
   self.note('link-state.resend', { node: self.id, neighbour: neighbour.node, waiting: listedCount(neighbour) });
   return withNeighbour(state, send(self, { ...neighbour, sent, resendAt: null }, copies));
@@ -164,21 +189,38 @@ export function receiveAck(self: Process, state: State, neighbour: Neighbour, he
   const acknowledged = new Map(headers.map((header) => [header.origin, header]));
   const left = withoutListed(neighbour, (copy) => isNamed(copy, acknowledged.get(copy.lsa.origin)));
   const after = unlisted(self, neighbour, left);
-  self.note('link-state.ack', { node: self.id, neighbour: neighbour.node, count: headers.length, waiting: listedCount(after) });
+  self.note('link-state.ack', {
+    node: self.id,
+    neighbour: neighbour.node,
+    count: headers.length,
+    waiting: listedCount(after),
+  });
   return forgetFlushed(withNeighbour(state, after));
 }
 
 /** Whether a header names the very instance that is on a list. */
 function isNamed({ lsa, age }: Copy, header: Header | undefined): boolean {
-  return header?.sequence === lsa.sequence && header.checksum === lsa.checksum && (age === MAX_AGE) === (header.age === MAX_AGE);
+  return (
+    header?.sequence === lsa.sequence &&
+    header.checksum === lsa.checksum &&
+    (age === MAX_AGE) === (header.age === MAX_AGE)
+  );
 }
 
-/** An LSA of age MaxAge is forgotten once no neighbour has still to acknowledge it and none is exchanging databases (14). */
+/**
+ * An LSA of age MaxAge is forgotten once no neighbour has still to acknowledge it and none is exchanging databases
+ * (14).
+ */
 export function forgetFlushed(state: State): State {
   if (state.flushed.length === 0 || state.neighbours.some(isSynchronizing)) return state;
   const listed = state.neighbours.map(listedOrigins);
   const kept = state.flushed.filter((origin) => listed.some((origins) => origins.has(origin)));
   if (kept.length === state.flushed.length) return state;
   const forgotten = state.flushed.filter((origin) => !kept.includes(origin));
-  return { ...state, flushed: kept, database: withoutRecords(state.database, forgotten), recent: state.recent.filter((origin) => !forgotten.includes(origin)) };
+  return {
+    ...state,
+    flushed: kept,
+    database: withoutRecords(state.database, forgotten),
+    recent: state.recent.filter((origin) => !forgotten.includes(origin)),
+  };
 }

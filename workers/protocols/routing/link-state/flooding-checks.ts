@@ -19,14 +19,21 @@ function updateIn(event: TapeEvent): readonly Copy[] | null {
 }
 
 /** What a router has installed at this event. */
-function installedAt(event: TapeEvent, look: Look): { readonly node: NodeId; readonly state: State; readonly last: Learnt } | null {
+function installedAt(
+  event: TapeEvent,
+  look: Look,
+): { readonly node: NodeId; readonly state: State; readonly last: Learnt } | null {
   const { node, time } = event;
   const state = node !== null && updateIn(event) ? stateOf(look, node) : undefined;
   // Nothing was installed where the LSA learnt last is not of this moment.
-  return state?.last && recordOf(state.database, state.last.lsa.origin)?.learnt === time ? { node: node!, state, last: state.last } : null;
+  return state?.last && recordOf(state.database, state.last.lsa.origin)?.learnt === time
+    ? { node: node!, state, last: state.last }
+    : null;
 }
 
-/** An instance that is not newer must neither be installed nor, as a consequence, flooded on: or it goes round for ever. */
+/**
+ * An instance that is not newer must neither be installed nor, as a consequence, flooded on: or it goes round for ever.
+ */
 const floodedOnce: Invariant = {
   name: 'link-state.only-newer-installed',
   source: 'RFC 2328, sections 13 (5) and 13.1',
@@ -59,7 +66,9 @@ const arrivalsApart: Invariant = {
   step(value, event, look, broken) {
     const installed = installedAt(event, look);
     const stood = installed?.last.stood ?? null;
-    if (installed && stood !== null && stood < MIN_LS_ARRIVAL) broken({ node: installed.node, from: installed.last.from, apart: millisecondsOf(stood) });
+    if (installed && stood !== null && stood < MIN_LS_ARRIVAL) {
+      broken({ node: installed.node, from: installed.last.from, apart: millisecondsOf(stood) });
+    }
     return value;
   },
 };
@@ -78,7 +87,9 @@ const growsOlder: Invariant = {
   },
 };
 
-/** Or what is lost on the way is missing for good. What a neighbour asked for is not waited for: that one asks again. */
+/**
+ * Or what is lost on the way is missing for good. What a neighbour asked for is not waited for: that one asks again.
+ */
 const awaitsAcknowledgement: Invariant = {
   name: 'link-state.awaits-acknowledgement',
   source: 'RFC 2328, section 13.3 (1)(d)',
@@ -93,10 +104,21 @@ const awaitsAcknowledgement: Invariant = {
       const message = effect.message as Message;
       if (message.kind !== 'LinkStateUpdate' || message.group) continue;
       const state = stateOf(look, node);
-      const neighbour = state && partsOf(state).flatMap(({ neighbours }) => neighbours).find(({ link }) => link === effect.link);
+      const neighbour =
+        state &&
+        partsOf(state)
+          .flatMap(({ neighbours }) => neighbours)
+          .find(({ link }) => link === effect.link);
       const [first] = message.lsas;
       // An adjacency that ends at the same moment waits for nothing any more.
-      if (!first || !neighbour || !exchanges(neighbour) || neighbour.sent.lists.findLast((copies) => copies.some(({ lsa }) => lsa === first.lsa))) continue;
+      if (
+        !first ||
+        !neighbour ||
+        !exchanges(neighbour) ||
+        neighbour.sent.lists.findLast((copies) => copies.some(({ lsa }) => lsa === first.lsa))
+      ) {
+        continue;
+      }
       broken({ node, neighbour: neighbour.node, origin: subjectOf(first.lsa) });
       break;
     }

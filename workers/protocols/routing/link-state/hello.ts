@@ -14,8 +14,14 @@ export function sendHello(self: Process, neighbour: Neighbour): void {
 
 /** The same to all on a shared segment: whom we hear there, and whom we take for designated. */
 export function sendHelloToAll(self: Process, state: State, { link, designated, backup, ...segment }: Segment): void {
-  const neighbours = overShared(state, link).filter(({ phase }) => phase !== 'Down').map(({ node }) => node);
-  tellShared(self, { ...segment, link, designated, backup }, { kind: 'Hello', neighbours, priority: self.config.priority, designated, backup });
+  const neighbours = overShared(state, link)
+    .filter(({ phase }) => phase !== 'Down')
+    .map(({ node }) => node);
+  tellShared(
+    self,
+    { ...segment, link, designated, backup },
+    { kind: 'Hello', neighbours, priority: self.config.priority, designated, backup },
+  );
 }
 
 export function helloExpired(self: Process, state: State): State {
@@ -25,13 +31,15 @@ export function helloExpired(self: Process, state: State): State {
   for (const segment of segments) sendHelloToAll(self, state, segment);
   const count = heard.length + segments.length;
   self.setTimer('hello', self.config.helloInterval, true);
-  if (count > 0) self.note('link-state.hello-sent', { node: self.id, count, interval: secondsOf(self.config.helloInterval) });
+  if (count > 0) {
+    self.note('link-state.hello-sent', { node: self.id, count, interval: secondsOf(self.config.helloInterval) });
+  }
   return state;
 }
 
 /**
- * A Hello (10.5). A neighbour that may not know yet that we hear it is answered at once instead of after the hello interval,
- * as routers do; the RFC leaves that open.
+ * A Hello (10.5). A neighbour that may not know yet that we hear it is answered at once instead of after the hello
+ * interval, as routers do; the RFC leaves that open.
  */
 export function receiveHello(self: Process, state: State, neighbour: Neighbour, heardUs: boolean): State {
   const heard: Neighbour = { ...neighbour, heard: self.monotonic };

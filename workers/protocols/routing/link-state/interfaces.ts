@@ -8,11 +8,19 @@ import type { Neighbour, State } from './state.ts';
 /** An interface came, went, lost or got carrier, or costs something else. */
 export function interfacesChanged(self: Process, state: State): State {
   const faces = self.links.filter((face) => !isShared(self, face));
-  const gone = state.neighbours.filter((neighbour) => !neighbour.shared && !faces.some((face) => face.link === neighbour.link));
+  const gone = state.neighbours.filter(
+    (neighbour) => !neighbour.shared && !faces.some((face) => face.link === neighbour.link),
+  );
   let after = state;
   for (const neighbour of gone) after = breakOff(self, after, neighbour, 'Down');
   const onSegments = after.neighbours.filter(({ shared }) => shared);
-  after = { ...after, neighbours: [...faces.map((face) => neighbourOn(after, face.link) ?? { ...silent(face), carrier: false }), ...onSegments] };
+  after = {
+    ...after,
+    neighbours: [
+      ...faces.map((face) => neighbourOn(after, face.link) ?? { ...silent(face), carrier: false }),
+      ...onSegments,
+    ],
+  };
   for (const face of faces) {
     const neighbour = neighbourOn(after, face.link)!;
     const next: Neighbour = { ...neighbour, carrier: face.up, cost: face.cost };
@@ -24,7 +32,12 @@ export function interfacesChanged(self: Process, state: State): State {
       sendHello(self, next);
       after = withNeighbour(after, next);
     } else if (neighbour.cost !== face.cost) {
-      self.note('link-state.cost-changed', { node: self.id, neighbour: neighbour.node, was: neighbour.cost, cost: face.cost });
+      self.note('link-state.cost-changed', {
+        node: self.id,
+        neighbour: neighbour.node,
+        was: neighbour.cost,
+        cost: face.cost,
+      });
       after = withNeighbour(after, next);
       if (next.phase === 'Full') after = scheduleOrigination(self, after, 0);
     }
@@ -36,7 +49,9 @@ export function interfacesChanged(self: Process, state: State): State {
 function segmentsChanged(self: Process, state: State): State {
   let after = state;
   const faces = segmentsOf(self);
-  for (const segment of state.segments ?? []) if (!faces.some(({ link }) => link === segment.link)) after = lower(self, after, segment);
+  for (const segment of state.segments ?? []) {
+    if (!faces.some(({ link }) => link === segment.link)) after = lower(self, after, segment);
+  }
   if (faces.length === 0 && !state.segments) return after;
   after = { ...after, segments: faces.map((face) => segmentOf(after, face.link) ?? face) };
   for (const { link, cost } of faces) {

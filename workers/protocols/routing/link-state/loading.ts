@@ -11,7 +11,10 @@ import type { Neighbour, State } from './state.ts';
 /** Requests that fit into one packet. */
 const REQUESTS_MAX = Math.floor((PACKET_USUAL - REQUESTS_EMPTY) / REQUEST);
 
-/** Asks for the next LSAs where the last ones have come; a neighbour from which nothing more is wanted is fully adjacent. */
+/**
+ * Asks for the next LSAs where the last ones have come; a neighbour from which nothing more is wanted is fully
+ * adjacent.
+ */
 export function continueLoading(self: Process, state: State): State {
   let after = state;
   for (const { link, phase } of state.neighbours) {
@@ -29,7 +32,12 @@ export function continueLoading(self: Process, state: State): State {
 function ask(self: Process, state: State, neighbour: Neighbour): State {
   const exchange = neighbour.exchange!;
   const origins = exchange.requests.slice(0, REQUESTS_MAX).map(({ origin }) => origin);
-  self.note('link-state.request', { node: self.id, neighbour: neighbour.node, count: origins.length, lacking: exchange.requests.length });
+  self.note('link-state.request', {
+    node: self.id,
+    neighbour: neighbour.node,
+    count: origins.length,
+    lacking: exchange.requests.length,
+  });
   tell(self, neighbour, { kind: 'LinkStateRequest', origins });
   self.setTimer(`request:${neighbour.link}`, self.config.retransmitInterval);
   return withNeighbour(state, { ...neighbour, exchange: { ...exchange, asked: origins.length } });
@@ -40,7 +48,10 @@ export function requestExpired(self: Process, state: State, neighbour: Neighbour
   return continueLoading(self, withNeighbour(state, { ...neighbour, exchange: { ...neighbour.exchange!, asked: 0 } }));
 }
 
-/** Sends a neighbour the LSAs that it asks for. @returns whether we have them all: otherwise the exchange has gone wrong */
+/**
+ * Sends a neighbour the LSAs that it asks for.
+ * @returns whether we have them all: otherwise the exchange has gone wrong
+ */
 export function answerRequest(self: Process, state: State, neighbour: Neighbour, origins: readonly NodeId[]): boolean {
   const copies = origins.flatMap((origin) => {
     const held = heldAt(state.database, origin, self.monotonic);

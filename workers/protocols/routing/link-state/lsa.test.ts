@@ -10,7 +10,12 @@ describe('which of two instances is newer (RFC 2328 13.1)', () => {
     ['the higher sequence number', { sequence: 6 }, { sequence: 5 }, 1],
     ['sequence numbers are signed: 0x80000001 is the lowest', { sequence: INITIAL_SEQUENCE }, { sequence: 1 }, -1],
     ['0x7fffffff is the highest', { sequence: MAX_SEQUENCE }, { sequence: INITIAL_SEQUENCE }, 1],
-    ['a higher sequence number counts more than any checksum or age', { sequence: 6, checksum: 1, age: 3000 }, { sequence: 5, checksum: 9, age: MAX_AGE }, 1],
+    [
+      'a higher sequence number counts more than any checksum or age',
+      { sequence: 6, checksum: 1, age: 3000 },
+      { sequence: 5, checksum: 9, age: MAX_AGE },
+      1,
+    ],
     ['of equal sequence numbers the larger checksum', { checksum: 101 }, { checksum: 100 }, 1],
     ['the checksum counts more than MaxAge', { checksum: 101 }, { checksum: 100, age: MAX_AGE }, 1],
     ['of equal checksums the one of age MaxAge', { age: MAX_AGE }, { age: 3 }, 1],
@@ -26,7 +31,10 @@ describe('which of two instances is newer (RFC 2328 13.1)', () => {
 });
 
 describe('sizes in bytes (RFC 2328 A.3 and A.4)', () => {
-  const links = [{ neighbour: 'b', link: 'a-b', cost: 1 }, { neighbour: 'c', link: 'a-c', cost: 2 }];
+  const links = [
+    { neighbour: 'b', link: 'a-b', cost: 1 },
+    { neighbour: 'c', link: 'a-c', cost: 2 },
+  ];
   const lsa = createLsa('a', INITIAL_SEQUENCE, links);
 
   test('a Hello without neighbours: header 24 + 20; with one: 4 more', () => {
@@ -35,7 +43,15 @@ describe('sizes in bytes (RFC 2328 A.3 and A.4)', () => {
   });
   test('an LS Update with a router-LSA of two links: 24 + 4 + (20 + 4 + 2 · 12)', () => {
     expect(sizeOf({ kind: 'LinkStateUpdate', lsas: [{ lsa, age: 1 }] })).toBe(76);
-    expect(sizeOf({ kind: 'LinkStateUpdate', lsas: [{ lsa, age: 1 }, { lsa, age: 1 }] })).toBe(124);
+    expect(
+      sizeOf({
+        kind: 'LinkStateUpdate',
+        lsas: [
+          { lsa, age: 1 },
+          { lsa, age: 1 },
+        ],
+      }),
+    ).toBe(124);
   });
   test('an acknowledgement of two: 24 + 2 · 20', () => {
     expect(sizeOf({ kind: 'LinkStateAck', headers: [base, base] })).toBe(64);

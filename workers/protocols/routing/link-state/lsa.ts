@@ -5,8 +5,8 @@ import type { NodeId } from '../../../model/topology.ts';
 import type { Copy, Header, LinkDescription, Lsa, Message } from './state.ts';
 
 /**
- * Which of two instances of one LSA is newer (RFC 2328 13.1): by sequence number, then checksum, then MaxAge, then an age that
- * differs by more than 15 minutes.
+ * Which of two instances of one LSA is newer (RFC 2328 13.1): by sequence number, then checksum, then MaxAge, then an
+ * age that differs by more than 15 minutes.
  * @returns above 0: `a` is; below 0: `b` is; 0: they are the same instance
  */
 export function compareInstances(a: Header, b: Header): number {
@@ -23,8 +23,8 @@ export function compareCopies(a: Copy, b: Copy): number {
 }
 
 /**
- * Copies and headers by LSA and age. In a large network every router holds, sends and acknowledges every LSA, mostly at the same few
- * ages: they share one object for each. That only saves room; nobody asks which object it is.
+ * Copies and headers by LSA and age. In a large network every router holds, sends and acknowledges every LSA, mostly at
+ * the same few ages: they share one object for each. That only saves room; nobody asks which object it is.
  */
 const made = new WeakMap<Lsa, { readonly copies: Copy[]; readonly headers: Header[] }>();
 
@@ -59,8 +59,8 @@ export function olderBy(copy: Copy, seconds: number): Copy {
 const lists = new WeakMap<Copy, readonly Copy[]>();
 
 /**
- * What a router has to acknowledge is mostly what its neighbour waits for to be acknowledged: equal lists become one. That only saves
- * room, too.
+ * What a router has to acknowledge is mostly what its neighbour waits for to be acknowledged: equal lists become one.
+ * That only saves room, too.
  */
 export function sharedList(copies: readonly Copy[]): readonly Copy[] {
   const first = copies[0];
@@ -93,7 +93,13 @@ export function nameOf(about: NodeId, by: NodeId): string {
 export type Sum = (lsa: Lsa) => number;
 
 /** An LSA with its checksum. @param more what it is if it is no router-LSA, and where it is told */
-export function createLsa(origin: string, sequence: number, links: readonly LinkDescription[], { area = 0, other }: Partial<Pick<Lsa, 'area' | 'other'>> = {}, sum: Sum = sumOfText): Lsa {
+export function createLsa(
+  origin: string,
+  sequence: number,
+  links: readonly LinkDescription[],
+  { area = 0, other }: Partial<Pick<Lsa, 'area' | 'other'>> = {},
+  sum: Sum = sumOfText,
+): Lsa {
   const bare: Lsa = { origin, sequence, links, checksum: 0, ...(area > 0 && { area }), ...(other && { other }) };
   const lsa: Lsa = { ...bare, checksum: sum(bare) };
   sound.add(lsa);
@@ -108,9 +114,19 @@ export function isSound(lsa: Lsa, sum: Sum): boolean {
   return true;
 }
 
-/** Fletcher's sums (RFC 905, annex B) over the content as text: they only have to tell contents of one sequence number apart. */
+/**
+ * Fletcher's sums (RFC 905, annex B) over the content as text: they only have to tell contents of one sequence number
+ * apart.
+ */
 export function sumOfText({ origin, sequence, links }: Lsa): number {
-  const text = [origin, sequence, ...links.map(({ neighbour, link, cost, designated }) => `${neighbour} ${link} ${cost}${designated === undefined ? '' : ` ${designated}`}`)].join('\n');
+  const text = [
+    origin,
+    sequence,
+    ...links.map(
+      ({ neighbour, link, cost, designated }) =>
+        `${neighbour} ${link} ${cost}${designated === undefined ? '' : ` ${designated}`}`,
+    ),
+  ].join('\n');
   let first = 0;
   let second = 0;
   for (let at = 0; at < text.length; at++) {
@@ -151,7 +167,10 @@ export const DESCRIPTION_EMPTY = OSPF_HEADER + 8;
 export const REQUESTS_EMPTY = OSPF_HEADER;
 export const REQUEST = 12;
 
-/** Bytes of an LSA: its header, 4, and 12 a link of a router-LSA, 4 a router on a segment, or 4 for a distance (A.4.1 to A.4.4). */
+/**
+ * Bytes of an LSA: its header, 4, and 12 a link of a router-LSA, 4 a router on a segment, or 4 for a distance (A.4.1 to
+ * A.4.4).
+ */
 export function lsaSize({ links, other }: Lsa): number {
   return LSA_HEADER + 4 + (other ? 4 : 12) * links.length;
 }

@@ -8,7 +8,15 @@ export type Process = Self<Config, Message, Timer>;
 const nothingSent: Sent = { times: [], lists: [] };
 
 /** Before an adjacency, and after it. */
-export const nothingExchanged = { acknowledged: false, received: false, exchange: null, waiting: [], sent: nothingSent, resendAt: null, acks: [] } as const;
+export const nothingExchanged = {
+  acknowledged: false,
+  received: false,
+  exchange: null,
+  waiting: [],
+  sent: nothingSent,
+  resendAt: null,
+  acks: [],
+} as const;
 
 /** An interface of which nothing has been heard. */
 export function silent(face: Interface): Neighbour {
@@ -29,7 +37,9 @@ export function neighbourOn(state: State, link: LinkId | null): Neighbour | unde
 
 /** Who has sent something over one of our links. */
 export function senderOver(state: State, link: LinkId | null, node: NodeId): Neighbour | undefined {
-  return state.neighbours.find((neighbour) => (neighbour.shared ? neighbour.shared.over === link && neighbour.node === node : neighbour.link === link));
+  return state.neighbours.find((neighbour) =>
+    neighbour.shared ? neighbour.shared.over === link && neighbour.node === node : neighbour.link === link,
+  );
 }
 
 /** Our interface to a shared segment; undefined where the link is none. */
@@ -42,8 +52,8 @@ export function overShared(state: State, link: LinkId): readonly Neighbour[] {
 }
 
 /**
- * Watches for silence. That is background work as long as Hellos come; when one is missing, the rest of the dead interval is not,
- * because the network is about to change.
+ * Watches for silence. That is background work as long as Hellos come; when one is missing, the rest of the dead
+ * interval is not, because the network is about to change.
  */
 export function watch(self: Process, neighbour: Neighbour): void {
   const { helloInterval, deadInterval } = self.config;
@@ -65,7 +75,10 @@ export function exchanges(neighbour: Neighbour): boolean {
   return isSynchronizing(neighbour) || neighbour.phase === 'Full';
 }
 
-/** On a shared segment an exchange begins when both have chosen who is designated: until then, what the other one sends is ignored (10.6). */
+/**
+ * On a shared segment an exchange begins when both have chosen who is designated: until then, what the other one sends
+ * is ignored (10.6).
+ */
 export function isWaiting({ shared, phase }: Neighbour): boolean {
   return shared !== undefined && (phase === 'Down' || phase === 'Init' || phase === '2-Way');
 }
@@ -75,12 +88,19 @@ export function isSynchronizing({ phase }: Neighbour): boolean {
   return phase === 'Exchange' || phase === 'Loading';
 }
 
-/** What our router-LSA says: links to fully adjacent neighbours (12.4.1), in the order of the interfaces; then those to shared segments. */
+/**
+ * What our router-LSA says: links to fully adjacent neighbours (12.4.1), in the order of the interfaces; then those to
+ * shared segments.
+ */
 export function describeLinks(state: State): LinkDescription[] {
   const costOf = (cost: number): number => (state.withdrawn ? MAX_LINK_METRIC : cost);
-  const links = state.neighbours.filter((neighbour) => neighbour.phase === 'Full' && !neighbour.shared).map(({ node, link, cost }): LinkDescription => ({ neighbour: node, link, cost: costOf(cost) }));
+  const links = state.neighbours
+    .filter((neighbour) => neighbour.phase === 'Full' && !neighbour.shared)
+    .map(({ node, link, cost }): LinkDescription => ({ neighbour: node, link, cost: costOf(cost) }));
   for (const { link, network, cost, part, designated } of state.segments ?? []) {
-    const isTransit = overShared(state, link).some(({ phase, node }) => phase === 'Full' && (part === 'DR' || node === designated));
+    const isTransit = overShared(state, link).some(
+      ({ phase, node }) => phase === 'Full' && (part === 'DR' || node === designated),
+    );
     if (isTransit && designated !== null) links.push({ neighbour: network, link, cost: costOf(cost), designated });
   }
   return links;

@@ -11,7 +11,8 @@ import { recordOf } from './records.ts';
 import type { Copy, State } from './state.ts';
 
 /**
- * What our LSA says has changed, or must be said again: it is originated after `delay`, or later where MinLSInterval wants it.
+ * What our LSA says has changed, or must be said again: it is originated after `delay`, or later where MinLSInterval
+ * wants it.
  */
 export function scheduleOrigination(self: Process, state: State, delay: number): State {
   // On a shared segment most of what happens between two others is in no LSA.
@@ -28,7 +29,9 @@ export function scheduleOrigination(self: Process, state: State, delay: number):
 
 /** Whether our LSAs say what holds now. */
 function isSaid(state: State): boolean {
-  return sameLinks(recordOf(state.database, state.id)?.copy.lsa.links ?? [], describeLinks(state)) && othersAreSaid(state);
+  return (
+    sameLinks(recordOf(state.database, state.id)?.copy.lsa.links ?? [], describeLinks(state)) && othersAreSaid(state)
+  );
 }
 
 /** Makes a new instance of our router-LSA (12.4.1) if it would say something new, installs and floods it. */
@@ -56,20 +59,33 @@ function noteOrigination(self: Process, state: State, before: Copy | undefined, 
   const args = { node: self.id, sequence, links: count, interfaces: floodWidth(state, null) };
   const lost = before ? linksMissing(before.lsa.links, links) : [];
   const gained = linksMissing(links, before ? before.lsa.links : []);
-  const moved = links.find((link) => before?.lsa.links.some((old) => old.link === link.link && old.designated !== link.designated));
+  const moved = links.find((link) =>
+    before?.lsa.links.some((old) => old.link === link.link && old.designated !== link.designated),
+  );
   const was = before ? sequenceText(before.lsa.sequence) : null;
   if (!before) self.note('link-state.originate', args);
-  else if (lost.length > 0) self.note('link-state.originate-lost', { ...args, was, neighbour: lost[0]!.neighbour, lost: lost.length });
-  else if (gained.length > 0) self.note('link-state.originate-gained', { ...args, was, neighbour: gained[0]!.neighbour, gained: gained.length });
-  else if (moved?.designated) self.note('link-state.originate-designated', { ...args, was, network: moved.neighbour, designated: moved.designated });
-  else self.note('link-state.originate-again', { ...args, was });
+  else if (lost.length > 0) {
+    self.note('link-state.originate-lost', { ...args, was, neighbour: lost[0]!.neighbour, lost: lost.length });
+  } else if (gained.length > 0) {
+    self.note('link-state.originate-gained', { ...args, was, neighbour: gained[0]!.neighbour, gained: gained.length });
+  } else if (moved?.designated) {
+    self.note('link-state.originate-designated', {
+      ...args,
+      was,
+      network: moved.neighbour,
+      designated: moved.designated,
+    });
+  } else self.note('link-state.originate-again', { ...args, was });
 }
 
 /** The sequence numbers are used up: the LSA has to leave all databases before it starts anew (12.1.6). */
 function flushOwn(self: Process, state: State, before: Copy | undefined): State {
   if (!before) return originateRouter(self, { ...state, sequence: null });
   self.note('link-state.flush', { node: self.id, sequence: sequenceText(MAX_SEQUENCE) });
-  return restartSequence(self, forgetFlushed(floodInstalled(self, install(self, { ...state, stale: true }, [copyOf(before.lsa, MAX_AGE)]))));
+  return restartSequence(
+    self,
+    forgetFlushed(floodInstalled(self, install(self, { ...state, stale: true }, [copyOf(before.lsa, MAX_AGE)]))),
+  );
 }
 
 /** Once our flushed LSA is forgotten, its sequence numbers begin anew. */
@@ -78,7 +94,10 @@ export function restartSequence(self: Process, state: State): State {
   return originate(self, { ...state, sequence: null });
 }
 
-/** An instance of our own LSA came back from before we were restarted: the next one must have a higher sequence number (13.4). */
+/**
+ * An instance of our own LSA came back from before we were restarted: the next one must have a higher sequence number
+ * (13.4).
+ */
 export function outbid(self: Process, state: State, copy: Copy, from: NodeId): State {
   if (copy.lsa.other) return originateOthers(self, install(self, state, [copy]).state, copy.lsa);
   self.note('link-state.own-newer', { node: self.id, from, sequence: sequenceText(copy.lsa.sequence) });

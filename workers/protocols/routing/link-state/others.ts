@@ -1,4 +1,7 @@
-/** LSAs of ours besides the router-LSA: who is on a segment (RFC 2328, section 12.4.2), and what lies in another area (12.4.3). */
+/**
+ * LSAs of ours besides the router-LSA: who is on a segment (RFC 2328, section 12.4.2), and what lies in another area
+ * (12.4.3).
+ */
 import type { NodeId } from '../../../model/topology.ts';
 import { sumOf } from './checksum.ts';
 import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MIN_LS_INTERVAL } from './constants.ts';
@@ -16,7 +19,11 @@ type Statement = { readonly type: OtherType; readonly links: readonly LinkDescri
 function attachedTo(state: State, segment: Segment): readonly LinkDescription[] {
   if (segment.part !== 'DR') return [];
   const others = overShared(state, segment.link).filter(({ phase }) => phase === 'Full');
-  return others.length === 0 ? [] : [state.id, ...others.map(({ node }) => node)].sort().map((neighbour) => ({ neighbour, link: neighbour, cost: 0 }));
+  return others.length === 0
+    ? []
+    : [state.id, ...others.map(({ node }) => node)]
+        .sort()
+        .map((neighbour) => ({ neighbour, link: neighbour, cost: 0 }));
 }
 
 function statementsOf(state: State): ReadonlyMap<NodeId, Statement> {
@@ -41,7 +48,10 @@ function ownIn({ database, id }: State): ReadonlyMap<NodeId, Copy> {
 /** Whether the database has what we would say. */
 export function othersAreSaid(state: State): boolean {
   const [statements, own] = [statementsOf(state), ownIn(state)];
-  return statements.size === own.size && [...statements].every(([about, { links }]) => sameLinks(own.get(about)?.lsa.links ?? [], links));
+  return (
+    statements.size === own.size &&
+    [...statements].every(([about, { links }]) => sameLinks(own.get(about)?.lsa.links ?? [], links))
+  );
 }
 
 /**
@@ -54,7 +64,10 @@ export function originateOthers(self: Process, state: State, again?: Lsa): State
   const copies: Copy[] = [];
   for (const [about, { lsa }] of ownIn(state)) {
     if (statements.has(about)) continue;
-    self.note(lsa.other!.type === 'network' ? 'link-state.network-flush' : 'link-state.summary-flush', { node: self.id, network: about });
+    self.note(lsa.other!.type === 'network' ? 'link-state.network-flush' : 'link-state.summary-flush', {
+      node: self.id,
+      network: about,
+    });
     copies.push(copyOf(lsa, MAX_AGE));
   }
   for (const [about, statement] of statements) {
@@ -64,17 +77,33 @@ export function originateOthers(self: Process, state: State, again?: Lsa): State
   return copies.length === 0 ? state : forgetFlushed(floodInstalled(self, install(self, state, copies)));
 }
 
-/** A new instance where it says something new or the last one is old; null: nothing is said, or not yet (MinLSInterval). */
+/**
+ * A new instance where it says something new or the last one is old; null: nothing is said, or not yet (MinLSInterval).
+ */
 function restate(self: Process, state: State, about: NodeId, { type, links }: Statement, again: boolean): Copy | null {
   const origin = nameOf(about, self.id);
   const record = recordOf(state.database, origin);
-  if (record && record.copy.age < MAX_AGE && !again && self.monotonic - record.learnt < LS_REFRESH_TIME / 2 && sameLinks(record.copy.lsa.links, links)) return null;
+  if (
+    record &&
+    record.copy.age < MAX_AGE &&
+    !again &&
+    self.monotonic - record.learnt < LS_REFRESH_TIME / 2 &&
+    sameLinks(record.copy.lsa.links, links)
+  ) {
+    return null;
+  }
   const earliest = record && !again ? record.learnt + MIN_LS_INTERVAL : 0;
   if (earliest > self.monotonic) {
     self.setTimer('originate', earliest - self.monotonic);
     return null;
   }
-  const lsa = createLsa(origin, record ? record.copy.lsa.sequence + 1 : INITIAL_SEQUENCE, links, { ...state, other: { type, about, by: self.id } }, sumOf(self));
+  const lsa = createLsa(
+    origin,
+    record ? record.copy.lsa.sequence + 1 : INITIAL_SEQUENCE,
+    links,
+    { ...state, other: { type, about, by: self.id } },
+    sumOf(self),
+  );
   const args = { node: self.id, network: about, sequence: sequenceText(lsa.sequence) };
   if (type === 'network') self.note('link-state.network', { ...args, links: links.length });
   else self.note('link-state.summary', { ...args, cost: links[0]!.cost });

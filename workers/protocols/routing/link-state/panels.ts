@@ -21,8 +21,13 @@ const DATABASE_ROWS = 64;
 /** Links of one LSA that are written out. */
 const LINKS_SHOWN = 8;
 
-/** Keeps what was made of an object as long as the object lives: the same panel for every event that changed nothing in it. */
-function remember<Key extends object, Value>(make: (key: Key, ...rest: readonly string[]) => Value): (key: Key, ...rest: readonly string[]) => Value {
+/**
+ * Keeps what was made of an object as long as the object lives: the same panel for every event that changed nothing in
+ * it.
+ */
+function remember<Key extends object, Value>(
+  make: (key: Key, ...rest: readonly string[]) => Value,
+): (key: Key, ...rest: readonly string[]) => Value {
   const made = new WeakMap<Key, Map<string, Value>>();
   return (key, ...rest) => {
     const name = rest.join(' ');
@@ -120,8 +125,13 @@ function databasePanel({ database, recent, area, isBorder }: State): Panel {
   return {
     kind: 'table',
     id: isBorder ? `database-${area}` : 'database',
-    title: isBorder ? { key: 'link-state.panel.database.area', args: { area: area! } } : { key: 'link-state.panel.database' },
-    aside: { key: rows.length < database.size ? 'link-state.panel.database.newest' : 'link-state.panel.database.size', args: { shown: rows.length, size: database.size } },
+    title: isBorder
+      ? { key: 'link-state.panel.database.area', args: { area: area! } }
+      : { key: 'link-state.panel.database' },
+    aside: {
+      key: rows.length < database.size ? 'link-state.panel.database.newest' : 'link-state.panel.database.size',
+      args: { shown: rows.length, size: database.size },
+    },
     columns: [
       { title: 'routing.column.router' },
       { title: 'link-state.column.sequence' },
@@ -144,9 +154,16 @@ const lastPanel = remember(({ lsa, before, from }: Learnt): Panel => {
   return {
     kind: 'fields',
     id: 'last',
-    title: { key: lsa.other ? `link-state.panel.last.${lsa.other.type}` : 'link-state.panel.last', args: { origin: subjectOf(lsa), from } },
+    title: {
+      key: lsa.other ? `link-state.panel.last.${lsa.other.type}` : 'link-state.panel.last',
+      args: { origin: subjectOf(lsa), from },
+    },
     fields: [
-      { name: 'sequence', ...(before && { was: `…${sequenceText(before.sequence).slice(-2)}` }), value: sequenceText(lsa.sequence) },
+      {
+        name: 'sequence',
+        ...(before && { was: `…${sequenceText(before.sequence).slice(-2)}` }),
+        value: sequenceText(lsa.sequence),
+      },
       { name: 'links', value: '', ...linkList(lsa.links) },
       ...(removed.length > 0 ? [{ name: 'link-state.field.removed', value: '', ...linkList(removed) }] : []),
       ...(added.length > 0 ? [{ name: 'link-state.field.added', value: '', ...linkList(added) }] : []),
@@ -166,7 +183,9 @@ function numbersOf(state: State): View['numbers'] {
 }
 
 function groupsOf(state: State): Pick<View, 'groups'> {
-  return state.area === undefined ? {} : { groups: partsOf(state).map(({ area }) => ({ key: 'link-state.area', args: { area: area! } })) };
+  return state.area === undefined
+    ? {}
+    : { groups: partsOf(state).map(({ area }) => ({ key: 'link-state.area', args: { area: area! } })) };
 }
 
 /** What it is on shared segments, as routers are called there. */
@@ -199,7 +218,10 @@ function isLarge({ size }: Database): boolean {
   return size > LARGE;
 }
 
-/** The instances that were learnt last. The list is a new one whenever one of them is, so what was made of it can be kept. */
+/**
+ * The instances that were learnt last. The list is a new one whenever one of them is, so what was made of it can be
+ * kept.
+ */
 function versionsOf({ database, recent }: State): readonly Version[] {
   const known = learnt.get(recent);
   if (known) return known;
@@ -230,7 +252,12 @@ export const linkStateView: ProtocolView<State, Message> = {
     if (state.passive) return [];
     const { spf, last, together } = state;
     return [
-      ...(spf.runs > 0 ? [together ? forwardingPanel(together, emptyTable()) : forwardingOf(state), treePanel(spf.lsas, state.id, String(spf.runs))] : []),
+      ...(spf.runs > 0
+        ? [
+            together ? forwardingPanel(together, emptyTable()) : forwardingOf(state),
+            treePanel(spf.lsas, state.id, String(spf.runs)),
+          ]
+        : []),
       ...(last ? [lastPanel(last)] : []),
       neighboursPanel(state.beyond ? partsOf(state).flatMap(({ neighbours }) => neighbours) : state.neighbours),
       ...partsOf(state).map(databasePanel),

@@ -5,8 +5,9 @@ import { expire, linkChanged, receive, request, start } from './router.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
 
 /**
- * Link-State routing after OSPFv2 (RFC 2328): areas, point-to-point links and shared segments. What differs is said where it does:
- * the brief exchange of databases (brief-exchange.ts), the answered Hello (hello.ts), and with that exchange the checksum (checksum.ts).
+ * Link-State routing after OSPFv2 (RFC 2328): areas, point-to-point links and shared segments. What differs is said
+ * where it does: the brief exchange of databases (brief-exchange.ts), the answered Hello (hello.ts), and with that
+ * exchange the checksum (checksum.ts).
  */
 export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   name: 'link-state',
@@ -17,9 +18,12 @@ export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   size: sizeOf,
 
   start: (self) => (self.config.areas.length > 0 ? startIn(self) : start(self, undefined)),
-  receive: (self, state, from, message, link) => (state.area === undefined ? receive(self, state, from, message, link) : receiveIn(self, state, from, message, link)),
-  expire: (self, state, timer) => (state.area === undefined ? expire(self, state, timer) : expireIn(self, state, timer)),
-  request: (self, state, asked) => (state.area === undefined ? request(self, state, asked) : requestIn(self, state, asked)),
+  receive: (self, state, from, message, link) =>
+    state.area === undefined ? receive(self, state, from, message, link) : receiveIn(self, state, from, message, link),
+  expire: (self, state, timer) =>
+    state.area === undefined ? expire(self, state, timer) : expireIn(self, state, timer),
+  request: (self, state, asked) =>
+    state.area === undefined ? request(self, state, asked) : requestIn(self, state, asked),
   told: (_self, state) => state,
   linkChanged: (self, state) => (state.area === undefined ? linkChanged(self, state) : linksChangedIn(self, state)),
 };

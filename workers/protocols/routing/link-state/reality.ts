@@ -25,7 +25,9 @@ function routerNetwork(look: Look): RealNetwork {
   const joined = whole.edges.flatMap((edge): Edge[] => {
     if (!isRouter[edge.from]) return [];
     if (isRouter[edge.to]) return [edge];
-    return whole.edges.filter(({ from, to }) => from === edge.to && to !== edge.from).map(({ to }) => ({ ...edge, to }));
+    return whole.edges
+      .filter(({ from, to }) => from === edge.to && to !== edge.from)
+      .map(({ to }) => ({ ...edge, to }));
   });
   return only({ routers: whole.routers, edges: joined }, (_node, index) => isRouter[index]!);
 }
@@ -51,12 +53,23 @@ export function areasIn(look: Look): readonly (RealNetwork & { readonly area: nu
   const config = configOf(look, whole.routers[0]);
   if (config.areas.length === 0) return [{ ...whole, area: 0, isOnly: true }];
   return config.areas.map((_members, area) => {
-    const edges = whole.edges.filter(({ from, to }) => areaBetween(config, whole.routers[from]!, whole.routers[to]!) === area);
-    return { ...only({ routers: whole.routers, edges }, (node) => areasOf(config, node).includes(area)), area, isOnly: false };
+    const edges = whole.edges.filter(
+      ({ from, to }) => areaBetween(config, whole.routers[from]!, whole.routers[to]!) === area,
+    );
+    return {
+      ...only({ routers: whole.routers, edges }, (node) => areasOf(config, node).includes(area)),
+      area,
+      isOnly: false,
+    };
   });
 }
 
-type BeyondFault = { readonly node: NodeId; readonly to: NodeId; readonly expected: number | null; readonly found: number | null };
+type BeyondFault = {
+  readonly node: NodeId;
+  readonly to: NodeId;
+  readonly expected: number | null;
+  readonly found: number | null;
+};
 
 /** To a router of another area it is as far as to the best border router, and from there on (16.2). */
 export function faultBetweenAreas(look: Look): BeyondFault | null {
@@ -73,7 +86,9 @@ export function faultBetweenAreas(look: Look): BeyondFault | null {
       if (areaBetween(config, node, to) !== null) continue;
       const expected = Math.min(...borders.map((border) => tableGet(within!, border)!.cost + costOf(border, to)));
       const found = costOf(node, to);
-      if (found !== expected) return { node, to, expected: expected < Infinity ? expected : null, found: found < Infinity ? found : null };
+      if (found !== expected) {
+        return { node, to, expected: expected < Infinity ? expected : null, found: found < Infinity ? found : null };
+      }
     }
   }
   return null;

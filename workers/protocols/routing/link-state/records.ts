@@ -29,7 +29,10 @@ function chunkOf({ chunks }: Database, origin: NodeId): DatabaseChunk | undefine
 }
 
 /** What the database has of an origin, as old as it was when it came at `learnt`. */
-export function recordOf(database: Database, origin: NodeId): { readonly copy: Copy; readonly learnt: Nanoseconds } | undefined {
+export function recordOf(
+  database: Database,
+  origin: NodeId,
+): { readonly copy: Copy; readonly learnt: Nanoseconds } | undefined {
   const chunk = chunkOf(database, origin);
   if (!chunk) return undefined;
   const at = lowerBound(chunk.copies, origin);
@@ -62,8 +65,8 @@ export function headersAt(database: Database, now: Nanoseconds): Header[] {
 }
 
 /**
- * Puts LSAs into the database. Each chunk is copied once, however many of its records change: a large network floods hundreds of LSAs in
- * one packet.
+ * Puts LSAs into the database. Each chunk is copied once, however many of its records change: a large network floods
+ * hundreds of LSAs in one packet.
  * @param batch its origins ascend, and none comes twice
  */
 export function withRecords(database: Database, { copies, learnt }: Batch): Database {
@@ -87,7 +90,13 @@ export function withRecords(database: Database, { copies, learnt }: Batch): Data
 
 const empty: DatabaseChunk = { copies: [], learnt: [] };
 
-function merge(chunk: DatabaseChunk, given: readonly Copy[], time: Nanoseconds, from: number, to: number): DatabaseChunk {
+function merge(
+  chunk: DatabaseChunk,
+  given: readonly Copy[],
+  time: Nanoseconds,
+  from: number,
+  to: number,
+): DatabaseChunk {
   const copies: Copy[] = [];
   const learnt: Nanoseconds[] = [];
   let at = 0;
@@ -116,7 +125,9 @@ function part({ copies, learnt }: DatabaseChunk, start: number, end: number): Da
 /** A chunk that has grown too long, as parts that leave room to grow. */
 function divide(chunk: DatabaseChunk): DatabaseChunk[] {
   const length = CHUNK_MAX * 0.75;
-  return Array.from({ length: Math.ceil(chunk.copies.length / length) }, (_item, index) => part(chunk, index * length, (index + 1) * length));
+  return Array.from({ length: Math.ceil(chunk.copies.length / length) }, (_item, index) =>
+    part(chunk, index * length, (index + 1) * length),
+  );
 }
 
 /** The database without the LSAs of these origins. */

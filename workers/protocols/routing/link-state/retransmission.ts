@@ -4,8 +4,8 @@ import { sharedList } from './lsa.ts';
 import type { Batch, Copy, Neighbour, Sent } from './state.ts';
 
 /**
- * Lists of what a neighbour has still to get or to acknowledge. They are kept in batches, as LSAs were flooded and sent, because the
- * batches are shared: in a large network hundreds of LSAs are on every list of every router.
+ * Lists of what a neighbour has still to get or to acknowledge. They are kept in batches, as LSAs were flooded and
+ * sent, because the batches are shared: in a large network hundreds of LSAs are on every list of every router.
  */
 
 export function addSent({ times, lists }: Sent, time: Nanoseconds, copies: readonly Copy[]): Sent {
@@ -35,7 +35,10 @@ export function listedCount(neighbour: Neighbour): number {
  * @param isDone asked once for each LSA on the lists, and told on which it is
  * @returns the neighbour without those that are done; the same neighbour when none is
  */
-export function withoutListed(neighbour: Neighbour, isDone: (copy: Copy, list: 'waiting' | 'sent') => boolean): Neighbour {
+export function withoutListed(
+  neighbour: Neighbour,
+  isDone: (copy: Copy, list: 'waiting' | 'sent') => boolean,
+): Neighbour {
   const isSent = (copy: Copy): boolean => isDone(copy, 'sent');
   const isHere = (copy: Copy): boolean => isDone(copy, 'waiting');
   const waiting = neighbour.waiting.map((batch): Batch => {
@@ -45,13 +48,20 @@ export function withoutListed(neighbour: Neighbour, isDone: (copy: Copy, list: '
   const isKept = waiting.every((batch, at) => batch === neighbour.waiting[at]);
   const sent = withoutSent(neighbour.sent, isSent);
   if (isKept && sent === neighbour.sent) return neighbour;
-  return { ...neighbour, waiting: isKept ? neighbour.waiting : waiting.filter(({ copies }) => copies.length > 0), sent };
+  return {
+    ...neighbour,
+    waiting: isKept ? neighbour.waiting : waiting.filter(({ copies }) => copies.length > 0),
+    sent,
+  };
 }
 
 function withoutSent(sent: Sent, isDone: (copy: Copy) => boolean): Sent {
   const lists = sent.lists.map((copies) => without(copies, isDone));
   if (lists.every((copies, at) => copies === sent.lists[at])) return sent;
-  return { times: sent.times.filter((_time, at) => lists[at]!.length > 0), lists: lists.filter((copies) => copies.length > 0) };
+  return {
+    times: sent.times.filter((_time, at) => lists[at]!.length > 0),
+    lists: lists.filter((copies) => copies.length > 0),
+  };
 }
 
 /** @returns the list without these; the same list when there is none */

@@ -42,7 +42,9 @@ export function start(self: Process, area: number | undefined): State {
   if (self.config.segments.includes(self.id)) return { ...begun, neighbours: [], passive: true };
   self.installRoutes(begun.routes);
   let state = begun;
-  for (const segment of segments) if (self.links.some((face) => face.link === segment.link && face.up)) state = raise(self, state, segment);
+  for (const segment of segments) {
+    if (self.links.some((face) => face.link === segment.link && face.up)) state = raise(self, state, segment);
+  }
   return helloExpired(self, state);
 }
 
@@ -70,7 +72,9 @@ export function receive(self: Process, state: State, from: NodeId, message: Mess
     case 'DatabaseDescription':
       return receiveDescription(self, state, neighbour, message);
     case 'LinkStateRequest':
-      return !exchanges(neighbour) || answerRequest(self, state, neighbour, message.origins) ? state : beginAnew(self, state, neighbour);
+      return !exchanges(neighbour) || answerRequest(self, state, neighbour, message.origins)
+        ? state
+        : beginAnew(self, state, neighbour);
     // Before the exchange has begun there is nothing to compare with: it is sent again (section 13).
     case 'LinkStateUpdate':
       return exchanges(neighbour) ? receiveUpdate(self, state, neighbour, message.lsas) : state;
@@ -88,7 +92,9 @@ function beginAfresh(self: Process, state: State): State {
 export function expire(self: Process, state: State, timer: Timer): State {
   switch (timer) {
     case 'hello':
-      return corruptedSince(self, state, self.monotonic - self.config.helloInterval) ? beginAfresh(self, state) : helloExpired(self, state);
+      return corruptedSince(self, state, self.monotonic - self.config.helloInterval)
+        ? beginAfresh(self, state)
+        : helloExpired(self, state);
     case 'originate':
       return originate(self, state);
     case 'refresh':

@@ -7,9 +7,18 @@ import { at, network, notes, received, run, stateOf, violations, type Run } from
 import { recordOf } from './records.ts';
 import type { Message } from './state.ts';
 
-const phases = (done: Run, node: string): string[] => stateOf(done, node).neighbours.map(({ node: other, phase }) => `${other} ${phase}`).sort();
+const phases = (done: Run, node: string): string[] =>
+  stateOf(done, node)
+    .neighbours.map(({ node: other, phase }) => `${other} ${phase}`)
+    .sort();
 const sendsOf = (events: readonly TapeEvent[], kind: Message['kind']) =>
-  events.flatMap(({ time, node, effects, input }) => effects.flatMap((effect) => (effect.kind === 'send' && input.kind !== 'hop' && (effect.message as Message).kind === kind ? [{ time, node, to: effect.to, message: effect.message as Message }] : [])));
+  events.flatMap(({ time, node, effects, input }) =>
+    effects.flatMap((effect) =>
+      effect.kind === 'send' && input.kind !== 'hop' && (effect.message as Message).kind === kind
+        ? [{ time, node, to: effect.to, message: effect.message as Message }]
+        : [],
+    ),
+  );
 
 describe('five routers on a shared segment (RFC 2328, sections 9 and 10.4)', () => {
   const done = run(designatedRouter, 19 * SECOND);
@@ -27,8 +36,16 @@ describe('five routers on a shared segment (RFC 2328, sections 9 and 10.4)', () 
 
   test('12.4.2: the designated router tells who is on the segment, and 12.4.1.2: everybody names it in the own link', () => {
     const { database } = stateOf(done, 'R1');
-    expect(recordOf(database, 'LAN R5')?.copy.lsa.links.map(({ neighbour }) => neighbour)).toEqual(['R1', 'R2', 'R3', 'R4', 'R5']);
-    expect(recordOf(database, 'R1')?.copy.lsa.links).toEqual([{ neighbour: 'LAN', link: 'R1-LAN', cost: 10, designated: 'R5' }]);
+    expect(recordOf(database, 'LAN R5')?.copy.lsa.links.map(({ neighbour }) => neighbour)).toEqual([
+      'R1',
+      'R2',
+      'R3',
+      'R4',
+      'R5',
+    ]);
+    expect(recordOf(database, 'R1')?.copy.lsa.links).toEqual([
+      { neighbour: 'LAN', link: 'R1-LAN', cost: 10, designated: 'R5' },
+    ]);
   });
 
   test('16.1: off the segment a way costs nothing, and the next hop is the router behind it', () => {
@@ -37,16 +54,28 @@ describe('five routers on a shared segment (RFC 2328, sections 9 and 10.4)', () 
   });
 
   test('13.3 (5): an LSA goes to the designated router and its backup, and by way of the first to all', () => {
-    const changed = run({ ...designatedRouter, interventions: [] }, 15 * SECOND, [at(12 * SECOND, { kind: 'set-link', link: 'R1-LAN', from: 'R1', set: { cost: 30 } })]);
-    const updates = sendsOf(changed.events.filter(({ time }) => time >= 12 * SECOND), 'LinkStateUpdate').filter(({ node }) => node !== 'LAN');
-    expect(updates.map(({ node, to, message }) => `${node} ${to} ${message.group}`)).toEqual(['R1 LAN AllDRouters', 'R5 LAN AllSPFRouters']);
-    for (const node of ['R2', 'R3', 'R4', 'R5']) expect(recordOf(stateOf(changed, node).database, 'R1')?.copy.lsa.links[0]?.cost).toBe(30);
+    const changed = run({ ...designatedRouter, interventions: [] }, 15 * SECOND, [
+      at(12 * SECOND, { kind: 'set-link', link: 'R1-LAN', from: 'R1', set: { cost: 30 } }),
+    ]);
+    const updates = sendsOf(
+      changed.events.filter(({ time }) => time >= 12 * SECOND),
+      'LinkStateUpdate',
+    ).filter(({ node }) => node !== 'LAN');
+    expect(updates.map(({ node, to, message }) => `${node} ${to} ${message.group}`)).toEqual([
+      'R1 LAN AllDRouters',
+      'R5 LAN AllSPFRouters',
+    ]);
+    for (const node of ['R2', 'R3', 'R4', 'R5']) {
+      expect(recordOf(stateOf(changed, node).database, 'R1')?.copy.lsa.links[0]?.cost).toBe(30);
+    }
     expect(notes(changed, 'link-state.resend')).toEqual([]);
     expect(violations(changed)).toEqual([]);
   });
 
   test('the switch copies a packet for several to all others, and whoever it is not for ignores it', () => {
-    const fromR1 = received(done, 'LinkStateUpdate').filter(({ input }) => (input.message as Message).group === 'AllDRouters' && (input.message as Message).by === 'R1');
+    const fromR1 = received(done, 'LinkStateUpdate').filter(
+      ({ input }) => (input.message as Message).group === 'AllDRouters' && (input.message as Message).by === 'R1',
+    );
     expect(fromR1).toHaveLength(4);
     expect(new Set(fromR1.map(({ node }) => node))).toEqual(new Set(['R2', 'R3', 'R4', 'R5']));
     expect(notes(done, 'link-state.not-for-us').map(({ node }) => node)).not.toContain('R5');
@@ -55,17 +84,29 @@ describe('five routers on a shared segment (RFC 2328, sections 9 and 10.4)', () 
 
 test('data for somebody beyond the segment is handed to the router that leads there; the switch looks at nothing else', () => {
   const timers = { helloInterval: SECOND, deadInterval: 4 * SECOND };
-  const edges = [['R1', 'LAN'], ['R2', 'LAN'], ['R3', 'LAN'], ['R2', 'X'], ['R3', 'X', { cost: 5 }]] as const;
+  const edges = [
+    ['R1', 'LAN'],
+    ['R2', 'LAN'],
+    ['R3', 'LAN'],
+    ['R2', 'X'],
+    ['R3', 'X', { cost: 5 }],
+  ] as const;
   const done = run(
-    network(edges, {}, {
-      processes: [
-        { protocol: 'link-state', nodes: 'all', config: { ...timers, segments: ['LAN'] } },
-        { protocol: 'probe', nodes: ['R1', 'X'], config: { from: 'R1', to: 'X', start: 14 * SECOND, count: 1 } },
-      ],
-    }),
+    network(
+      edges,
+      {},
+      {
+        processes: [
+          { protocol: 'link-state', nodes: 'all', config: { ...timers, segments: ['LAN'] } },
+          { protocol: 'probe', nodes: ['R1', 'X'], config: { from: 'R1', to: 'X', start: 14 * SECOND, count: 1 } },
+        ],
+      },
+    ),
     15 * SECOND,
   );
-  const hops = done.events.flatMap(({ node, input }) => (input.kind === 'hop' && input.to === 'X' ? [`${node} ${input.ttl}`] : []));
+  const hops = done.events.flatMap(({ node, input }) =>
+    input.kind === 'hop' && input.to === 'X' ? [`${node} ${input.ttl}`] : [],
+  );
   expect(hops).toEqual(['LAN 64', 'R2 63']);
   expect(notes(done, 'probe.received')).toHaveLength(1);
 });
@@ -86,7 +127,9 @@ describe('when the designated router dies', () => {
 
   test('nobody else loses a way', () => {
     const lost = notes(done, 'link-state.spf-lost');
-    expect(lost.map(({ node, args }) => [node, args['to'], args['changed']])).toEqual(['R1', 'R2', 'R3', 'R4'].map((node) => [node, 'R5', 1]));
+    expect(lost.map(({ node, args }) => [node, args['to'], args['changed']])).toEqual(
+      ['R1', 'R2', 'R3', 'R4'].map((node) => [node, 'R5', 1]),
+    );
     expect(violations(done)).toEqual([]);
   });
 

@@ -1,4 +1,7 @@
-/** Shared segments: several routers behind one interface, of which only two become adjacent to all (RFC 2328, sections 9 and 10.4). */
+/**
+ * Shared segments: several routers behind one interface, of which only two become adjacent to all (RFC 2328, sections 9
+ * and 10.4).
+ */
 import type { Interface } from '../../../model/protocol.ts';
 import type { LinkId, NodeId } from '../../../model/topology.ts';
 import { breakOff } from './adjacency.ts';
@@ -12,7 +15,9 @@ import type { Group, Neighbour, Packet, Segment, State } from './state.ts';
 export function copyToAll(self: Process, from: NodeId, link: LinkId | null, packet: Packet, group: Group): void {
   const others = self.links.filter((face) => face.link !== link && face.up);
   self.note('link-state.copied', { node: self.id, from, count: others.length, group });
-  for (const { neighbour, link: way } of others) self.send(neighbour, { ...packet, group, by: from }, way, packet.kind === 'Hello');
+  for (const { neighbour, link: way } of others) {
+    self.send(neighbour, { ...packet, group, by: from }, way, packet.kind === 'Hello');
+  }
 }
 
 export function isShared(self: Process, { neighbour }: Interface): boolean {
@@ -21,7 +26,16 @@ export function isShared(self: Process, { neighbour }: Interface): boolean {
 
 /** Our interfaces to shared segments; those without light are down. */
 export function segmentsOf(self: Process): Segment[] {
-  return self.links.filter((face) => isShared(self, face)).map(({ link, neighbour: network, cost }) => ({ link, network, cost, part: 'Down', designated: null, backup: null }));
+  return self.links
+    .filter((face) => isShared(self, face))
+    .map(({ link, neighbour: network, cost }) => ({
+      link,
+      network,
+      cost,
+      part: 'Down',
+      designated: null,
+      backup: null,
+    }));
 }
 
 export function withSegment(state: State, segment: Segment): State {
@@ -45,25 +59,44 @@ export function waitExpired(self: Process, state: State, link: LinkId): State {
 export function lower(self: Process, state: State, segment: Segment): State {
   self.clearTimer(`wait:${segment.link}`);
   let after = withSegment(state, { ...segment, part: 'Down', designated: null, backup: null });
-  for (const neighbour of overShared(state, segment.link)) after = breakOff(self, after, { ...neighbour, heard: null }, 'Down');
+  for (const neighbour of overShared(state, segment.link)) {
+    after = breakOff(self, after, { ...neighbour, heard: null }, 'Down');
+  }
   return scheduleOrigination(self, after, 0);
 }
 
 /** A Hello on a shared segment (10.5): it says whom its sender takes for designated. */
-export function receiveCandidacy(self: Process, state: State, segment: Segment, from: NodeId, packet: Extract<Packet, { kind: 'Hello' }>): State {
+export function receiveCandidacy(
+  self: Process,
+  state: State,
+  segment: Segment,
+  from: NodeId,
+  packet: Extract<Packet, { kind: 'Hello' }>,
+): State {
   const { neighbours, priority = 0, designated = null, backup = null } = packet;
   const link = `${segment.link} ${from}`;
   const known = neighbourOn(state, link);
   const before = known ?? silent({ link, neighbour: from, cost: segment.cost, up: true });
-  const heard: Neighbour = { ...before, heard: self.monotonic, shared: { over: segment.link, priority, designated, backup } };
+  const heard: Neighbour = {
+    ...before,
+    heard: self.monotonic,
+    shared: { over: segment.link, priority, designated, backup },
+  };
   const listed = known ? withNeighbour(state, heard) : { ...state, neighbours: [...state.neighbours, heard] };
   watch(self, heard);
   const after = hear(self, listed, heard, neighbours.includes(self.id));
   const [was, is] = [neighbourOn(state, link), neighbourOn(after, link)!];
-  const hasPart = (one: Neighbour | undefined): string => `${one?.shared?.designated === from} ${one?.shared?.backup === from} ${one?.shared?.priority}`;
+  const hasPart = (one: Neighbour | undefined): string =>
+    `${one?.shared?.designated === from} ${one?.shared?.backup === from} ${one?.shared?.priority}`;
   // BackupSeen: somebody has been chosen before we came, so there is nothing to wait for.
-  if (segment.part === 'Waiting') return isHeardBothWays(is) && (backup === from || (designated === from && backup === null)) ? electOn(self, after, segment) : after;
-  return isHeardBothWays(was) !== isHeardBothWays(is) || (isHeardBothWays(is) && hasPart(was) !== hasPart(is)) ? electOn(self, after, segment) : after;
+  if (segment.part === 'Waiting') {
+    return isHeardBothWays(is) && (backup === from || (designated === from && backup === null))
+      ? electOn(self, after, segment)
+      : after;
+  }
+  return isHeardBothWays(was) !== isHeardBothWays(is) || (isHeardBothWays(is) && hasPart(was) !== hasPart(is))
+    ? electOn(self, after, segment)
+    : after;
 }
 
 function hear(self: Process, state: State, neighbour: Neighbour, heardUs: boolean): State {
@@ -113,7 +146,9 @@ export function electOn(self: Process, state: State, segment: Segment): State {
   const rankOf = (node: NodeId): number => self.peers.indexOf(node);
   const { designated, backup } = segment;
   const own: Candidate = { node: self.id, rank: rankOf(self.id), priority: self.config.priority, designated, backup };
-  const others = overShared(state, segment.link).filter(isHeardBothWays).map(({ node, shared }): Candidate => ({ ...shared!, node, rank: rankOf(node) }));
+  const others = overShared(state, segment.link)
+    .filter(isHeardBothWays)
+    .map(({ node, shared }): Candidate => ({ ...shared!, node, rank: rankOf(node) }));
   const elected = elect(own, others);
   self.clearTimer(`wait:${segment.link}`);
   const part = elected.designated === self.id ? 'DR' : elected.backup === self.id ? 'Backup' : 'DROther';

@@ -6,13 +6,18 @@ export const linkStateSettings = {
   helloInterval: { type: 'duration', default: 10 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** Silence after which a neighbour counts as gone. */
   deadInterval: { type: 'duration', default: 40 * SECOND, minimum: MILLISECOND, maximum: DAY },
-  /** How neighbours tell each other what they have: as RFC 2328 says it, or with whole lists of headers in one packet each way. */
+  /**
+   * How neighbours tell each other what they have: as RFC 2328 says it, or with whole lists of headers in one packet
+   * each way.
+   */
   databaseExchange: { type: 'text', default: 'brief', choices: ['brief', 'full'], fixed: true },
   /** Nodes that are no routers but shared segments: switches that copy to all what is meant for all. */
   segments: { type: 'node', list: true, default: [], fixed: true },
   /** How much it wants to be designated on a shared segment (C.3); 0: never. */
   priority: { type: 'integer', default: 1, minimum: 0, maximum: 255, fixed: true },
-  /** The routers of each area, that of area 0 first; who stands in several is a border router. Empty: there is one area. */
+  /**
+   * The routers of each area, that of area 0 first; who stands in several is a border router. Empty: there is one area.
+   */
   areas: { type: 'text', between: ' ', list: true, default: [], fixed: true },
   retransmitInterval: { type: 'duration', default: 5 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** How long acknowledgements are gathered into one packet. */
@@ -32,6 +37,6 @@ export const linkStateSettings = {
 } as const satisfies Settings;
 
 /** What may be asked of a router: before maintenance it asks others to route around it, and after it to come back. */
-export const linkStateRequests = { withdraw: {}, 'return': {} } as const satisfies Requests;
+export const linkStateRequests = { withdraw: {}, return: {} } as const satisfies Requests;
 
 export const linkStateDefaults = defaultsOf(linkStateSettings);

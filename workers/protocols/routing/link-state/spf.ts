@@ -12,14 +12,20 @@ import { withSummaries } from './summaries.ts';
 import type { Database, Lsa, LinkDescription, State } from './state.ts';
 
 /**
- * LSAs as a graph: `ids[v]` is node v, `links[e]` the link of the edge that was given as the e-th. Where that leads over a shared segment,
- * `exits` has the link that leads from there to its end.
+ * LSAs as a graph: `ids[v]` is node v, `links[e]` the link of the edge that was given as the e-th. Where that leads
+ * over a shared segment, `exits` has the link that leads from there to its end.
  */
-export type LsaGraph = { readonly lsas: readonly Lsa[]; readonly ids: readonly NodeId[]; readonly graph: Graph; readonly links: readonly LinkId[]; readonly exits: ReadonlyMap<number, LinkId> };
+export type LsaGraph = {
+  readonly lsas: readonly Lsa[];
+  readonly ids: readonly NodeId[];
+  readonly graph: Graph;
+  readonly links: readonly LinkId[];
+  readonly exits: ReadonlyMap<number, LinkId>;
+};
 
 /**
- * The graph made last: after a flood all routers compute on the same LSAs, one after the other. Only saves time and room; the result
- * follows from the LSAs alone.
+ * The graph made last: after a flood all routers compute on the same LSAs, one after the other. Only saves time and
+ * room; the result follows from the LSAs alone.
  */
 let lastMade: LsaGraph | null = null;
 
@@ -43,8 +49,8 @@ function lsasOf(database: Database): readonly Lsa[] {
 }
 
 /**
- * A link counts only where both ends describe it (RFC 2328 16.1 (2)(b)). A shared segment joins each of its routers to each: from there on
- * a way costs nothing.
+ * A link counts only where both ends describe it (RFC 2328 16.1 (2)(b)). A shared segment joins each of its routers to
+ * each: from there on a way costs nothing.
  */
 function makeGraph(lsas: readonly Lsa[]): LsaGraph {
   const networks = new Map(lsas.flatMap((lsa) => (lsa.other ? [[lsa.origin, lsa] as const] : [])));
@@ -66,7 +72,10 @@ function makeGraph(lsas: readonly Lsa[]): LsaGraph {
       if (link.designated !== undefined) {
         for (const other of reachedOver(networks, lsa.origin, link)) {
           const target = indexOf.get(other);
-          const back = target === undefined || target === node ? undefined : routers[target]!.links.find((one) => isSameNetwork(one, link));
+          const back =
+            target === undefined || target === node
+              ? undefined
+              : routers[target]!.links.find((one) => isSameNetwork(one, link));
           if (!back) continue;
           exits.set(links.length, back.link);
           add(node, target!, link);
@@ -74,10 +83,18 @@ function makeGraph(lsas: readonly Lsa[]): LsaGraph {
         continue;
       }
       const target = indexOf.get(link.neighbour);
-      if (target !== undefined && target !== node && describes(routers[target]!, link.link, lsa.origin)) add(node, target, link);
+      if (target !== undefined && target !== node && describes(routers[target]!, link.link, lsa.origin)) {
+        add(node, target, link);
+      }
     }
   }
-  return { lsas, ids: routers.map((lsa) => lsa.origin), graph: buildGraph(routers.length, from, to, cost), links, exits };
+  return {
+    lsas,
+    ids: routers.map((lsa) => lsa.origin),
+    graph: buildGraph(routers.length, from, to, cost),
+    links,
+    exits,
+  };
 }
 
 function isSameNetwork(a: LinkDescription, b: LinkDescription): boolean {
@@ -85,7 +102,11 @@ function isSameNetwork(a: LinkDescription, b: LinkDescription): boolean {
 }
 
 /** Who is on a segment, as its designated router tells; nobody where that does not know the one who asks. */
-function reachedOver(networks: ReadonlyMap<string, Lsa>, router: NodeId, { neighbour, designated }: LinkDescription): readonly NodeId[] {
+function reachedOver(
+  networks: ReadonlyMap<string, Lsa>,
+  router: NodeId,
+  { neighbour, designated }: LinkDescription,
+): readonly NodeId[] {
   const attached = networks.get(nameOf(neighbour, designated!))?.links.map((one) => one.neighbour) ?? [];
   return attached.includes(router) ? attached : [];
 }
@@ -102,11 +123,20 @@ export function treeOf(lsas: readonly Lsa[], root: NodeId): (LsaGraph & { readon
   return source < 0 ? null : { ...found, paths: shortestPaths(found.graph, source) };
 }
 
-/** The forwarding table that follows from a router's tree. @param like another table of that router, with which it shares what is the same */
+/**
+ * The forwarding table that follows from a router's tree.
+ * @param like another table of that router, with which it shares what is the same
+ */
 function routesIn(tree: ReturnType<typeof treeOf>, like: Routes): Routes {
   if (!tree) return emptyTable<Route>();
   const { graph, paths, ids, links } = tree;
-  return routesFrom(graph, paths, ids, (edge) => ({ link: links[graph.edges[edge]!]!, node: ids[graph.targets[edge]!]! }), like);
+  return routesFrom(
+    graph,
+    paths,
+    ids,
+    (edge) => ({ link: links[graph.edges[edge]!]!, node: ids[graph.targets[edge]!]! }),
+    like,
+  );
 }
 
 /** The table before the last run that changed something, computed again. */
@@ -116,7 +146,12 @@ export function previousRoutes(state: State): Routes {
 }
 
 /** The ways within the area, and the forwarding table. */
-function routesOn(state: State, lsas: readonly Lsa[], tree: ReturnType<typeof treeOf>, like: Routes): { readonly within?: Routes; readonly routes: Routes } {
+function routesOn(
+  state: State,
+  lsas: readonly Lsa[],
+  tree: ReturnType<typeof treeOf>,
+  like: Routes,
+): { readonly within?: Routes; readonly routes: Routes } {
   if (state.area === undefined) return { routes: routesIn(tree, like) };
   const within = routesIn(tree, state.within ?? like);
   return { within, routes: withSummaries(state, lsas, within, like) };
@@ -141,13 +176,21 @@ export function runSpf(self: Process, state: State): State {
 /** More than any way costs. */
 const GAINED = 1e15;
 
-/** A destination lost weighs more than one gained, and that more than one that costs more or less; of several gained, the farthest. */
+/**
+ * A destination lost weighs more than one gained, and that more than one that costs more or less; of several gained,
+ * the farthest.
+ */
 function weightOf(before: Route | undefined, after: Route | undefined): number {
   if (!after) return Infinity;
   return before ? Math.abs(after.cost - before.cost) : GAINED + after.cost;
 }
 
-type Change = { readonly to: NodeId; readonly before: Route | undefined; readonly after: Route | undefined; readonly weight: number };
+type Change = {
+  readonly to: NodeId;
+  readonly before: Route | undefined;
+  readonly after: Route | undefined;
+  readonly weight: number;
+};
 
 /** Says how many routes changed, and the arithmetic of the one that changed most. */
 function noteChange(self: Process, state: State, routes: Routes, run: number, tree: ReturnType<typeof treeOf>): void {
@@ -168,7 +211,15 @@ function noteMost(
   first: boolean,
   tree: ReturnType<typeof treeOf>,
 ): void {
-  if (after && tree && !tree.ids.includes(to)) return self.note('link-state.summary-route', { node: self.id, to, changed: counts.changed, was: before?.cost ?? null, distance: after.cost });
+  if (after && tree && !tree.ids.includes(to)) {
+    return self.note('link-state.summary-route', {
+      node: self.id,
+      to,
+      changed: counts.changed,
+      was: before?.cost ?? null,
+      distance: after.cost,
+    });
+  }
   if (!after || !tree) return self.note('link-state.spf-lost', { ...counts, to, was: before?.cost ?? null });
   const edge = tree.paths.parents[tree.ids.indexOf(to)]!;
   const via = tree.ids[sourceOf(tree.graph, edge)]!;

@@ -8,10 +8,15 @@ export type Config = ConfigOf<typeof linkStateSettings>;
 export type Request = RequestOf<typeof linkStateRequests>;
 
 /**
- * A link as its owner describes it. The link's id keeps parallel links apart. One that leads to a shared segment names that, and the router
- * that is designated there: its network-LSA says who else is on it.
+ * A link as its owner describes it. The link's id keeps parallel links apart. One that leads to a shared segment names
+ * that, and the router that is designated there: its network-LSA says who else is on it.
  */
-export type LinkDescription = { readonly neighbour: NodeId; readonly link: LinkId; readonly cost: number; readonly designated?: NodeId };
+export type LinkDescription = {
+  readonly neighbour: NodeId;
+  readonly link: LinkId;
+  readonly cost: number;
+  readonly designated?: NodeId;
+};
 
 /** An LSA, mostly a router-LSA. One object serves all routers that have it: it never changes. */
 export type Lsa = {
@@ -27,7 +32,10 @@ export type Lsa = {
   readonly links: readonly LinkDescription[];
 };
 
-/** A network-LSA lists the routers of a shared segment (12.4.2), a summary-LSA tells how far it is to a router of another area (12.4.3). */
+/**
+ * A network-LSA lists the routers of a shared segment (12.4.2), a summary-LSA tells how far it is to a router of
+ * another area (12.4.3).
+ */
 export type OtherType = 'network' | 'summary';
 
 /** An LSA as it travels and as it is kept; `age` in seconds. */
@@ -37,8 +45,8 @@ export type Copy = { readonly lsa: Lsa; readonly age: number };
 export type Header = Pick<Lsa, 'origin' | 'sequence' | 'checksum' | 'other'> & { readonly age: number };
 
 /**
- * LSAs, ascending by origin, as old as they were when they came, and when that was: they do not tick. Lists side by side, for in a large
- * network every router holds every LSA, and an object for each would take most of the memory.
+ * LSAs, ascending by origin, as old as they were when they came, and when that was: they do not tick. Lists side by
+ * side, for in a large network every router holds every LSA, and an object for each would take most of the memory.
  */
 export type Database = { readonly size: number; readonly chunks: readonly DatabaseChunk[] };
 export type DatabaseChunk = { readonly copies: readonly Copy[]; readonly learnt: readonly Nanoseconds[] };
@@ -66,8 +74,15 @@ export type Packet =
   | { readonly kind: 'LinkStateUpdate'; readonly lsas: readonly Copy[] }
   | { readonly kind: 'LinkStateAck'; readonly headers: readonly Header[] };
 
-/** What a router says of itself on a shared segment: how much it wants to be designated, and whom it takes for designated and for the backup. */
-export type Candidacy = { readonly priority: number; readonly designated: NodeId | null; readonly backup: NodeId | null };
+/**
+ * What a router says of itself on a shared segment: how much it wants to be designated, and whom it takes for
+ * designated and for the backup.
+ */
+export type Candidacy = {
+  readonly priority: number;
+  readonly designated: NodeId | null;
+  readonly backup: NodeId | null;
+};
 
 /** A packet of the database exchange: some headers, and the flags I, M and MS (A.3.3). */
 export type Description = {
@@ -129,8 +144,8 @@ export type Neighbour = {
   /** LSAs that are being gathered for the next LS Update, as they came. */
   readonly waiting: readonly Batch[];
   /**
-   * The link state retransmission list (13.3): LSAs that were sent and are not acknowledged. It is always the database's instance that
-   * counts: a newer one takes the older one's place on every list.
+   * The link state retransmission list (13.3): LSAs that were sent and are not acknowledged. It is always the
+   * database's instance that counts: a newer one takes the older one's place on every list.
    */
   readonly sent: Sent;
   /** When the oldest of them is sent again. */
@@ -152,10 +167,16 @@ export type Spf = {
 };
 
 /**
- * The LSA learnt last, for the reader. `replaced`: all that gave way to others at that moment; `stood`: how long the one was there that
- * stood shortest, of those that had come by flooding.
+ * The LSA learnt last, for the reader. `replaced`: all that gave way to others at that moment; `stood`: how long the
+ * one was there that stood shortest, of those that had come by flooding.
  */
-export type Learnt = { readonly from: NodeId; readonly lsa: Lsa; readonly before: Lsa | null; readonly replaced: readonly Lsa[]; readonly stood: Nanoseconds | null };
+export type Learnt = {
+  readonly from: NodeId;
+  readonly lsa: Lsa;
+  readonly before: Lsa | null;
+  readonly replaced: readonly Lsa[];
+  readonly stood: Nanoseconds | null;
+};
 
 export type State = {
   readonly id: NodeId;
@@ -165,7 +186,10 @@ export type State = {
   readonly segments?: readonly Segment[];
   /** The area of which all this is, where there are several. */
   readonly area?: number;
-  /** Of a border router: it is in other areas, too. The first one's state has that of the others, and the table of all together. */
+  /**
+   * Of a border router: it is in other areas, too. The first one's state has that of the others, and the table of all
+   * together.
+   */
   readonly isBorder?: true;
   readonly beyond?: readonly State[];
   readonly together?: Routes;

@@ -1,4 +1,7 @@
-/** Ways into other areas: border routers tell what lies there and how far it is from them (RFC 2328, sections 12.4.3 and 16.2). */
+/**
+ * Ways into other areas: border routers tell what lies there and how far it is from them (RFC 2328, sections 12.4.3 and
+ * 16.2).
+ */
 import type { Route, Routes } from '../../../model/protocol.ts';
 import { tableDifferences, tableForEach, tableFrom, tableGet } from '../../../model/table.ts';
 import type { NodeId } from '../../../model/topology.ts';
@@ -13,23 +16,37 @@ export function isSummary({ other }: Lsa): boolean {
 
 /** Both ways, where they are as long. */
 function joined(a: Route, b: Route): Route {
-  return { cost: a.cost, next: [...a.next, ...b.next.filter((hop) => !a.next.some((one) => one.link === hop.link && one.node === hop.node))] };
+  return {
+    cost: a.cost,
+    next: [...a.next, ...b.next.filter((hop) => !a.next.some((one) => one.link === hop.link && one.node === hop.node))],
+  };
 }
 
 function sameRoute(a: Route | undefined, b: Route): boolean {
-  return a?.cost === b.cost && a.next.length === b.next.length && a.next.every((hop, at) => hop.link === b.next[at]!.link && hop.node === b.next[at]!.node);
+  return (
+    a?.cost === b.cost &&
+    a.next.length === b.next.length &&
+    a.next.every((hop, at) => hop.link === b.next[at]!.link && hop.node === b.next[at]!.node)
+  );
 }
 
 /**
- * The forwarding table: ways within the area, and then those that border routers tell of. A border router itself believes only what the
- * backbone says, so that nothing goes round.
+ * The forwarding table: ways within the area, and then those that border routers tell of. A border router itself
+ * believes only what the backbone says, so that nothing goes round.
  * @param like the table before, with which it shares what is the same
  */
 export function withSummaries(state: State, lsas: readonly Lsa[], within: Routes, like: Routes): Routes {
   if (state.isBorder && state.area !== 0) return within;
   const found = new Map<NodeId, Route>();
   for (const { other, links } of lsas) {
-    if (other?.type !== 'summary' || other.by === state.id || other.about === state.id || tableGet(within, other.about)) continue;
+    if (
+      other?.type !== 'summary' ||
+      other.by === state.id ||
+      other.about === state.id ||
+      tableGet(within, other.about)
+    ) {
+      continue;
+    }
     const way = tableGet(within, other.by);
     if (!way) continue;
     const route: Route = { cost: way.cost + links[0]!.cost, next: way.next };
@@ -65,6 +82,12 @@ export function summariesChanged(self: Process, state: State): State {
   const changes: { readonly to: NodeId; readonly was: Route | undefined; readonly is: Route | undefined }[] = [];
   tableDifferences(state.routes, routes, (to, was, is) => changes.push({ to, was, is }));
   const { to, was, is } = changes[0]!;
-  self.note(is ? 'link-state.summary-route' : 'link-state.summary-lost', { node: self.id, to, changed: changes.length, was: was?.cost ?? null, ...(is && { distance: is.cost }) });
+  self.note(is ? 'link-state.summary-route' : 'link-state.summary-lost', {
+    node: self.id,
+    to,
+    changed: changes.length,
+    was: was?.cost ?? null,
+    ...(is && { distance: is.cost }),
+  });
   return { ...state, spf, routes, previous: state.spf.lsas };
 }

@@ -45,7 +45,10 @@ function acknowledgeAll(): void {
 }
 
 const toY: LinkDescription = { neighbour: 'y', link: 'y-z', cost: 7 };
-const instance = (sequence: number, age = 1, links: readonly LinkDescription[] = [toY]): Copy => ({ lsa: createLsa('z', sequence, links), age });
+const instance = (sequence: number, age = 1, links: readonly LinkDescription[] = [toY]): Copy => ({
+  lsa: createLsa('z', sequence, links),
+  age,
+});
 const update = (...lsas: Copy[]): Message => ({ kind: 'LinkStateUpdate', lsas });
 const kinds = (): string[] => self.takeSent().map(({ to, message }) => `${message.kind} to ${to}`);
 const held = (): number | undefined => recordOf(state.database, 'z')?.copy.lsa.sequence;
@@ -59,19 +62,29 @@ describe('a received LSA (RFC 2328, section 13)', () => {
     expect(self.takeNotes()).toContain('link-state.damaged');
   });
 
-  test.each(['brief', 'full'] as const)('(1) whichever single bit of its sequence number or of a cost is another one (%s exchange)', (databaseExchange) => {
-    self.config = { ...self.config, databaseExchange };
-    const lsa = createLsa('z', 5, [toY], {}, sumOf(self));
-    for (let bit = 0; bit < 31; bit++) receive('x', update({ lsa: { ...lsa, sequence: lsa.sequence ^ (1 << bit) }, age: 1 }));
-    for (let bit = 0; bit < 16; bit++) receive('x', update({ lsa: { ...lsa, links: [{ ...toY, cost: toY.cost ^ (1 << bit) }] }, age: 1 }));
-    expect(held()).toBeUndefined();
-    expect(self.takeNotes().filter((note) => note === 'link-state.damaged')).toHaveLength(31 + 16);
-    receive('x', update({ lsa: { ...lsa }, age: 1 }));
-    expect(held()).toBe(5);
-  });
+  test.each(['brief', 'full'] as const)(
+    '(1) whichever single bit of its sequence number or of a cost is another one (%s exchange)',
+    (databaseExchange) => {
+      self.config = { ...self.config, databaseExchange };
+      const lsa = createLsa('z', 5, [toY], {}, sumOf(self));
+      for (let bit = 0; bit < 31; bit++) {
+        receive('x', update({ lsa: { ...lsa, sequence: lsa.sequence ^ (1 << bit) }, age: 1 }));
+      }
+      for (let bit = 0; bit < 16; bit++) {
+        receive('x', update({ lsa: { ...lsa, links: [{ ...toY, cost: toY.cost ^ (1 << bit) }] }, age: 1 }));
+      }
+      expect(held()).toBeUndefined();
+      expect(self.takeNotes().filter((note) => note === 'link-state.damaged')).toHaveLength(31 + 16);
+      receive('x', update({ lsa: { ...lsa }, age: 1 }));
+      expect(held()).toBe(5);
+    },
+  );
 
   /** An LSA of a type that the simulator does not have. */
-  const ofType = (type: string): Copy => ({ lsa: createLsa('z', 5, [toY], { other: { type: type as 'network', about: 'z', by: 'z' } }), age: 1 });
+  const ofType = (type: string): Copy => ({
+    lsa: createLsa('z', 5, [toY], { other: { type: type as 'network', about: 'z', by: 'z' } }),
+    age: 1,
+  });
 
   test('(2) one of an unknown type is dropped, and not acknowledged', () => {
     receive('x', update(ofType('opaque')));
@@ -148,7 +161,9 @@ describe('a received LSA (RFC 2328, section 13)', () => {
     receive('x', update(instance(4)));
     expect(held()).toBe(5);
     const sent = self.takeSent();
-    expect(sent.map(({ to, message }) => [to, message.kind === 'LinkStateUpdate' && message.lsas[0]?.lsa.sequence])).toEqual([['x', 5]]);
+    expect(
+      sent.map(({ to, message }) => [to, message.kind === 'LinkStateUpdate' && message.lsas[0]?.lsa.sequence]),
+    ).toEqual([['x', 5]]);
   });
 
   test('(4) one of age MaxAge that is not in the database is acknowledged and forgotten', () => {
@@ -193,7 +208,9 @@ describe('a received LSA (RFC 2328, section 13)', () => {
   test('13.3: LSAs that come in one update are flooded on in one update an interface', () => {
     const other: Copy = { lsa: createLsa('w', 1, [toY]), age: 1 };
     receive('x', update(instance(5), other));
-    expect(self.takeSent().map(({ to, message }) => [to, message.kind === 'LinkStateUpdate' && message.lsas.length])).toEqual([['y', 2]]);
+    expect(
+      self.takeSent().map(({ to, message }) => [to, message.kind === 'LinkStateUpdate' && message.lsas.length]),
+    ).toEqual([['y', 2]]);
   });
 
   test('13.2: a refreshed one that says the same is flooded, but nothing is computed anew', () => {
@@ -244,7 +261,9 @@ describe('retransmission (RFC 2328 13.6)', () => {
     self.now += 2 * SECOND;
     state = linkState.expire!(self, state, 'resend:m-y');
     const sent = self.takeSent();
-    expect(sent.map(({ message }) => message.kind === 'LinkStateUpdate' && message.lsas.map(({ lsa }) => lsa.origin))).toEqual([['z']]);
+    expect(
+      sent.map(({ message }) => message.kind === 'LinkStateUpdate' && message.lsas.map(({ lsa }) => lsa.origin)),
+    ).toEqual([['z']]);
     expect(self.timers.get('resend:m-y')).toBe(self.now + 3 * SECOND);
   });
 });
@@ -260,7 +279,9 @@ describe('flooding in paces', () => {
     expect(kinds()).toEqual([]);
     expect(self.timers.get('gather:m-y')).toBe(self.now + 33 * MILLISECOND);
     state = linkState.expire!(self, state, 'gather:m-y');
-    expect(self.takeSent().map(({ to, message }) => [to, message.kind === 'LinkStateUpdate' && message.lsas.length])).toEqual([['y', 2]]);
+    expect(
+      self.takeSent().map(({ to, message }) => [to, message.kind === 'LinkStateUpdate' && message.lsas.length]),
+    ).toEqual([['y', 2]]);
     expect(self.timers.get('resend:m-y')).toBe(self.now + 5 * SECOND);
   });
 
@@ -287,8 +308,22 @@ describe('while databases are exchanged (RFC 2328, sections 10 and 13)', () => {
     state = linkState.start(self, self.config);
     for (const neighbour of ['x', 'y']) {
       receive(neighbour, { kind: 'Hello', neighbours: ['m'] });
-      receive(neighbour, { kind: 'DatabaseDescription', initial: true, more: true, master: true, sequence: 900, headers: [] });
-      receive(neighbour, { kind: 'DatabaseDescription', initial: false, more: false, master: true, sequence: 901, headers });
+      receive(neighbour, {
+        kind: 'DatabaseDescription',
+        initial: true,
+        more: true,
+        master: true,
+        sequence: 900,
+        headers: [],
+      });
+      receive(neighbour, {
+        kind: 'DatabaseDescription',
+        initial: false,
+        more: false,
+        master: true,
+        sequence: 901,
+        headers,
+      });
     }
     self.now = 10 * SECOND;
     asked = self.takeSent();

@@ -6,7 +6,16 @@ import { floodInstalled, install, originsOf } from './database.ts';
 import { acknowledgeLater, floodWidth, forgetFlushed, unlisted } from './flood.ts';
 import { beginAnew } from './exchange.ts';
 import { continueLoading } from './loading.ts';
-import { advertiserOf, compareCopies, headerOf, isSound, linksMissing, olderBy, sequenceText, subjectOf } from './lsa.ts';
+import {
+  advertiserOf,
+  compareCopies,
+  headerOf,
+  isSound,
+  linksMissing,
+  olderBy,
+  sequenceText,
+  subjectOf,
+} from './lsa.ts';
 import { acknowledges } from './multicast.ts';
 import { isSynchronizing, tell, withNeighbour, type Process } from './neighbours.ts';
 import { heldAt, recordOf, wholeSeconds } from './records.ts';
@@ -22,7 +31,10 @@ type Verdict =
   /** Of a type that is not simulated, AS-external-LSAs among them: dropped, as from a stub area (2) and (3). */
   | 'unknown-type'
   | 'newer'
-  /** Newer, but sooner than MinLSArrival after the last one: dropped, and not acknowledged, so that it is sent again (5)(a). */
+  /**
+   * Newer, but sooner than MinLSArrival after the last one: dropped, and not acknowledged, so that it is sent again
+   * (5)(a).
+   */
   | 'early'
   /** Ours, from before we were restarted (5)(f). */
   | 'own'
@@ -64,15 +76,24 @@ function judge(self: Process, state: State, copy: Copy): Verdict {
   if (order === 0) return 'same';
   if (order > 0) {
     if (advertiserOf(lsa) === self.id) return 'own';
-    return self.monotonic - record.learnt < MIN_LS_ARRIVAL && !state.fetched.origins.includes(lsa.origin) && !self.bug('no-min-ls-arrival') ? 'early' : 'newer';
+    return self.monotonic - record.learnt < MIN_LS_ARRIVAL &&
+      !state.fetched.origins.includes(lsa.origin) &&
+      !self.bug('no-min-ls-arrival')
+      ? 'early'
+      : 'newer';
   }
   return held.lsa.sequence === MAX_SEQUENCE && record.copy.age === MAX_AGE ? 'exhausted' : 'older';
 }
 
-/** What we have too may be on the neighbour's lists: it comes off them. @param verdicts what is on a list gets another one */
+/**
+ * What we have too may be on the neighbour's lists: it comes off them.
+ * @param verdicts what is on a list gets another one
+ */
 function crossOff(neighbour: Neighbour, copies: readonly Copy[], verdicts: Verdict[]): Neighbour {
   const places = new Map<NodeId, number>();
-  for (const [index, verdict] of verdicts.entries()) if (verdict === 'same') places.set(copies[index]!.lsa.origin, index);
+  for (const [index, verdict] of verdicts.entries()) {
+    if (verdict === 'same') places.set(copies[index]!.lsa.origin, index);
+  }
   if (places.size === 0) return neighbour;
   return withoutListed(neighbour, ({ lsa }, list) => {
     const index = places.size > 0 ? places.get(lsa.origin) : undefined;
@@ -87,7 +108,9 @@ function crossOff(neighbour: Neighbour, copies: readonly Copy[], verdicts: Verdi
 export function receiveUpdate(self: Process, state: State, neighbour: Neighbour, copies: readonly Copy[]): State {
   const verdicts = copies.map((copy) => judge(self, state, copy));
   // What we ask for is newer than what we have: anything else means that the exchange has gone wrong (6).
-  if (copies.some(({ lsa }, index) => isRequested(neighbour, lsa.origin) && !REQUESTED.has(verdicts[index]!))) return beginAnew(self, state, neighbour);
+  if (copies.some(({ lsa }, index) => isRequested(neighbour, lsa.origin) && !REQUESTED.has(verdicts[index]!))) {
+    return beginAnew(self, state, neighbour);
+  }
   const crossed = crossOff(neighbour, copies, verdicts);
   const found = new Set(verdicts);
   const those = (...wanted: readonly Verdict[]): readonly Copy[] => {
@@ -104,14 +127,30 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   const replaced = originsOf(installed.replaced);
   const answered = withoutAnswered(crossed, those('own')).neighbour;
   const left = replaced.size === 0 ? answered : withoutListed(answered, ({ lsa }) => replaced.has(lsa.origin));
-  let after = withNeighbour(installed.state, acknowledgeLater(self, unlisted(self, neighbour, left), those(...acknowledged[acknowledges(state, neighbour)])));
+  let after = withNeighbour(
+    installed.state,
+    acknowledgeLater(self, unlisted(self, neighbour, left), those(...acknowledged[acknowledges(state, neighbour)])),
+  );
   if (neighbour.exchange) after = { ...after, fetched: fetchedAfter(self, state, neighbour, newer) };
-  if (newer[0]) after = { ...after, last: { from: neighbour.node, lsa: newer[0].lsa, before: before ?? null, replaced: installed.replaced, stood: shortestStand(self, state, installed.replaced) } };
+  if (newer[0]) {
+    after = {
+      ...after,
+      last: {
+        from: neighbour.node,
+        lsa: newer[0].lsa,
+        before: before ?? null,
+        replaced: installed.replaced,
+        stood: shortestStand(self, state, installed.replaced),
+      },
+    };
+  }
   after = floodInstalled(self, { ...installed, state: after }, neighbour.link);
 
   const direct = those('same', 'unknown-flushed').map(headerOf);
   if (direct.length > 0) tell(self, neighbour, { kind: 'LinkStateAck', headers: direct });
-  const back = those('older').map(({ lsa }) => olderBy(heldAt(state.database, lsa.origin, self.monotonic)!, TRANSMIT_DELAY));
+  const back = those('older').map(({ lsa }) =>
+    olderBy(heldAt(state.database, lsa.origin, self.monotonic)!, TRANSMIT_DELAY),
+  );
   if (back.length > 0) tell(self, neighbour, { kind: 'LinkStateUpdate', lsas: back });
   for (const copy of those('own')) after = outbid(self, after, copy, neighbour.node);
   return restartSequence(self, forgetFlushed(continueLoading(self, after)));
@@ -120,27 +159,53 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
 /** How long the instance was there that gave way soonest; null where none did that had come by flooding. */
 function shortestStand(self: Process, { database, fetched }: State, replaced: readonly Lsa[]): Nanoseconds | null {
   const flooded = replaced.filter(({ origin }) => !fetched.origins.includes(origin));
-  return flooded.length === 0 ? null : self.monotonic - flooded.reduce((latest, { origin }) => Math.max(latest, recordOf(database, origin)!.learnt), 0);
+  return flooded.length === 0
+    ? null
+    : self.monotonic - flooded.reduce((latest, { origin }) => Math.max(latest, recordOf(database, origin)!.learnt), 0);
 }
 
 /** MinLSArrival is about what was flooded: what was requested may be followed by a newer instance sooner. */
-function fetchedAfter(self: Process, { fetched }: State, neighbour: Neighbour, newer: readonly Copy[]): State['fetched'] {
+function fetchedAfter(
+  self: Process,
+  { fetched }: State,
+  neighbour: Neighbour,
+  newer: readonly Copy[],
+): State['fetched'] {
   if (newer.length === 0) return fetched;
-  const kept = self.monotonic - fetched.at < MIN_LS_ARRIVAL ? fetched.origins.filter((origin) => !newer.some(({ lsa }) => lsa.origin === origin)) : [];
+  const kept =
+    self.monotonic - fetched.at < MIN_LS_ARRIVAL
+      ? fetched.origins.filter((origin) => !newer.some(({ lsa }) => lsa.origin === origin))
+      : [];
   const requested = newer.filter(({ lsa }) => isRequested(neighbour, lsa.origin)).map(({ lsa }) => lsa.origin);
-  if (requested.length === 0) return kept.length === fetched.origins.length ? fetched : { at: fetched.at, origins: kept };
+  if (requested.length === 0) {
+    return kept.length === fetched.origins.length ? fetched : { at: fetched.at, origins: kept };
+  }
   return { at: self.monotonic, origins: [...kept, ...requested] };
 }
 
 /** Says what the update brought: one note an update, about its first LSA that matters. */
-function noteUpdate(self: Process, state: State, neighbour: Neighbour, copies: readonly Copy[], verdicts: readonly Verdict[], newer: readonly Copy[], before: Lsa | null): void {
+function noteUpdate(
+  self: Process,
+  state: State,
+  neighbour: Neighbour,
+  copies: readonly Copy[],
+  verdicts: readonly Verdict[],
+  newer: readonly Copy[],
+  before: Lsa | null,
+): void {
   const args = { node: self.id, from: neighbour.node };
   const first = newer[0]?.lsa;
   if (first) return noteLearnt(self, state, neighbour, newer, first, before);
   const index = verdicts.findIndex((verdict) => verdict === 'early' || verdict === 'older' || verdict === 'damaged');
   const lsa = copies[Math.max(0, index)]!.lsa;
   const mine = recordOf(state.database, lsa.origin)?.copy.lsa.sequence ?? lsa.sequence;
-  const numbers = { ...args, origin: subjectOf(lsa), sequence: sequenceText(lsa.sequence), mine: sequenceText(mine), count: copies.length };
+  const numbers = {
+    ...args,
+    origin: subjectOf(lsa),
+    sequence: sequenceText(lsa.sequence),
+    mine: sequenceText(mine),
+    count: copies.length,
+  };
   if (verdicts[index] === 'damaged') self.note('link-state.damaged', numbers);
   else if (verdicts[index] === 'early') self.note('link-state.early', numbers);
   else if (verdicts[index] === 'older') self.note('link-state.older', numbers);
@@ -148,7 +213,14 @@ function noteUpdate(self: Process, state: State, neighbour: Neighbour, copies: r
   else if (verdicts.includes('same')) self.note('link-state.duplicate', numbers);
 }
 
-function noteLearnt(self: Process, state: State, neighbour: Neighbour, newer: readonly Copy[], first: Lsa, before: Lsa | null): void {
+function noteLearnt(
+  self: Process,
+  state: State,
+  neighbour: Neighbour,
+  newer: readonly Copy[],
+  first: Lsa,
+  before: Lsa | null,
+): void {
   const args = {
     node: self.id,
     from: neighbour.node,
@@ -159,22 +231,31 @@ function noteLearnt(self: Process, state: State, neighbour: Neighbour, newer: re
     count: newer.length,
   };
   // Only with the rule turned off.
-  if (before && newer[0]!.age < MAX_AGE && first.sequence <= before.sequence) return self.note('link-state.learn-old', { ...args, was: sequenceText(before.sequence) });
+  if (before && newer[0]!.age < MAX_AGE && first.sequence <= before.sequence) {
+    return self.note('link-state.learn-old', { ...args, was: sequenceText(before.sequence) });
+  }
   if (newer.length > 1) return self.note('link-state.learn-many', { ...args, known: state.database.size });
   if (first.other && newer[0]!.age < MAX_AGE) {
     const more = { ...args, by: first.other.by };
-    return first.other.type === 'network' ? self.note('link-state.learn-network', more) : self.note('link-state.learn-summary', { ...more, cost: first.links[0]!.cost });
+    return first.other.type === 'network'
+      ? self.note('link-state.learn-network', more)
+      : self.note('link-state.learn-summary', { ...more, cost: first.links[0]!.cost });
   }
   if (!before) return self.note('link-state.learn-first', { ...args, known: state.database.size + 1 });
   const numbers = { ...args, was: sequenceText(before.sequence) };
   if (newer[0]!.age === MAX_AGE) return self.note('link-state.learn-flushed', numbers);
   const lost = linksMissing(before.links, first.links)[0];
   const gained = linksMissing(first.links, before.links)[0];
-  const moved = first.links.find((link) => before.links.some((old) => old.link === link.link && old.designated !== link.designated));
-  const dearer = first.links.find((link) => before.links.some((old) => old.link === link.link && old.cost !== link.cost));
+  const moved = first.links.find((link) =>
+    before.links.some((old) => old.link === link.link && old.designated !== link.designated),
+  );
+  const dearer = first.links.find((link) =>
+    before.links.some((old) => old.link === link.link && old.cost !== link.cost),
+  );
   if (lost) self.note('link-state.learn-lost', { ...numbers, to: lost.neighbour, cost: lost.cost });
   else if (gained) self.note('link-state.learn-gained', { ...numbers, to: gained.neighbour, cost: gained.cost });
-  else if (moved?.designated) self.note('link-state.learn-designated', { ...numbers, to: moved.neighbour, designated: moved.designated });
-  else if (dearer) self.note('link-state.learn-cost', { ...numbers, to: dearer.neighbour, cost: dearer.cost });
+  else if (moved?.designated) {
+    self.note('link-state.learn-designated', { ...numbers, to: moved.neighbour, designated: moved.designated });
+  } else if (dearer) self.note('link-state.learn-cost', { ...numbers, to: dearer.neighbour, cost: dearer.cost });
   else self.note('link-state.learn-refresh', numbers);
 }

@@ -28,7 +28,12 @@ export const linkStateLooks: ProtocolLooks<Message> = {
     Hello: { shape: 'dot', hue: 'slate' },
   },
   asks: [
-    { id: 'withdraw', fields: [], offered: ({ glyph, badge }) => glyph === 'router' && badge !== WITHDRAWN, request: () => ({ kind: 'withdraw' }) },
+    {
+      id: 'withdraw',
+      fields: [],
+      offered: ({ glyph, badge }) => glyph === 'router' && badge !== WITHDRAWN,
+      request: () => ({ kind: 'withdraw' }),
+    },
     { id: 'return', fields: [], offered: ({ badge }) => badge === WITHDRAWN, request: () => ({ kind: 'return' }) },
   ],
   carries: (message) => (message.kind === 'LinkStateUpdate' ? message.lsas.map(({ lsa }) => versionOfLsa(lsa)) : []),
@@ -41,7 +46,11 @@ export const linkStateLooks: ProtocolLooks<Message> = {
     'link-state.one-way': { weight: 70, slots: ['node', 'neighbour'] },
     'link-state.copied': { weight: 1, slots: ['node', 'from', 'count', 'group'] },
     'link-state.not-for-us': { weight: 3, slots: ['node', 'from'] },
-    'link-state.elected': { weight: 71, slots: ['node', 'network', 'candidates', 'priority', 'designated', 'backup'], forms: { interim: [] } },
+    'link-state.elected': {
+      weight: 71,
+      slots: ['node', 'network', 'candidates', 'priority', 'designated', 'backup'],
+      forms: { interim: [] },
+    },
     'link-state.elected-self': { weight: 86, slots: ['node', 'network', 'candidates', 'priority', 'backup'] },
     'link-state.elected-backup': { weight: 80, slots: ['node', 'network', 'candidates', 'priority', 'designated'] },
     'link-state.elected-nobody': { weight: 70, slots: ['node', 'network', 'candidates', 'priority'] },
@@ -66,9 +75,18 @@ export const linkStateLooks: ProtocolLooks<Message> = {
     'link-state.cost-changed': { weight: 81, slots: ['node', 'neighbour', 'was', 'cost'] },
     'link-state.withdrawn': { weight: 85, slots: ['node', 'cost'], forms: { back: [] } },
     'link-state.originate': { weight: 58, slots: ['node', 'sequence', 'links', 'interfaces'] },
-    'link-state.originate-lost': { weight: 84, slots: ['node', 'sequence', 'links', 'interfaces', 'was', 'neighbour', 'lost'] },
-    'link-state.originate-gained': { weight: 66, slots: ['node', 'sequence', 'links', 'interfaces', 'was', 'neighbour', 'gained'] },
-    'link-state.originate-designated': { weight: 57, slots: ['node', 'sequence', 'links', 'interfaces', 'was', 'network', 'designated'] },
+    'link-state.originate-lost': {
+      weight: 84,
+      slots: ['node', 'sequence', 'links', 'interfaces', 'was', 'neighbour', 'lost'],
+    },
+    'link-state.originate-gained': {
+      weight: 66,
+      slots: ['node', 'sequence', 'links', 'interfaces', 'was', 'neighbour', 'gained'],
+    },
+    'link-state.originate-designated': {
+      weight: 57,
+      slots: ['node', 'sequence', 'links', 'interfaces', 'was', 'network', 'designated'],
+    },
     'link-state.originate-again': { weight: 54, slots: ['node', 'sequence', 'links', 'interfaces', 'was'] },
     'link-state.originate-wait': { weight: 47, slots: ['node', 'wait'] },
     'link-state.refresh': { weight: 12, slots: ['node', 'interval'] },
@@ -76,17 +94,50 @@ export const linkStateLooks: ProtocolLooks<Message> = {
     'link-state.aged-out': { weight: 68, slots: ['node', 'origin'] },
     'link-state.corrupted': { weight: 87, slots: ['node', 'interval'] },
     'link-state.own-newer': { weight: 67, slots: ['node', 'from', 'sequence'] },
-    'link-state.learn-first': { weight: 52, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'known'] },
-    'link-state.learn-many': { weight: 53, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'known'] },
-    'link-state.learn-lost': { weight: 74, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was', 'to', 'cost'] },
-    'link-state.learn-gained': { weight: 64, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was', 'to', 'cost'] },
-    'link-state.learn-cost': { weight: 73, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was', 'to', 'cost'] },
-    'link-state.learn-network': { weight: 52, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'by'] },
-    'link-state.learn-summary': { weight: 51, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'by', 'cost'] },
-    'link-state.learn-designated': { weight: 51, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was', 'to', 'designated'] },
-    'link-state.learn-refresh': { weight: 30, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was'] },
-    'link-state.learn-old': { weight: 40, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was'] },
-    'link-state.learn-flushed': { weight: 69, slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was'] },
+    'link-state.learn-first': {
+      weight: 52,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'known'],
+    },
+    'link-state.learn-many': {
+      weight: 53,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'known'],
+    },
+    'link-state.learn-lost': {
+      weight: 74,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was', 'to', 'cost'],
+    },
+    'link-state.learn-gained': {
+      weight: 64,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was', 'to', 'cost'],
+    },
+    'link-state.learn-cost': {
+      weight: 73,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was', 'to', 'cost'],
+    },
+    'link-state.learn-network': {
+      weight: 52,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'by'],
+    },
+    'link-state.learn-summary': {
+      weight: 51,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'by', 'cost'],
+    },
+    'link-state.learn-designated': {
+      weight: 51,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was', 'to', 'designated'],
+    },
+    'link-state.learn-refresh': {
+      weight: 30,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was'],
+    },
+    'link-state.learn-old': {
+      weight: 40,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was'],
+    },
+    'link-state.learn-flushed': {
+      weight: 69,
+      slots: ['node', 'from', 'origin', 'sequence', 'links', 'interfaces', 'count', 'was'],
+    },
     'link-state.duplicate': { weight: 24, slots: ['node', 'from', 'origin', 'sequence', 'mine', 'count'] },
     'link-state.implied-ack': { weight: 25, slots: ['node', 'from', 'origin', 'sequence', 'mine', 'count'] },
     'link-state.damaged': { weight: 50, slots: ['node', 'from', 'origin', 'sequence', 'mine', 'count'] },
@@ -97,11 +148,26 @@ export const linkStateLooks: ProtocolLooks<Message> = {
     'link-state.resend': { weight: 55, slots: ['node', 'neighbour', 'waiting'] },
     'link-state.spf-scheduled': { weight: 10, slots: ['node', 'delay', 'backoff'] },
     'link-state.spf-same': { weight: 35, slots: ['node', 'run', 'reached'] },
-    'link-state.spf-first': { weight: 76, slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance'] },
-    'link-state.spf-gained': { weight: 77, slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance'] },
-    'link-state.spf-longer': { weight: 79, slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance', 'was'] },
-    'link-state.spf-shorter': { weight: 78, slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance', 'was'] },
-    'link-state.spf-rerouted': { weight: 75, slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance', 'hops'] },
+    'link-state.spf-first': {
+      weight: 76,
+      slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance'],
+    },
+    'link-state.spf-gained': {
+      weight: 77,
+      slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance'],
+    },
+    'link-state.spf-longer': {
+      weight: 79,
+      slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance', 'was'],
+    },
+    'link-state.spf-shorter': {
+      weight: 78,
+      slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance', 'was'],
+    },
+    'link-state.spf-rerouted': {
+      weight: 75,
+      slots: ['node', 'run', 'changed', 'reached', 'to', 'via', 'distanceVia', 'cost', 'distance', 'hops'],
+    },
     'link-state.spf-lost': { weight: 79, slots: ['node', 'run', 'changed', 'reached', 'to', 'was'] },
   },
 };

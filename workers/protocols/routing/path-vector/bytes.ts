@@ -28,7 +28,11 @@ function wayOf(to: string, { path, cost }: Offer, { addressOf, from }: Carriage)
     type: UPDATE,
     path_attribute: [
       { flags: WELL_KNOWN, type_code: 1, origin: 0 },
-      { flags: WELL_KNOWN, type_code: 2, as_path_segment: [{ type: AS_SEQUENCE, as2: path.map((node) => networkOf(addressOf(node))) }] },
+      {
+        flags: WELL_KNOWN,
+        type_code: 2,
+        as_path_segment: [{ type: AS_SEQUENCE, as2: path.map((node) => networkOf(addressOf(node))) }],
+      },
       { flags: WELL_KNOWN, type_code: 3, next_hop: addressOf(from) },
       { flags: OPTIONAL, type_code: 26, aigp_type: 1, accum_igp_metric: cost },
     ],
@@ -42,7 +46,15 @@ export const pathVectorBytes: MessageBytes<Message> = {
   fields(message, carriage) {
     const { addressOf, from, config } = carriage;
     if (message.kind === 'Keepalive') return { type: KEEPALIVE };
-    if (message.kind === 'Open') return { type: OPEN, version: VERSION, myas: networkOf(addressOf(from)), holdtime: holdSeconds(config), identifier: addressOf(from) };
+    if (message.kind === 'Open') {
+      return {
+        type: OPEN,
+        version: VERSION,
+        myas: networkOf(addressOf(from)),
+        holdtime: holdSeconds(config),
+        identifier: addressOf(from),
+      };
+    }
     const taken = message.offers.flatMap(([to, offer]) => (offer ? [] : [`${addressOf(to)}/32`]));
     const told = message.offers.flatMap(([to, offer]) => (offer ? [wayOf(to, offer, carriage)] : []));
     return taken.length > 0 ? [{ type: UPDATE, withdrawn_prefix: taken }, ...told] : told;

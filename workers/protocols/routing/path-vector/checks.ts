@@ -9,10 +9,17 @@ import type { Config, State } from './state.ts';
 /** So often a network may take the same way again before its choices count as a circle. */
 const RETURNS_MAX = 5;
 
-/** How often each way was chosen since something was done to the network last; null: it goes round, and that was said. */
+/**
+ * How often each way was chosen since something was done to the network last; null: it goes round, and that was said.
+ */
 type Chosen = { readonly [way: string]: number } | null;
 
-const choices = ['path-vector.choose-only', 'path-vector.choose-preferred', 'path-vector.choose-shorter', 'path-vector.choose-equal'];
+const choices = [
+  'path-vector.choose-only',
+  'path-vector.choose-preferred',
+  'path-vector.choose-shorter',
+  'path-vector.choose-equal',
+];
 /** A session that ends and begins anew takes ways away and brings them again: no policy is to blame for that. */
 const sessions = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired'];
 
@@ -24,7 +31,9 @@ const settles: Invariant = {
   initial: {},
   step(value, event, _look, broken) {
     if (event.input.kind === 'intervention') return {};
-    if (event.effects.some((effect) => effect.kind === 'note' && sessions.includes(effect.key))) return value === null ? null : {};
+    if (event.effects.some((effect) => effect.kind === 'note' && sessions.includes(effect.key))) {
+      return value === null ? null : {};
+    }
     const chosen = value as Chosen;
     const note = event.effects.find((effect) => effect.kind === 'note' && choices.includes(effect.key));
     if (note?.kind !== 'note' || chosen === null) return value;
@@ -65,7 +74,9 @@ const noValleys: Invariant = {
 /** The first network on a way that neither comes from one of its customers nor goes on to one. */
 function valleyIn(config: Config, path: readonly string[]): string | null {
   for (let at = 1; at + 1 < path.length; at++) {
-    const isPaid = [path[at - 1]!, path[at + 1]!].some((neighbour) => relationOf(config, path[at]!, neighbour) === 'customer');
+    const isPaid = [path[at - 1]!, path[at + 1]!].some(
+      (neighbour) => relationOf(config, path[at]!, neighbour) === 'customer',
+    );
     if (!isPaid) return path[at]!;
   }
   return null;
@@ -87,4 +98,6 @@ const outcomes: Metric = {
 
 export const pathVectorMetrics: readonly Metric[] = [outcomes];
 
-export const pathVectorBugs: readonly BugSwitch[] = [{ name: 'tells-everybody', rule: 'Gao & Rexford: ways over peers and providers are told to customers only' }];
+export const pathVectorBugs: readonly BugSwitch[] = [
+  { name: 'tells-everybody', rule: 'Gao & Rexford: ways over peers and providers are told to customers only' },
+];

@@ -7,7 +7,9 @@ import type { Choice, Config, Message, Neighbour, State, Timer } from './state.t
 
 export type Process = Self<Config, Message, Timer>;
 
-/** All ways that the neighbours offer and the policy allows, the best first; of equals, that of the lowest neighbour. */
+/**
+ * All ways that the neighbours offer and the policy allows, the best first; of equals, that of the lowest neighbour.
+ */
 function candidatesFor(config: Config, { id, neighbours }: State, to: NodeId): Candidate[] {
   const candidates: Candidate[] = [];
   for (const neighbour of neighbours) {
@@ -16,13 +18,28 @@ function candidatesFor(config: Config, { id, neighbours }: State, to: NodeId): C
     if (!offer || offer.path.includes(id)) continue;
     const path = [id, ...offer.path];
     const preference = preferenceOf(config, id, neighbour.node, path);
-    if (preference !== null) candidates.push({ choice: { path, cost: offer.cost + neighbour.cost, link: neighbour.link }, neighbour: neighbour.node, preference });
+    if (preference !== null) {
+      candidates.push({
+        choice: { path, cost: offer.cost + neighbour.cost, link: neighbour.link },
+        neighbour: neighbour.node,
+        preference,
+      });
+    }
   }
-  return candidates.sort((a, b) => compareWays(a, b) || (a.neighbour < b.neighbour ? -1 : a.neighbour > b.neighbour ? 1 : 0));
+  return candidates.sort(
+    (a, b) => compareWays(a, b) || (a.neighbour < b.neighbour ? -1 : a.neighbour > b.neighbour ? 1 : 0),
+  );
 }
 
 function sameWay(a: Choice | undefined, b: Choice | undefined): boolean {
-  return a === b || (a !== undefined && b !== undefined && a.link === b.link && a.cost === b.cost && joinNames(a.path) === joinNames(b.path));
+  return (
+    a === b ||
+    (a !== undefined &&
+      b !== undefined &&
+      a.link === b.link &&
+      a.cost === b.cost &&
+      joinNames(a.path) === joinNames(b.path))
+  );
 }
 
 function toTell(neighbour: Neighbour, to: NodeId): Neighbour {
@@ -34,9 +51,22 @@ function noteChoice(self: Process, to: NodeId, was: Choice | undefined, [best, s
   const args = { node: self.id, to, was: was ? joinNames(was.path) : null };
   if (!best) return self.note('path-vector.lost', args);
   const { path, cost } = best.choice;
-  const form = !second ? 'only' : best.preference > second.preference ? 'preferred' : best.choice.cost < second.choice.cost ? 'shorter' : 'equal';
+  const form = !second
+    ? 'only'
+    : best.preference > second.preference
+      ? 'preferred'
+      : best.choice.cost < second.choice.cost
+        ? 'shorter'
+        : 'equal';
   const other = second ? joinNames(second.choice.path) : null;
-  self.note(`path-vector.choose-${form}`, { ...args, path: joinNames(path), from: best.neighbour, other, cost, otherCost: second ? second.choice.cost : null });
+  self.note(`path-vector.choose-${form}`, {
+    ...args,
+    path: joinNames(path),
+    from: best.neighbour,
+    other,
+    cost,
+    otherCost: second ? second.choice.cost : null,
+  });
 }
 
 /** Chooses again for these destinations, and remembers whom to tell. */
@@ -48,10 +78,17 @@ export function decide(self: Process, state: State, destinations: readonly NodeI
     const candidates = candidatesFor(self.config, after, to);
     const [best] = candidates;
     const was = tableGet(after.choices, to);
-    const equal = self.config.equalPaths && best ? candidates.filter((other) => isAsGood(best, other)) : candidates.slice(0, 1);
+    const equal =
+      self.config.equalPaths && best ? candidates.filter((other) => isAsGood(best, other)) : candidates.slice(0, 1);
     const next = equal.map(({ choice, neighbour }): NextHop => ({ link: choice.link!, node: neighbour }));
     const before = tableGet(after.routes, to);
-    if (sameWay(was, best?.choice) && (before?.next.length ?? 0) === next.length && next.every(({ link }, at) => before?.next[at]?.link === link)) continue;
+    if (
+      sameWay(was, best?.choice) &&
+      (before?.next.length ?? 0) === next.length &&
+      next.every(({ link }, at) => before?.next[at]?.link === link)
+    ) {
+      continue;
+    }
     after = {
       ...after,
       choices: best ? tableSet(after.choices, to, best.choice) : tableRemove(after.choices, to),
@@ -60,7 +97,9 @@ export function decide(self: Process, state: State, destinations: readonly NodeI
     if (sameWay(was, best?.choice)) continue;
     after = { ...after, neighbours: after.neighbours.map((neighbour) => toTell(neighbour, to)) };
     // Of many at once, one stands for all: the one that is followed, else the first.
-    if (to === self.config.destination || (!noted && !destinations.includes(self.config.destination))) noteChoice(self, to, was, candidates);
+    if (to === self.config.destination || (!noted && !destinations.includes(self.config.destination))) {
+      noteChoice(self, to, was, candidates);
+    }
     noted = true;
   }
   if (after.routes !== state.routes) self.installRoutes(after.routes);

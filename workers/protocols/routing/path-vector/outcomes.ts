@@ -33,7 +33,9 @@ export function stableOutcomes(rankings: readonly string[]): readonly (readonly 
       }
       return;
     }
-    if (networks.every(([network, ways]) => (ways.find((way) => isOpen(way, chosen)) ?? null) === chosen.get(network))) {
+    if (
+      networks.every(([network, ways]) => (ways.find((way) => isOpen(way, chosen)) ?? null) === chosen.get(network))
+    ) {
       stable.push([...chosen.values()].filter((way) => way !== null));
     }
   };

@@ -14,10 +14,24 @@ function waysPanel({ choices, neighbours }: State): Panel {
   tableForEach(choices, (choice, to) => {
     if (choice.link === null) return;
     const over = (path: readonly string[]) => path.slice(1).map((node) => ({ node }));
-    rows.push({ cells: [{ value: to, node: to }, { value: null, nodes: over(choice.path), style: 'strong' }, { value: choice.cost, style: 'strong' }] });
+    rows.push({
+      cells: [
+        { value: to, node: to },
+        { value: null, nodes: over(choice.path), style: 'strong' },
+        { value: choice.cost, style: 'strong' },
+      ],
+    });
     for (const { link, offers, cost } of neighbours) {
       const offer = link === choice.link ? undefined : tableGet(offers, to);
-      if (offer) rows.push({ cells: [{ value: null }, { value: null, nodes: offer.path.map((node) => ({ node })), style: 'muted' }, { value: offer.cost + cost, style: 'muted' }] });
+      if (offer) {
+        rows.push({
+          cells: [
+            { value: null },
+            { value: null, nodes: offer.path.map((node) => ({ node })), style: 'muted' },
+            { value: offer.cost + cost, style: 'muted' },
+          ],
+        });
+      }
     }
   });
   return {
@@ -25,7 +39,11 @@ function waysPanel({ choices, neighbours }: State): Panel {
     id: 'ways',
     title: { key: 'path-vector.panel.ways' },
     aside: { key: 'path-vector.panel.ways.chosen' },
-    columns: [{ title: 'routing.column.destination' }, { title: 'path-vector.column.path' }, { title: 'routing.column.cost', align: 'end' }],
+    columns: [
+      { title: 'routing.column.destination' },
+      { title: 'path-vector.column.path' },
+      { title: 'routing.column.cost', align: 'end' },
+    ],
     rows: rows.slice(0, ROWS),
   };
 }
@@ -43,7 +61,11 @@ export const pathVectorView: ProtocolView<State, Message> = {
   ...pathVectorLooks,
   project(state) {
     const badge = badgeOf(state);
-    return { glyph: 'network', numbers: { routes: state.routes.size, sessions: state.neighbours.filter(({ open }) => open).length }, ...(badge !== null && { badge }) };
+    return {
+      glyph: 'network',
+      numbers: { routes: state.routes.size, sessions: state.neighbours.filter(({ open }) => open).length },
+      ...(badge !== null && { badge }),
+    };
   },
   panels: (state) => [waysPanel(state)],
 };

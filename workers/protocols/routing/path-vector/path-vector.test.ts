@@ -30,7 +30,12 @@ function wayOf({ kernel }: Run, from: string, to: string): string | undefined {
 }
 
 describe('RFC 4271', () => {
-  const square = [['a', 'b'], ['b', 'c'], ['c', 'd'], ['a', 'd']] as const;
+  const square = [
+    ['a', 'b'],
+    ['b', 'c'],
+    ['c', 'd'],
+    ['a', 'd'],
+  ] as const;
 
   test('5.1.2: each network puts itself before the way that it tells', () => {
     const result = run(network(square), 60 * SECOND);
@@ -39,13 +44,25 @@ describe('RFC 4271', () => {
 
   test('9.1.2: a way that leads through oneself is not taken, so nothing is counted to infinity', () => {
     const cut = at(60 * SECOND, { kind: 'cut', link: 'b-c' });
-    const result = run(network([['a', 'b'], ['b', 'c']]), 300 * SECOND, [cut]);
+    const result = run(
+      network([
+        ['a', 'b'],
+        ['b', 'c'],
+      ]),
+      300 * SECOND,
+      [cut],
+    );
     expect([wayOf(result, 'a', 'c'), wayOf(result, 'b', 'c')]).toEqual([undefined, undefined]);
   });
 
   /** A network beside b, which draws the lowest number or the highest. */
   const advertisesAfter = (draw: (below: number) => number): number => {
-    const self = Object.assign(new Recorder<Config, Message, Timer>('a', defaultsOf(pathVectorSettings), [{ link: 'a-b', neighbour: 'b', cost: 1, up: true }]), { random: draw });
+    const self = Object.assign(
+      new Recorder<Config, Message, Timer>('a', defaultsOf(pathVectorSettings), [
+        { link: 'a-b', neighbour: 'b', cost: 1, up: true },
+      ]),
+      { random: draw },
+    );
     pathVector.receive(self, pathVector.start(self, self.config), 'b', { kind: 'Open', heard: false }, 'a-b');
     return self.timers.get('advertise:a-b')! / SECOND;
   };
@@ -55,13 +72,18 @@ describe('RFC 4271', () => {
   });
 
   test('10, KeepaliveTime: a neighbour hears something every 30 seconds', () => {
-    const times = received(run(network([['a', 'b']]), 100 * SECOND), 'Keepalive').filter(({ node }) => node === 'a').map(({ time }) => Math.floor(time / SECOND));
+    const times = received(run(network([['a', 'b']]), 100 * SECOND), 'Keepalive')
+      .filter(({ node }) => node === 'a')
+      .map(({ time }) => Math.floor(time / SECOND));
     expect(times).toEqual([30, 60, 90]);
   });
 
   test('10, HoldTime: a session ends after 90 seconds of silence', () => {
     const deaf = at(10_500 * MILLISECOND, { kind: 'set-link', link: 'a-b', set: { loss: 1 } });
-    const [ended] = notes(run(network([['a', 'b']], { keepaliveInterval: SECOND }), 120 * SECOND, [deaf]), 'path-vector.hold-expired');
+    const [ended] = notes(
+      run(network([['a', 'b']], { keepaliveInterval: SECOND }), 120 * SECOND, [deaf]),
+      'path-vector.hold-expired',
+    );
     // The last message came at 10 s and a hundredth; silence is measured every second.
     expect(Math.floor(ended!.time / SECOND)).toBe(101);
   });
@@ -73,46 +95,73 @@ describe('RFC 4271', () => {
       return { ...each, directions: [direction, direction] as const };
     });
     const whole = at(200 * SECOND, { kind: 'set-link', link: 'a-b', set: { loss: 0 } });
-    const rest = square.slice(1).map(([a, b], index) => at(200 * SECOND, { kind: 'set-link', link: `${a}-${b}`, set: { loss: 0 } }, index + 1));
+    const rest = square
+      .slice(1)
+      .map(([a, b], index) => at(200 * SECOND, { kind: 'set-link', link: `${a}-${b}`, set: { loss: 0 } }, index + 1));
     const result = run({ ...lossy, topology: { ...lossy.topology, links } }, 500 * SECOND, [whole, ...rest]);
-    expect([wayOf(result, 'a', 'c'), wayOf(result, 'b', 'd'), wayOf(result, 'd', 'b')]).toEqual(['a b c', 'b a d', 'd a b']);
+    expect([wayOf(result, 'a', 'c'), wayOf(result, 'b', 'd'), wayOf(result, 'd', 'b')]).toEqual([
+      'a b c',
+      'b a d',
+      'd a b',
+    ]);
   });
 });
 
 describe('Gao & Rexford: customers, peers, providers', () => {
   test('ways over a peer are told to customers only, so nobody carries traffic for nothing', () => {
     const result = run(routeLeak, routeLeak.horizon);
-    expect([wayOf(result, 'West', 'Museum'), wayOf(result, 'School', 'Museum'), violations(result)]).toEqual(['West East Museum', 'School West East Museum', []]);
+    expect([wayOf(result, 'West', 'Museum'), wayOf(result, 'School', 'Museum'), violations(result)]).toEqual([
+      'West East Museum',
+      'School West East Museum',
+      [],
+    ]);
   });
 
   test('a leak draws the traffic between two providers through their customer', () => {
-    const leaking = { ...routeLeak, processes: routeLeak.processes.map((process) => ({ ...process, config: { ...process.config, leaks: ['Shop'] } })) };
+    const leaking = {
+      ...routeLeak,
+      processes: routeLeak.processes.map((process) => ({ ...process, config: { ...process.config, leaks: ['Shop'] } })),
+    };
     expect(wayOf(run(leaking, routeLeak.horizon), 'West', 'Museum')).toBe('West Shop East Museum');
   });
 
   test('who tells everybody everything is caught', () => {
-    expect(violations(run({ ...routeLeak, bugs: ['tells-everybody'] }, routeLeak.horizon))[0]).toContain('path-vector.no-valleys');
+    expect(violations(run({ ...routeLeak, bugs: ['tells-everybody'] }, routeLeak.horizon))[0]).toContain(
+      'path-vector.no-valleys',
+    );
   });
 });
 
 /** Whether nobody sends an update any more in the last half minute. */
 function isQuiet({ events }: Run, until: number): boolean {
-  return !events.some(({ time, effects }) => time > until - 30 * SECOND && effects.some((effect) => effect.kind === 'send' && (effect.message as Message).kind === 'Update'));
+  return !events.some(
+    ({ time, effects }) =>
+      time > until - 30 * SECOND &&
+      effects.some((effect) => effect.kind === 'send' && (effect.message as Message).kind === 'Update'),
+  );
 }
 
 describe('Griffin, Shepherd & Wilfong: the stable paths problem', () => {
-  const rankingsOf = ({ processes }: Scenario): readonly string[] => (processes[0]!.config as Partial<Config>).rankings ?? [];
+  const rankingsOf = ({ processes }: Scenario): readonly string[] =>
+    (processes[0]!.config as Partial<Config>).rankings ?? [];
   const ended = (scenario: Scenario, seed = 1): Run => run({ ...scenario, seed }, scenario.horizon);
 
   test('the good gadget has one stable outcome, and reaches it', () => {
     expect(stableOutcomes(rankingsOf(goodGadget))).toEqual([['1 3 0', '2 0', '3 0']]);
     const result = ended(goodGadget);
-    expect([wayOf(result, '1', '0'), wayOf(result, '2', '0'), wayOf(result, '3', '0')]).toEqual(['1 3 0', '2 0', '3 0']);
+    expect([wayOf(result, '1', '0'), wayOf(result, '2', '0'), wayOf(result, '3', '0')]).toEqual([
+      '1 3 0',
+      '2 0',
+      '3 0',
+    ]);
     expect([violations(result), isQuiet(result, goodGadget.horizon)]).toEqual([[], true]);
   });
 
   test('the undecided one has two, and chance decides', () => {
-    expect(stableOutcomes(rankingsOf(undecidedGadget))).toEqual([['1 2 0', '2 0'], ['1 0', '2 1 0']]);
+    expect(stableOutcomes(rankingsOf(undecidedGadget))).toEqual([
+      ['1 2 0', '2 0'],
+      ['1 0', '2 1 0'],
+    ]);
     const outcomes = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => wayOf(ended(undecidedGadget, seed), '1', '0'));
     expect(new Set(outcomes)).toEqual(new Set(['1 2 0', '1 0']));
   });

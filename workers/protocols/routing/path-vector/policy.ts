@@ -22,7 +22,10 @@ export function preferenceOf(config: Config, self: NodeId, neighbour: NodeId, pa
   return place < 0 ? null : ranked.length - place;
 }
 
-/** Whether a neighbour is told of a way: only customers hear of ways that lead over peers and providers (Gao & Rexford 2001). */
+/**
+ * Whether a neighbour is told of a way: only customers hear of ways that lead over peers and providers (Gao & Rexford
+ * 2001).
+ */
 export function exports(config: Config, self: NodeId, { path }: Offer, neighbour: Neighbour): boolean {
   if (path.includes(neighbour.node)) return false;
   const next = path[1];
@@ -39,7 +42,10 @@ export function isAsGood(a: Candidate, b: Candidate): boolean {
   return a.preference === b.preference && a.choice.cost === b.choice.cost;
 }
 
-/** Orders ways by the decision process (RFC 4271, section 9.1.2): preference, then cost, then length. Below 0: the first one is better. */
+/**
+ * Orders ways by the decision process (RFC 4271, section 9.1.2): preference, then cost, then length. Below 0: the first
+ * one is better.
+ */
 export function compareWays(a: Candidate, b: Candidate): number {
   return b.preference - a.preference || a.choice.cost - b.choice.cost || a.choice.path.length - b.choice.path.length;
 }

@@ -16,20 +16,40 @@ function sizeOf(message: Message): number {
   if (message.kind === 'Keepalive') return HEADER;
   // Each way has a message of its own; what is taken back shares one.
   const taken = message.offers.filter(([, offer]) => offer === null).length;
-  const told = message.offers.reduce((sum, [, offer]) => sum + (offer ? HEADER + LENGTHS + ATTRIBUTES + AS_NUMBER * offer.path.length + PREFIX : 0), 0);
+  const told = message.offers.reduce(
+    (sum, [, offer]) => sum + (offer ? HEADER + LENGTHS + ATTRIBUTES + AS_NUMBER * offer.path.length + PREFIX : 0),
+    0,
+  );
   return told + (taken > 0 ? HEADER + LENGTHS + PREFIX * taken : 0);
 }
 
-function receiveUpdate(self: Process, state: State, neighbour: Neighbour, { number, offers }: Extract<Message, { kind: 'Update' }>): State {
-  const known = offers.reduce((table, [to, offer]) => (offer ? tableSet(table, to, offer) : tableRemove(table, to)), neighbour.offers);
+function receiveUpdate(
+  self: Process,
+  state: State,
+  neighbour: Neighbour,
+  { number, offers }: Extract<Message, { kind: 'Update' }>,
+): State {
+  const known = offers.reduce(
+    (table, [to, offer]) => (offer ? tableSet(table, to, offer) : tableRemove(table, to)),
+    neighbour.offers,
+  );
   const after = withNeighbour(state, { ...neighbour, received: number, offers: known });
-  const changed = decide(self, after, offers.map(([to]) => to));
+  const changed = decide(
+    self,
+    after,
+    offers.map(([to]) => to),
+  );
   if (changed === after) self.note('path-vector.kept', { node: self.id, from: neighbour.node, offers: offers.length });
   return advertiseAll(self, changed);
 }
 
 /** A message of a session; one whose number says that others are missing ends it. */
-function receiveNumbered(self: Process, state: State, sender: Neighbour, message: Exclude<Message, { kind: 'Open' }>): State {
+function receiveNumbered(
+  self: Process,
+  state: State,
+  sender: Neighbour,
+  message: Exclude<Message, { kind: 'Open' }>,
+): State {
   if (!sender.open) return state;
   const neighbour = { ...sender, heard: self.monotonic };
   const expected = neighbour.received + (message.kind === 'Update' ? 1 : 0);
@@ -43,14 +63,22 @@ function receiveNumbered(self: Process, state: State, sender: Neighbour, message
 
 /** Interfaces that came or went, got or lost carrier, or cost something else. */
 function linksChanged(self: Process, state: State): State {
-  let after: State = { ...state, neighbours: self.links.map((face) => state.neighbours.find(({ link }) => link === face.link) ?? { ...silent(face), up: false }) };
+  let after: State = {
+    ...state,
+    neighbours: self.links.map(
+      (face) => state.neighbours.find(({ link }) => link === face.link) ?? { ...silent(face), up: false },
+    ),
+  };
   const gone = state.neighbours.filter(({ link }) => !self.links.some((face) => face.link === link));
   for (const { offers } of gone) after = decide(self, after, tableKeys(offers));
   for (const { link, up, cost } of self.links) {
     const neighbour = after.neighbours.find((candidate) => candidate.link === link)!;
     const next = { ...neighbour, up, cost };
     if (neighbour.up !== up) {
-      self.note(up ? 'path-vector.carrier-back' : 'path-vector.carrier-lost', { node: self.id, neighbour: neighbour.node });
+      self.note(up ? 'path-vector.carrier-back' : 'path-vector.carrier-lost', {
+        node: self.id,
+        neighbour: neighbour.node,
+      });
       after = reset(self, withNeighbour(after, next), next);
     } else if (neighbour.cost !== cost) {
       self.note('path-vector.cost-changed', { node: self.id, neighbour: neighbour.node, was: neighbour.cost, cost });
@@ -70,8 +98,17 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
 
   start(self, { origins, keepaliveInterval, destination }) {
     const own: Choice = { path: [self.id], cost: 0, link: null };
-    const choices = origins.length === 0 || origins.includes(self.id) ? tableSet(emptyTable<Choice>(), self.id, own) : emptyTable<Choice>();
-    const state: State = { id: self.id, neighbours: self.links.map(silent), choices, routes: emptyTable(), destination };
+    const choices =
+      origins.length === 0 || origins.includes(self.id)
+        ? tableSet(emptyTable<Choice>(), self.id, own)
+        : emptyTable<Choice>();
+    const state: State = {
+      id: self.id,
+      neighbours: self.links.map(silent),
+      choices,
+      routes: emptyTable(),
+      destination,
+    };
     self.installRoutes(state.routes);
     for (const { up, node, link } of state.neighbours) if (up) self.send(node, { kind: 'Open', heard: false }, link);
     self.setTimer('keepalive', keepaliveInterval, true);

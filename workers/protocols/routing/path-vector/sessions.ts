@@ -7,7 +7,20 @@ import { exports } from './policy.ts';
 import type { Neighbour, Offer, State } from './state.ts';
 
 export function silent({ link, neighbour, cost, up }: Interface): Neighbour {
-  return { link, node: neighbour, cost, up, open: false, heard: 0, sent: 0, received: 0, offers: emptyTable(), told: emptyTable(), waiting: [], heldUntil: null };
+  return {
+    link,
+    node: neighbour,
+    cost,
+    up,
+    open: false,
+    heard: 0,
+    sent: 0,
+    received: 0,
+    offers: emptyTable(),
+    told: emptyTable(),
+    waiting: [],
+    heldUntil: null,
+  };
 }
 
 export function withNeighbour(state: State, neighbour: Neighbour): State {
@@ -17,14 +30,30 @@ export function withNeighbour(state: State, neighbour: Neighbour): State {
 /** Ends the session with a neighbour: what it offered is gone. If its link carries, it is asked for a new one. */
 export function reset(self: Process, state: State, neighbour: Neighbour): State {
   self.clearTimer(`advertise:${neighbour.link}`);
-  const fresh: Neighbour = { ...neighbour, open: false, heard: self.monotonic, received: 0, offers: emptyTable(), told: emptyTable(), waiting: [], heldUntil: null };
+  const fresh: Neighbour = {
+    ...neighbour,
+    open: false,
+    heard: self.monotonic,
+    received: 0,
+    offers: emptyTable(),
+    told: emptyTable(),
+    waiting: [],
+    heldUntil: null,
+  };
   if (neighbour.up) self.send(neighbour.node, { kind: 'Open', heard: false }, neighbour.link);
   return decide(self, withNeighbour(state, fresh), tableKeys(neighbour.offers));
 }
 
 /** Begins to tell a neighbour everything. */
 function begin(state: State, neighbour: Neighbour): State {
-  return withNeighbour(state, { ...neighbour, open: true, sent: 0, told: emptyTable(), waiting: tableKeys(state.choices), heldUntil: null });
+  return withNeighbour(state, {
+    ...neighbour,
+    open: true,
+    sent: 0,
+    told: emptyTable(),
+    waiting: tableKeys(state.choices),
+    heldUntil: null,
+  });
 }
 
 export function receiveOpen(self: Process, state: State, neighbour: Neighbour, heard: boolean): State {
@@ -38,14 +67,19 @@ export function receiveOpen(self: Process, state: State, neighbour: Neighbour, h
 
 /** Whether a neighbour knows already what it would be told. */
 function isSame(offer: Offer | null, told: Offer | undefined): boolean {
-  return offer === null ? told === undefined : offer.cost === told?.cost && joinNames(offer.path) === joinNames(told.path);
+  return offer === null
+    ? told === undefined
+    : offer.cost === told?.cost && joinNames(offer.path) === joinNames(told.path);
 }
 
 /** What a neighbour has to be told of the destinations that wait: new ways, and those taken back. */
 function newsFor(self: Process, state: State, neighbour: Neighbour): (readonly [string, Offer | null])[] {
   return neighbour.waiting.flatMap((to) => {
     const choice = tableGet(state.choices, to);
-    const offer = choice && (exports(self.config, self.id, choice, neighbour) || self.bug('tells-everybody')) ? { path: choice.path, cost: choice.cost } : null;
+    const offer =
+      choice && (exports(self.config, self.id, choice, neighbour) || self.bug('tells-everybody'))
+        ? { path: choice.path, cost: choice.cost }
+        : null;
     const told = tableGet(neighbour.told, to);
     return isSame(offer, told) ? [] : [[to, offer] as const];
   });
@@ -61,17 +95,34 @@ function advertise(self: Process, state: State, neighbour: Neighbour): State {
   if (offers.length === 0) return withNeighbour(state, { ...neighbour, waiting: [] });
   const number = neighbour.sent + 1;
   self.send(neighbour.node, { kind: 'Update', number, offers }, neighbour.link);
-  const told = offers.reduce((table, [to, offer]) => (offer ? tableSet(table, to, offer) : tableRemove(table, to)), neighbour.told);
+  const told = offers.reduce(
+    (table, [to, offer]) => (offer ? tableSet(table, to, offer) : tableRemove(table, to)),
+    neighbour.told,
+  );
   // RFC 4271, section 10: from 0.75 to 1 times the interval.
   const interval = self.config.advertisementInterval;
   const wait = interval - self.random(Math.floor(interval / 4 / MILLISECOND) + 1) * MILLISECOND;
   if (wait > 0) self.setTimer(`advertise:${neighbour.link}`, wait, true);
-  return withNeighbour(state, { ...neighbour, sent: number, told, waiting: [], heldUntil: wait > 0 ? self.monotonic + wait : null });
+  return withNeighbour(state, {
+    ...neighbour,
+    sent: number,
+    told,
+    waiting: [],
+    heldUntil: wait > 0 ? self.monotonic + wait : null,
+  });
 }
 
 /** Tells all neighbours what they have to know, as soon as they may be told. */
 export function advertiseAll(self: Process, state: State): State {
-  return state.neighbours.reduce((after, { link }) => advertise(self, after, after.neighbours.find((neighbour) => neighbour.link === link)!), state);
+  return state.neighbours.reduce(
+    (after, { link }) =>
+      advertise(
+        self,
+        after,
+        after.neighbours.find((neighbour) => neighbour.link === link)!,
+      ),
+    state,
+  );
 }
 
 /** Tells the neighbours that we are there, and ends the sessions of those who are silent for too long. */
@@ -83,7 +134,11 @@ export function keepaliveExpired(self: Process, state: State): State {
     if (!neighbour.up) continue;
     const silence = self.monotonic - neighbour.heard;
     if (neighbour.open && silence >= holdTime) {
-      self.note('path-vector.hold-expired', { node: self.id, neighbour: neighbour.node, silence: Math.round(silence / SECOND) });
+      self.note('path-vector.hold-expired', {
+        node: self.id,
+        neighbour: neighbour.node,
+        silence: Math.round(silence / SECOND),
+      });
       after = reset(self, after, neighbour);
     } else if (neighbour.open) {
       late ||= silence > 1.5 * keepaliveInterval;

@@ -5,11 +5,17 @@ import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
 export const pathVectorSettings = {
   /** Who announces itself; empty: everybody. */
   origins: { type: 'node', list: true, default: [], fixed: true },
-  /** Who sells to whom: `P>C` makes P the provider of C. Where some are named, all other neighbours are peers; where none are, everybody tells everybody all. */
+  /**
+   * Who sells to whom: `P>C` makes P the provider of C. Where some are named, all other neighbours are peers; where
+   * none are, everybody tells everybody all.
+   */
   providers: { type: 'text', between: '>', list: true, default: [], fixed: true },
   /** Those who tell everybody what only their customers should hear: a route leak. */
   leaks: { type: 'node', list: true, default: [] },
-  /** Ways that a network allows, the best first, such as `1 3 0` and `1 0` for network 1. One for which none stand takes any way. A space within a name has a backslash before it. */
+  /**
+   * Ways that a network allows, the best first, such as `1 3 0` and `1 0` for network 1. One for which none stand takes
+   * any way. A space within a name has a backslash before it.
+   */
   rankings: { type: 'text', between: ' ', list: true, default: [], fixed: true },
   /** Two updates to one neighbour are at least this far apart; up to a quarter less, at random. */
   advertisementInterval: { type: 'duration', default: 30 * SECOND, minimum: 0, maximum: DAY },

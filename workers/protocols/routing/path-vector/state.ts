@@ -7,18 +7,26 @@ import type { pathVectorSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof pathVectorSettings>;
 
-/** A way as its sender tells it: the networks that it passes, from the sender to the destination, and what it costs (RFC 7311). */
+/**
+ * A way as its sender tells it: the networks that it passes, from the sender to the destination, and what it costs (RFC
+ * 7311).
+ */
 export type Offer = { readonly path: readonly NodeId[]; readonly cost: number };
 
 /**
- * BGP speaks over TCP, which resends what is lost. Here a message that is missing (`number`) ends the session, and it begins anew.
+ * BGP speaks over TCP, which resends what is lost. Here a message that is missing (`number`) ends the session, and it
+ * begins anew.
  */
 export type Message =
   /** Begins a session. `heard`: the sender answers one. */
   | { readonly kind: 'Open'; readonly heard: boolean }
   | { readonly kind: 'Keepalive'; readonly number: number }
   /** Ways by their destinations; null takes one back. */
-  | { readonly kind: 'Update'; readonly number: number; readonly offers: readonly (readonly [to: NodeId, offer: Offer | null])[] };
+  | {
+      readonly kind: 'Update';
+      readonly number: number;
+      readonly offers: readonly (readonly [to: NodeId, offer: Offer | null])[];
+    };
 
 export type Neighbour = {
   readonly link: LinkId;

@@ -1,28 +1,38 @@
 /** What is said about each step of path-vector routing. */
 export const texts = {
-  'path-vector.on-graphs': 'Every node is an autonomous system: it announces whole paths to its neighbours, and rejects those that contain itself.',
+  'path-vector.on-graphs':
+    'Every node is an autonomous system: it announces whole paths to its neighbours, and rejects those that contain itself.',
   'path-vector.node.network': 'network',
   'path-vector.start.sentence': '<n>{node}</n> sends its neighbours an Open message to start a session with each.',
   'path-vector.start.why': '<v>neighbours</v>= <b>{neighbours}</b>',
-  'path-vector.open.sentence': '<n>{node}</n> received an Open message from <n>{neighbour}</n>: their session starts, and they exchange routes.',
+  'path-vector.open.sentence':
+    '<n>{node}</n> received an Open message from <n>{neighbour}</n>: their session starts, and they exchange routes.',
   'path-vector.keepalive.sentence': '<n>{node}</n> sends its neighbours a Keepalive, so that their sessions stay up.',
   'path-vector.keepalive.why': '<v>neighbours</v>= <b>{neighbours}</b>',
   'path-vector.kept.sentence': '<n>{node}</n> received an update from <n>{from}</n>. Its best routes do not change.',
   'path-vector.kept.why': '<v>destinations announced</v>= <b>{offers}</b>',
   'path-vector.gap.sentence': '<n>{node}</n> is missing a message from <n>{neighbour}</n>, so it resets their session.',
-  'path-vector.hold-expired.sentence': '<n>{node}</n> heard nothing from <n>{neighbour}</n> for {silence} s, and ended their session.',
-  'path-vector.carrier-lost.sentence': '<n>{node}</n> lost the carrier signal from <n>{neighbour}</n>, and dropped all routes through that neighbour.',
-  'path-vector.carrier-back.sentence': '<n>{node}</n> detects the carrier signal from <n>{neighbour}</n> again and begins a session.',
-  'path-vector.cost-changed.sentence': 'The cost of the link from <n>{node}</n> to <n>{neighbour}</n> changed from {was} to {cost}.',
+  'path-vector.hold-expired.sentence':
+    '<n>{node}</n> heard nothing from <n>{neighbour}</n> for {silence} s, and ended their session.',
+  'path-vector.carrier-lost.sentence':
+    '<n>{node}</n> lost the carrier signal from <n>{neighbour}</n>, and dropped all routes through that neighbour.',
+  'path-vector.carrier-back.sentence':
+    '<n>{node}</n> detects the carrier signal from <n>{neighbour}</n> again and begins a session.',
+  'path-vector.cost-changed.sentence':
+    'The cost of the link from <n>{node}</n> to <n>{neighbour}</n> changed from {was} to {cost}.',
   'path-vector.lost.sentence': '<n>{node}</n> has no route to <n>{to}</n> any more.',
   'path-vector.lost.why': '<v>before</v>= <b>{was}</b>',
   'path-vector.choose-only.sentence': '<n>{node}</n> takes its only usable route to <n>{to}</n>: {path}.',
   'path-vector.choose-only.why': '<v>cost</v>= <b>{cost}</b>',
-  'path-vector.choose-preferred.sentence': 'By its policy, <n>{node}</n> prefers the route to <n>{to}</n> via <n>{from}</n>: {path}.',
-  'path-vector.choose-preferred.why': '<v>its own policy</v>puts <b>{path}</b> before <b>{other}</b>, whatever they cost',
-  'path-vector.choose-shorter.sentence': 'Of the routes to <n>{to}</n> that its policy ranks highest, <n>{node}</n> takes the cheapest: {path}.',
+  'path-vector.choose-preferred.sentence':
+    'By its policy, <n>{node}</n> prefers the route to <n>{to}</n> via <n>{from}</n>: {path}.',
+  'path-vector.choose-preferred.why':
+    '<v>its own policy</v>puts <b>{path}</b> before <b>{other}</b>, whatever they cost',
+  'path-vector.choose-shorter.sentence':
+    'Of the routes to <n>{to}</n> that its policy ranks highest, <n>{node}</n> takes the cheapest: {path}.',
   'path-vector.choose-shorter.why': '<v>cost</v>= <b>{cost}</b> < <b>{otherCost}</b> of <b>{other}</b>',
-  'path-vector.choose-equal.sentence': 'Two routes to <n>{to}</n> cost the same. <n>{node}</n> takes {path}: ties go to fewer hops, then to the lower neighbour name.',
+  'path-vector.choose-equal.sentence':
+    'Two routes to <n>{to}</n> cost the same. <n>{node}</n> takes {path}: ties go to fewer hops, then to the lower neighbour name.',
   'path-vector.choose-equal.why': '<v>cost</v>= <b>{cost}</b>, like <b>{other}</b>',
   'path-vector.timer.keepalive.next': '{node} sends Keepalives',
   'path-vector.timer.advertise.next': '{node} may send its next update',
@@ -30,9 +40,11 @@ export const texts = {
   'path-vector.panel.ways.chosen': 'chosen ones in bold',
   'path-vector.column.path': 'AS path',
   'invariant.path-vector.settles': 'Routes do not oscillate',
-  'invariant.path-vector.settles.broken': '<n>{node}</n> has taken the route {path} {times} times: the routes oscillate.',
+  'invariant.path-vector.settles.broken':
+    '<n>{node}</n> has taken the route {path} {times} times: the routes oscillate.',
   'invariant.path-vector.no-valleys': 'Routes are valley-free: no unpaid transit',
-  'invariant.path-vector.no-valleys.broken': 'On a route of <n>{node}</n>, <n>{through}</n> carries traffic between two networks, neither of which is its customer.',
+  'invariant.path-vector.no-valleys.broken':
+    'On a route of <n>{node}</n>, <n>{through}</n> carries traffic between two networks, neither of which is its customer.',
   'metric.stableOutcomes': 'Stable states',
   'rule.tells-everybody': 'Routes from peers and providers are announced to customers only',
   'setting.path-vector.leaks': 'networks that leak routes',

@@ -10,7 +10,8 @@ export const texts = {
   'path-vector.kept.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的更新，最优路由不变。',
   'path-vector.kept.why': '<v>涉及的目的地</v>= <b>{offers}</b>',
   'path-vector.gap.sentence': '<n>{node}</n> 发现 <n>{neighbour}</n> 发来的消息有缺失，于是重置会话。',
-  'path-vector.hold-expired.sentence': '<n>{node}</n> 已有 {silence} s 没有收到 <n>{neighbour}</n> 的消息，于是关闭会话。',
+  'path-vector.hold-expired.sentence':
+    '<n>{node}</n> 已有 {silence} s 没有收到 <n>{neighbour}</n> 的消息，于是关闭会话。',
   'path-vector.carrier-lost.sentence': '<n>{node}</n> 检测不到 <n>{neighbour}</n> 的载波，经过该邻居的路由全部失效。',
   'path-vector.carrier-back.sentence': '<n>{node}</n> 又检测到 <n>{neighbour}</n> 的载波，开始新的会话。',
   'path-vector.cost-changed.sentence': '从 <n>{node}</n> 到 <n>{neighbour}</n> 的链路，代价由 {was} 变为 {cost}。',
@@ -18,11 +19,14 @@ export const texts = {
   'path-vector.lost.why': '<v>原来</v>= <b>{was}</b>',
   'path-vector.choose-only.sentence': '<n>{node}</n> 选用到 <n>{to}</n> 唯一可用的路由：{path}。',
   'path-vector.choose-only.why': '<v>代价</v>= <b>{cost}</b>',
-  'path-vector.choose-preferred.sentence': '<n>{node}</n> 按自己的策略，优先选用经 <n>{from}</n> 到 <n>{to}</n> 的路由：{path}。',
+  'path-vector.choose-preferred.sentence':
+    '<n>{node}</n> 按自己的策略，优先选用经 <n>{from}</n> 到 <n>{to}</n> 的路由：{path}。',
   'path-vector.choose-preferred.why': '<v>它自己的策略</v>把 <b>{path}</b> 排在 <b>{other}</b> 之前，不看代价',
-  'path-vector.choose-shorter.sentence': '在到 <n>{to}</n> 的优先级最高的路由中，<n>{node}</n> 选用代价最小的一条：{path}。',
+  'path-vector.choose-shorter.sentence':
+    '在到 <n>{to}</n> 的优先级最高的路由中，<n>{node}</n> 选用代价最小的一条：{path}。',
   'path-vector.choose-shorter.why': '<v>代价</v>= <b>{cost}</b> < <b>{other}</b> 的 <b>{otherCost}</b>',
-  'path-vector.choose-equal.sentence': '到 <n>{to}</n> 的两条路由代价相同，<n>{node}</n> 先比跳数，再比邻居的名字，选用 {path}。',
+  'path-vector.choose-equal.sentence':
+    '到 <n>{to}</n> 的两条路由代价相同，<n>{node}</n> 先比跳数，再比邻居的名字，选用 {path}。',
   'path-vector.choose-equal.why': '<v>代价</v>= <b>{cost}</b>，与 <b>{other}</b> 相同',
   'path-vector.timer.keepalive.next': '{node} 发送 Keepalive',
   'path-vector.timer.advertise.next': '{node} 可以发送下一次更新',
@@ -32,7 +36,8 @@ export const texts = {
   'invariant.path-vector.settles': '路由不振荡',
   'invariant.path-vector.settles.broken': '<n>{node}</n> 已经第 {times} 次选中 {path}：路由在振荡。',
   'invariant.path-vector.no-valleys': '路由符合无谷原则：没有无偿的中转',
-  'invariant.path-vector.no-valleys.broken': '在 <n>{node}</n> 的一条路由上，<n>{through}</n> 为两个网络中转流量，而两者都不是它的客户。',
+  'invariant.path-vector.no-valleys.broken':
+    '在 <n>{node}</n> 的一条路由上，<n>{through}</n> 为两个网络中转流量，而两者都不是它的客户。',
   'metric.stableOutcomes': '网络能够稳定下来的状态数',
   'rule.tells-everybody': '经过对等方和提供商的路径，只告诉客户',
   'setting.path-vector.leaks': '泄漏路由的网络',

@@ -9,7 +9,9 @@ import type { NodeId } from '../../../model/topology.ts';
 import { probeLoads } from './loads.ts';
 import type { Message } from './state.ts';
 
-/** A moment, and the number of the last probe that had been sent by then: one sent later that arrives has found a way. */
+/**
+ * A moment, and the number of the last probe that had been sent by then: one sent later that arrives has found a way.
+ */
 type Moment = { readonly at: Nanoseconds; readonly number: number };
 type Outage = { readonly from: Nanoseconds; readonly until: Nanoseconds };
 
@@ -34,9 +36,25 @@ const STREAMS = 12;
 /** A stream is known from its first probe on, so it knows of no action before. */
 function seeAll(streams: readonly Seen[], event: TapeEvent): readonly Seen[] {
   const { input, process, node, effects } = event;
-  const sent = process === 'probe' && input.kind !== 'receive' ? effects.find((effect) => effect.kind === 'send') : undefined;
+  const sent =
+    process === 'probe' && input.kind !== 'receive' ? effects.find((effect) => effect.kind === 'send') : undefined;
   const isNew = sent && streams.length < STREAMS && !streams.some(({ from, to }) => from === node && to === sent.to);
-  const known = isNew ? [...streams, { from: node!, to: sent.to, sent: 0, lost: 0, action: null, failing: null, outages: none, arrivals: none, losses: none }] : streams;
+  const known = isNew
+    ? [
+        ...streams,
+        {
+          from: node!,
+          to: sent.to,
+          sent: 0,
+          lost: 0,
+          action: null,
+          failing: null,
+          outages: none,
+          arrivals: none,
+          losses: none,
+        },
+      ]
+    : streams;
   return known.map((seen) => see(seen, event, (id) => known.some(({ from }) => from === id)));
 }
 
@@ -44,13 +62,22 @@ function see(seen: Seen, { input, node, process, time, effects }: TapeEvent, isN
   if (input.kind === 'intervention') return { ...seen, action: { at: time, number: seen.sent } };
   if (input.kind === 'drop') {
     if (input.to !== seen.to || senderOf(input.packet, isNode) !== seen.from) return seen;
-    return { ...seen, lost: seen.lost + 1, losses: withNewest(seen.losses, [time], MARKS), failing: seen.failing ?? seen.action ?? { at: time, number: seen.sent } };
+    return {
+      ...seen,
+      lost: seen.lost + 1,
+      losses: withNewest(seen.losses, [time], MARKS),
+      failing: seen.failing ?? seen.action ?? { at: time, number: seen.sent },
+    };
   }
   if (process !== 'probe') return seen;
   if (input.kind === 'receive') {
     if (node !== seen.to || input.from !== seen.from) return seen;
     const { number } = input.message as Message;
-    const arrivals = withNewest(seen.arrivals, [time, input.queueing + input.transmission + input.propagation], 2 * MARKS);
+    const arrivals = withNewest(
+      seen.arrivals,
+      [time, input.queueing + input.transmission + input.propagation],
+      2 * MARKS,
+    );
     const { failing, action } = seen;
     const isBack = failing !== null && number > failing.number;
     return {
@@ -61,12 +88,18 @@ function see(seen: Seen, { input, node, process, time, effects }: TapeEvent, isN
       outages: isBack ? withNewest(seen.outages, [{ from: failing.at, until: time }], OUTAGES) : seen.outages,
     };
   }
-  const sent = node === seen.from && effects.find((effect) => effect.kind === 'note' && effect.key === 'probe.sent' && effect.args['to'] === seen.to);
+  const sent =
+    node === seen.from &&
+    effects.find((effect) => effect.kind === 'note' && effect.key === 'probe.sent' && effect.args['to'] === seen.to);
   return sent && sent.kind === 'note' ? { ...seen, sent: Number(sent.args['number']) } : seen;
 }
 
 /** @param isOne it is the only stream, and needs no name */
-function trackOf({ from, to, sent, lost, failing, outages, arrivals, losses }: Seen, now: Nanoseconds, isOne: boolean): Track {
+function trackOf(
+  { from, to, sent, lost, failing, outages, arrivals, losses }: Seen,
+  now: Nanoseconds,
+  isOne: boolean,
+): Track {
   const known = [...newest(outages), ...(failing ? [{ from: failing.at, until: now }] : [])];
   const last = known.at(-1);
   const name = isOne ? {} : { form: 'named', from, to };
@@ -96,7 +129,11 @@ export const probeCharts: readonly ChartFold[] = [
     on: ['receive', 'drop', 'intervention', 'probe.sent'],
     initial: [],
     step: (value, event) => seeAll(value as readonly Seen[], event),
-    read: (value, time) => ({ charts: [], warnings: [], tracks: (value as readonly Seen[]).map((seen, _at, all) => trackOf(seen, time, all.length === 1)) }),
+    read: (value, time) => ({
+      charts: [],
+      warnings: [],
+      tracks: (value as readonly Seen[]).map((seen, _at, all) => trackOf(seen, time, all.length === 1)),
+    }),
   },
   probeLoads,
 ];

@@ -17,7 +17,18 @@ type Seen = {
   readonly lastAt: number | null;
 };
 
-const nothing: Seen = { sent: 0, received: 0, duplicated: 0, lost: 0, outstanding: [], delaySum: 0, delayMax: 0, bytes: 0, firstAt: null, lastAt: null };
+const nothing: Seen = {
+  sent: 0,
+  received: 0,
+  duplicated: 0,
+  lost: 0,
+  outstanding: [],
+  delaySum: 0,
+  delayMax: 0,
+  bytes: 0,
+  firstAt: null,
+  lastAt: null,
+};
 
 /** Packets whose fate is remembered: far more than any path here holds. */
 const OUTSTANDING_MAX = 4096;
@@ -32,7 +43,9 @@ function see(seen: Seen, event: TapeEvent): Seen {
   if (event.process !== 'probe') return seen;
   if (input.kind === 'receive') return arrive(seen, event, input);
   const sent = event.effects.find((effect) => effect.kind === 'send');
-  return sent ? { ...seen, sent: seen.sent + 1, outstanding: [...seen.outstanding, sent.packet].slice(-OUTSTANDING_MAX) } : seen;
+  return sent
+    ? { ...seen, sent: seen.sent + 1, outstanding: [...seen.outstanding, sent.packet].slice(-OUTSTANDING_MAX) }
+    : seen;
 }
 
 /** A copy that is lost is no packet lost: only what was sent as such counts. */
@@ -78,6 +91,8 @@ export const probeMetrics: readonly Metric[] = [
   metric('probeDelayMaxMs', (seen) => (seen.received === 0 ? null : seen.delayMax / MILLISECOND)),
   // Between the first arrival and the last: what of the first one's bytes arrived before does not count.
   metric('probeThroughputKbps', ({ bytes, received, firstAt, lastAt }) =>
-    firstAt === null || lastAt === null || lastAt === firstAt ? null : ((bytes - bytes / received) * 8) / 1000 / ((lastAt - firstAt) / SECOND),
+    firstAt === null || lastAt === null || lastAt === firstAt
+      ? null
+      : ((bytes - bytes / received) * 8) / 1000 / ((lastAt - firstAt) / SECOND),
   ),
 ];

@@ -26,7 +26,10 @@ function see(before: Seen, { input, time, effects }: TapeEvent): Seen {
   for (const effect of effects) {
     if (effect.kind !== 'send' || (effect.message as Message).kind !== 'Probe') continue;
     const { now } = seen;
-    const links = effect.link === null ? now.links : tableSet(now.links, effect.link, (tableGet(now.links, effect.link) ?? 0) + effect.bytes);
+    const links =
+      effect.link === null
+        ? now.links
+        : tableSet(now.links, effect.link, (tableGet(now.links, effect.link) ?? 0) + effect.bytes);
     seen = { ...seen, now: { sent: now.sent + (input.kind === 'hop' ? 0 : effect.bytes), links } };
   }
   return seen;
@@ -39,7 +42,9 @@ function loadsAt(last: Seen, time: Nanoseconds): readonly LinkLoad[] {
   const sent = now.sent + rest * before.sent;
   if (sent === 0) return [];
   const loads: LinkLoad[] = [];
-  tableForEach(now.links, (bytes, link) => loads.push({ link, part: (bytes + rest * (tableGet(before.links, link) ?? 0)) / sent }));
+  tableForEach(now.links, (bytes, link) =>
+    loads.push({ link, part: (bytes + rest * (tableGet(before.links, link) ?? 0)) / sent }),
+  );
   tableForEach(before.links, (bytes, link) => {
     if (tableGet(now.links, link) === undefined) loads.push({ link, part: (rest * bytes) / sent });
   });
@@ -51,7 +56,8 @@ function streamsNow(look: Look): readonly DataStream[] {
   const rates = look.nodes.flatMap((node) => {
     const state = look.state(node, 'probe') as State | undefined;
     const { from, to, start, size, interval, count } = (look.config(node, 'probe') ?? {}) as Config;
-    const isSending = state !== undefined && from === node && to !== '' && look.time >= start && (count === 0 || state.sent < count);
+    const isSending =
+      state !== undefined && from === node && to !== '' && look.time >= start && (count === 0 || state.sent < count);
     return isSending ? [{ from, to, rate: size / interval }] : [];
   });
   const whole = rates.reduce((sum, { rate }) => sum + rate, 0);
@@ -65,5 +71,10 @@ export const probeLoads: ChartFold = {
   on: ['hop', 'probe.sent'],
   initial: { since: 0, now: nothing, before: nothing },
   step: (value, event) => see(value as Seen, event),
-  read: (value, time, look) => ({ charts: [], warnings: [], loads: loadsAt(value as Seen, time), streams: streamsNow(look) }),
+  read: (value, time, look) => ({
+    charts: [],
+    warnings: [],
+    loads: loadsAt(value as Seen, time),
+    streams: streamsNow(look),
+  }),
 };

@@ -44,13 +44,22 @@ export const probe: Protocol<Config, State, Message, Timer, never> = {
     const silence = Math.round(Math.max(0, self.now - (state.lastAt ?? self.config.start)) / MILLISECOND);
     const args = { node: self.id, from, number, received: state.received + 1, skipped, silence };
     self.note(gap ? 'probe.late' : skipped > 0 ? 'probe.gap' : 'probe.received', args);
-    const gaps = skipped === 0 ? [] : Array.from({ length: Math.min(skipped, MISSING_MAX) }, (_item, index) => number - Math.min(skipped, MISSING_MAX) + index);
+    const gaps =
+      skipped === 0
+        ? []
+        : Array.from(
+            { length: Math.min(skipped, MISSING_MAX) },
+            (_item, index) => number - Math.min(skipped, MISSING_MAX) + index,
+          );
     return {
       ...state,
       received: state.received + 1,
       lastAt: self.now,
       expected: Math.max(state.expected, number + 1),
-      missing: !gap && skipped === 0 ? state.missing : [...state.missing.filter((missing) => missing !== number), ...gaps].slice(-MISSING_MAX),
+      missing:
+        !gap && skipped === 0
+          ? state.missing
+          : [...state.missing.filter((missing) => missing !== number), ...gaps].slice(-MISSING_MAX),
     };
   },
   expire: send,

@@ -1,15 +1,18 @@
 /** What is said about the probe stream. */
 export const texts = {
-  'probe.sent.sentence': '<n>{node}</n> sent probe {number} to <n>{to}</n>. Each router on the way chooses the next hop.',
+  'probe.sent.sentence':
+    '<n>{node}</n> sent probe {number} to <n>{to}</n>. Each router on the way chooses the next hop.',
   'probe.sent.why': '<v>size</v>= <b>{size}</b> bytes of data',
   'probe.timer.next.next': '{node} sends the next probe',
   'probe.received.sentence': '<n>{node}</n> received probe {number} from <n>{from}</n>.',
   'probe.received.why': '<v>received</v>= <b>{received}</b> so far',
-  'probe.gap.sentence': '<n>{node}</n> got no probe for {silence} ms. Now probe {number} has arrived, with {skipped} missing before it.',
+  'probe.gap.sentence':
+    '<n>{node}</n> got no probe for {silence} ms. Now probe {number} has arrived, with {skipped} missing before it.',
   'probe.gap.why': '<v>received</v>= <b>{received}</b> of <b>{number}</b> probes from {from} so far',
   'probe.late.sentence': '<n>{node}</n> received probe {number} from <n>{from}</n> out of order, after later probes.',
   'probe.late.why': '<v>received</v>= <b>{received}</b> so far',
-  'probe.duplicate.sentence': '<n>{node}</n> received probe {number} from <n>{from}</n> again and counted it as a duplicate.',
+  'probe.duplicate.sentence':
+    '<n>{node}</n> received probe {number} from <n>{from}</n> again and counted it as a duplicate.',
   'probe.panel': 'Probe stream',
   'probe.field.sent': 'sent',
   'probe.field.received': 'received',

@@ -11,7 +11,8 @@ export const arpanet = routingScenario({
   text: {
     en: {
       title: 'Four nodes at 50 kb/s',
-      watch: 'The ARPANET of December 1969. On its slow lines, a packet’s transmission takes longer than its propagation. The routing protocol is a modern one.',
+      watch:
+        'The ARPANET of December 1969. On its slow lines, a packet’s transmission takes longer than its propagation. The routing protocol is a modern one.',
       try: 'Cut Menlo Park–Salt Lake City (SRI–UTAH), the only line to UTAH: the other routers learn that UTAH is unreachable.',
     },
     zh: {

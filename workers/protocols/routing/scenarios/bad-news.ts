@@ -6,20 +6,23 @@ import { distanceVector, distanceVectorParameters, link, plainNode, routingScena
 const risesAt = 165 * SECOND;
 
 /**
- * The triangle by which Kurose & Ross, Computer Networking, explain that bad news travels slowly, in rounds: all routers speak at the same
- * moments. What a neighbour says arrives in the order of the latencies, the next hop's word first.
+ * The triangle by which Kurose & Ross, Computer Networking, explain that bad news travels slowly, in rounds: all
+ * routers speak at the same moments. What a neighbour says arrives in the order of the latencies, the next hop's word
+ * first.
  */
 export const badNews = routingScenario({
   id: 'routing-bad-news',
   text: {
     en: {
       title: 'Good news travels fast, bad news slowly',
-      watch: 'At 165 s the cost of x–y rises from 4 to 60. In run A, y and z add 1 to each other’s distance to x, round after round: after 44 rounds z is at 49, after 47 the routes have converged. In run B, with poisoned reverse, it takes 3 rounds.',
+      watch:
+        'At 165 s the cost of x–y rises from 4 to 60. In run A, y and z add 1 to each other’s distance to x, round after round: after 44 rounds z is at 49, after 47 the routes have converged. In run B, with poisoned reverse, it takes 3 rounds.',
       try: 'Go back before the change and set the cost of x–y to 1 instead: how many rounds does good news take?',
     },
     zh: {
       title: '好消息传得快，坏消息传得慢',
-      watch: '165 s 时，链路 x–y 的代价由 4 变成 60。运行 A 里，y 和 z 每轮都在对方到 x 的距离上加 1：44 轮后 z 的距离增至 49，47 轮后才收敛。运行 B 启用了毒性逆转，只要 3 轮。',
+      watch:
+        '165 s 时，链路 x–y 的代价由 4 变成 60。运行 A 里，y 和 z 每轮都在对方到 x 的距离上加 1：44 轮后 z 的距离增至 49，47 轮后才收敛。运行 B 启用了毒性逆转，只要 3 轮。',
       try: '回到变化之前，把 x–y 的代价改成 1：这样的“好消息”几轮就能收敛？',
     },
   },
@@ -30,8 +33,18 @@ export const badNews = routingScenario({
       ['z', 480, 240],
     ] as const
   ).map(([id, x, y]) => ({ ...plainNode(id), drawn: { x, y } })),
-  links: [link('x', 'y', { cost: 4, latency: 10 * MILLISECOND }), link('y', 'z', { cost: 1, latency: 20 * MILLISECOND }), link('x', 'z', { cost: 50, latency: 30 * MILLISECOND })],
-  processes: distanceVector({ infinity: 100, splitHorizon: 'off', updateJitter: 0, triggeredUpdates: false, destination: 'x' }),
+  links: [
+    link('x', 'y', { cost: 4, latency: 10 * MILLISECOND }),
+    link('y', 'z', { cost: 1, latency: 20 * MILLISECOND }),
+    link('x', 'z', { cost: 50, latency: 30 * MILLISECOND }),
+  ],
+  processes: distanceVector({
+    infinity: 100,
+    splitHorizon: 'off',
+    updateJitter: 0,
+    triggeredUpdates: false,
+    destination: 'x',
+  }),
   parameters: distanceVectorParameters,
   interventions: [happens('rise', risesAt, { kind: 'set-link', link: 'x-y', set: { cost: 60 } })],
   horizon: 1800 * SECOND,

@@ -22,17 +22,33 @@ export function plainNode(id: string): NodeSpec {
 }
 
 /**
- * Lines between cities. The latency (µs) is that of light in fibre, 200,000 km/s, along the great circle and a quarter more,
- * because cables follow railways and valleys; computed once and written down.
+ * Lines between cities. The latency (µs) is that of light in fibre, 200,000 km/s, along the great circle and a quarter
+ * more, because cables follow railways and valleys; computed once and written down.
  */
-export function linesOf(bandwidth: number, lines: readonly (readonly [a: NodeId, b: NodeId, cost: number, latency: number])[]): LinkSpec[] {
+export function linesOf(
+  bandwidth: number,
+  lines: readonly (readonly [a: NodeId, b: NodeId, cost: number, latency: number])[],
+): LinkSpec[] {
   return lines.map(([a, b, cost, latency]) => link(a, b, { cost, latency: latency * MICROSECOND, bandwidth }));
 }
 
 /** Two paths from A to B: via C at a cost of 20, and via D at 30. */
-export function diamond(direction: Partial<LinkDirection> = {}, { width, height } = { width: 520, height: 240 }): Pick<Draft, 'nodes' | 'links'> {
-  const places = [['A', 0, height / 2], ['C', width / 2, 0], ['D', width / 2, height], ['B', width, height / 2]] as const;
-  const costs = [['A', 'C', 10], ['C', 'B', 10], ['A', 'D', 15], ['D', 'B', 15]] as const;
+export function diamond(
+  direction: Partial<LinkDirection> = {},
+  { width, height } = { width: 520, height: 240 },
+): Pick<Draft, 'nodes' | 'links'> {
+  const places = [
+    ['A', 0, height / 2],
+    ['C', width / 2, 0],
+    ['D', width / 2, height],
+    ['B', width, height / 2],
+  ] as const;
+  const costs = [
+    ['A', 'C', 10],
+    ['C', 'B', 10],
+    ['A', 'D', 15],
+    ['D', 'B', 15],
+  ] as const;
   return {
     nodes: places.map(([id, x, y]) => ({ ...plainNode(id), drawn: { x, y } })),
     links: costs.map(([a, b, cost]) => link(a, b, { cost, ...direction })),
@@ -57,11 +73,19 @@ const settings = new Map<string, Settings>([
 
 /** A scenario of the routing family, with what most of them share. */
 export function routingScenario({ nodes, links, processes = [], ...draft }: Draft): Scenario {
-  return scenarioOf({ family: 'routing', topology: { nodes, links }, processes, horizon: 60 * SECOND, ...draft }, settings);
+  return scenarioOf(
+    { family: 'routing', topology: { nodes, links }, processes, horizon: 60 * SECOND, ...draft },
+    settings,
+  );
 }
 
 /** Link-State on every router, and a stream of probes between two of them. */
-export function linkStateWithProbe(from: NodeId, to: NodeId, linkState: JsonObject, probe: JsonObject = {}): readonly ProcessSpec[] {
+export function linkStateWithProbe(
+  from: NodeId,
+  to: NodeId,
+  linkState: JsonObject,
+  probe: JsonObject = {},
+): readonly ProcessSpec[] {
   return [
     { protocol: 'link-state', nodes: 'all', config: linkState },
     { protocol: 'probe', nodes: 'all', config: { from, to, ...probe } },
@@ -72,10 +96,17 @@ export function linkStateWithProbe(from: NodeId, to: NodeId, linkState: JsonObje
 export const fullExchange: JsonObject = { databaseExchange: 'full' };
 
 /** Link-State on every router, and several streams of data. A node is an end of at most one. */
-export function linkStateWithStreams(streams: readonly (readonly [from: NodeId, to: NodeId])[], probe: JsonObject): readonly ProcessSpec[] {
+export function linkStateWithStreams(
+  streams: readonly (readonly [from: NodeId, to: NodeId])[],
+  probe: JsonObject,
+): readonly ProcessSpec[] {
   return [
     { protocol: 'link-state', nodes: 'all', config: fullExchange },
-    ...streams.map(([from, to]): ProcessSpec => ({ protocol: 'probe', nodes: [from, to], config: { from, to, start: 5 * SECOND, ...probe } })),
+    ...streams.map(([from, to]): ProcessSpec => ({
+      protocol: 'probe',
+      nodes: [from, to],
+      config: { from, to, start: 5 * SECOND, ...probe },
+    })),
   ];
 }
 
@@ -87,14 +118,24 @@ const linkStateParameters: readonly ParameterDraft[] = [
 /** What can be set before a run of Link-State with several streams. */
 export const streamParameters: readonly ParameterDraft[] = [
   ...linkStateParameters,
-  { name: 'probeInterval', sets: [{ protocol: 'probe', config: 'interval' }], minimum: MILLISECOND, maximum: 60 * SECOND },
+  {
+    name: 'probeInterval',
+    sets: [{ protocol: 'probe', config: 'interval' }],
+    minimum: MILLISECOND,
+    maximum: 60 * SECOND,
+  },
 ];
 
 /** Between whom the probes travel, and how often. */
 export const probeParameters: readonly ParameterDraft[] = [
   { name: 'probeFrom', sets: [{ protocol: 'probe', config: 'from' }] },
   { name: 'probeTo', sets: [{ protocol: 'probe', config: 'to' }] },
-  { name: 'probeInterval', sets: [{ protocol: 'probe', config: 'interval' }], minimum: MILLISECOND, maximum: 60 * SECOND },
+  {
+    name: 'probeInterval',
+    sets: [{ protocol: 'probe', config: 'interval' }],
+    minimum: MILLISECOND,
+    maximum: 60 * SECOND,
+  },
 ];
 
 /** What can be set before a run of Link-State with a probe. */
@@ -106,6 +147,8 @@ export function distanceVector(config: JsonObject): readonly ProcessSpec[] {
 }
 
 /** What can be set before a run of distance vectors. */
-export const distanceVectorParameters: readonly ParameterDraft[] = (['splitHorizon', 'infinity', 'triggeredUpdates', 'destination'] as const).map((config) => ({
+export const distanceVectorParameters: readonly ParameterDraft[] = (
+  ['splitHorizon', 'infinity', 'triggeredUpdates', 'destination'] as const
+).map((config) => ({
   sets: [{ protocol: 'distance-vector', config }],
 }));

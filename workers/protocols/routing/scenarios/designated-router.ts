@@ -10,10 +10,23 @@ const offAt = 20 * SECOND;
 /** Onto the segment it costs what the interface costs, and off it nothing (RFC 2328, section 2.1). */
 const onto = (router: NodeId): LinkSpec => {
   const common = { ...defaultDirection, latency: 200_000 };
-  return { ...link(router, SWITCH), directions: [{ ...common, cost: 10 }, { ...common, cost: 0 }] };
+  return {
+    ...link(router, SWITCH),
+    directions: [
+      { ...common, cost: 10 },
+      { ...common, cost: 0 },
+    ],
+  };
 };
 
-const places: { readonly [id: string]: readonly [x: number, y: number] } = { R1: [0, 0], R2: [260, 0], R3: [520, 0], LAN: [260, 150], R4: [100, 300], R5: [420, 300] };
+const places: { readonly [id: string]: readonly [x: number, y: number] } = {
+  R1: [0, 0],
+  R2: [260, 0],
+  R3: [520, 0],
+  LAN: [260, 150],
+  R4: [100, 300],
+  R5: [420, 300],
+};
 
 /** Five routers behind one switch elect a designated router and a backup, which takes over when the first one dies. */
 export const designatedRouter = routingScenario({
@@ -21,20 +34,30 @@ export const designatedRouter = routingScenario({
   text: {
     en: {
       title: 'A designated router for a shared segment',
-      watch: 'Five routers share one Ethernet segment. They elect a designated router (DR) and a backup (BDR), and exchange databases only with those two. At 20 s the DR is switched off, and the backup takes its place.',
+      watch:
+        'Five routers share one Ethernet segment. They elect a designated router (DR) and a backup (BDR), and exchange databases only with those two. At 20 s the DR is switched off, and the backup takes its place.',
       try: 'Select a router that is neither DR nor BDR: how many of its neighbours are “Full”, and how many stay at “2-Way”?',
     },
     zh: {
       title: '共享网段上的指定路由器',
-      watch: '五台路由器接在同一个以太网段上。它们选出指定路由器（DR）和备份（BDR），只和这两台交换数据库。20 s 时 DR 关机，由备份接替。',
+      watch:
+        '五台路由器接在同一个以太网段上。它们选出指定路由器（DR）和备份（BDR），只和这两台交换数据库。20 s 时 DR 关机，由备份接替。',
       try: '选中一台既不是 DR 也不是 BDR 的路由器：它的邻居有几个是“Full”，几个只到“2-Way”？',
     },
   },
   nodes: [...ROUTERS, SWITCH].map((id) => ({ ...plainNode(id), drawn: { x: places[id]![0], y: places[id]![1] } })),
   links: ROUTERS.map(onto),
   processes: [
-    { protocol: 'link-state', nodes: 'all', config: { ...fullExchange, segments: [SWITCH], helloInterval: SECOND, deadInterval: 4 * SECOND } },
-    { protocol: 'probe', nodes: ROUTERS, config: { from: 'R1', to: 'R2', interval: 50 * MILLISECOND, start: 5 * SECOND } },
+    {
+      protocol: 'link-state',
+      nodes: 'all',
+      config: { ...fullExchange, segments: [SWITCH], helloInterval: SECOND, deadInterval: 4 * SECOND },
+    },
+    {
+      protocol: 'probe',
+      nodes: ROUTERS,
+      config: { from: 'R1', to: 'R2', interval: 50 * MILLISECOND, start: 5 * SECOND },
+    },
   ],
   parameters: usualParameters,
   interventions: [happens('off', offAt, { kind: 'crash', node: 'R5' })],

@@ -10,7 +10,8 @@ export const europe = routingScenario({
   text: {
     en: {
       title: 'Europe’s research network',
-      watch: 'Five streams of data cross a simplified GÉANT network. The thicker a link is drawn, the more data it carries.',
+      watch:
+        'Five streams of data cross a simplified GÉANT network. The thicker a link is drawn, the more data it carries.',
       try: 'Cut Frankfurt–Geneva (FRA–GVA), and see which links grow thicker as they take over its traffic.',
     },
     zh: {

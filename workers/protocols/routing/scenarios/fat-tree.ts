@@ -10,13 +10,17 @@ function placed(id: string, x: number, y: number): NodeSpec {
   return { ...plainNode(id), drawn: { x: x * WIDTH, y } };
 }
 
-/** A fat tree of switches with four ports each (Al-Fares, Loukissas and Vahdat 2008): every pair of pods has four equal paths. */
+/**
+ * A fat tree of switches with four ports each (Al-Fares, Loukissas and Vahdat 2008): every pair of pods has four equal
+ * paths.
+ */
 export const fatTree = routingScenario({
   id: 'routing-fat-tree',
   text: {
     en: {
       title: 'A fat tree',
-      watch: 'The network of a data centre: between two pods there are four paths of equal cost. A hash of sender and receiver chooses one for each stream.',
+      watch:
+        'The network of a data centre: between two pods there are four paths of equal cost. A hash of sender and receiver chooses one for each stream.',
       try: 'Do all four core switches carry traffic? Crash the one with the thickest links.',
     },
     zh: {

@@ -10,27 +10,48 @@ const places = [
 ] as const;
 
 /** Networks around 0 whose policies Griffin, Shepherd & Wilfong (2002) put together so that they agree, or do not. */
-function gadget(id: string, text: Scenario['text'], links: readonly (readonly [string, string])[], rankings: readonly string[]): Scenario {
+function gadget(
+  id: string,
+  text: Scenario['text'],
+  links: readonly (readonly [string, string])[],
+  rankings: readonly string[],
+): Scenario {
   return routingScenario({
     id,
     text,
-    nodes: places.filter(([node]) => links.some((ends) => ends.includes(node))).map(([node, x, y]) => ({ ...plainNode(node), drawn: { x, y } })),
+    nodes: places
+      .filter(([node]) => links.some((ends) => ends.includes(node)))
+      .map(([node, x, y]) => ({ ...plainNode(node), drawn: { x, y } })),
     links: links.map(([a, b]) => link(a, b, { latency: 20 * MILLISECOND })),
-    processes: [{ protocol: 'path-vector', nodes: 'all', config: { origins: ['0'], destination: '0', rankings, advertisementInterval: 5 * SECOND } }],
+    processes: [
+      {
+        protocol: 'path-vector',
+        nodes: 'all',
+        config: { origins: ['0'], destination: '0', rankings, advertisementInterval: 5 * SECOND },
+      },
+    ],
     parameters: [{ sets: [{ protocol: 'path-vector', config: 'advertisementInterval' }] }],
     horizon: 120 * SECOND,
     opening: { time: 0, speed: 'even', select: '1' },
   });
 }
 
-const triangle = [['0', '1'], ['0', '2'], ['0', '3'], ['1', '2'], ['2', '3'], ['1', '3']] as const;
+const triangle = [
+  ['0', '1'],
+  ['0', '2'],
+  ['0', '3'],
+  ['1', '2'],
+  ['2', '3'],
+  ['1', '3'],
+] as const;
 
 export const goodGadget = gadget(
   'routing-policies-agree',
   {
     en: {
       title: 'Three policies that agree',
-      watch: 'Networks 1 and 2 prefer to reach 0 through a neighbour; 3 uses its direct link. After a few updates, each has the best route that the others’ choices allow.',
+      watch:
+        'Networks 1 and 2 prefer to reach 0 through a neighbour; 3 uses its direct link. After a few updates, each has the best route that the others’ choices allow.',
       try: 'Cut the link 0–3 once the routes have converged: which networks have to choose a new route?',
     },
     zh: {
@@ -48,16 +69,22 @@ export const undecidedGadget = gadget(
   {
     en: {
       title: 'Two policies, two outcomes',
-      watch: 'To reach 0, network 1 prefers the route through 2, and 2 the route through 1. Only one of them gets its preferred route, depending on whose update arrives first.',
+      watch:
+        'To reach 0, network 1 prefers the route through 2, and 2 the route through 1. Only one of them gets its preferred route, depending on whose update arrives first.',
       try: 'Change the seed in the settings and see which network gets its preferred route.',
     },
     zh: {
       title: '两种策略，两种结局',
-      watch: '去往 0 时，网络 1 优先选经过 2 的路由，网络 2 优先选经过 1 的路由。两者只能满足一个，取决于谁的更新先到达。',
+      watch:
+        '去往 0 时，网络 1 优先选经过 2 的路由，网络 2 优先选经过 1 的路由。两者只能满足一个，取决于谁的更新先到达。',
       try: '在设置里换一个随机种子，看这次哪个网络用上了首选路由。',
     },
   },
-  [['0', '1'], ['0', '2'], ['1', '2']],
+  [
+    ['0', '1'],
+    ['0', '2'],
+    ['1', '2'],
+  ],
   ['1 2 0', '1 0', '2 1 0', '2 0'],
 );
 
@@ -66,7 +93,8 @@ export const badGadget = gadget(
   {
     en: {
       title: 'Three policies that never settle',
-      watch: 'Networks 1, 2 and 3 each prefer to reach 0 through a neighbour. Whenever one switches to that route, another loses its own, so the routes oscillate for ever.',
+      watch:
+        'Networks 1, 2 and 3 each prefer to reach 0 through a neighbour. Whenever one switches to that route, another loses its own, so the routes oscillate for ever.',
       try: 'Open “Metrics”: how many stable states does this network have? Then cut the link 1–3.',
     },
     zh: {

@@ -14,7 +14,8 @@ export const grid = routingScenario({
   text: {
     en: {
       title: 'Many ways of one length',
-      watch: 'In a grid of equal links, most destinations can be reached over two next hops at the same cost. The forwarding table holds both.',
+      watch:
+        'In a grid of equal links, most destinations can be reached over two next hops at the same cost. The forwarding table holds both.',
       try: 'Cut one of the two links of r11: its forwarding table then has a single next hop for every destination.',
     },
     zh: {
@@ -23,7 +24,9 @@ export const grid = routingScenario({
       try: '切断 r11 两条链路中的一条：它的转发表里，每个目的节点就只剩一个下一跳。',
     },
   },
-  nodes: rows.flatMap((row) => rows.map((column) => ({ ...plainNode(at(row, column)), drawn: { x: 160 * column, y: 100 * row } }))),
+  nodes: rows.flatMap((row) =>
+    rows.map((column) => ({ ...plainNode(at(row, column)), drawn: { x: 160 * column, y: 100 * row } })),
+  ),
   links: rows.flatMap((row) =>
     rows.flatMap((column) => [
       ...(column < SIDE ? [link(at(row, column), at(row, column + 1), {})] : []),

@@ -10,12 +10,14 @@ export const lostHello = routingScenario({
   text: {
     en: {
       title: 'Only silence tells',
-      watch: 'These routers detect a failed link only by missing Hellos. One Hello is lost at 20 s: nothing happens. At 32 s C–B is cut, and B is declared down only after 40 s without a Hello. In run B, Hellos come every second.',
+      watch:
+        'These routers detect a failed link only by missing Hellos. One Hello is lost at 20 s: nothing happens. At 32 s C–B is cut, and B is declared down only after 40 s without a Hello. In run B, Hellos come every second.',
       try: 'Compare for how long probes are lost in both runs. How many more Hellos does run B send?',
     },
     zh: {
       title: '只能靠沉默判断',
-      watch: '这些路由器只能靠 Hello 超时发现链路故障。20 s 时丢了一个 Hello，什么也没发生。32 s 时 C–B 被切断，要等 40 s 收不到 Hello，才判定 B 失效。运行 B 中，Hello 每秒发一次。',
+      watch:
+        '这些路由器只能靠 Hello 超时发现链路故障。20 s 时丢了一个 Hello，什么也没发生。32 s 时 C–B 被切断，要等 40 s 收不到 Hello，才判定 B 失效。运行 B 中，Hello 每秒发一次。',
       try: '比较两次运行里丢包持续了多久。运行 B 多发了多少 Hello？',
     },
   },
@@ -23,10 +25,24 @@ export const lostHello = routingScenario({
   // Over a media converter no end sees that the light is gone: only missing Hellos tell.
   links: links.map((link) => ({ ...link, detection: null })),
   processes: linkStateWithProbe('A', 'B', fullExchange, { interval: 200 * MILLISECOND }),
-  parameters: [...usualParameters, { sets: [{ protocol: 'link-state', config: 'helloInterval' }], maximum: 60 * SECOND }, { sets: [{ protocol: 'link-state', config: 'deadInterval' }], maximum: 240 * SECOND }],
+  parameters: [
+    ...usualParameters,
+    { sets: [{ protocol: 'link-state', config: 'helloInterval' }], maximum: 60 * SECOND },
+    { sets: [{ protocol: 'link-state', config: 'deadInterval' }], maximum: 240 * SECOND },
+  ],
   interventions: [
-    happens('hello-lost', 20 * SECOND - 100 * MILLISECOND, { kind: 'set-link', link: 'C-B', from: 'B', set: { loss: 1 } }),
-    happens('heard-again', 20 * SECOND + 100 * MILLISECOND, { kind: 'set-link', link: 'C-B', from: 'B', set: { loss: 0 } }),
+    happens('hello-lost', 20 * SECOND - 100 * MILLISECOND, {
+      kind: 'set-link',
+      link: 'C-B',
+      from: 'B',
+      set: { loss: 1 },
+    }),
+    happens('heard-again', 20 * SECOND + 100 * MILLISECOND, {
+      kind: 'set-link',
+      link: 'C-B',
+      from: 'B',
+      set: { loss: 0 },
+    }),
     happens('cut-C-B', 32 * SECOND, { kind: 'cut', link: 'C-B' }),
   ],
   horizon: 120 * SECOND,

@@ -11,7 +11,8 @@ export const ring = routingScenario({
   text: {
     en: {
       title: 'A loop that ends by itself',
-      watch: 'R1–R2 is cut at 11 s. R5 recomputes its routes half a second late. Until then, R1 and R5 send packets for R2 back and forth.',
+      watch:
+        'R1–R2 is cut at 11 s. R5 recomputes its routes half a second late. Until then, R1 and R5 send packets for R2 back and forth.',
       try: 'Step to the cut and follow one probe until its TTL is used up. Then set “extra delay of the slow router” to 0 in the settings: no loop forms.',
     },
     zh: {
@@ -28,7 +29,12 @@ export const ring = routingScenario({
     ['R4', 'R5'],
     ['R5', 'R1'],
   ].map(([a, b]) => link(a!, b!, { cost: 10, latency: 500 * MICROSECOND })),
-  processes: linkStateWithProbe('R1', 'R2', { spfInitial: 0, spfShort: 50 * MILLISECOND, lateRouter: 'R5', lateBy: 500 * MILLISECOND }, { interval: PROBE_INTERVAL }),
+  processes: linkStateWithProbe(
+    'R1',
+    'R2',
+    { spfInitial: 0, spfShort: 50 * MILLISECOND, lateRouter: 'R5', lateBy: 500 * MILLISECOND },
+    { interval: PROBE_INTERVAL },
+  ),
   parameters: [
     ...usualParameters,
     { sets: [{ protocol: 'link-state', config: 'lateRouter' }] },

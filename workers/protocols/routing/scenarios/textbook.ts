@@ -7,7 +7,8 @@ export const textbook = routingScenario({
   text: {
     en: {
       title: 'Dijkstra, one step at a time',
-      watch: 'The nearest node in the queue is settled. Then each of its links is relaxed: does it give a shorter path to the node at its other end?',
+      watch:
+        'The nearest node in the queue is settled. Then each of its links is relaxed: does it give a shorter path to the node at its other end?',
       try: 'Step forward, and guess before each step which node is settled next. Then select another node and choose “Start from here”.',
     },
     zh: {

@@ -4,18 +4,23 @@ import { fullExchange, link, linkStateWithProbe, plainNode, routingScenario, usu
 
 const cutAt = 12 * SECOND;
 
-/** The backbone and area 1 with one router in both: a cut in area 1 makes nobody in the backbone compute shortest paths (RFC 2328, section 3). */
+/**
+ * The backbone and area 1 with one router in both: a cut in area 1 makes nobody in the backbone compute shortest paths
+ * (RFC 2328, section 3).
+ */
 export const twoAreas = routingScenario({
   id: 'routing-two-areas',
   text: {
     en: {
       title: 'Two areas and a border router',
-      watch: 'D belongs to both areas. Into each, it advertises distances to the routers of the other, but no links. At 12 s E–F is cut in area 1: Dijkstra runs again for area 1, but not for area 0.',
+      watch:
+        'D belongs to both areas. Into each, it advertises distances to the routers of the other, but no links. At 12 s E–F is cut in area 1: Dijkstra runs again for area 1, but not for area 0.',
       try: 'Select A: its database has no link of area 1. Then cut A–B: which routers run Dijkstra now?',
     },
     zh: {
       title: '两个区域和一台边界路由器',
-      watch: 'D 同时属于两个区域。它向每个区域通告到另一区域各路由器的距离，但不通告具体链路。12 s 时区域 1 的 E–F 被切断：区域 1 要重新运行 Dijkstra 算法，区域 0 不需要。',
+      watch:
+        'D 同时属于两个区域。它向每个区域通告到另一区域各路由器的距离，但不通告具体链路。12 s 时区域 1 的 E–F 被切断：区域 1 要重新运行 Dijkstra 算法，区域 0 不需要。',
       try: '选中 A：它的数据库里没有区域 1 的链路。再切断 A–B：这次哪些路由器要运行 Dijkstra 算法？',
     },
   },
@@ -42,7 +47,12 @@ export const twoAreas = routingScenario({
       ['F', 'G', 20],
     ] as const
   ).map(([a, b, cost]) => link(a, b, { cost, latency: 2 * MILLISECOND })),
-  processes: linkStateWithProbe('A', 'F', { ...fullExchange, areas: ['A B C D', 'D E F G'] }, { interval: 20 * MILLISECOND }),
+  processes: linkStateWithProbe(
+    'A',
+    'F',
+    { ...fullExchange, areas: ['A B C D', 'D E F G'] },
+    { interval: 20 * MILLISECOND },
+  ),
   parameters: usualParameters,
   interventions: [happens('cut-E-F', cutAt, { kind: 'cut', link: 'E-F' })],
   horizon: 40 * SECOND,

@@ -7,7 +7,8 @@ export const twoWays = routingScenario({
   text: {
     en: {
       title: 'Two ways from A to B',
-      watch: 'A sends B a message every 200 ms. The path via C costs 20 and the path via D costs 30, so everything goes via C.',
+      watch:
+        'A sends B a message every 200 ms. The path via C costs 20 and the path via D costs 30, so everything goes via C.',
       try: 'Click the link between A and C and press X to cut it. How many messages are lost before A switches to the other path?',
     },
     zh: {

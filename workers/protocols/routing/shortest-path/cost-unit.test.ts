@@ -21,7 +21,9 @@ test('sums are those of decimal fractions, whatever they are made of', () => {
       const written = (count: number): number => Number(`${count}e-${decimals}`);
       const costs = units.map(written);
       const scale = costScale(5000, linksOf(costs));
-      expect(costs.reduce((sum, cost) => addCosts(sum, cost, scale), 0)).toBe(written(units.reduce((a, b) => a + b, 0)));
+      expect(costs.reduce((sum, cost) => addCosts(sum, cost, scale), 0)).toBe(
+        written(units.reduce((a, b) => a + b, 0)),
+      );
     }),
   );
 });

@@ -1,8 +1,9 @@
 import type { LinkSpec } from '../../../model/topology.ts';
 
 /**
- * Costs are decimal fractions, and a binary number holds few of those exactly: 0.1 + 0.2 > 0.3. So the costs of a network are counted
- * in one decimal unit in which they are whole numbers: sums are exact, in whatever order they are made.
+ * Costs are decimal fractions, and a binary number holds few of those exactly: 0.1 + 0.2 > 0.3. So the costs of a
+ * network are counted in one decimal unit in which they are whole numbers: sums are exact, in whatever order they are
+ * made.
  *
  * A scale says how many units make a cost of 1; it is a power of ten.
  */
@@ -16,9 +17,9 @@ const DECIMALS_MAX = 22;
 const scales = Array.from({ length: DECIMALS_MAX + 1 }, (_item, decimals) => Number(`1e${decimals}`));
 
 /**
- * The scale at which all costs of a network are whole. Where they have more digits than a way through all nodes leaves room for (12
- * with 1,000 nodes, counted from the largest cost on), the finest that does: the last digits are then rounded, once for each link.
- * Links that are cut count too, so that no cut changes the cost of a way.
+ * The scale at which all costs of a network are whole. Where they have more digits than a way through all nodes leaves
+ * room for (12 with 1,000 nodes, counted from the largest cost on), the finest that does: the last digits are then
+ * rounded, once for each link. Links that are cut count too, so that no cut changes the cost of a way.
  */
 export function costScale(nodes: number, links: readonly LinkSpec[]): number {
   const costs = links.flatMap(({ directions }) => [directions[0].cost, directions[1].cost]);

@@ -13,12 +13,13 @@ function isTight(graph: Graph, paths: ShortestPaths, node: number, edge: number)
 }
 
 /**
- * All u with d(u) + w(u, v) = d(v), for every v: each once, however many parallel edges lead there, in the order of settling.
- * Between nodes that are joined by zero-cost edges the relation can go both ways.
+ * All u with d(u) + w(u, v) = d(v), for every v: each once, however many parallel edges lead there, in the order of
+ * settling. Between nodes that are joined by zero-cost edges the relation can go both ways.
  */
 export function equalCostPredecessors(graph: Graph, paths: ShortestPaths): Predecessors {
   const offsets = new Int32Array(graph.size + 1);
-  // The last predecessor noted for a node: all edges of one u are looked at together, so it is enough to know parallel ones.
+  // The last predecessor noted for a node: all edges of one u are looked at together, so it is enough to know parallel
+  // ones.
   const last = new Int32Array(graph.size).fill(-1);
   eachTightEdge(graph, paths, (node, target) => {
     if (last[target] === node) return;
@@ -38,7 +39,11 @@ export function equalCostPredecessors(graph: Graph, paths: ShortestPaths): Prede
 }
 
 /** Visits the edges of the shortest-path graph, by node in the order of settling. */
-export function eachTightEdge(graph: Graph, paths: ShortestPaths, visit: (node: number, target: number, edge: number) => void): void {
+export function eachTightEdge(
+  graph: Graph,
+  paths: ShortestPaths,
+  visit: (node: number, target: number, edge: number) => void,
+): void {
   for (let index = 0; index < paths.settled; index++) {
     const node = paths.order[index]!;
     for (let edge = graph.offsets[node]!; edge < graph.offsets[node + 1]!; edge++) {
@@ -48,14 +53,14 @@ export function eachTightEdge(graph: Graph, paths: ShortestPaths, visit: (node: 
 }
 
 /**
- * The first hops of all shortest paths: bit b of node v is set when a shortest path from the source to v starts with the source's
- * b-th edge. `words` 32-bit words a node.
+ * The first hops of all shortest paths: bit b of node v is set when a shortest path from the source to v starts with
+ * the source's b-th edge. `words` 32-bit words a node.
  */
 export type FirstHops = { readonly words: number; readonly bits: Uint32Array };
 
 /**
- * RFC 2328 16.1: a destination takes over the next hops of all its equal-cost parents; one directly attached to the root has the
- * attaching edge.
+ * RFC 2328 16.1: a destination takes over the next hops of all its equal-cost parents; one directly attached to the
+ * root has the attaching edge.
  */
 export function firstHops(graph: Graph, paths: ShortestPaths): FirstHops {
   const first = graph.offsets[paths.source]!;
@@ -70,7 +75,8 @@ export function firstHops(graph: Graph, paths: ShortestPaths): FirstHops {
         return;
       }
       const grew = unite(bits, node * words, target * words, words);
-      // Only over a zero-cost edge can a node be settled before one of its predecessors: then what came after has to be told again.
+      // Only over a zero-cost edge can a node be settled before one of its predecessors: then what came after has to be
+      // told again.
       if (grew && graph.costs[edge] === 0) again = true;
     });
   }

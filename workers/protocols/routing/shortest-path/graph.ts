@@ -17,7 +17,13 @@ export type Graph = {
  * Builds the rows by counting: edges of one node keep the order in which they were given.
  * @param costs in units, of which `scale` make a cost of 1
  */
-export function buildGraph(size: number, sources: ArrayLike<number>, targets: ArrayLike<number>, costs: ArrayLike<number>, scale = 1): Graph {
+export function buildGraph(
+  size: number,
+  sources: ArrayLike<number>,
+  targets: ArrayLike<number>,
+  costs: ArrayLike<number>,
+  scale = 1,
+): Graph {
   const count = sources.length;
   const offsets = new Int32Array(size + 1);
   for (let edge = 0; edge < count; edge++) offsets[sources[edge]! + 1]!++;

@@ -14,7 +14,11 @@ const networks: fc.Arbitrary<Network> = fc.integer({ min: 1, max: 12 }).chain((s
   fc.record({
     size: fc.constant(size),
     edges: fc.array(
-      fc.record({ from: fc.nat(size - 1), to: fc.nat(size - 1), cost: fc.oneof(fc.nat(4), fc.integer({ min: 2 ** 49, max: 2 ** 49 + 1 })) }),
+      fc.record({
+        from: fc.nat(size - 1),
+        to: fc.nat(size - 1),
+        cost: fc.oneof(fc.nat(4), fc.integer({ min: 2 ** 49, max: 2 ** 49 + 1 })),
+      }),
       { maxLength: 40 },
     ),
   }),
@@ -42,7 +46,7 @@ function bellmanFord(network: Network, source: number): number[] {
 /** Nodes that can be reached from `start` over shortest-path edges without coming back to the source. */
 function reachable(network: Network, distances: readonly number[], source: number, start: number): Set<number> {
   const seen = new Set([start]);
-  for (let grew = true; grew; ) {
+  for (let grew = true; grew;) {
     grew = false;
     for (const { from, to, cost } of network.edges) {
       if (seen.has(from) && !seen.has(to) && to !== source && distances[from]! + cost === distances[to]) {
@@ -75,7 +79,9 @@ describe('shortest paths', () => {
         const order = [...paths.order.subarray(0, paths.settled)];
         expect(new Set(order).size).toBe(order.length);
         expect(order.length).toBe(bellmanFord(network, 0).filter((distance) => distance < Infinity).length);
-        for (let at = 1; at < order.length; at++) expect(paths.distances[order[at - 1]!]!).toBeLessThanOrEqual(paths.distances[order[at]!]!);
+        for (let at = 1; at < order.length; at++) {
+          expect(paths.distances[order[at - 1]!]!).toBeLessThanOrEqual(paths.distances[order[at]!]!);
+        }
       }),
     );
   });
@@ -88,7 +94,14 @@ describe('shortest paths', () => {
         const { offsets, nodes } = equalCostPredecessors(graph, shortestPaths(graph, 0));
         for (let node = 0; node < network.size; node++) {
           const expected = network.edges
-            .filter(({ from, to, cost }) => to === node && from !== node && node !== 0 && distances[from]! < Infinity && distances[from]! + cost === distances[to])
+            .filter(
+              ({ from, to, cost }) =>
+                to === node &&
+                from !== node &&
+                node !== 0 &&
+                distances[from]! < Infinity &&
+                distances[from]! + cost === distances[to],
+            )
             .map(({ from }) => from);
           const found = [...nodes.subarray(offsets[node], offsets[node + 1])];
           expect([...found].sort((a, b) => a - b)).toEqual([...new Set(expected)].sort((a, b) => a - b));
@@ -128,7 +141,14 @@ describe('shortest paths', () => {
   });
 
   test('the tree has one edge a settled node', () => {
-    const graph = graphOf({ size: 3, edges: [{ from: 0, to: 1, cost: 2 }, { from: 0, to: 1, cost: 1 }, { from: 1, to: 2, cost: 0 }] });
+    const graph = graphOf({
+      size: 3,
+      edges: [
+        { from: 0, to: 1, cost: 2 },
+        { from: 0, to: 1, cost: 1 },
+        { from: 1, to: 2, cost: 0 },
+      ],
+    });
     const paths = shortestPaths(graph, 0);
     expect([...paths.parents]).toEqual([-1, 1, 2]);
     const tight: number[] = [];
@@ -142,7 +162,10 @@ function readZoo(text: string): { readonly ids: string[]; readonly pairs: readon
   const ids = [...text.matchAll(/<node id="([^"]*)"/g)].map((match) => match[1]!);
   const pairs = new Map<string, readonly [string, string]>();
   for (const match of text.matchAll(/<edge [^>]*>/g)) {
-    const ends = [/source="([^"]*)"/.exec(match[0])![1]!, /target="([^"]*)"/.exec(match[0])![1]!].sort() as [string, string];
+    const ends = [/source="([^"]*)"/.exec(match[0])![1]!, /target="([^"]*)"/.exec(match[0])![1]!].sort() as [
+      string,
+      string,
+    ];
     if (ends[0] !== ends[1]) pairs.set(ends.join('|'), ends);
   }
   return { ids, pairs: [...pairs.values()] };

@@ -16,7 +16,10 @@ export type ShortestPaths = {
   readonly source: number;
   /** By node; Infinity where there is no way. */
   readonly distances: Float64Array;
-  /** By node: the row index of the edge over which it was first reached at its distance, or −1. These edges form a shortest-path tree. */
+  /**
+   * By node: the row index of the edge over which it was first reached at its distance, or −1. These edges form a
+   * shortest-path tree.
+   */
   readonly parents: Int32Array;
   /** Nodes in the order in which they were settled; the first `settled` entries count. */
   readonly order: Int32Array;
@@ -39,10 +42,14 @@ export function createScratch(size: number): Scratch {
 }
 
 /**
- * Dijkstra's algorithm (Dijkstra 1959) with a binary heap whose entries move when a distance falls, so that it never holds
- * more than one entry a node. Of equal distances the lower node number is settled first: the same everywhere.
+ * Dijkstra's algorithm (Dijkstra 1959) with a binary heap whose entries move when a distance falls, so that it never
+ * holds more than one entry a node. Of equal distances the lower node number is settled first: the same everywhere.
  */
-export function shortestPaths(graph: Graph, source: number, scratch: Scratch = createScratch(graph.size)): ShortestPaths {
+export function shortestPaths(
+  graph: Graph,
+  source: number,
+  scratch: Scratch = createScratch(graph.size),
+): ShortestPaths {
   const { offsets, targets, costs, size } = graph;
   const { distances, parents, order, heapKeys, heapNodes, places } = scratch;
   distances.fill(Infinity, 0, size);
@@ -103,7 +110,10 @@ function sink(scratch: Scratch, key: number, node: number, length: number): void
     if (child >= length) break;
     let childKey = heapKeys[child]!;
     const right = child + 1;
-    if (right < length && (heapKeys[right]! < childKey || (heapKeys[right] === childKey && heapNodes[right]! < heapNodes[child]!))) {
+    if (
+      right < length &&
+      (heapKeys[right]! < childKey || (heapKeys[right] === childKey && heapNodes[right]! < heapNodes[child]!))
+    ) {
       child = right;
       childKey = heapKeys[right]!;
     }

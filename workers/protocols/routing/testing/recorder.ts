@@ -4,7 +4,12 @@ import type { Interface, Routes, Self } from '../../../model/protocol.ts';
 import { emptyTable } from '../../../model/table.ts';
 import type { Topology } from '../../../model/topology.ts';
 
-export type Sent<Message> = { readonly to: string; readonly message: Message; readonly link: string | null; readonly background: boolean };
+export type Sent<Message> = {
+  readonly to: string;
+  readonly message: Message;
+  readonly link: string | null;
+  readonly background: boolean;
+};
 
 /** A process's surroundings, made by hand: what it does is kept, and the test is the clock. */
 export class Recorder<Config, Message, Timer extends string> implements Self<Config, Message, Timer> {
@@ -19,7 +24,12 @@ export class Recorder<Config, Message, Timer extends string> implements Self<Con
   readonly timers = new Map<Timer, number>();
   routes: Routes = emptyTable();
 
-  constructor(id: string, config: Config, links: readonly Interface[] = [], topology: Topology = { nodes: [], links: [] }) {
+  constructor(
+    id: string,
+    config: Config,
+    links: readonly Interface[] = [],
+    topology: Topology = { nodes: [], links: [] },
+  ) {
     this.id = id;
     this.config = config;
     this.links = links;

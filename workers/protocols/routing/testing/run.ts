@@ -17,8 +17,18 @@ export function at(time: Nanoseconds, action: Intervention, order = 0): Addresse
 }
 
 /** Runs a scenario to `until`, with its own interventions and more. */
-export function run(scenario: Scenario, until: Nanoseconds, interventions: readonly AddressedIntervention[] = [], limit = 2_000_000): Run {
-  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: [...scenario.interventions, ...interventions] });
+export function run(
+  scenario: Scenario,
+  until: Nanoseconds,
+  interventions: readonly AddressedIntervention[] = [],
+  limit = 2_000_000,
+): Run {
+  const kernel = new Kernel({
+    scenario,
+    seed: scenario.seed,
+    registry,
+    interventions: [...scenario.interventions, ...interventions],
+  });
   const events: TapeEvent[] = [];
   while (events.length < limit) {
     const event = kernel.step(until);
@@ -34,7 +44,10 @@ type Edge = readonly [a: string, b: string, direction?: Partial<LinkDirection>, 
 /** A network of Link-State routers, 1 ms between neighbours. */
 export function network(edges: readonly Edge[], config: JsonObject = {}, more: Partial<Scenario> = {}): Scenario {
   const ids = [...new Set(edges.flatMap(([a, b]) => [a, b]))].sort();
-  const links = edges.map(([a, b, direction, id]): LinkSpec => ({ ...link(a, b, { latency: MILLISECOND, ...direction }), ...(id !== undefined && { id }) }));
+  const links = edges.map(([a, b, direction, id]): LinkSpec => ({
+    ...link(a, b, { latency: MILLISECOND, ...direction }),
+    ...(id !== undefined && { id }),
+  }));
   return routingScenario({
     id: 'routing-test',
     text: { en: { title: '', watch: '', try: '' }, zh: { title: '', watch: '', try: '' } },
@@ -46,7 +59,10 @@ export function network(edges: readonly Edge[], config: JsonObject = {}, more: P
 }
 
 export function ringOf(size: number, config: JsonObject = {}): Scenario {
-  return network(Array.from({ length: size }, (_item, index) => [`r${index}`, `r${(index + 1) % size}`] as const), config);
+  return network(
+    Array.from({ length: size }, (_item, index) => [`r${index}`, `r${(index + 1) % size}`] as const),
+    config,
+  );
 }
 
 export function stateOf({ kernel }: Run, node: string): State {
@@ -55,17 +71,27 @@ export function stateOf({ kernel }: Run, node: string): State {
   return state as State;
 }
 
-export type Noted = { readonly event: number; readonly time: Nanoseconds; readonly node: string | null; readonly args: NoteArgs };
+export type Noted = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly node: string | null;
+  readonly args: NoteArgs;
+};
 
 /** All notes of one kind, in order. */
 export function notes({ events }: Run, key: string): Noted[] {
   return events.flatMap(({ event, time, node, effects }) =>
-    effects.flatMap((effect) => (effect.kind === 'note' && effect.key === key ? [{ event, time, node, args: effect.args }] : [])),
+    effects.flatMap((effect) =>
+      effect.kind === 'note' && effect.key === key ? [{ event, time, node, args: effect.args }] : [],
+    ),
   );
 }
 
 /** Events of one kind of message received. */
-export function received({ events }: Run, kind: string): (TapeEvent & { readonly input: Extract<Input, { kind: 'receive' }> })[] {
+export function received(
+  { events }: Run,
+  kind: string,
+): (TapeEvent & { readonly input: Extract<Input, { kind: 'receive' }> })[] {
   return events.flatMap((event) => {
     const { input } = event;
     if (input.kind !== 'receive') return [];

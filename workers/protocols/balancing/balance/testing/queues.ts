@@ -1,6 +1,6 @@
 /**
- * Queues whose answers are known, and what is measured of them. µ = 1 a second everywhere, and links that cost next to no time:
- * what is measured is the queue. The first requests do not count: they came to an empty system.
+ * Queues whose answers are known, and what is measured of them. µ = 1 a second everywhere, and links that cost next to
+ * no time: what is measured is the queue. The first requests do not count: they came to an empty system.
  */
 import { Kernel } from '../../../../kernel/kernel.ts';
 import type { TapeEvent } from '../../../../model/event.ts';
@@ -15,9 +15,15 @@ export type Queue = {
   readonly name: string;
   readonly servers: number;
   readonly config: JsonObject;
-  /** What theory says, in s: the mean time in the system, the mean wait in the line, the 99th percentile of the time in the system. */
+  /**
+   * What theory says, in s: the mean time in the system, the mean wait in the line, the 99th percentile of the time in
+   * the system.
+   */
   readonly theory: { readonly [figure in Figure]?: number };
-  /** So many do not count, and so many of each seed do in a long run: enough for a 95 % interval of about 2 % over ten seeds. */
+  /**
+   * So many do not count, and so many of each seed do in a long run: enough for a 95 % interval of about 2 % over ten
+   * seeds.
+   */
   readonly warmUp: number;
   readonly requests: number;
   /** In a short run, whose interval is wider. */
@@ -31,17 +37,40 @@ function warmUpFor(load: number): number {
   return Math.ceil((5 * load) / (1 - Math.sqrt(load)) ** 2);
 }
 
-/** M/M/1 (Kleinrock: "Queueing Systems", volume 1, section 3.2): the time in the system is exponential with mean 1 / (1 − ρ). */
+/**
+ * M/M/1 (Kleinrock: "Queueing Systems", volume 1, section 3.2): the time in the system is exponential with mean 1 / (1
+ * − ρ).
+ */
 function mm1(rate: number, requests: number, short: number, ...onlyLong: Figure[]): Queue {
-  return { name: `M/M/1, ρ ${rate}`, servers: 1, config: { rate }, theory: { mean: 1 / (1 - rate), p99: Math.log(100) / (1 - rate) }, warmUp: warmUpFor(rate), requests, short, onlyLong };
+  return {
+    name: `M/M/1, ρ ${rate}`,
+    servers: 1,
+    config: { rate },
+    theory: { mean: 1 / (1 - rate), p99: Math.log(100) / (1 - rate) },
+    warmUp: warmUpFor(rate),
+    requests,
+    short,
+    onlyLong,
+  };
 }
 
 /** M/D/1 (section 5.6, Pollaczek–Khinchin): mean wait ρ / (2 (1 − ρ)). */
 function md1(rate: number, requests: number, short: number): Queue {
-  return { name: `M/D/1, ρ ${rate}`, servers: 1, config: { rate, service: 'constant' }, theory: { wait: rate / (2 * (1 - rate)) }, warmUp: warmUpFor(rate), requests, short };
+  return {
+    name: `M/D/1, ρ ${rate}`,
+    servers: 1,
+    config: { rate, service: 'constant' },
+    theory: { wait: rate / (2 * (1 - rate)) },
+    warmUp: warmUpFor(rate),
+    requests,
+    short,
+  };
 }
 
-/** The mean time of those who join the shorter of d lines drawn at random, of very many (Mitzenmacher 2001, theorem 1): Σ λ^((d^i − d) / (d − 1)), i ≥ 1. */
+/**
+ * The mean time of those who join the shorter of d lines drawn at random, of very many (Mitzenmacher 2001, theorem 1):
+ * Σ λ^((d^i − d) / (d − 1)), i ≥ 1.
+ */
 export function meanOfChoices(rate: number, choices: number): number {
   let sum = 0;
   for (let i = 1; i <= 12; i++) sum += rate ** ((choices ** i - choices) / (choices - 1));
@@ -71,8 +100,24 @@ export const queues: readonly Queue[] = [
   md1(0.5, 20_000, 2000),
   md1(0.8, 400_000, 4000),
   // Erlang C (Kleinrock, section 3.5): 0.7111 of the requests wait, for 0.7111 / (2 − 1.6) on average.
-  { name: 'M/M/2, ρ 0.8', servers: 1, config: { rate: 1.6, workers: 2 }, theory: { wait: 0.7111 / (2 - 1.6) }, warmUp: warmUpFor(0.8), requests: 400_000, short: 4000 },
-  { name: 'random, λ 0.8, 10 servers', servers: 10, config: { rate: 8, policy: 'random' }, theory: { mean: 5 }, warmUp: 10 * warmUpFor(0.8), requests: 100_000, short: 5000 },
+  {
+    name: 'M/M/2, ρ 0.8',
+    servers: 1,
+    config: { rate: 1.6, workers: 2 },
+    theory: { wait: 0.7111 / (2 - 1.6) },
+    warmUp: warmUpFor(0.8),
+    requests: 400_000,
+    short: 4000,
+  },
+  {
+    name: 'random, λ 0.8, 10 servers',
+    servers: 10,
+    config: { rate: 8, policy: 'random' },
+    theory: { mean: 5 },
+    warmUp: 10 * warmUpFor(0.8),
+    requests: 100_000,
+    short: 5000,
+  },
   supermarket(0.8, 2, 60_000),
   supermarket(0.8, 3, 60_000),
   supermarket(0.9, 2, 60_000),
@@ -95,7 +140,15 @@ export function measure({ servers, config, warmUp }: Queue, counted: number, see
     servers,
     direction: { latency: MICROSECOND, bandwidth: 0 },
     horizon: 9_000_000 * SECOND,
-    config: { arrivals: 'poisson', service: 'exponential', serviceMean: SECOND, queueLimit: 1_000_000, connectionsMax: 0, requests, ...config },
+    config: {
+      arrivals: 'poisson',
+      service: 'exponential',
+      serviceMean: SECOND,
+      queueLimit: 1_000_000,
+      connectionsMax: 0,
+      requests,
+      ...config,
+    },
   });
   const unjudged = registry.map((entry) => ({ ...entry, invariants: [], metrics: [], charts: [] }));
   const kernel = new Kernel({ scenario, seed, registry: unjudged, interventions: [] });
@@ -133,8 +186,9 @@ class Observer {
       if (effect.kind !== 'note') continue;
       const request = Number(effect.args['request']);
       if (effect.key === 'balance.arrive') this.#arrived(request, time / SECOND);
-      else if (effect.key === 'balance.done') this.#done(request, time / SECOND, (Number(effect.args['took']) * MILLISECOND) / SECOND);
-      else if (effect.key === 'balance.served' && request > this.#warmUp) {
+      else if (effect.key === 'balance.done') {
+        this.#done(request, time / SECOND, (Number(effect.args['took']) * MILLISECOND) / SECOND);
+      } else if (effect.key === 'balance.served' && request > this.#warmUp) {
         this.#waits += (Number(effect.args['waited']) * MILLISECOND) / SECOND;
         this.#served++;
       }
@@ -164,7 +218,12 @@ class Observer {
     const mean = sorted.reduce((sum, latency) => sum + latency, 0) / sorted.length;
     const time = this.#until - this.#from;
     const rate = sorted.length / time;
-    return { mean, wait: this.#waits / this.#served, p99: sorted[Math.ceil(0.99 * sorted.length) - 1]!, little: this.#area / time / (rate * mean) };
+    return {
+      mean,
+      wait: this.#waits / this.#served,
+      p99: sorted[Math.ceil(0.99 * sorted.length) - 1]!,
+      little: this.#area / time / (rate * mean),
+    };
   }
 }
 

@@ -11,17 +11,44 @@ import { balanceScenario } from '../../scenarios/build.ts';
 
 const text = { title: '', watch: '', try: '' };
 
-export type Shape = { readonly clients?: number; readonly balancers?: number; readonly servers: number; readonly direction?: Partial<LinkDirection>; readonly bugs?: readonly string[]; readonly seed?: number };
+export type Shape = {
+  readonly clients?: number;
+  readonly balancers?: number;
+  readonly servers: number;
+  readonly direction?: Partial<LinkDirection>;
+  readonly bugs?: readonly string[];
+  readonly seed?: number;
+};
 
 /** With links of half a millisecond, unless another `direction` is given. */
 export function systemOf({ seed = 1, direction, ...shape }: Shape, config: JsonObject): Scenario {
   const near = { latency: MILLISECOND / 2, ...direction };
-  return { ...balanceScenario({ id: 'balance-test', en: text, zh: text, horizon: 3600 * SECOND, config, ...shape, direction: near }), seed };
+  return {
+    ...balanceScenario({
+      id: 'balance-test',
+      en: text,
+      zh: text,
+      horizon: 3600 * SECOND,
+      config,
+      ...shape,
+      direction: near,
+    }),
+    seed,
+  };
 }
 
 /** Runs it to quiescence or to the horizon, and forgets its events unless they are looked at. */
-export function runSystem(scenario: Scenario, look: (event: TapeEvent) => void = () => undefined, interventions: readonly AddressedIntervention[] = []): Kernel {
-  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: [...scenario.interventions, ...interventions] });
+export function runSystem(
+  scenario: Scenario,
+  look: (event: TapeEvent) => void = () => undefined,
+  interventions: readonly AddressedIntervention[] = [],
+): Kernel {
+  const kernel = new Kernel({
+    scenario,
+    seed: scenario.seed,
+    registry,
+    interventions: [...scenario.interventions, ...interventions],
+  });
   while (!kernel.settled) {
     const event = kernel.step(scenario.horizon);
     if (!event) break;
@@ -42,10 +69,16 @@ export function violationsOf(kernel: Kernel): readonly string[] {
 export type Noted = { readonly time: number; readonly args: NoteArgs };
 
 /** The notes of one kind in a run. */
-export function notesOfRun(scenario: Scenario, key: string, interventions: readonly AddressedIntervention[] = []): { readonly kernel: Kernel; readonly notes: readonly Noted[] } {
+export function notesOfRun(
+  scenario: Scenario,
+  key: string,
+  interventions: readonly AddressedIntervention[] = [],
+): { readonly kernel: Kernel; readonly notes: readonly Noted[] } {
   const notes: Noted[] = [];
   const collect = (event: TapeEvent): void => {
-    for (const effect of event.effects) if (effect.kind === 'note' && effect.key === key) notes.push({ time: event.time, args: effect.args });
+    for (const effect of event.effects) {
+      if (effect.kind === 'note' && effect.key === key) notes.push({ time: event.time, args: effect.args });
+    }
   };
   const kernel = runSystem(scenario, collect, interventions);
   return { kernel, notes };

@@ -5,5 +5,16 @@ import { kafkaScenario } from '../../scenarios/kafka-build.ts';
 
 export function clusterOf(config: JsonObject = {}, more: Partial<Scenario> = {}): Scenario {
   const nothing = { title: '', watch: '', try: '' };
-  return { ...kafkaScenario({ id: 'broker-test', en: nothing, zh: nothing, producers: ['shop'], consumers: ['c1', 'c2'], config, parameters: [] }), ...more };
+  return {
+    ...kafkaScenario({
+      id: 'broker-test',
+      en: nothing,
+      zh: nothing,
+      producers: ['shop'],
+      consumers: ['c1', 'c2'],
+      config,
+      parameters: [],
+    }),
+    ...more,
+  };
 }

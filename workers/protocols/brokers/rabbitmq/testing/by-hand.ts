@@ -32,23 +32,59 @@ export function timeOf(step: number): Nanoseconds {
   return BEGIN + step * STEP;
 }
 
-export function play(definitions: Json, steps: readonly Step[], { until = timeOf(steps.length + 5), config = {}, actions = [] }: { readonly until?: Nanoseconds; readonly config?: JsonObject; readonly actions?: readonly AddressedIntervention[] } = {}): Played {
+export function play(
+  definitions: Json,
+  steps: readonly Step[],
+  {
+    until = timeOf(steps.length + 5),
+    config = {},
+    actions = [],
+  }: {
+    readonly until?: Nanoseconds;
+    readonly config?: JsonObject;
+    readonly actions?: readonly AddressedIntervention[];
+  } = {},
+): Played {
   const processes = [
     { protocol: 'tcp', nodes: 'all', config: { carries: ['rabbitmq'] } },
-    { protocol: 'rabbitmq', nodes: 'all', config: { brokers: ['b'], definitions, networkRecoveryInterval: 100 * SECOND, ...config } },
+    {
+      protocol: 'rabbitmq',
+      nodes: 'all',
+      config: { brokers: ['b'], definitions, networkRecoveryInterval: 100 * SECOND, ...config },
+    },
   ] as const;
   const topology = { nodes: ['b', ...programs].map(nodeOf), links: programs.map((program) => linkOf(program, 'b')) };
   const workload = steps.map(([program, request], at) => ask(timeOf(at), program, 'rabbitmq', request));
-  const kernel = new Kernel(setupOf(scenarioOf(topology, processes, { workload, horizon: 100 * SECOND }), [tcpDefinition, rabbitmqDefinition], actions));
+  const kernel = new Kernel(
+    setupOf(
+      scenarioOf(topology, processes, { workload, horizon: 100 * SECOND }),
+      [tcpDefinition, rabbitmqDefinition],
+      actions,
+    ),
+  );
   const events = eventsOf(kernel, until);
   if (kernel.halt) throw new Error(JSON.stringify(kernel.halt));
-  const heard = (program: string): readonly Message[] => events.flatMap(({ node, process, input }) => (node === program && process === 'rabbitmq' && input.kind === 'receive' && (input.message as Message).kind !== 'Handshake' ? [input.message as Message] : []));
+  const heard = (program: string): readonly Message[] =>
+    events.flatMap(({ node, process, input }) =>
+      node === program &&
+      process === 'rabbitmq' &&
+      input.kind === 'receive' &&
+      (input.message as Message).kind !== 'Handshake'
+        ? [input.message as Message]
+        : [],
+    );
   return {
     events,
     kernel,
     heard,
-    got: (program) => heard(program).flatMap((message) => (message.kind === 'Deliver' ? [`${message.number}${message.redelivered ? '*' : ''}`] : [])),
-    ready: (queue) => tableValues(tableGet((kernel.look.state('b', 'rabbitmq') as BrokerState).queues, queue)!.ready).map(({ number }) => number),
+    got: (program) =>
+      heard(program).flatMap((message) =>
+        message.kind === 'Deliver' ? [`${message.number}${message.redelivered ? '*' : ''}`] : [],
+      ),
+    ready: (queue) =>
+      tableValues(tableGet((kernel.look.state('b', 'rabbitmq') as BrokerState).queues, queue)!.ready).map(
+        ({ number }) => number,
+      ),
   };
 }
 

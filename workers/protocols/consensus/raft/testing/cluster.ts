@@ -1,4 +1,7 @@
-/** A handful of Raft servers without a network: messages lie there until somebody delivers or drops them, and time passes when told. */
+/**
+ * A handful of Raft servers without a network: messages lie there until somebody delivers or drops them, and time
+ * passes when told.
+ */
 import type { NoteArgs } from '../../../../model/event.ts';
 import type { Json } from '../../../../model/json.ts';
 import type { Interface, Self } from '../../../../model/protocol.ts';
@@ -7,7 +10,12 @@ import type { NodeId, Topology } from '../../../../model/topology.ts';
 import { raft } from '../protocol.ts';
 import type { Config, Disk, Message, Request, State, Timer, Told } from '../state.ts';
 
-export type Flying = { readonly from: NodeId; readonly to: NodeId; readonly message: Message; readonly sentAt: Nanoseconds };
+export type Flying = {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: Message;
+  readonly sentAt: Nanoseconds;
+};
 
 /** What came of one thing that happened. */
 export type Outcome =
@@ -51,7 +59,10 @@ class Surroundings implements Self<Config, Message, Timer> {
   bug(name: string): boolean {
     return this.#cluster.bugs.has(name);
   }
-  /** Of n servers the first draws nothing, the second 1/n of the range, and so on, and each the next one's part the next time. */
+  /**
+   * Of n servers the first draws nothing, the second 1/n of the range, and so on, and each the next one's part the next
+   * time.
+   */
   random(below: number): number {
     const place = this.#cluster.ids.indexOf(this.id) + this.#draws++;
     return Math.floor((below * (place % this.#cluster.ids.length)) / this.#cluster.ids.length);
@@ -150,7 +161,10 @@ export class Cluster {
     const server = this.server(id);
     if (!server.state) return;
     // What a snapshot holds is told by the process above.
-    server.state = request.kind === 'snapshot' ? raft.told!(server.self, server.state, 'kv', request) : raft.request!(server.self, server.state, request);
+    server.state =
+      request.kind === 'snapshot'
+        ? raft.told!(server.self, server.state, 'kv', request)
+        : raft.request!(server.self, server.state, request);
   }
 
   /** @returns whether it got there. */
@@ -170,7 +184,9 @@ export class Cluster {
 
   /** The next timer that runs out, the earliest first, then the one that was set first. */
   nextTimer(): { readonly id: NodeId; readonly timer: Timer; readonly at: Nanoseconds } | null {
-    const timers = [...this.servers].flatMap(([id, { self }]) => [...self.timers].map(([timer, { at, order }]) => ({ id, timer, at, order })));
+    const timers = [...this.servers].flatMap(([id, { self }]) =>
+      [...self.timers].map(([timer, { at, order }]) => ({ id, timer, at, order })),
+    );
     return timers.sort((a, b) => a.at - b.at || a.order - b.order)[0] ?? null;
   }
 

@@ -21,7 +21,13 @@ export class Lone {
     const { terms = [], currentTerm = terms.at(-1) ?? 0, votedFor = null } = initial;
     for (const bug of bugs) this.cluster.bugs.add(bug);
     const commands = terms.map((_term, at) => `c${at + 1}`);
-    this.cluster.add(['S1', 'S2', 'S3', 'S4', 'S5'], () => ({ ...raftDefaults, noOp: false, stateMachine: 'kv', initial: { currentTerm, votedFor, terms, commands }, ...config }));
+    this.cluster.add(['S1', 'S2', 'S3', 'S4', 'S5'], () => ({
+      ...raftDefaults,
+      noOp: false,
+      stateMachine: 'kv',
+      initial: { currentTerm, votedFor, terms, commands },
+      ...config,
+    }));
     this.#listen();
   }
 
@@ -84,16 +90,50 @@ export class Lone {
   }
 
   requestVote(from: NodeId, more: Partial<Extract<Message, { kind: 'RequestVote' }>> = {}): void {
-    this.receive(from, { kind: 'RequestVote', term: this.state.currentTerm, candidateId: from, lastLogIndex: 0, lastLogTerm: 0, preVote: false, transfer: false, ...more });
+    this.receive(from, {
+      kind: 'RequestVote',
+      term: this.state.currentTerm,
+      candidateId: from,
+      lastLogIndex: 0,
+      lastLogTerm: 0,
+      preVote: false,
+      transfer: false,
+      ...more,
+    });
   }
   vote(from: NodeId, more: Partial<Extract<Message, { kind: 'RequestVoteReply' }>> = {}): void {
-    this.receive(from, { kind: 'RequestVoteReply', term: this.state.currentTerm, voteGranted: true, preVote: false, ...more });
+    this.receive(from, {
+      kind: 'RequestVoteReply',
+      term: this.state.currentTerm,
+      voteGranted: true,
+      preVote: false,
+      ...more,
+    });
   }
   appendEntries(from: NodeId, more: Partial<Extract<Message, { kind: 'AppendEntries' }>> = {}): void {
-    this.receive(from, { kind: 'AppendEntries', term: this.state.currentTerm, leaderId: from, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0, round: 1, ...more });
+    this.receive(from, {
+      kind: 'AppendEntries',
+      term: this.state.currentTerm,
+      leaderId: from,
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+      entries: [],
+      leaderCommit: 0,
+      round: 1,
+      ...more,
+    });
   }
   reply(from: NodeId, more: Partial<Extract<Message, { kind: 'AppendEntriesReply' }>> = {}): void {
-    this.receive(from, { kind: 'AppendEntriesReply', term: this.state.currentTerm, success: true, matchIndex: 0, conflictTerm: 0, conflictIndex: 0, round: 1, ...more });
+    this.receive(from, {
+      kind: 'AppendEntriesReply',
+      term: this.state.currentTerm,
+      success: true,
+      matchIndex: 0,
+      conflictTerm: 0,
+      conflictIndex: 0,
+      round: 1,
+      ...more,
+    });
   }
 
   /** Makes it the leader of the next term. */

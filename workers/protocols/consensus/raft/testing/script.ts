@@ -1,6 +1,6 @@
 /**
- * Golden transcripts, in the manner of etcd/raft's datadriven tests: a file of commands, and under each, after `----`, what
- * came of it. A blank line ends what came of it; `#` begins a comment.
+ * Golden transcripts, in the manner of etcd/raft's datadriven tests: a file of commands, and under each, after `----`,
+ * what came of it. A blank line ends what came of it; `#` begins a comment.
  */
 import type { Json } from '../../../../model/json.ts';
 import { MILLISECOND, parseDuration } from '../../../../model/time.ts';
@@ -10,16 +10,22 @@ import type { Config, Request, Timer } from '../state.ts';
 import { Cluster, type Flying, type Outcome } from './cluster.ts';
 import { printLog, printMessage, printOutcomes, printServer } from './print.ts';
 
-/** Runs a transcript's commands; several lines together have their outcome together. @returns the transcript as it should be. */
+/**
+ * Runs a transcript's commands; several lines together have their outcome together.
+ * @returns the transcript as it should be.
+ */
 export function runTranscript(text: string): string {
   const script = new Script();
-  const blocks = text.trim().split(/\n{2,}/).map((block) => {
-    const lines = block.split('\n');
-    const end = lines.indexOf('----');
-    const commands = end < 0 ? lines : lines.slice(0, end);
-    const said = commands.filter((line) => !line.startsWith('#')).flatMap((line) => script.run(line));
-    return [...commands, '----', ...(said.length > 0 ? said : ['ok'])].join('\n');
-  });
+  const blocks = text
+    .trim()
+    .split(/\n{2,}/)
+    .map((block) => {
+      const lines = block.split('\n');
+      const end = lines.indexOf('----');
+      const commands = end < 0 ? lines : lines.slice(0, end);
+      const said = commands.filter((line) => !line.startsWith('#')).flatMap((line) => script.run(line));
+      return [...commands, '----', ...(said.length > 0 ? said : ['ok'])].join('\n');
+    });
   return `${blocks.join('\n\n')}\n`;
 }
 
@@ -45,7 +51,10 @@ class Script {
         this.#settings = { ...this.#settings, ...settingsOf(args) };
         return [];
       case 'add-nodes':
-        return this.#add(Array.from({ length: Number(id) }, (_item, at) => String(this.#cluster.ids.length + at + 1)), settingsOf(args.slice(1)));
+        return this.#add(
+          Array.from({ length: Number(id) }, (_item, at) => String(this.#cluster.ids.length + at + 1)),
+          settingsOf(args.slice(1)),
+        );
       case 'add-node':
         return this.#add([id], settingsOf(args.slice(1)));
       case 'bug':
@@ -94,7 +103,9 @@ class Script {
         this.#cluster.start(id);
         return [];
       case 'print':
-        return id === 'log' ? printLog(second, this.#cluster.server(second)) : printServer(second, this.#cluster.server(second));
+        return id === 'log'
+          ? printLog(second, this.#cluster.server(second))
+          : printServer(second, this.#cluster.server(second));
       default:
         throw new Error(`Unknown command ${command}`);
     }
@@ -114,7 +125,9 @@ class Script {
   /** Of the messages on their way `from->to`, all, or the first so many; `*` is anybody. */
   #chosen([way = '', count = '']: readonly string[]): Flying[] {
     const [from, to] = way.split('->');
-    const there = this.#cluster.flying.filter((flying) => (from === '*' || flying.from === from) && (to === '*' || flying.to === to));
+    const there = this.#cluster.flying.filter(
+      (flying) => (from === '*' || flying.from === from) && (to === '*' || flying.to === to),
+    );
     return count === '' ? there : there.slice(0, Number(count));
   }
 
@@ -155,7 +168,10 @@ class Script {
     for (let next = cluster.nextTimer(); next && next.at <= end; next = cluster.nextTimer()) {
       cluster.now = next.at;
       cluster.expire(next.id, next.timer);
-      lines.push(`${next.id}: ${next.timer} timer at ${this.#time()}`, ...printOutcomes(cluster.takeOutcomes()).map((outcome) => `  ${outcome}`));
+      lines.push(
+        `${next.id}: ${next.timer} timer at ${this.#time()}`,
+        ...printOutcomes(cluster.takeOutcomes()).map((outcome) => `  ${outcome}`),
+      );
     }
     cluster.now = end;
     return lines;
@@ -197,7 +213,10 @@ function durationOf(text: string): number {
   return duration;
 }
 
-/** `name=value`: true and false, numbers, durations, lists with commas; `log=1124 term=5` begins a server in the middle of a story. */
+/**
+ * `name=value`: true and false, numbers, durations, lists with commas; `log=1124 term=5` begins a server in the middle
+ * of a story.
+ */
 function settingsOf(args: readonly string[]): Settings {
   const settings: { [name: string]: Json } = {};
   let terms: readonly number[] | null = null;

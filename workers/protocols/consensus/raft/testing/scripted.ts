@@ -1,4 +1,7 @@
-/** Stories that are told from outside: nobody times out, whoever is to stand is told to, and links and crashes come when they are meant to. */
+/**
+ * Stories that are told from outside: nobody times out, whoever is to stand is told to, and links and crashes come when
+ * they are meant to.
+ */
 import type { AddressedIntervention, Intervention } from '../../../../model/intervention.ts';
 import type { Scenario, WorkloadRequest } from '../../../../model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../model/time.ts';
@@ -19,14 +22,31 @@ export function termsOf(done: Run, node: NodeId): string {
 }
 
 /** Servers with these logs, all in `term`, 1 ms from each other; heartbeats every 20 ms. */
-export function withLogs(logs: Readonly<Record<NodeId, string>>, term: number, more: Partial<Scenario> = {}, config: Partial<Config> = {}): Scenario {
+export function withLogs(
+  logs: Readonly<Record<NodeId, string>>,
+  term: number,
+  more: Partial<Scenario> = {},
+  config: Partial<Config> = {},
+): Scenario {
   const servers = Object.keys(logs);
-  const patient = { electionTimeoutMin: 1000 * SECOND, electionTimeoutMax: 1000 * SECOND, heartbeatInterval: ms(20), noOp: false, voters: servers, ...config };
+  const patient = {
+    electionTimeoutMin: 1000 * SECOND,
+    electionTimeoutMax: 1000 * SECOND,
+    heartbeatInterval: ms(20),
+    noOp: false,
+    voters: servers,
+    ...config,
+  };
   return raftScenario({
     id: 'raft-test',
     text: { en: { title: '', watch: '', try: '' }, zh: { title: '', watch: '', try: '' } },
     topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: MILLISECOND, jitter: 0 }) },
-    processes: servers.map((server) => raftOn([server], { ...patient, initial: { currentTerm: term, votedFor: null, terms: logs[server]!.split('').map(Number) } })),
+    processes: servers.map((server) =>
+      raftOn([server], {
+        ...patient,
+        initial: { currentTerm: term, votedFor: null, terms: logs[server]!.split('').map(Number) },
+      }),
+    ),
     ...more,
   });
 }
@@ -35,7 +55,8 @@ export function ask(time: number, node: NodeId, request: Request): WorkloadReque
   return { time: ms(time), node, process: 'raft', request };
 }
 export const campaign = (time: number, node: NodeId): WorkloadRequest => ask(time, node, { kind: 'campaign' });
-export const propose = (time: number, node: NodeId): WorkloadRequest => ask(time, node, { kind: 'propose', data: `x←${time}` });
+export const propose = (time: number, node: NodeId): WorkloadRequest =>
+  ask(time, node, { kind: 'propose', data: `x←${time}` });
 
 /** What is done to the network, each at its time (ms). */
 export function actions(...list: readonly (readonly [time: number, action: Intervention])[]): AddressedIntervention[] {

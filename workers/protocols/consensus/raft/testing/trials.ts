@@ -24,14 +24,16 @@ function nextLeader(kernel: Kernel, above: number, limit: Nanoseconds): Nanoseco
     const event = kernel.step(limit);
     if (!event) return null;
     for (const effect of event.effects) {
-      if (effect.kind === 'note' && effect.key === 'raft.leader' && (effect.args['term'] as number) > above) return event.time;
+      if (effect.kind === 'note' && effect.key === 'raft.leader' && (effect.args['term'] as number) > above) {
+        return event.time;
+      }
     }
   }
 }
 
 /**
- * One trial of the paper's Figure 16: S1 leads and crashes at a time uniform within its heartbeat interval, which is half
- * the shortest election timeout; S4 and S5 lack an entry, so that neither can win.
+ * One trial of the paper's Figure 16: S1 leads and crashes at a time uniform within its heartbeat interval, which is
+ * half the shortest election timeout; S4 and S5 lack an entry, so that neither can win.
  * The leader does not mend their logs because their answers do not reach it.
  * @returns how long nobody led; null when that was longer than `limit`
  */
@@ -47,25 +49,56 @@ export function downtime(range: Range, latency: Nanoseconds, seed: number, limit
   // Trials are spread evenly over the interval: a uniform crash time, without a draw of its own.
   const within = Math.floor((((seed * 0.618033988749895) % 1) + 2) * heartbeatInterval);
   const crash = elected + within;
-  const deaf = ['S4', 'S5'].map((node): AddressedIntervention => happens(`deaf-${node}`, 0, { kind: 'cut', link: `S1-${node}`, from: node, position: 0 }));
-  const interventions = [...deaf.map((item, order) => ({ ...item, at: { ...item.at, order } })), happens('crash', crash, { kind: 'crash', node: 'S1' })];
-  const kernel = new Kernel({ scenario: { ...scenario, workload: [campaignAt(0, 'S1')] }, seed, registry, interventions });
+  const deaf = ['S4', 'S5'].map((node): AddressedIntervention =>
+    happens(`deaf-${node}`, 0, { kind: 'cut', link: `S1-${node}`, from: node, position: 0 }),
+  );
+  const interventions = [
+    ...deaf.map((item, order) => ({ ...item, at: { ...item.at, order } })),
+    happens('crash', crash, { kind: 'crash', node: 'S1' }),
+  ];
+  const kernel = new Kernel({
+    scenario: { ...scenario, workload: [campaignAt(0, 'S1')] },
+    seed,
+    registry,
+    interventions,
+  });
   if (nextLeader(kernel, 0, crash) !== elected) throw new Error('S1 does not lead when it should');
   const leader = nextLeader(kernel, 2, crash + limit);
   return leader === null ? null : leader - crash;
 }
 
-/** Four of five servers start at once. @returns whether the first term has no leader, and when its first timeout came. */
-export function firstElection(range: Range, latency: Nanoseconds, seed: number): { readonly split: boolean; readonly firstTimeout: Nanoseconds } {
-  const timing = { electionTimeoutMin: range.min, electionTimeoutMax: range.max, heartbeatInterval: range.min / 2, noOp: false };
-  const kernel = new Kernel({ scenario: five([raftOn(servers, timing)], latency), seed, registry, interventions: [happens('crash', 0, { kind: 'crash', node: 'S5' })] });
+/**
+ * Four of five servers start at once.
+ * @returns whether the first term has no leader, and when its first timeout came.
+ */
+export function firstElection(
+  range: Range,
+  latency: Nanoseconds,
+  seed: number,
+): { readonly split: boolean; readonly firstTimeout: Nanoseconds } {
+  const timing = {
+    electionTimeoutMin: range.min,
+    electionTimeoutMax: range.max,
+    heartbeatInterval: range.min / 2,
+    noOp: false,
+  };
+  const kernel = new Kernel({
+    scenario: five([raftOn(servers, timing)], latency),
+    seed,
+    registry,
+    interventions: [happens('crash', 0, { kind: 'crash', node: 'S5' })],
+  });
   let firstTimeout: Nanoseconds | null = null;
   for (;;) {
     const event = kernel.step(range.max * 100);
     if (!event) throw new Error('Nobody was ever elected');
-    if (firstTimeout === null && event.input.kind === 'timer' && event.input.timer === 'election') firstTimeout = event.time;
+    if (firstTimeout === null && event.input.kind === 'timer' && event.input.timer === 'election') {
+      firstTimeout = event.time;
+    }
     for (const effect of event.effects) {
-      if (effect.kind === 'note' && effect.key === 'raft.leader') return { split: (effect.args['term'] as number) > 1, firstTimeout: firstTimeout! };
+      if (effect.kind === 'note' && effect.key === 'raft.leader') {
+        return { split: (effect.args['term'] as number) > 1, firstTimeout: firstTimeout! };
+      }
     }
   }
 }

@@ -11,7 +11,12 @@ import { link, nodesOf, patternsScenario } from '../../scenarios/build.ts';
 
 const text = { title: '', watch: '', try: '' };
 
-export type Line = { readonly time: number; readonly node: string | null; readonly key: string; readonly args: NoteArgs };
+export type Line = {
+  readonly time: number;
+  readonly node: string | null;
+  readonly key: string;
+  readonly args: NoteArgs;
+};
 
 export type Done = {
   readonly kernel: Kernel;
@@ -23,15 +28,41 @@ export type Done = {
 };
 
 /** Links are written `a-b`; without a direction they take 1 ms and have no bandwidth. */
-export function network(links: readonly string[], config: JsonObject, direction: Partial<LinkDirection> = {}, rest: Partial<Scenario> = {}): Scenario {
+export function network(
+  links: readonly string[],
+  config: JsonObject,
+  direction: Partial<LinkDirection> = {},
+  rest: Partial<Scenario> = {},
+): Scenario {
   const ends = links.map((name) => name.split('-') as [string, string]);
   const nodes = nodesOf(...new Set(ends.flat()));
   const full = { latency: MILLISECOND, bandwidth: 0, ...direction };
-  return { ...patternsScenario({ id: 'message-test', en: text, zh: text, nodes, links: ends.map(([a, b]) => link(a, b, full)), config, parameters: [], horizon: 3600 * SECOND }), ...rest };
+  return {
+    ...patternsScenario({
+      id: 'message-test',
+      en: text,
+      zh: text,
+      nodes,
+      links: ends.map(([a, b]) => link(a, b, full)),
+      config,
+      parameters: [],
+      horizon: 3600 * SECOND,
+    }),
+    ...rest,
+  };
 }
 
-export function runTo(scenario: Scenario, until: number = scenario.horizon, interventions: readonly AddressedIntervention[] = []): Done {
-  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: [...scenario.interventions, ...interventions] });
+export function runTo(
+  scenario: Scenario,
+  until: number = scenario.horizon,
+  interventions: readonly AddressedIntervention[] = [],
+): Done {
+  const kernel = new Kernel({
+    scenario,
+    seed: scenario.seed,
+    registry,
+    interventions: [...scenario.interventions, ...interventions],
+  });
   const events: TapeEvent[] = [];
   while (!kernel.settled) {
     const event = kernel.step(until);
@@ -40,6 +71,16 @@ export function runTo(scenario: Scenario, until: number = scenario.horizon, inte
   }
   if (kernel.halt) throw new Error(JSON.stringify(kernel.halt));
   const notes: Done['notes'] = (...keys) =>
-    events.flatMap(({ time, node, effects }) => effects.flatMap((effect) => (effect.kind === 'note' && keys.includes(effect.key) ? [{ time, node, key: effect.key, args: effect.args }] : [])));
-  return { kernel, events, metrics: kernel.folds.metricValues(kernel.world), violations: [...new Set(kernel.world.violations.map(({ invariant }) => invariant))], notes };
+    events.flatMap(({ time, node, effects }) =>
+      effects.flatMap((effect) =>
+        effect.kind === 'note' && keys.includes(effect.key) ? [{ time, node, key: effect.key, args: effect.args }] : [],
+      ),
+    );
+  return {
+    kernel,
+    events,
+    metrics: kernel.folds.metricValues(kernel.world),
+    violations: [...new Set(kernel.world.violations.map(({ invariant }) => invariant))],
+    notes,
+  };
 }
