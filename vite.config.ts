@@ -5,8 +5,8 @@ import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import type { TestSequencer, TestSpecification } from 'vitest/node';
-import { keptOffline } from './workers/tools/offline.js';
-import { notePageSources } from './workers/tools/sources.js';
+import { keptOffline } from './workers/dev/tools/offline.js';
+import { notePageSources } from './workers/dev/tools/sources.js';
 
 /** Everything comes from the page's own files: nothing inline, nothing from elsewhere, no eval. */
 const contentSecurityPolicy = [
@@ -174,7 +174,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'index', test: /src[\\/]app[\\/]main\.tsx/, priority: 1 },
-            { name: 'around', test: /src[\\/](app[\\/]around|i18n[\\/]soon)\.ts/ },
+            { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-ui(-texts)?\.ts/ },
           ],
         },
       },
@@ -186,7 +186,7 @@ export default defineConfig({
   },
   test: {
     environment: 'node',
-    setupFiles: ['src/kit/testing/setup.ts'],
+    setupFiles: ['src/base/testing/setup.ts'],
     include: ['{workers,src,e2e}/**/*.test.{ts,tsx}'],
     // Loading the protocols anew for each file would take longer than the tests. What a file leaves behind is cleared
     // away in `setupFiles`.

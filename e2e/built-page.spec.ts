@@ -63,7 +63,7 @@ test('the first picture needs at most 150 kB of script', async ({ page }) => {
   const seen = new Promise<void>((resolve) => {
     release = resolve;
   });
-  await page.route(/\/(around|land)-[^/]*\.js$/, async (route) => {
+  await page.route(/\/(deferred-ui|land)-[^/]*\.js$/, async (route) => {
     await seen;
     await route.continue();
   });

@@ -1,8 +1,8 @@
 // One tape in every engine: what the built worker computes in the browser is, byte for byte, what Node computes.
 import { expect, test as base } from 'playwright/test';
-import type { BranchEdit, Simulator } from '../workers/contract.ts';
+import type { BranchEdit, Simulator } from '../workers/service/contract.ts';
 import { builtinScenarios, registry } from '../workers/protocols/registry.ts';
-import { createSimulator } from '../workers/simulator.ts';
+import { createSimulator } from '../workers/service/simulator.ts';
 import { ask, digestsFrom, simulatorBehind, startWorker, workerScripts } from './support/digests.ts';
 import { kinds } from './support/kinds.ts';
 

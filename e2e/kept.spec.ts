@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright/test';
-import { udpCapture } from '../workers/captures/testing/files.ts';
+import { udpCapture } from '../workers/io/captures/testing/files.ts';
 import {
   button,
   caption,

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright/test';
-import { pageServer, portOf } from '../workers/cli/serve.ts';
+import { pageServer, portOf } from '../workers/cli/commands/serve.ts';
 import { button, caption, cutByScissors, link, openScenario, openStoppedAt, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 

@@ -1,10 +1,10 @@
 // Long work shows its progress and can be stopped. The work here would take hours on any machine, or is held by the
 // test.
 import type { Locator, Page } from 'playwright/test';
-import type { Recording } from '../workers/contract.ts';
-import { writeLink } from '../workers/formats/share.ts';
-import { RECORDING_VERSION } from '../workers/model/recording.ts';
-import { SECOND } from '../workers/model/time.ts';
+import type { Recording } from '../workers/service/contract.ts';
+import { writeLink } from '../workers/io/recordings/share.ts';
+import { RECORDING_VERSION } from '../workers/core/model/recording.ts';
+import { SECOND } from '../workers/core/model/time.ts';
 import { builtinScenarios } from '../workers/protocols/registry.ts';
 import { button, drawer, network, now, openStoppedAt, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';

@@ -1,4 +1,5 @@
-// What released versions left in the browser opens whole. src/stores/fixtures/README.md says how it was recorded.
+// What released versions left in the browser opens whole. src/run/persistence/fixtures/README.md says how it was
+// recorded.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright/test';
 import { cutLinks, node, now, standsAt } from './support/person.ts';
@@ -19,7 +20,7 @@ type Snapshot = {
 };
 
 function snapshotsOf(release: string): readonly Snapshot[] {
-  return JSON.parse(readFileSync(new URL(`../src/stores/fixtures/storage-${release}.json`, import.meta.url), 'utf8'));
+  return JSON.parse(readFileSync(new URL(`../src/run/persistence/fixtures/storage-${release}.json`, import.meta.url), 'utf8'));
 }
 
 /** Fills the storage from a file of the same origin that runs no script. */

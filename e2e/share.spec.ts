@@ -127,7 +127,7 @@ test('on a first visit, the first cut makes the bar offer the link', async ({ pa
 test('a link of an earlier release says what has changed since, and what has become of its violations', async ({
   page,
 }) => {
-  const old = readFileSync('workers/formats/fixtures/release-0.1/old-retry-storm.link', 'utf8').trim();
+  const old = readFileSync('workers/io/fixtures/release-0.1/old-retry-storm.link', 'utf8').trim();
   await page.goto(old.slice(old.indexOf('#')));
   const said = page
     .getByRole('alert')

@@ -1,5 +1,5 @@
 // What a person sees when the simulator dies, does not start, or is of another version.
-import { CONTRACT_VERSION } from '../workers/contract.ts';
+import { CONTRACT_VERSION } from '../workers/service/contract.ts';
 import {
   button,
   caption,

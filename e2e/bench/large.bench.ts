@@ -4,9 +4,9 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from 'playwright/test';
-import { preferentialAttachment } from '../../workers/bench/graphs.ts';
-import { median } from '../../workers/bench/measure.ts';
-import { goal, table } from '../../workers/bench/table.ts';
+import { preferentialAttachment } from '../../workers/dev/bench/support/graphs.ts';
+import { median } from '../../workers/dev/bench/support/measure.ts';
+import { goal, table } from '../../workers/dev/bench/support/table.ts';
 import { drag, placeOfNode, placeOnLink, settle } from '../support/person.ts';
 import { longestTask, memoryOfPage } from './tasks.ts';
 

@@ -5,9 +5,9 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test, type CDPSession, type Page } from 'playwright/test';
-import { goal, table, type Cell } from '../../workers/bench/table.ts';
+import { goal, table, type Cell } from '../../workers/dev/bench/support/table.ts';
 import { builtinScenarios } from '../../workers/protocols/registry.ts';
-import { drawsFrom } from '../../src/simulation/testing/tapes.ts';
+import { drawsFrom } from '../../src/run/testing/tapes.ts';
 import { heapOf, type Heap } from './heap.ts';
 import { tasksWhile } from './tasks.ts';
 

@@ -1,8 +1,8 @@
 /** One scene for all: nodes on a grid, links to some neighbours, and packets that keep coming on some of the links. */
-import { SCENARIO_VERSION } from '../../workers/model/scenario.ts';
-import type { ProcessSpec, Scenario } from '../../workers/model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../workers/model/time.ts';
-import { defaultDirection } from '../../workers/model/topology.ts';
+import { SCENARIO_VERSION } from '../../workers/core/model/scenario.ts';
+import type { ProcessSpec, Scenario } from '../../workers/core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../workers/core/model/time.ts';
+import { defaultDirection } from '../../workers/core/model/topology.ts';
 
 /** Packets that move at any moment. */
 export const MOVING = 500;

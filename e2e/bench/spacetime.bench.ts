@@ -1,10 +1,10 @@
 /** The space–time diagram with 50 lifelines and 100,000 arrows. Writes a table to build/bench-spacetime.md. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from 'playwright/test';
-import { goal, table, type Cell } from '../../workers/bench/table.ts';
-import { SCENARIO_VERSION, type ProcessSpec, type Scenario } from '../../workers/model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../workers/model/time.ts';
-import { defaultDirection } from '../../workers/model/topology.ts';
+import { goal, table, type Cell } from '../../workers/dev/bench/support/table.ts';
+import { SCENARIO_VERSION, type ProcessSpec, type Scenario } from '../../workers/core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../workers/core/model/time.ts';
+import { defaultDirection } from '../../workers/core/model/topology.ts';
 import { sampleWhile } from './frames.ts';
 
 const LIFELINES = 50;

@@ -1,6 +1,6 @@
 // Every built-in scenario, to its horizon: the built worker computes the tape that Node computes.
 import { builtinScenarios, registry } from '../../workers/protocols/registry.ts';
-import { createSimulator } from '../../workers/simulator.ts';
+import { createSimulator } from '../../workers/service/simulator.ts';
 import { ask, digestsFrom, simulatorBehind, startWorker, workerScripts } from '../support/digests.ts';
 import { expect, test } from './test.ts';
 

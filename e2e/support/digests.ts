@@ -1,6 +1,6 @@
 // Digests from a simulator in Node, or from the built worker in any browser.
 import { readdirSync } from 'node:fs';
-import type { BranchEdit, Simulator } from '../../workers/contract.ts';
+import type { BranchEdit, Simulator } from '../../workers/service/contract.ts';
 
 /** The only scripts of the built page that are no part of its thread. */
 export function workerScripts(): readonly string[] {

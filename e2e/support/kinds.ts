@@ -1,6 +1,6 @@
 // Scenarios that run the same protocols are simulated and drawn by the same code: one of them shows whether the browser
 // can do it.
-import type { Scenario } from '../../workers/model/scenario.ts';
+import type { Scenario } from '../../workers/core/model/scenario.ts';
 import { families } from '../../workers/protocols/registry.ts';
 
 const protocolsOf = ({ processes }: Scenario): string =>

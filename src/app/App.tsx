@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import { Gallery } from '../gallery/Gallery.tsx';
-import { useText } from '../i18n/text.ts';
-import { OpenFile } from '../open/OpenFile.tsx';
-import type { SimulatorClient } from '../simulation/client.ts';
-import { ScenarioScreen, Sorry } from './ScenarioScreen.tsx';
-import { useSource } from './useSource.ts';
-import { WaysContext } from './ways.ts';
+import { Gallery } from './gallery/Gallery.tsx';
+import { useText } from '../base/i18n/text.ts';
+import { OpenFile } from '../dialogs/open/OpenFile.tsx';
+import type { SimulatorClient } from '../run/worker/client.ts';
+import { ScenarioScreen, Sorry } from './shell/ScenarioScreen.tsx';
+import { useSource } from './routing/useSource.ts';
+import { WaysContext } from './routing/navigation.ts';
 
 /** Which screen the address names. The worker is one a page, whatever is open in it. */
 export function App({ client }: { readonly client: SimulatorClient }): ReactNode {

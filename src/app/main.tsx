@@ -9,16 +9,16 @@ import './styles/panels.css';
 import './styles/gallery.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { followLanguage } from '../i18n/text.ts';
-import { awaited } from '../kit/bring.ts';
-import { AwaitedParts } from '../kit/part.tsx';
-import { connect } from '../simulation/client.ts';
-import { startWorker } from '../simulation/start-worker.ts';
-import { applyPreferences, followOtherTabs } from '../stores/preferences.ts';
+import { followLanguage } from '../base/i18n/text.ts';
+import { awaited } from '../base/util/lazy-import.ts';
+import { AwaitedParts } from '../base/ui/lazy-component.tsx';
+import { connect } from '../run/worker/client.ts';
+import { startWorker } from '../run/worker/start-worker.ts';
+import { applyPreferences, followOtherTabs } from '../base/preferences/preferences.ts';
 import { App } from './App.tsx';
-import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { keepPage } from './offline.ts';
-import { nameFirstRoute } from './route.ts';
+import { ErrorBoundary } from './shell/ErrorBoundary.tsx';
+import { keepPage } from './shell/offline.ts';
+import { nameFirstRoute } from '../run/persistence/route.ts';
 
 async function start(element: HTMLElement): Promise<void> {
   nameFirstRoute();

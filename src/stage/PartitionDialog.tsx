@@ -1,11 +1,11 @@
 import { useState, type ReactNode } from 'react';
-import type { LinkId, NodeId } from '../../workers/model/topology.ts';
-import { useText } from '../i18n/text.ts';
-import { Dialog } from '../kit/Dialog.tsx';
-import type { Session } from '../simulation/types.ts';
-import { linksBetween } from './actions.ts';
-import { dividingCuts } from './divide.ts';
-import type { Scene } from './scene.ts';
+import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
+import { useText } from '../base/i18n/text.ts';
+import { Dialog } from '../base/ui/Dialog.tsx';
+import type { Session } from '../run/state/types.ts';
+import { linksBetween } from './scene/cuts.ts';
+import { dividingCuts } from './scene/divide.ts';
+import type { Scene } from './scene/scene.ts';
 
 type Props = {
   readonly session: Session;

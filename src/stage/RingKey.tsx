@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useText } from '../i18n/text.ts';
+import { useText } from '../base/i18n/text.ts';
 
 /** The key's line for the ring around a node. */
 export function RingKey(): ReactNode {

@@ -1,18 +1,18 @@
 import { Suspense, useCallback, useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { smallName } from '../i18n/message-names.ts';
-import { useText } from '../i18n/text.ts';
-import { sessionNames } from '../i18n/session-names.ts';
-import { Glyph } from '../kit/Glyph.tsx';
-import { part } from '../kit/part.tsx';
-import { glyphOf, marksOf, messageName, seenOf, viewOf } from '../kit/views.ts';
-import type { MessageGlyph, MessageMarks } from '../../workers/model/looks.ts';
-import type { Reel } from '../../workers/contract.ts';
-import type { Session } from '../simulation/types.ts';
-import { carriedOf } from './glyphs.ts';
+import { smallName } from '../base/i18n/message-names.ts';
+import { useText } from '../base/i18n/text.ts';
+import { sessionNames } from '../run/state/session-names.ts';
+import { Glyph } from '../base/protocols/Glyph.tsx';
+import { part } from '../base/ui/lazy-component.tsx';
+import { glyphOf, marksOf, messageName, seenOf, viewOf } from '../base/protocols/appearance.ts';
+import type { MessageGlyph, MessageMarks } from '../../workers/core/model/presentation/appearance.ts';
+import type { Reel } from '../../workers/service/contract.ts';
+import type { Session } from '../run/state/types.ts';
+import { carriedOf } from './paint/glyphs.ts';
 import type { KeyLine } from './lanes/LaneKey.tsx';
-import type { LanesDescription } from './description.ts';
-import type { Size } from './layers.ts';
+import type { LanesDescription } from './scene/description.ts';
+import type { Size } from './paint/layers.ts';
 import { RingKey } from './RingKey.tsx';
 
 const LaneKey = part(
@@ -21,12 +21,12 @@ const LaneKey = part(
 );
 
 const HearsayKey = part(
-  () => import('../hearsay/HearsayKey.tsx'),
+  () => import('./overlays/gossip/GossipKey.tsx'),
   (module) => module.HearsayKey,
 );
 
 const SearchKey = part(
-  () => import('../search/SearchKey.tsx'),
+  () => import('./overlays/search/SearchKey.tsx'),
   (module) => module.SearchKey,
 );
 

@@ -1,12 +1,12 @@
 import { Suspense, useEffect, useState, type ComponentProps, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { keepsKeys } from '../app/keys.ts';
-import { useText } from '../i18n/text.ts';
-import { IconButton } from '../kit/IconButton.tsx';
-import type { IconName } from '../kit/icons.tsx';
-import { part } from '../kit/part.tsx';
-import type { Session, Tool } from '../simulation/types.ts';
-import { preferences } from '../stores/preferences.ts';
+import { keepsKeys } from '../base/ui/keys.ts';
+import { useText } from '../base/i18n/text.ts';
+import { IconButton } from '../base/ui/IconButton.tsx';
+import type { IconName } from '../base/ui/icons.tsx';
+import { part } from '../base/ui/lazy-component.tsx';
+import type { Session, Tool } from '../run/state/types.ts';
+import { preferences } from '../base/preferences/preferences.ts';
 import { useIsSheet } from './useIsSheet.ts';
 import type { PartitionDialog } from './PartitionDialog.tsx';
 
@@ -17,7 +17,7 @@ const LazyPartition = part(
 
 // Only where somebody draws.
 const ShapesButton = part(
-  () => import('../draw/ShapesButton.tsx'),
+  () => import('./editor/ShapesButton.tsx'),
   (module) => module.ShapesButton,
 );
 

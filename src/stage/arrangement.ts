@@ -1,24 +1,24 @@
 import { zoomIdentity, type ZoomTransform } from 'd3';
-import type { Reel } from '../../workers/contract.ts';
-import type { Scenario } from '../../workers/model/scenario.ts';
-import type { LinkSpec } from '../../workers/model/topology.ts';
-import type { Search } from '../../workers/model/view.ts';
-import { bringProblems } from '../i18n/text.ts';
-import { bring, insist } from '../kit/bring.ts';
-import type { Frame } from '../simulation/types.ts';
-import type { Camera } from './camera.ts';
-import { BOXED_MAX, detailFor, LABELLED_MAX } from './detail.ts';
-import { anyOverlap, type Point } from './geometry.ts';
-import { insetsOf, isCramped } from './insets.ts';
-import { giveKinds, kindsOf, type Kinds } from './kinds.ts';
+import type { Reel } from '../../workers/service/contract.ts';
+import type { Scenario } from '../../workers/core/model/scenario.ts';
+import type { LinkSpec } from '../../workers/core/model/topology.ts';
+import type { Search } from '../../workers/core/model/presentation/view.ts';
+import { bringProblems } from '../base/i18n/text.ts';
+import { bring, insist } from '../base/util/lazy-import.ts';
+import type { Frame } from '../run/state/types.ts';
+import type { Camera } from './paint/camera.ts';
+import { BOXED_MAX, detailFor, LABELLED_MAX } from './layout/detail.ts';
+import { anyOverlap, type Point } from './layout/geometry.ts';
+import { insetsOf, isCramped } from './paint/insets.ts';
+import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';
 import type * as LaneKit from './lanes/kit.ts';
-import type { SearchView } from '../search/kit.ts';
-import type { Layers, Size } from './layers.ts';
-import { layOut, placeBesideNeighbours } from './layout.ts';
-import type { Sheet } from './positions.ts';
-import { searchIn } from './says.ts';
-import { Scene, type NodeMark } from './scene.ts';
-import { inSlices } from './slices.ts';
+import type { SearchView } from './overlays/search/kit.ts';
+import type { Layers, Size } from './paint/layers.ts';
+import { layOut, placeBesideNeighbours } from './layout/layout.ts';
+import type { Sheet } from './layout/positions.ts';
+import { searchIn } from './scene/node-status.ts';
+import { Scene, type NodeMark } from './scene/scene.ts';
+import { inSlices } from './layout/time-slices.ts';
 
 /** Marks are added in portions of at least this many, so that a network of a thousand nodes does not hold the page. */
 const PORTION = 60;
@@ -118,7 +118,7 @@ export class Arrangement {
     const found = searchIn(frame);
     if (found && this.drawSearch === null) {
       this.drawSearch = () => null;
-      void insist(async () => (await Promise.all([import('../search/kit.ts'), bringProblems()]))[0]).then(
+      void insist(async () => (await Promise.all([import('./overlays/search/kit.ts'), bringProblems()]))[0]).then(
         ({ mountSearch }) => {
           this.drawSearch = mountSearch(this.parts.layers);
           const now = this.parts.frame();
@@ -275,7 +275,7 @@ export class Arrangement {
       stop();
     };
     // Where it cannot be had, the network is drawn without land under it.
-    void bring(() => import('./land.ts')).then(
+    void bring(() => import('./paint/land.ts')).then(
       ({ drawLand }) => {
         if (!stopped) stop = drawLand(places, (path) => layers.land.setAttribute('d', path));
       },

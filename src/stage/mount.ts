@@ -1,21 +1,21 @@
-import type { Frame, Session, SessionState } from '../simulation/types.ts';
-import type { LinkId, NodeId } from '../../workers/model/topology.ts';
-import { bringProblems, translate } from '../i18n/text.ts';
+import type { Frame, Session, SessionState } from '../run/state/types.ts';
+import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
+import { bringProblems, translate } from '../base/i18n/text.ts';
 import { Arrangement } from './arrangement.ts';
-import type { StageContext } from './context.ts';
-import type { StageDescription } from './description.ts';
-import { mountFocus } from './focus.ts';
-import type { Point } from './geometry.ts';
-import { buildLayers, type Size } from './layers.ts';
-import { contextOf } from './make-context.ts';
-import type { StageMenu } from './menu.ts';
-import type { News } from './news.ts';
-import { painterOf } from './painter.ts';
+import type { StageContext } from './input/context.ts';
+import type { StageDescription } from './scene/description.ts';
+import { mountFocus } from './input/focus.ts';
+import type { Point } from './layout/geometry.ts';
+import { buildLayers, type Size } from './paint/layers.ts';
+import { contextOf } from './input/make-context.ts';
+import type { StageMenu } from './input/menu.ts';
+import type { News } from './scene/version-spread.ts';
+import { painterOf } from './paint/painter.ts';
 import { Picture } from './picture.ts';
-import { sheetOf } from './positions.ts';
-import type { Scene } from './scene.ts';
-import { mountViewport, type Viewport } from './viewport.ts';
-import { readingOrder } from './walk.ts';
+import { sheetOf } from './layout/positions.ts';
+import type { Scene } from './scene/scene.ts';
+import { mountViewport, type Viewport } from './paint/viewport.ts';
+import { readingOrder } from './input/focus-order.ts';
 
 export type StageOptions = {
   /** Opens a menu at a place of the window (px). */
@@ -145,9 +145,9 @@ function loadAhead({ root, session: { store }, closed }: StageContext, picture: 
     picture.loadCuts();
     // Only ahead of time: whoever needs it asks for it.
     for (const ahead of [
-      import('./hands.ts'),
-      import('../draw/field.ts'),
-      import('../kit/MenuList.tsx'),
+      import('./input/tools.ts'),
+      import('./input/name-field.ts'),
+      import('../base/ui/MenuList.tsx'),
       bringProblems(),
     ]) {
       ahead.catch(() => {});

@@ -1,34 +1,34 @@
-import { withoutHidden } from '../simulation/hidden.ts';
-import type { Frame, SessionState } from '../simulation/types.ts';
-import type { PacketId } from '../../workers/model/packet.ts';
-import type { LinkId, NodeId } from '../../workers/model/topology.ts';
-import type { View } from '../../workers/model/view.ts';
-import { currentLanguage, translate } from '../i18n/text.ts';
-import { insist } from '../kit/bring.ts';
-import { packetName } from './annotation.ts';
+import { withoutHidden } from '../run/frames/hidden.ts';
+import type { Frame, SessionState } from '../run/state/types.ts';
+import type { PacketId } from '../../workers/core/model/packet.ts';
+import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
+import type { View } from '../../workers/core/model/presentation/view.ts';
+import { currentLanguage, translate } from '../base/i18n/text.ts';
+import { insist } from '../base/util/lazy-import.ts';
+import { packetName } from './scene/packet-name.ts';
 import type { Arrangement } from './arrangement.ts';
-import { watchColours } from './colours.ts';
-import { culpritFinder } from './culprits.ts';
-import type { Cuts } from './cuts.ts';
-import type { CutGroup } from './actions.ts';
-import { labelsAll } from './detail.ts';
-import { describer, type StageDescription } from './description.ts';
-import type { Focus } from './focus.ts';
-import type { Point } from './geometry.ts';
-import { cornerOf, coveredBy, type Layers, type Size } from './layers.ts';
-import { LateLayer } from './late-layer.ts';
-import { letterer } from './lettering.ts';
-import { mountLift } from './lift.ts';
-import { LinkLooks } from './link-looks.ts';
-import { mountLinks } from './links.ts';
-import { Looks } from './looks.ts';
-import { News } from './news.ts';
-import { NodeLooks } from './node-looks.ts';
-import { mountNodes } from './nodes.ts';
-import { mountOverlay } from './overlay.ts';
-import { mountPackets } from './packets.ts';
-import type { NodeMark, Scene } from './scene.ts';
-import type { Splits } from './split.ts';
+import { watchColours } from './paint/colours.ts';
+import { culpritFinder } from './scene/culprits.ts';
+import type { Cuts } from './paint/cut-layers.ts';
+import type { CutGroup } from './scene/cuts.ts';
+import { labelsAll } from './layout/detail.ts';
+import { describer, type StageDescription } from './scene/description.ts';
+import type { Focus } from './input/focus.ts';
+import type { Point } from './layout/geometry.ts';
+import { cornerOf, coveredBy, type Layers, type Size } from './paint/layers.ts';
+import { LateLayer } from './paint/lazy-layer.ts';
+import { letterer } from './paint/lettering.ts';
+import { mountLift } from './paint/lift.ts';
+import { LinkLooks } from './scene/link-appearance.ts';
+import { mountLinks } from './paint/links.ts';
+import { Looks } from './scene/appearance.ts';
+import { News } from './scene/version-spread.ts';
+import { NodeLooks } from './scene/node-appearance.ts';
+import { mountNodes } from './paint/nodes.ts';
+import { mountOverlay } from './paint/overlay.ts';
+import { mountPackets } from './paint/packets.ts';
+import type { NodeMark, Scene } from './scene/scene.ts';
+import type { Splits } from './scene/split.ts';
 
 /** So long marks that the camera has moved are drawn anew at a time (ms). */
 const CATCHING_UP = 8;
@@ -92,12 +92,12 @@ export class Picture {
     this.lifts = { nodes: mountLift(layers.moving.nodes), links: mountLift(layers.moving.links) };
     this.quorums = new LateLayer(
       ({ quorum, groups }) => (quorum ?? groups) !== undefined,
-      async () => (await import('./quorums.ts')).mountQuorums(layers.links),
+      async () => (await import('./paint/quorums.ts')).mountQuorums(layers.links),
       parts.redraw,
     );
     this.hearsay = new LateLayer(
       ({ hearsay }) => hearsay !== undefined,
-      async () => (await import('../hearsay/hearsay.ts')).mountHearsay(layers.links),
+      async () => (await import('./overlays/gossip/gossip.ts')).mountHearsay(layers.links),
       parts.redraw,
     );
     this.links = mountLinks(layers.links);
@@ -191,7 +191,7 @@ export class Picture {
   loadCuts(): void {
     if (this.loading) return;
     this.loading = true;
-    void insist(() => import('./cuts.ts')).then(({ mountCuts }) => {
+    void insist(() => import('./paint/cut-layers.ts')).then(({ mountCuts }) => {
       this.cuts = mountCuts(this.parts.layers.links);
       this.parts.redraw();
     });

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { detailFor, labelsAll } from './detail.ts';
-import { freshLink, freshNode } from '../acts/fresh.ts';
-import { cutGroups, cutPosition, healAction, linksBetween, strokeAction } from './actions.ts';
-import { overlap } from './geometry.ts';
-import { placeBeside } from './labels.ts';
-import { costText } from './link-looks.ts';
-import { isCopy, nearestPlace } from './packets.ts';
-import { Scene } from './scene.ts';
+import { detailFor, labelsAll } from './layout/detail.ts';
+import { freshLink, freshNode } from '../run/actions/fresh.ts';
+import { cutGroups, cutPosition, healAction, linksBetween, strokeAction } from './scene/cuts.ts';
+import { overlap } from './layout/geometry.ts';
+import { placeBeside } from './paint/labels.ts';
+import { costText } from './scene/link-appearance.ts';
+import { isCopy, nearestPlace } from './paint/packets.ts';
+import { Scene } from './scene/scene.ts';
 import { frameOf, grid, link, linkAt, node, nodeKnowing } from './testing/network.ts';
-import { readingOrder, walkFrom } from './walk.ts';
-import type { BranchInfo } from '../../workers/contract.ts';
+import { readingOrder, walkFrom } from './input/focus-order.ts';
+import type { BranchInfo } from '../../workers/service/contract.ts';
 
 describe('detail', () => {
   test.each([
@@ -169,6 +169,6 @@ test('a name keeps off the links of its node', () => {
   expect(place && overlap(place.box, box)).toBe(0);
 });
 
-test('a copy of a packet is told by its name (workers/model/packet.ts)', () => {
+test('a copy of a packet is told by its name (workers/core/model/packet.ts)', () => {
   expect(['S1.12', 'S1.12.1', 'a.b.3', 'a.b.3.2'].map(isCopy)).toEqual([false, true, false, true]);
 });

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { Session } from '../simulation/types.ts';
+import type { Session } from '../run/state/types.ts';
 
 /** Whether somebody draws here: on a sheet of his own, or with the tool that adds to any network. */
 export function useIsSheet({ store }: Session): boolean {

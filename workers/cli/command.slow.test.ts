@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { benchParts } from '../bench/main.ts';
+import { benchParts } from '../dev/bench/main.ts';
 import { registry } from '../protocols/registry.ts';
 import { say, temporaryFile, temporaryFolder } from './testing/terminal.ts';
 

@@ -1,9 +1,9 @@
 import { isMainThread } from 'node:worker_threads';
 import { netsplit } from './command.ts';
-import { serve, threads } from './crew.ts';
-import { catchInterrupt } from './interrupt.ts';
-import { progressLine } from './progress.ts';
-import type { Terminal } from './terminal.ts';
+import { serve, threads } from './commands/worker-pool.ts';
+import { catchInterrupt } from './system/interrupt.ts';
+import { progressLine } from './system/progress.ts';
+import type { Terminal } from './system/terminal.ts';
 
 function processTerminal(): Terminal {
   const { stdout, stderr } = process;

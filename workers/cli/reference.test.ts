@@ -6,7 +6,7 @@ import { commandLinePage, scenariosPage } from './reference.ts';
 const texts: { readonly [key: string]: string } = Object.assign(
   {},
   ...Object.values(
-    import.meta.glob(['../protocols/**/text.en.ts', '../kernel/text.en.ts'], { eager: true, import: 'texts' }),
+    import.meta.glob(['../protocols/**/text.en.ts', '../core/kernel/text.en.ts'], { eager: true, import: 'texts' }),
   ),
 );
 

@@ -2,10 +2,10 @@
  * The pages under `docs/` that are written from the program: the command line, and the scenarios with their settings.
  */
 import type { Command, Option } from 'commander';
-import { bugsOf } from '../formats/scenario.ts';
-import type { Json } from '../model/json.ts';
-import type { Parameter, Scenario } from '../model/scenario.ts';
-import { writeDuration } from '../model/time.ts';
+import { bugsOf } from '../io/scenarios/scenario.ts';
+import type { Json } from '../core/util/json.ts';
+import type { Parameter, Scenario } from '../core/model/scenario.ts';
+import { writeDuration } from '../core/model/time.ts';
 import { families, registry } from '../protocols/registry.ts';
 import { examples, program } from './command.ts';
 

@@ -1,5 +1,5 @@
-import type { FamilyDefinition, Registry } from '../model/protocol.ts';
-import type { Scenario } from '../model/scenario.ts';
+import type { FamilyDefinition, Registry } from '../core/model/protocol.ts';
+import type { Scenario } from '../core/model/scenario.ts';
 import * as listed from './families.ts';
 import revisions from './revisions/current.json' with { type: 'json' };
 

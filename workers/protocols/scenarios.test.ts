@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { readScenario } from '../formats/scenario.ts';
-import { applySettings } from '../formats/settings.ts';
-import { LINKS, linkSettings } from '../model/parameter.ts';
-import { tableGet, tableKeys } from '../model/table.ts';
-import { MILLISECOND, SECOND } from '../model/time.ts';
-import type { JsonObject } from '../model/json.ts';
+import { readScenario } from '../io/scenarios/scenario.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { LINKS, linkSettings } from '../core/model/parameter.ts';
+import { tableGet, tableKeys } from '../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../core/model/time.ts';
+import type { JsonObject } from '../core/util/json.ts';
 import { builtinScenarios, families, registry } from './registry.ts';
 import { at, metric, run, violations } from './routing/testing/run.ts';
 

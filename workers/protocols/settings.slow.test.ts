@@ -1,16 +1,16 @@
 // Whatever a declaration allows runs.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { InputError } from '../formats/input-error.ts';
-import { applySettings } from '../formats/settings.ts';
-import { Kernel } from '../kernel/kernel.ts';
-import type { AddressedIntervention, Intervention } from '../model/intervention.ts';
-import type { JsonObject } from '../model/json.ts';
-import type { ProtocolEntry } from '../model/protocol.ts';
-import type { Scenario } from '../model/scenario.ts';
-import type { Settings } from '../model/setting.ts';
-import { MILLISECOND } from '../model/time.ts';
-import { anyConfiguration, anyRequest } from '../testing/any-value.ts';
+import { InputError } from '../io/text/input-error.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { Kernel } from '../core/kernel/kernel.ts';
+import type { AddressedIntervention, Intervention } from '../core/model/intervention.ts';
+import type { JsonObject } from '../core/util/json.ts';
+import type { ProtocolEntry } from '../core/model/protocol.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Settings } from '../core/model/setting.ts';
+import { MILLISECOND } from '../core/model/time.ts';
+import { anyConfiguration, anyRequest } from '../dev/testing/any-value.ts';
 import { builtinScenarios, registry } from './registry.ts';
 
 const EVENTS = 300;

@@ -1,10 +1,10 @@
 // What a declaration does not allow is refused by name.
 import { expect, test } from 'vitest';
-import { checkValues, isCalled } from '../formats/configuration.ts';
-import { applySettings } from '../formats/settings.ts';
-import { complaint } from '../formats/testing/read.ts';
-import type { Json } from '../model/json.ts';
-import { noValues } from '../testing/any-value.ts';
+import { checkValues, isCalled } from '../io/scenarios/configuration.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { complaint } from '../io/testing/read.ts';
+import type { Json } from '../core/util/json.ts';
+import { noValues } from '../dev/testing/any-value.ts';
 import { builtinScenarios, registry } from './registry.ts';
 
 test.each(registry.map((entry) => [entry.protocol.name, entry] as const))(

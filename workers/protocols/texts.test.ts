@@ -1,17 +1,21 @@
 // What protocols and the network say: found by the names of the files, so that a new family is checked from its first
 // text on.
 import { describe, expect, test } from 'vitest';
-import { filesUnder, isTest } from '../testing/sources.ts';
+import { filesUnder, isTest } from '../dev/testing/sources.ts';
 import { builtinScenarios, registry } from './registry.ts';
 
 type Texts = { readonly [key: string]: string };
 const english: Texts = Object.assign(
   {},
-  ...Object.values(import.meta.glob(['./**/text.en.ts', '../kernel/text.en.ts'], { eager: true, import: 'texts' })),
+  ...Object.values(
+    import.meta.glob(['./**/text.en.ts', '../core/kernel/text.en.ts'], { eager: true, import: 'texts' }),
+  ),
 );
 const chinese: Texts = Object.assign(
   {},
-  ...Object.values(import.meta.glob(['./**/text.zh.ts', '../kernel/text.zh.ts'], { eager: true, import: 'texts' })),
+  ...Object.values(
+    import.meta.glob(['./**/text.zh.ts', '../core/kernel/text.zh.ts'], { eager: true, import: 'texts' }),
+  ),
 );
 
 const slotsOf = (template: string): string[] =>

@@ -1,10 +1,10 @@
 // What protocols tell of their runs over time, computed here a second time from the tape.
 import { describe, expect, test } from 'vitest';
-import type { Track } from '../model/chart.ts';
-import type { TapeEvent } from '../model/event.ts';
-import type { AddressedIntervention } from '../model/intervention.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../model/time.ts';
-import { Kernel } from '../kernel/kernel.ts';
+import type { Track } from '../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../core/model/event.ts';
+import type { AddressedIntervention } from '../core/model/intervention.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../core/model/time.ts';
+import { Kernel } from '../core/kernel/kernel.ts';
 import { builtinScenarios, registry } from './registry.ts';
 
 type Told = {

@@ -1,4 +1,4 @@
-import type { Json } from '../model/json.ts';
+import type { Json } from '../core/util/json.ts';
 import type { Field } from './field.ts';
 import type { Bits } from './wire.ts';
 

@@ -1,5 +1,5 @@
-import type { Json } from '../model/json.ts';
-import { shown } from '../model/shown.ts';
+import type { Json } from '../core/util/json.ts';
+import { shown } from '../core/util/shown.ts';
 import { hexText, readBits } from './bits.ts';
 import { fieldOf, type Field } from './field.ts';
 import { hexOf } from './kinds/hex.ts';

@@ -1,5 +1,5 @@
-import type { Json, JsonObject } from '../model/json.ts';
-import { shown } from '../model/shown.ts';
+import type { Json, JsonObject } from '../core/util/json.ts';
+import { shown } from '../core/util/shown.ts';
 import { Given } from './given.ts';
 import { bytesBy, type Kind, type Names, type Output } from './kinds/kind.ts';
 import type { Octets } from './kinds/octets.ts';

@@ -3,12 +3,12 @@ import { decode as readMessagePack, encode as writeMessagePack } from '@msgpack/
 import { decode as readCbor, encode as writeCbor } from 'cborg';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { JsonObject } from '../model/json.ts';
+import type { JsonObject } from '../core/util/json.ts';
 import { placesOf, valuesOf } from './field.ts';
-import { decode, encode, type Protocol } from './protocol.ts';
-import { protocols } from './protocols.ts';
-import { protobufOf } from './protocols/protobuf.ts';
-import { methods } from './protocols/services.ts';
+import { decode, encode, type Protocol } from './codec.ts';
+import { protocols } from './codecs.ts';
+import { protobufOf } from './codecs/encodings/protobuf.ts';
+import { methods } from './codecs/services/services.ts';
 
 const text = new TextEncoder();
 const judges: readonly (readonly [

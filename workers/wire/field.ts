@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from '../model/json.ts';
+import type { Json, JsonObject } from '../core/util/json.ts';
 
 /** A field of a message, and the bytes in which it stands. */
 export interface Field {

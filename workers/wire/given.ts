@@ -1,4 +1,4 @@
-import { isObject, type Json } from '../model/json.ts';
+import { isObject, type Json } from '../core/util/json.ts';
 
 /** Fields that were given, of which each is taken once: what occurs several times is an array, taken one by one. */
 export class Given {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { JsonObject } from '../model/json.ts';
+import type { JsonObject } from '../core/util/json.ts';
 import { placesOf, valuesOf, type Field } from './field.ts';
 import { bytesOfHex, hexOf } from './kinds/hex.ts';
-import { decode, decodeFirst, encode, type Protocol } from './protocol.ts';
-import { protocols } from './protocols.ts';
+import { decode, decodeFirst, encode, type Protocol } from './codec.ts';
+import { protocols } from './codecs.ts';
 import { stated } from './testing/stated.ts';
 import type { Sender } from './wire.ts';
 import { WireError } from './wire-error.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { databaseService, fleetService } from './protocols/application-services.ts';
+import { databaseService, fleetService } from './codecs/services/application-services.ts';
 import {
   commitService,
   consulService,
@@ -8,8 +8,8 @@ import {
   raftService,
   storeService,
   viewstampedService,
-} from './protocols/consensus-services.ts';
-import { methods } from './protocols/services.ts';
+} from './codecs/services/consensus-services.ts';
+import { methods } from './codecs/services/services.ts';
 import { protoText } from './testing/proto-text.ts';
 
 const services = [

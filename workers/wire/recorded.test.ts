@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Json, JsonObject } from '../model/json.ts';
+import type { Json, JsonObject } from '../core/util/json.ts';
 import { valuesOf, type Field } from './field.ts';
 import { bytesOfHex, hexOf } from './kinds/hex.ts';
-import { decode, encode } from './protocol.ts';
-import { protocols } from './protocols.ts';
+import { decode, encode } from './codec.ts';
+import { protocols } from './codecs.ts';
 import type { Sender } from './wire.ts';
 
 type Recorded = {

@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../model/json.ts';
+import type { Json } from '../core/util/json.ts';
 import { valuesOf } from './field.ts';
 import { bytesOfHex } from './kinds/hex.ts';
-import { decode } from './protocol.ts';
-import { protocols } from './protocols.ts';
+import { decode } from './codec.ts';
+import { protocols } from './codecs.ts';
 
 type Recorded = {
   readonly protocol: string;

@@ -1,4 +1,4 @@
-import type { Json } from '../model/json.ts';
+import type { Json } from '../core/util/json.ts';
 import { hexOf } from './kinds/hex.ts';
 
 /**

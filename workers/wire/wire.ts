@@ -1,4 +1,4 @@
-import type { Json } from '../model/json.ts';
+import type { Json } from '../core/util/json.ts';
 import type { Kind, Names } from './kinds/kind.ts';
 import type { Octets } from './kinds/octets.ts';
 

@@ -1,9 +1,9 @@
 import type { ReactNode, Ref } from 'react';
-import { plainName, smallName } from '../../i18n/message-names.ts';
-import { useText } from '../../i18n/text.ts';
-import { Glyph } from '../../kit/Glyph.tsx';
-import type { MessageGlyph, MessageMarks } from '../../../workers/model/looks.ts';
-import type { LanesDescription } from '../description.ts';
+import { plainName, smallName } from '../../base/i18n/message-names.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Glyph } from '../../base/protocols/Glyph.tsx';
+import type { MessageGlyph, MessageMarks } from '../../../workers/core/model/presentation/appearance.ts';
+import type { LanesDescription } from '../scene/description.ts';
 import { RingKey } from '../RingKey.tsx';
 import { SHADES } from './slots.ts';
 

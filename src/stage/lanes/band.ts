@@ -1,9 +1,9 @@
 /** Draws a line of tickets as a row of cards, each with a line to its owner and one from whoever watches it. */
 import { select } from 'd3';
-import { currentLanguage, translate } from '../../i18n/text.ts';
-import type { Frame } from '../../simulation/types.ts';
-import { rimPoint, textWidth, type Box, type Point } from '../geometry.ts';
-import type { Scene } from '../scene.ts';
+import { currentLanguage, translate } from '../../base/i18n/text.ts';
+import type { Frame } from '../../run/state/types.ts';
+import { rimPoint, textWidth, type Box, type Point } from '../layout/geometry.ts';
+import type { Scene } from '../scene/scene.ts';
 import { LETTER } from './queues.ts';
 import { ticketLineIn, type Card, type TicketLine } from './tickets.ts';
 import './band.css';

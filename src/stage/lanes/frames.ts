@@ -1,8 +1,8 @@
 /** Room for frames: nodes that hold queues, wider and higher than any other mark. */
-import type { Reel } from '../../../workers/contract.ts';
-import type { NodeId } from '../../../workers/model/topology.ts';
-import type { Frame } from '../../simulation/types.ts';
-import type { Size } from '../layers.ts';
+import type { Reel } from '../../../workers/service/contract.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Frame } from '../../run/state/types.ts';
+import type { Size } from '../paint/layers.ts';
 
 /** Half the size of a frame (px). */
 export type FrameSize = { readonly halfWidth: number; readonly halfHeight: number };

@@ -1,15 +1,15 @@
 /** What the stage needs where nodes stand in columns: loaded when the first such node is to be seen. */
-import type { Scenario } from '../../../workers/model/scenario.ts';
-import type { LinkSpec, NodeId } from '../../../workers/model/topology.ts';
-import { viewOf } from '../../kit/views.ts';
-import type { Frame, LinkAt, NodeAt } from '../../simulation/types.ts';
-import type { Line } from '../../../workers/model/view.ts';
-import type { Box, Curve } from '../geometry.ts';
-import type { Kinds } from '../kinds.ts';
-import type { Size } from '../layers.ts';
-import type { Lanes, LinkMark, NodeMark, Scene } from '../scene.ts';
-import { labelsIn, saysOf } from '../says.ts';
-import { cutOf } from '../../simulation/connection.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
+import { viewOf } from '../../base/protocols/appearance.ts';
+import type { Frame, LinkAt, NodeAt } from '../../run/state/types.ts';
+import type { Line } from '../../../workers/core/model/presentation/view.ts';
+import type { Box, Curve } from '../layout/geometry.ts';
+import type { Kinds } from '../scene/kinds.ts';
+import type { Size } from '../paint/layers.ts';
+import type { Lanes, LinkMark, NodeMark, Scene } from '../scene/scene.ts';
+import { labelsIn, saysOf } from '../scene/node-status.ts';
+import { cutOf } from '../../run/frames/connection.ts';
 import { coveredByBand, mountBand } from './band.ts';
 import { choicesOf, laneRole, outText, type Choices, type LaneRole } from './choices.ts';
 import { lanesOf } from './lanes.ts';

@@ -1,12 +1,12 @@
 import { zoomIdentity } from 'd3';
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND } from '../../../workers/model/time.ts';
-import type { NodeKind } from '../../../workers/model/looks.ts';
-import type { LaneChoice, View } from '../../../workers/model/view.ts';
-import type { NodeAt } from '../../simulation/types.ts';
-import { pointAt } from '../geometry.ts';
+import { MILLISECOND } from '../../../workers/core/model/time.ts';
+import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
+import type { LaneChoice, View } from '../../../workers/core/model/presentation/view.ts';
+import type { NodeAt } from '../../run/state/types.ts';
+import { pointAt } from '../layout/geometry.ts';
 import { balanceLooks } from '../../../workers/protocols/balancing/balance/view.ts';
-import { Scene } from '../scene.ts';
+import { Scene } from '../scene/scene.ts';
 import { link, mesh, node } from '../testing/network.ts';
 import { choicesOf, laneRole, outText } from './choices.ts';
 import { lanesOf } from './lanes.ts';

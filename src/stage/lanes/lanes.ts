@@ -1,5 +1,5 @@
-import { laneCurve, straightCurve, textWidth, type Curve } from '../geometry.ts';
-import type { LinkMark, MarkSize, NodeMark, Lanes } from '../scene.ts';
+import { laneCurve, straightCurve, textWidth, type Curve } from '../layout/geometry.ts';
+import type { LinkMark, MarkSize, NodeMark, Lanes } from '../scene/scene.ts';
 import { laneSizes, type LanePlan, type LaneSizes } from './plan.ts';
 
 /** Lanes to the same box lie so far from each other, all of them within it (px). */

@@ -1,12 +1,12 @@
 import { select } from 'd3';
-import { ownTime } from '../../../workers/model/clock.ts';
-import type { Nanoseconds } from '../../../workers/model/time.ts';
-import type { NodeId } from '../../../workers/model/topology.ts';
-import type { Line } from '../../../workers/model/view.ts';
-import type { Frame, NodeAt } from '../../simulation/types.ts';
-import { currentLanguage, translate } from '../../i18n/text.ts';
-import type { Box } from '../geometry.ts';
-import type { NodeMark, Scene } from '../scene.ts';
+import { ownTime } from '../../../workers/core/model/clock.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Line } from '../../../workers/core/model/presentation/view.ts';
+import type { Frame, NodeAt } from '../../run/state/types.ts';
+import { currentLanguage, translate } from '../../base/i18n/text.ts';
+import type { Box } from '../layout/geometry.ts';
+import type { NodeMark, Scene } from '../scene/scene.ts';
 import { shadeOf, type Slots } from './slots.ts';
 
 /** The layer of the lines before the servers, and of what is in service in them. It lies below the nodes. */

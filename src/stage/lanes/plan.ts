@@ -1,8 +1,8 @@
-import type { LinkSpec, NodeId } from '../../../workers/model/topology.ts';
-import type { NodeKind } from '../../../workers/model/looks.ts';
-import type { Detail } from '../detail.ts';
-import type { Point } from '../geometry.ts';
-import type { Size } from '../layers.ts';
+import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
+import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
+import type { Detail } from '../layout/detail.ts';
+import type { Point } from '../layout/geometry.ts';
+import type { Size } from '../paint/layers.ts';
 import { placeFrames, type FrameSize } from './frames.ts';
 
 /** Where nodes stand in columns on a stage of a certain size, and how much room each of them has there. */

@@ -1,10 +1,10 @@
 import { select } from 'd3';
-import type { NodeId } from '../../../workers/model/topology.ts';
-import type { Queue, QueueCell } from '../../../workers/model/view.ts';
-import { currentLanguage, translate } from '../../i18n/text.ts';
-import type { Frame, NodeAt } from '../../simulation/types.ts';
-import { textWidth, type Box } from '../geometry.ts';
-import type { NodeMark, Scene } from '../scene.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
+import { currentLanguage, translate } from '../../base/i18n/text.ts';
+import type { Frame, NodeAt } from '../../run/state/types.ts';
+import { textWidth, type Box } from '../layout/geometry.ts';
+import type { NodeMark, Scene } from '../scene/scene.ts';
 import { HEAD } from './frames.ts';
 import './sources.css';
 

@@ -2,11 +2,11 @@
  * Rows instead of columns, for nodes that draw tickets: their line at the top, they themselves below it, and all others
  * at the foot.
  */
-import type { NodeKind } from '../../../workers/model/looks.ts';
-import type { NodeId } from '../../../workers/model/topology.ts';
-import type { Curve, Point } from '../geometry.ts';
-import type { Size } from '../layers.ts';
-import type { Lanes, LinkMark, MarkSize, NodeMark } from '../scene.ts';
+import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Curve, Point } from '../layout/geometry.ts';
+import type { Size } from '../paint/layers.ts';
+import type { Lanes, LinkMark, MarkSize, NodeMark } from '../scene/scene.ts';
 import type { FrameSize } from './frames.ts';
 import { NARROW, type LanePlan } from './plan.ts';
 

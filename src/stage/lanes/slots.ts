@@ -1,6 +1,6 @@
-import { MILLISECOND, type Nanoseconds } from '../../../workers/model/time.ts';
-import { textWidth } from '../geometry.ts';
-import type { NodeMark } from '../scene.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
+import { textWidth } from '../layout/geometry.ts';
+import type { NodeMark } from '../scene/scene.ts';
 
 /**
  * The slots of a line before its server, from right to left. Places are counted from the server's middle, `tail` is one

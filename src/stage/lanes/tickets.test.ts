@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { NodeKind } from '../../../workers/model/looks.ts';
-import type { Ticket, View } from '../../../workers/model/view.ts';
-import type { NodeAt } from '../../simulation/types.ts';
-import { anyOverlap } from '../geometry.ts';
-import { Scene } from '../scene.ts';
+import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
+import type { Ticket, View } from '../../../workers/core/model/presentation/view.ts';
+import type { NodeAt } from '../../run/state/types.ts';
+import { anyOverlap } from '../layout/geometry.ts';
+import { Scene } from '../scene/scene.ts';
 import { planRows, rowsOf } from './rows.ts';
 import { ticketLineIn } from './tickets.ts';
 

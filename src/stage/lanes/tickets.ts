@@ -1,7 +1,7 @@
 /** A line of tickets: who is where in it, who still believes to be, and who watches whom. */
-import type { NodeId } from '../../../workers/model/topology.ts';
-import type { Ticket, Tickets, View } from '../../../workers/model/view.ts';
-import type { Frame } from '../../simulation/types.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Ticket, Tickets, View } from '../../../workers/core/model/presentation/view.ts';
+import type { Frame } from '../../run/state/types.ts';
 
 export type Card = Ticket & {
   /**

@@ -1,13 +1,13 @@
 /** Small networks and frames made by hand, for tests of the stage. */
-import type { Frame, LinkAt, NodeAt } from '../../simulation/types.ts';
+import type { Frame, LinkAt, NodeAt } from '../../run/state/types.ts';
 import {
   DEFAULT_DETECTION,
   defaultDirection,
   type GeographicPosition,
   type LinkSpec,
   type NodeSpec,
-} from '../../../workers/model/topology.ts';
-import type { Version, View } from '../../../workers/model/view.ts';
+} from '../../../workers/core/model/topology.ts';
+import type { Version, View } from '../../../workers/core/model/presentation/view.ts';
 
 export function node(id: string, position?: GeographicPosition): NodeSpec {
   return { id, label: id, ...(position && { position }) };

@@ -1,6 +1,6 @@
 // Networks of the Internet Topology Zoo, with the costs and golden tables of other programs.
 import { createHash } from 'node:crypto';
-import { golden, zooFile } from '../../testing/zoo.ts';
+import { golden, zooFile } from '../../dev/testing/zoo.ts';
 import type { Edge, Oracle } from './oracle.ts';
 
 export function goldenOf(name: string): (typeof golden)[string] {

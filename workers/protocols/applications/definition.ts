@@ -1,4 +1,4 @@
-import type { FamilyDefinition } from '../../model/protocol.ts';
+import type { FamilyDefinition } from '../../core/model/protocol.ts';
 import { bittorrentDefinition } from './bittorrent/definition.ts';
 import { fleetDefinition } from './fleet/definition.ts';
 import { multiPrimaryDefinition } from './multi-primary/definition.ts';

@@ -1,4 +1,4 @@
-import type { Family } from '../../model/family.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
 import { damagedPieces, lastCopy, manyPeers } from './scenarios/file-sharing.ts';
 import { fleetBroker, sensorFleet } from './scenarios/fleet.ts';
 import { layers } from './scenarios/layers.ts';

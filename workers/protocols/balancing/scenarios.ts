@@ -1,5 +1,5 @@
-import type { Family } from '../../model/family.ts';
-import type { Scenario } from '../../model/scenario.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { autoscaling } from './scenarios/autoscaling.ts';
 import { balance } from './scenarios/balance.ts';
 import { blackHole } from './scenarios/black-hole.ts';

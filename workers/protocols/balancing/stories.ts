@@ -1,4 +1,4 @@
-import type { Story } from '../../model/story.ts';
+import type { Story } from '../../core/model/presentation/story.ts';
 import { whoseRequest } from './stories/whose-request.ts';
 
 export const stories: readonly Story[] = [whoseRequest];

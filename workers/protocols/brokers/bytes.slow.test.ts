@@ -1,14 +1,14 @@
 // TCP carries these messages, so what it has to say of their lengths must be true before it cuts them up.
 import { expect, test } from 'vitest';
-import { Kernel } from '../../kernel/kernel.ts';
-import type { JsonObject } from '../../model/json.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import { defaultsOf } from '../../model/setting.ts';
-import { SECOND } from '../../model/time.ts';
-import { encode } from '../../wire/protocol.ts';
-import { protocols } from '../../wire/protocols.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { defaultsOf } from '../../core/model/setting.ts';
+import { SECOND } from '../../core/model/time.ts';
+import { encode } from '../../wire/codec.ts';
+import { protocols } from '../../wire/codecs.ts';
 import { builtinScenarios, registry } from '../registry.ts';
-import { lastWill } from './scenarios/last-will.ts';
+import { lastWill } from './scenarios/mqtt/last-will.ts';
 
 /** Enough for each kind of message to occur. */
 const EVENTS = 2000;

@@ -1,4 +1,4 @@
-import type { FamilyDefinition } from '../../model/protocol.ts';
+import type { FamilyDefinition } from '../../core/model/protocol.ts';
 import { kafkaDefinition } from './kafka/definition.ts';
 import { rabbitmqDefinition } from './rabbitmq/definition.ts';
 import { mqttDefinition } from './mqtt/definition.ts';

@@ -1,4 +1,4 @@
-import { isObject, type Json } from '../../model/json.ts';
+import { isObject, type Json } from '../../core/util/json.ts';
 
 /** What a person has asked of a program, as a command would say it: `seek 40`. */
 export function requestText(request: Json): string {

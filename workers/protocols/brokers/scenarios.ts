@@ -1,20 +1,20 @@
-import type { Family } from '../../model/family.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
 import { kafkaScenarios } from './scenarios/kafka.ts';
-import { lastWill } from './scenarios/last-will.ts';
-import { retained } from './scenarios/retained.ts';
-import { sensors } from './scenarios/sensors.ts';
-import { session } from './scenarios/session.ts';
-import { sharedSubscription } from './scenarios/shared-subscription.ts';
-import { brokerRestart } from './scenarios/restart.ts';
-import { expiry } from './scenarios/expiry.ts';
-import { fullQueue } from './scenarios/full.ts';
-import { poison } from './scenarios/poison.ts';
-import { prefetch } from './scenarios/prefetch.ts';
-import { quorumQueue } from './scenarios/quorum.ts';
-import { topicExchange } from './scenarios/topic.ts';
-import { unroutable } from './scenarios/unroutable.ts';
+import { lastWill } from './scenarios/mqtt/last-will.ts';
+import { retained } from './scenarios/mqtt/retained.ts';
+import { sensors } from './scenarios/mqtt/sensors.ts';
+import { session } from './scenarios/mqtt/session.ts';
+import { sharedSubscription } from './scenarios/mqtt/shared-subscription.ts';
+import { brokerRestart } from './scenarios/rabbitmq/restart.ts';
+import { expiry } from './scenarios/rabbitmq/expiry.ts';
+import { fullQueue } from './scenarios/rabbitmq/full.ts';
+import { poison } from './scenarios/rabbitmq/poison.ts';
+import { prefetch } from './scenarios/rabbitmq/prefetch.ts';
+import { quorumQueue } from './scenarios/rabbitmq/quorum.ts';
+import { topicExchange } from './scenarios/rabbitmq/topic.ts';
+import { unroutable } from './scenarios/rabbitmq/unroutable.ts';
 import { zeromqScenarios } from './scenarios/zeromq.ts';
-import { workQueue } from './scenarios/work-queue.ts';
+import { workQueue } from './scenarios/rabbitmq/work-queue.ts';
 
 export const family: Family = {
   id: 'broker',

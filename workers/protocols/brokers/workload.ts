@@ -1,9 +1,9 @@
 /** The work that all brokers are given alike: programs that send messages, and programs that need time for each. */
-import type { DrawKey } from '../../model/protocol.ts';
-import type { ConfigOf, Settings } from '../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND, type Nanoseconds } from '../../model/time.ts';
-import type { NodeId } from '../../model/topology.ts';
-import { variate } from '../variates.ts';
+import type { DrawKey } from '../../core/model/protocol.ts';
+import type { ConfigOf, Settings } from '../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { variate } from '../shared/variates.ts';
 
 const HOUR = 3600 * SECOND;
 

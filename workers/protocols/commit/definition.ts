@@ -1,4 +1,4 @@
-import type { FamilyDefinition } from '../../model/protocol.ts';
+import type { FamilyDefinition } from '../../core/model/protocol.ts';
 import { commitDefinition } from './commit/definition.ts';
 import { family } from './scenarios.ts';
 

@@ -1,4 +1,4 @@
-import type { Family } from '../../model/family.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
 import { count } from './scenarios/count.ts';
 import { backup, blocked, refused, split, threePhase, twoPhase } from './scenarios/two-phase.ts';
 

@@ -1,7 +1,7 @@
 // What each Raft scenario promises in its words, by the events that it shows.
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../model/scenario.ts';
-import { MILLISECOND } from '../../model/time.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
 import { metric, notes, run, violations, type Run } from '../routing/testing/run.ts';
 import { stateOf, termsOf } from './raft/testing/scripted.ts';
 import { consensusScenarios } from './scenarios.ts';

@@ -1,5 +1,5 @@
-import type { Family } from '../../model/family.ts';
-import type { Scenario } from '../../model/scenario.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { backbone } from './scenarios/backbone.ts';
 import { chaos } from './scenarios/chaos.ts';
 import { disruptive, preVote } from './scenarios/disruptive.ts';

@@ -1,4 +1,4 @@
-import type { Story } from '../../model/story.ts';
+import type { Story } from '../../core/model/presentation/story.ts';
 import { whatSurvives } from './stories/what-survives.ts';
 import { whoLeads } from './stories/who-leads.ts';
 

@@ -1,4 +1,4 @@
-import type { FamilyDefinition } from '../../model/protocol.ts';
+import type { FamilyDefinition } from '../../core/model/protocol.ts';
 import { consulDefinition } from './consul/definition.ts';
 import { gossipDefinition } from './gossip/definition.ts';
 import { zookeeperDefinition } from './zookeeper/definition.ts';

@@ -1,4 +1,4 @@
-import type { Family } from '../../model/family.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
 import { falseSuspicion } from './scenarios/false-suspicion.ts';
 import { gossipChaos } from './scenarios/gossip-chaos.ts';
 import { leaveOrDie } from './scenarios/leave-or-die.ts';

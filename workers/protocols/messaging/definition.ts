@@ -1,4 +1,4 @@
-import type { FamilyDefinition } from '../../model/protocol.ts';
+import type { FamilyDefinition } from '../../core/model/protocol.ts';
 import { callsDefinition } from './calls/definition.ts';
 import { dnsDefinition } from './dns/definition.ts';
 import { grpcDefinition } from './grpc/definition.ts';

@@ -1,22 +1,22 @@
-import type { Family } from '../../model/family.ts';
-import { cancellation, deadline } from './scenarios/calls.ts';
-import { chunks } from './scenarios/chunks.ts';
-import { eavesdropper } from './scenarios/eavesdropper.ts';
-import { flowControl } from './scenarios/flow-control.ts';
-import { goAway } from './scenarios/go-away.ts';
-import { hello } from './scenarios/hello.ts';
-import { overUdp } from './scenarios/over-udp.ts';
-import { pageLoad } from './scenarios/page-load.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
+import { cancellation, deadline } from './scenarios/web/calls.ts';
+import { chunks } from './scenarios/web/chunks.ts';
+import { eavesdropper } from './scenarios/web/eavesdropper.ts';
+import { flowControl } from './scenarios/web/flow-control.ts';
+import { goAway } from './scenarios/web/go-away.ts';
+import { hello } from './scenarios/tcp/hello.ts';
+import { overUdp } from './scenarios/web/over-udp.ts';
+import { pageLoad } from './scenarios/web/page-load.ts';
 import { patternsScenarios } from './scenarios/patterns.ts';
-import { phases } from './scenarios/phases.ts';
-import { pipelining } from './scenarios/pipelining.ts';
-import { post } from './scenarios/post.ts';
-import { raftOverTcp } from './scenarios/raft-over-tcp.ts';
-import { refused } from './scenarios/refused.ts';
-import { slowStart } from './scenarios/slow-start.ts';
-import { socket } from './scenarios/socket.ts';
+import { phases } from './scenarios/web/phases.ts';
+import { pipelining } from './scenarios/web/pipelining.ts';
+import { post } from './scenarios/web/post.ts';
+import { raftOverTcp } from './scenarios/tcp/raft-over-tcp.ts';
+import { refused } from './scenarios/tcp/refused.ts';
+import { slowStart } from './scenarios/tcp/slow-start.ts';
+import { socket } from './scenarios/tcp/socket.ts';
 import { stream } from './scenarios/stream.ts';
-import { fittingWindow } from './scenarios/window.ts';
+import { fittingWindow } from './scenarios/tcp/window.ts';
 
 export const family: Family = {
   id: 'message',

@@ -2,13 +2,13 @@
  * What must hold of a log that several servers keep alike, and what is measured of it, for each protocol that keeps
  * one.
  */
-import type { NoteArgs } from '../../model/event.ts';
-import type { Invariant, Look, Metric } from '../../model/invariant.ts';
-import type { Json } from '../../model/json.ts';
-import type { Table } from '../../model/table.ts';
-import type { Nanoseconds } from '../../model/time.ts';
-import type { NodeId } from '../../model/topology.ts';
-import { isSame, nothing, valueAt, withValue, type ByIndex } from '../consensus/raft/checks-seen.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import type { Invariant, Look, Metric } from '../../core/model/invariant.ts';
+import type { Json } from '../../core/util/json.ts';
+import type { Table } from '../../core/util/table.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { isSame, nothing, valueAt, withValue, type ByIndex } from '../consensus/raft/checks/seen.ts';
 import { placeAt } from './log.ts';
 
 /** The notes by which a protocol tells of its log, and the slot in which the place stands. */

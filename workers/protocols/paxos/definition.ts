@@ -1,4 +1,4 @@
-import type { FamilyDefinition } from '../../model/protocol.ts';
+import type { FamilyDefinition } from '../../core/model/protocol.ts';
 import { multiPaxosDefinition } from './multi-paxos/definition.ts';
 import { family } from './scenarios.ts';
 import { paxosDefinition } from './paxos/definition.ts';

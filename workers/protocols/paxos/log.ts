@@ -1,8 +1,8 @@
 /** A log as a table, whose keys are places with leading zeros, so that they stand in order; and how it is shown. */
-import type { Json } from '../../model/json.ts';
-import { tableGet, tableRemove, tableSet, type Table } from '../../model/table.ts';
-import type { Panel } from '../../model/panel.ts';
-import type { Strip } from '../../model/view.ts';
+import type { Json } from '../../core/util/json.ts';
+import { tableGet, tableRemove, tableSet, type Table } from '../../core/util/table.ts';
+import type { Panel } from '../../core/model/presentation/panel.ts';
+import type { Strip } from '../../core/model/presentation/view.ts';
 
 const DIGITS = 10;
 

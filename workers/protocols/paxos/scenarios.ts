@@ -1,4 +1,4 @@
-import type { Family } from '../../model/family.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
 import { count } from './scenarios/count.ts';
 import { forgetful, learner } from './scenarios/memory.ts';
 import { besideRaft, chaos, failover, gap, multi } from './scenarios/multi.ts';

@@ -1,7 +1,7 @@
 /** What servers have in common that keep one log, one of them leading, whatever decides who leads. */
-import type { Self } from '../../model/protocol.ts';
-import type { Nanoseconds } from '../../model/time.ts';
-import type { NodeId } from '../../model/topology.ts';
+import type { Self } from '../../core/model/protocol.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
 
 type Timing = { readonly electionTimeoutMin: Nanoseconds; readonly electionTimeoutMax: Nanoseconds };
 

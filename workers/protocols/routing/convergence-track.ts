@@ -1,10 +1,10 @@
 /**
  * What a change of the network costs until all routers have their new routes: time by its parts, messages and bytes.
  */
-import type { ChartFold, Track } from '../../model/chart.ts';
-import type { TapeEvent } from '../../model/event.ts';
-import { newest, none, withNewest, type Newest } from '../../model/newest.ts';
-import type { Nanoseconds } from '../../model/time.ts';
+import type { ChartFold, Track } from '../../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import { newest, none, withNewest, type Newest } from '../../core/util/newest.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
 
 /** What was sent since the network changed, and when messages left and routes changed lately. */
 export type Spent = {

@@ -1,5 +1,5 @@
-import type { Metric } from '../../model/invariant.ts';
-import { MILLISECOND } from '../../model/time.ts';
+import type { Metric } from '../../core/model/invariant.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
 
 type Convergence = { readonly disturbed: number; readonly changed: number | null };
 const undisturbed: Convergence = { disturbed: 0, changed: null };

@@ -1,4 +1,4 @@
-import type { FamilyDefinition } from '../../model/protocol.ts';
+import type { FamilyDefinition } from '../../core/model/protocol.ts';
 import { dijkstraDefinition } from './dijkstra/definition.ts';
 import { distanceVectorDefinition } from './distance-vector/definition.ts';
 import { linkStateDefinition } from './link-state/definition.ts';

@@ -1,6 +1,6 @@
-import type { Route, Routes } from '../../model/protocol.ts';
-import { tableForEach, tableGet } from '../../model/table.ts';
-import type { Cell, Panel } from '../../model/panel.ts';
+import type { Route, Routes } from '../../core/model/protocol.ts';
+import { tableForEach, tableGet } from '../../core/util/table.ts';
+import type { Cell, Panel } from '../../core/model/presentation/panel.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 

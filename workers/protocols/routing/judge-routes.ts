@@ -1,7 +1,7 @@
-import type { NoteArgs } from '../../model/event.ts';
-import type { Routes } from '../../model/protocol.ts';
-import { tableGet } from '../../model/table.ts';
-import type { NodeId } from '../../model/topology.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import type { Routes } from '../../core/model/protocol.ts';
+import { tableGet } from '../../core/util/table.ts';
+import type { NodeId } from '../../core/model/topology.ts';
 import type { RouteOracle } from './route-oracle.ts';
 
 /**

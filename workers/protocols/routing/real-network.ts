@@ -1,5 +1,5 @@
-import type { Look } from '../../model/invariant.ts';
-import type { NodeId } from '../../model/topology.ts';
+import type { Look } from '../../core/model/invariant.ts';
+import type { NodeId } from '../../core/model/topology.ts';
 import type { Edge } from './route-oracle.ts';
 
 /**

@@ -1,6 +1,6 @@
-import type { NextHop, Route, Routes } from '../../model/protocol.ts';
-import { CHUNK_MAX, emptyTable, type Chunk } from '../../model/table.ts';
-import type { NodeId } from '../../model/topology.ts';
+import type { NextHop, Route, Routes } from '../../core/model/protocol.ts';
+import { CHUNK_MAX, emptyTable, type Chunk } from '../../core/util/table.ts';
+import type { NodeId } from '../../core/model/topology.ts';
 import { costOfUnits } from './shortest-path/cost-unit.ts';
 import { firstHopEdges, firstHops } from './shortest-path/equal-cost.ts';
 import type { Graph } from './shortest-path/graph.ts';

@@ -1,5 +1,5 @@
-import type { Family } from '../../model/family.ts';
-import type { Scenario } from '../../model/scenario.ts';
+import type { Family } from '../../core/model/presentation/family.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { abilene } from './scenarios/abilene.ts';
 import { arpanet } from './scenarios/arpanet.ts';
 import { badNews } from './scenarios/bad-news.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { SECOND } from '../../model/time.ts';
-import type { Panel } from '../../model/panel.ts';
+import { SECOND } from '../../core/model/time.ts';
+import type { Panel } from '../../core/model/presentation/panel.ts';
 import { registry } from '../registry.ts';
 import { abilene } from './scenarios/abilene.ts';
 import { textbook } from './scenarios/textbook.ts';

@@ -1,5 +1,5 @@
 /** How a value stands in bytes. */
-import type { Json } from '../../model/json.ts';
+import type { Json } from '../../core/util/json.ts';
 
 /** Names of numbers, such as `{ 3: 'Publish Message' }`. */
 export type Names = { readonly [value: number | string]: string };

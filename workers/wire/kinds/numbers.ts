@@ -1,5 +1,5 @@
 /** Numbers of every width, highest byte first unless they say otherwise. */
-import type { Json } from '../../model/json.ts';
+import type { Json } from '../../core/util/json.ts';
 import { hexOf } from './hex.ts';
 import { readFrom, type Kind, type Names } from './kind.ts';
 

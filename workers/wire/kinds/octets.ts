@@ -1,5 +1,5 @@
 /** Bytes and texts. */
-import { isObject, type Json, type JsonObject } from '../../model/json.ts';
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { bytesOfHex, hexOf, isHex } from './hex.ts';
 import type { Kind } from './kind.ts';
 import { bytesOf, textOf } from './utf8.ts';

@@ -1,5 +1,5 @@
 /** Messages as a file in the language of protobuf, for programs that read them by their types, Wireshark among them. */
-import type { Shape } from '../protocols/grpc-messages.ts';
+import type { Shape } from '../codecs/services/grpc-messages.ts';
 
 const pascal = (name: string): string => name.replace(/(^|_)(.)/g, (_, _start, letter: string) => letter.toUpperCase());
 
@@ -37,7 +37,7 @@ export function protoText(services: readonly (readonly [name: string, shape: Sha
     ].join('\n'),
   );
   return [
-    '// What simulated servers and clients say to each other over gRPC. Written from workers/wire/protocols/consensus-services.ts.\nsyntax = "proto3";\npackage netsplit;',
+    '// What simulated servers and clients say to each other over gRPC. Written from workers/wire/codecs/services/consensus-services.ts.\nsyntax = "proto3";\npackage netsplit;',
     ...parts,
     '',
   ]

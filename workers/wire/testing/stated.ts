@@ -1,5 +1,5 @@
 /** A few messages with what they say, for tests: `>` from the one who opened the conversation. */
-import type { JsonObject } from '../../model/json.ts';
+import type { JsonObject } from '../../core/util/json.ts';
 
 export type Stated = readonly [protocol: string, what: string, message: string, fields: JsonObject];
 

@@ -1,11 +1,11 @@
 // What BEP 3 says of pieces, hashes and choking. Each rule that can be turned off is missed by a check.
 import { describe, expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { survivableFaults } from '../../../model/fault.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../routing/testing/run.ts';
 import { damagedPieces, lastCopy, manyPeers } from '../scenarios/file-sharing.ts';

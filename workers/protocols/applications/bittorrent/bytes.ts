@@ -1,5 +1,5 @@
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
 import { infoHash, pieceOf } from './file.ts';
 import type { Config, Message, State } from './state.ts';

@@ -1,9 +1,9 @@
 /** What must hold of a shared file, and when a part of it is gone. */
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { counter, notesOf } from '../../notes.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { counter, notesOf } from '../../shared/notes.ts';
 import type { Message, State } from './state.ts';
 import { has } from './swarm.ts';
 

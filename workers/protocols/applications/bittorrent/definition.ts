@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { bittorrentBytes } from './bytes.ts';
 import { bittorrentCharts } from './charts.ts';
 import { bittorrentBugs, bittorrentInvariants, bittorrentMetrics } from './checks.ts';

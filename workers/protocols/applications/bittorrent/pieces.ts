@@ -1,5 +1,5 @@
 /** What is asked for, given, and checked. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { hashOf } from './file.ts';
 import { sizeOf } from './size.ts';
 import { countOf, has, linkAt, say, tellTcp, updateInterest, withLink, withPiece } from './swarm.ts';

@@ -1,5 +1,5 @@
-import { emptyTable, tableSet } from '../../../model/table.ts';
-import type { Protocol, Routes } from '../../../model/protocol.ts';
+import { emptyTable, tableSet } from '../../../core/util/table.ts';
+import type { Protocol, Routes } from '../../../core/model/protocol.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { News, Room } from '../../messaging/tcp/socket.ts';
 import { decide, letIn } from './choking.ts';

@@ -1,5 +1,5 @@
-import type { Requests, Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 export const bittorrentSettings = {
   /** Who shares the file, as a tracker would tell; nodes that are not named only pass on packets. */

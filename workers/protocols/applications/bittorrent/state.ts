@@ -2,9 +2,9 @@
  * A file that peers give each other in pieces, after BitTorrent (BEP 3).
  * To read in this order: `swarm.ts` (connections), `pieces.ts` (what is asked for), `choking.ts` (who gets something).
  */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { bittorrentRequests, bittorrentSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof bittorrentSettings>;

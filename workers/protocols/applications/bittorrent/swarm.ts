@@ -1,6 +1,6 @@
 /** Connections to other peers, and what each of them has. */
-import { extended } from '../../../model/json.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { extended } from '../../../core/util/json.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { News, Room, Wish } from '../../messaging/tcp/socket.ts';
 import type { Link, Process, State, Unsent } from './state.ts';
 

@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 /** Peers stand one below the other, so that each piece has its column: who has it is seen at once. */

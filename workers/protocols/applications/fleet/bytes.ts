@@ -1,6 +1,6 @@
-import { fleetService } from '../../../wire/protocols/application-services.ts';
-import { grpcFrames } from '../../../wire/protocols/grpc-messages.ts';
-import { grpcBytes } from '../../grpc.ts';
+import { fleetService } from '../../../wire/codecs/services/application-services.ts';
+import { grpcFrames } from '../../../wire/codecs/services/grpc-messages.ts';
+import { grpcBytes } from '../../shared/grpc.ts';
 import { withReadings } from './readings.ts';
 import type { Message } from './state.ts';
 

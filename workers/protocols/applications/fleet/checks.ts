@@ -1,9 +1,9 @@
 /** What must hold between gateways and their log, and which alarms came late. */
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import { lookUp } from '../../../model/names.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { notesOf } from '../../notes.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { notesOf } from '../../shared/notes.ts';
 import type { State } from './state.ts';
 
 /** Alarms that are under way at most: of one that is older nobody asks any more. */

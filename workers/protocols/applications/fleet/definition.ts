@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { fleetBytes } from './bytes.ts';
 import { fleetCharts } from './charts.ts';
 import { fleetBugs, fleetInvariants, fleetMetrics } from './checks.ts';

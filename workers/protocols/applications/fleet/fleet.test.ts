@@ -1,10 +1,10 @@
 // What buffer and batch cost an alarm. Each rule that can be turned off is missed by a check.
 import { expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { survivableFaults } from '../../../model/fault.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { SECOND } from '../../../model/time.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../routing/testing/run.ts';
 import { fleetBroker, sensorFleet } from '../scenarios/fleet.ts';

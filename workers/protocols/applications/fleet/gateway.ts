@@ -1,5 +1,5 @@
 /** A gateway: it hears its devices, keeps what they say, and sends it on in batches. */
-import { MILLISECOND, millisecondsOf } from '../../../model/time.ts';
+import { MILLISECOND, millisecondsOf } from '../../../core/model/time.ts';
 import type { Alarm, Batch, GatewayState, Process } from './state.ts';
 
 /** Devices report in so many rounds, one after the other. */

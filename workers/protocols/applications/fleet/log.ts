@@ -1,7 +1,7 @@
 /** The log: it writes down each batch once, and answers. */
-import { lookUp } from '../../../model/names.ts';
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { LogState, Message, Process } from './state.ts';
 
 /** Numbers of batches that are remembered of each gateway, and batches that are shown. */

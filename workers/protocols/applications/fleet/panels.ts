@@ -1,6 +1,6 @@
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Queue, QueueCell, View } from '../../../model/view.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { GatewayState, LogState, Message, State } from './state.ts';
 import { fleetLooks } from './view.ts';
 

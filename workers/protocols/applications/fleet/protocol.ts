@@ -1,6 +1,6 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import { fleetService } from '../../../wire/protocols/application-services.ts';
-import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { fleetService } from '../../../wire/codecs/services/application-services.ts';
+import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { raise, report, sendAgain, sendBatch, startGateway, stored } from './gateway.ts';
 import { startLog, store } from './log.ts';

@@ -1,5 +1,5 @@
-import type { Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 export const fleetSettings = {
   /** Each stands for its devices, and passes on what it hears from them. */

@@ -2,10 +2,10 @@
  * Thousands of devices behind gateways, which send what they hear to a log in batches.
  * To read in this order: `gateway.ts`, `log.ts`.
  */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { fleetSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof fleetSettings>;

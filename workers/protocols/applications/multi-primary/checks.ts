@@ -1,9 +1,9 @@
 /** What must hold of a cart that several databases change, what each resolution loses, and what is measured. */
-import type { TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { counter, notesIn } from '../../notes.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { counter, notesIn } from '../../shared/notes.ts';
 import type { Dot, Resolution, ServerState, State } from './state.ts';
 import { covers, itemsOf, knows } from './versions.ts';
 

@@ -1,6 +1,6 @@
 /** A client: it reads the cart, and adds an item or removes one. */
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { ClientDisk, ClientState, Process, Received } from './state.ts';
 import { itemsOf } from './versions.ts';
 

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { multiPrimaryBytes } from './bytes.ts';
 import { multiPrimaryCharts } from './charts.ts';
 import { multiPrimaryBugs, multiPrimaryInvariants, multiPrimaryMetrics } from './checks.ts';

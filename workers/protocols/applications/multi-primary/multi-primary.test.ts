@@ -1,8 +1,8 @@
 // What three ways to resolve a conflict lose. Each rule that can be turned off is missed by a check.
 import { describe, expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { survivableFaults } from '../../../model/fault.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../routing/testing/run.ts';
 import { fastClock, twoPrimaries } from '../scenarios/multi-primary.ts';

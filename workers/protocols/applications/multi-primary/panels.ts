@@ -1,8 +1,8 @@
-import type { Nanoseconds } from '../../../model/time.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Queue, QueueCell, View } from '../../../model/view.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { Clock, Message, ServerState, State } from './state.ts';
 import { itemsOf } from './versions.ts';
 import { multiPrimaryLooks } from './view.ts';

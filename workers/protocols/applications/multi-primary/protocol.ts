@@ -1,6 +1,6 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import { databaseService } from '../../../wire/protocols/application-services.ts';
-import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { databaseService } from '../../../wire/codecs/services/application-services.ts';
+import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { begin, change, giveUp, saved, startClient } from './client.ts';
 import { compare, compared, find, reconcile, startServer, write } from './server.ts';

@@ -1,7 +1,7 @@
 /** A primary: it takes changes by itself, tells the others, and reconciles what comes from them. */
-import { lookUp } from '../../../model/names.ts';
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Cart, Clock, Process, Received, ServerDisk, ServerState, Version } from './state.ts';
 import { ahead, countOf, covers, itemsOf, joined, knows, merged, noCart, resolved } from './versions.ts';
 

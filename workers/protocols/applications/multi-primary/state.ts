@@ -2,10 +2,10 @@
  * A database with several primaries: each takes writes, and versions that know nothing of each other are reconciled.
  * To read in this order: `versions.ts`, `server.ts`, `client.ts`.
  */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { multiPrimarySettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof multiPrimarySettings>;

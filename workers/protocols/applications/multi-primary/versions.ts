@@ -1,5 +1,5 @@
 /** Versions and their clocks: what has replaced what, and what knows nothing of each other. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Cart, Clock, Dot, Resolution, Version } from './state.ts';
 
 export const noCart: Cart = { clock: [], versions: [] };

@@ -1,5 +1,5 @@
 /** Messages as JSON (RFC 8259), one after the other. */
-import type { MessageBytes } from '../../../model/bytes.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { Message } from './state.ts';
 
 const answers: readonly Message['kind'][] = ['Written', 'Row', 'ReadOnly', 'Log', 'Diverged', 'Alive', 'Stopped'];

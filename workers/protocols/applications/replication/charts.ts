@@ -2,13 +2,13 @@
  * How long reads and writes take, how long the logs are, and all logs side by side: what a former primary had to delete
  * stays struck where it stood.
  */
-import type { ChartFold, LogCell, LogRow } from '../../../model/chart.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import { lookUp } from '../../../model/names.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { withPoint, type Curve } from '../../curves.ts';
-import { notesIn } from '../../notes.ts';
+import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { withPoint, type Curve } from '../../shared/curves.ts';
+import { notesIn } from '../../shared/notes.ts';
 import { slice } from './log.ts';
 import type { Config, ServerState, State } from './state.ts';
 

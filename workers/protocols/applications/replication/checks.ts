@@ -1,10 +1,10 @@
 /** What must hold of replicated databases, what they lose where nothing is promised, and what is measured. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import { lookUp } from '../../../model/names.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { counter, notesIn } from '../../notes.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { counter, notesIn } from '../../shared/notes.ts';
 import { entryAt } from './log.ts';
 import type { Entry, ServerState, State } from './state.ts';
 

@@ -1,6 +1,6 @@
 /** A client: it writes its row again and again, and may read what it has just written. */
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { ClientState, Message, Process } from './state.ts';
 
 function after(self: Process, server: NodeId): NodeId {

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { replicationBytes } from './bytes.ts';
 import { replicationCharts } from './charts.ts';
 import { replicationBugs, replicationInvariants, replicationMetrics } from './checks.ts';

@@ -1,6 +1,6 @@
 /** A server's log, and where two logs part. */
-import { emptyTable, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
 import type { Entry, Log, Place } from './state.ts';
 

@@ -1,6 +1,6 @@
 /** The monitor: it looks whether the primary answers, and puts the replica that has most in its place. */
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { compare, timelineOf } from './log.ts';
 import type { Message, MonitorState, Process } from './state.ts';
 

@@ -1,6 +1,6 @@
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { View } from '../../../model/view.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
 import { slice } from './log.ts';
 import type { Message, ServerState, State } from './state.ts';
 import { replicationLooks } from './view.ts';

@@ -1,6 +1,6 @@
 /** The primary: it writes, sends its log to the replicas, and confirms. */
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { append, commonWith, holds, placeOf, slice } from './log.ts';
 import type { Message, Process, ServerState } from './state.ts';
 

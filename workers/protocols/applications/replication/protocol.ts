@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { jsonSize, LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { giveUp, refused, row, writeNext, written } from './client.ts';
 import { noLog, timelineOf } from './log.ts';

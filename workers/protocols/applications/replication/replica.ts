@@ -2,8 +2,8 @@
  * A replica: it follows the primary's log, applies it, and answers reads. It may have to take the primary's place, or
  * has lost its own.
  */
-import { lookUp } from '../../../model/names.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { append, commonWith, cutAfter, placeOf, slice } from './log.ts';
 import { keepAlive } from './primary.ts';
 import type { Log, Message, Process, Reading, ServerState } from './state.ts';

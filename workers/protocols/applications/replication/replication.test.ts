@@ -1,12 +1,12 @@
 // What MySQL and PostgreSQL say of their replication, and what is lost where they promise nothing. Each rule that can
 // be turned off is missed by a check.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { survivableFaults } from '../../../model/fault.ts';
-import { VIOLATIONS_MAX } from '../../../model/invariant.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
+import { VIOLATIONS_MAX } from '../../../core/model/invariant.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../routing/testing/run.ts';
 import { lostWrite, ownWrites } from '../scenarios/replication.ts';

@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 const entry = ['node', 'client', 'number', 'index', 'timeline'];

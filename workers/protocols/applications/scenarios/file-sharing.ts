@@ -1,11 +1,11 @@
 /** Peers with lines of their own to the network share a file, over TCP. */
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario, ScenarioText } from '../../../model/scenario.ts';
-import type { Settings } from '../../../model/setting.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { happens, link, nodesOf, scenarioOf } from '../../scenario.ts';
+import { happens, link, nodesOf, scenarioOf } from '../../shared/scenario.ts';
 import { bittorrentSettings } from '../bittorrent/settings.ts';
 
 const peers: readonly NodeId[] = ['origin', 'p1', 'p2', 'p3', 'p4'];

@@ -1,10 +1,10 @@
 /** Three gateways with a thousand sensors each, on lines of mobile operators, and the log that they write to. */
-import type { Settings } from '../../../model/setting.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { mqttSettings } from '../../brokers/mqtt/settings.ts';
 import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { happens, link, nodesOf, scenarioOf } from '../../scenario.ts';
+import { happens, link, nodesOf, scenarioOf } from '../../shared/scenario.ts';
 import { fleetSettings } from '../fleet/settings.ts';
 
 const gateways: readonly NodeId[] = ['port', 'hill', 'mill'];

@@ -1,12 +1,12 @@
-import type { Settings } from '../../../model/setting.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { LinkSpec, NodeId } from '../../../model/topology.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { LinkSpec, NodeId } from '../../../core/model/topology.ts';
 import { mqttSettings } from '../../brokers/mqtt/settings.ts';
 import { tcpSettings } from '../../messaging/tcp/settings.ts';
 import { linkStateSettings } from '../../routing/link-state/settings.ts';
 import { abilene } from '../../routing/scenarios/abilene.ts';
 import { city } from '../../routing/scenarios/build.ts';
-import { happens, link, scenarioOf } from '../../scenario.ts';
+import { happens, link, scenarioOf } from '../../shared/scenario.ts';
 import { replicationSettings } from '../replication/settings.ts';
 
 /** Machines in Los Angeles, and one in Chicago; each is linked to the router of its city. */

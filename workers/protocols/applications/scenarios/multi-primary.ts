@@ -1,8 +1,8 @@
 /** Two databases far apart that both take writes, each with a client beside it. */
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario, ScenarioText } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { happens, link, nodesOf, scenarioOf } from '../../scenario.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { happens, link, nodesOf, scenarioOf } from '../../shared/scenario.ts';
 import { multiPrimarySettings } from '../multi-primary/settings.ts';
 
 const near = { latency: 5 * MILLISECOND };

@@ -1,9 +1,9 @@
 /** A primary with two replicas, two shops that write, and a monitor that replaces the primary. */
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario, ScenarioText } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
-import { happens, link, scenarioOf } from '../../scenario.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
+import { happens, link, scenarioOf } from '../../shared/scenario.ts';
 import { placed } from '../../messaging/scenarios/build.ts';
 import { replicationSettings } from '../replication/settings.ts';
 

@@ -1,12 +1,12 @@
 // Whatever is set while it runs, and whoever crashes: nothing halts, no state is changed in place, and every invariant
 // holds.
 import { expect, test } from 'vitest';
-import { drawBelow, nameWords, Purpose, seedKey } from '../../../kernel/draws.ts';
-import { Kernel } from '../../../kernel/kernel.ts';
-import type { AddressedIntervention, Intervention } from '../../../model/intervention.ts';
-import type { Json, JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { frozen } from '../../../testing/frozen.ts';
+import { drawBelow, nameWords, Purpose, seedKey } from '../../../core/kernel/draws.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { frozen } from '../../../dev/testing/frozen.ts';
 import { registry } from '../../registry.ts';
 import { policies } from '../policies/policies.ts';
 import { balanceView } from './panels.ts';

@@ -1,9 +1,9 @@
 // Kubernetes, Horizontal Pod Autoscaling: "Algorithm details" and "Default behavior";
 // pkg/controller/podautoscaler/horizontal.go.
 import { describe, expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { notesOfRun, systemOf } from './testing/system.ts';
 
 const base: JsonObject = {

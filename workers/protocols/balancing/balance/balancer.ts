@@ -1,8 +1,8 @@
 /** A balancer: lets a request in, chooses a server by its policy, sends it there, and again where that failed. */
-import type { Self } from '../../../model/protocol.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { lookedAt, observed } from '../policies/peak-ewma.ts';
 import { policyOf } from '../policies/policies.ts';
 import { readied, reconfigureScale, startScale, syncScale } from './autoscale.ts';

@@ -1,4 +1,4 @@
-import type { MessageBytes } from '../../../model/bytes.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { fieldsOf } from './codec.ts';
 import type { Message } from './state.ts';
 

@@ -1,15 +1,15 @@
 // The charts of load balancing beside the states and events that they tell of.
 import { describe, expect, test } from 'vitest';
-import type { Measures } from '../../../contract.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { Kernel } from '../../../kernel/kernel.ts';
-import type { Chart, ChartReading } from '../../../model/chart.ts';
-import type { TapeEvent } from '../../../model/event.ts';
-import type { AddressedIntervention, Intervention } from '../../../model/intervention.ts';
-import type { Json, JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { createSimulator } from '../../../simulator.ts';
+import type { Measures } from '../../../core/contract/types.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { Chart, ChartReading } from '../../../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { createSimulator } from '../../../service/simulator.ts';
 import { registry } from '../../registry.ts';
 import { balancingScenarios } from '../scenarios.ts';
 import { balanceCharts } from './charts.ts';

@@ -1,12 +1,12 @@
 // The checks of load balancing: they hold whatever is done to a system, and each is broken by a tape that lies, or by a
 // rule turned off.
 import { describe, expect, test } from 'vitest';
-import { Kernel } from '../../../kernel/kernel.ts';
-import type { Effect, NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { AddressedIntervention, Intervention } from '../../../model/intervention.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { policies } from '../policies/policies.ts';
 import { runSystem, systemOf, violationsOf } from './testing/system.ts';

@@ -1,17 +1,17 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Invariant, Look } from '../../../model/invariant.ts';
-import { joinNames, splitNames } from '../../../model/names.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { emptyTable, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../model/table.ts';
-import { notesOf } from '../../notes.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Invariant, Look } from '../../../core/model/invariant.ts';
+import { joinNames, splitNames } from '../../../core/util/names.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import { notesOf } from '../../shared/notes.ts';
 import { isEjected } from './available.ts';
-import { conservation, littlesLaw } from './checks-flow.ts';
-import { maglevSteady, ringMonotone } from './checks-hash.ts';
-import { weightedCounts } from './checks-weighted.ts';
-import { stateAt } from './look.ts';
+import { conservation, littlesLaw } from './checks/flow.ts';
+import { maglevSteady, ringMonotone } from './checks/hash.ts';
+import { weightedCounts } from './checks/weighted.ts';
+import { stateAt } from './world-view.ts';
 
-export { balanceMetrics } from './checks-metrics.ts';
+export { balanceMetrics } from './checks/metrics.ts';
 
 export const balanceBugs: readonly BugSwitch[] = [
   { name: 'errors-ignored', rule: 'Envoy, outlier detection: consecutive errors eject a server' },

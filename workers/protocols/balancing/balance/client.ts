@@ -2,13 +2,13 @@
  * A client: requests come at times that depend on nothing but the seed (open loop), or each after the answer before it
  * (closed loop).
  */
-import type { Self } from '../../../model/protocol.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { timeOf } from '../../../model/trace.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import { emptyTable, tableFirst, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { timeOf } from '../../../core/model/trace.ts';
 import type { ClientState, Config, Disk, Message, State, Timer } from './state.ts';
-import { variate } from '../../variates.ts';
+import { variate } from '../../shared/variates.ts';
 
 type Process = Self<Config, Message, Timer>;
 

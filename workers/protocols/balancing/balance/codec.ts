@@ -3,10 +3,10 @@
  * answers with the status that they have. What HTTP has no field for stands in `X-` fields, as with real proxies. Names
  * and keys are percent-encoded, so that all of it is ASCII and a character is a byte.
  */
-import type { JsonObject } from '../../../model/json.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import { valuesOf } from '../../../wire/field.ts';
-import { decode as decodeFields, encode as encodeFields } from '../../../wire/protocol.ts';
-import { http1 } from '../../../wire/protocols/http1.ts';
+import { decode as decodeFields, encode as encodeFields } from '../../../wire/codec.ts';
+import { http1 } from '../../../wire/codecs/web/http1.ts';
 import type { Message, Status } from './state.ts';
 
 type RequestMessage = Extract<Message, { readonly kind: 'Request' }>;

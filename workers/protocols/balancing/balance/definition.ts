@@ -1,10 +1,10 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { balanceBytes } from './bytes.ts';
 import { balanceCharts } from './charts.ts';
 import { balanceBugs, balanceInvariants, balanceMetrics } from './checks.ts';
 import { balanceView } from './panels.ts';
 import { balance } from './protocol.ts';
-import { balancePlacement } from './put.ts';
+import { balancePlacement } from './placement.ts';
 import { balanceRequests, balanceSettings } from './settings.ts';
 
 export const balanceDefinition: ProtocolEntry = {

@@ -1,10 +1,10 @@
 // What is set while it runs takes hold at once, in clients, balancers and servers; what has not changed stays as it
 // was.
 import { describe, expect, test } from 'vitest';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { tableValues } from '../../../model/table.ts';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import { balanceView } from './panels.ts';
 import type { BalancerState, ServerState } from './state.ts';
 import { metricsOf, notesOfRun, runSystem, systemOf, type Noted } from './testing/system.ts';

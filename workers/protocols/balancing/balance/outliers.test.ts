@@ -1,8 +1,8 @@
 // Envoy, docs "Outlier detection" and source/common/upstream/outlier_detection_impl.cc.
 import { describe, expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { BalancerState } from './state.ts';
 import { notesOfRun, runSystem, systemOf } from './testing/system.ts';
 

@@ -1,6 +1,6 @@
 // Removing one of n moves only that one's share on a ring; modulo hashing 10 → 9 moves about 90 %.
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../../model/json.ts';
+import type { Json } from '../../../core/util/json.ts';
 import { policyOf } from '../policies/policies.ts';
 import type { Candidate, PolicyId, PolicySettings } from '../policies/policy.ts';
 import { hashPanels } from './panels-hash.ts';

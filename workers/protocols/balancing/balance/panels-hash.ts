@@ -2,10 +2,10 @@
  * A hash ring or a lookup table as it is, where keys lie on it, and where they lay before the set of servers changed
  * last.
  */
-import type { Json } from '../../../model/json.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import type { Panel, PlacedKey } from '../../../model/panel.ts';
-import type { TextRef } from '../../../model/view.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { Panel, PlacedKey } from '../../../core/model/presentation/panel.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
 import type { Members } from '../policies/members.ts';
 import type { Candidate, PolicyId, PolicySettings } from '../policies/policy.ts';
 import { policyOf } from '../policies/policies.ts';

@@ -1,6 +1,6 @@
 /** What a policy remembers from one choice to the next, in words that a reader can check its arithmetic by. */
-import type { Json } from '../../../model/json.ts';
-import type { NodeList, Panel } from '../../../model/panel.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { NodeList, Panel } from '../../../core/model/presentation/panel.ts';
 import { inTurn, policyOf } from '../policies/policies.ts';
 import { decimal } from '../policies/policy.ts';
 import type { BalancerState } from './state.ts';

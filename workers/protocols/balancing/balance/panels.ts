@@ -1,9 +1,9 @@
 /** What is shown of a client, a balancer and a server. */
-import { tableValues } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Line } from '../../../model/view.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Line } from '../../../core/model/presentation/view.ts';
 import { hashPanels } from './panels-hash.ts';
 import { memoryFields } from './panels-memory.ts';
 import { lengthOf } from './server.ts';

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { expireAtBalancer, receiveAtBalancer, reconfigureBalancer, startBalancer } from './balancer.ts';
 import { ask, expireAtClient, receiveAtClient, reconfigureClient, startClient } from './client.ts';
 import { expireAtServer, receiveAtServer, reconfigureServer, startServer } from './server.ts';

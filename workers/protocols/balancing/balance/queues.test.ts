@@ -1,8 +1,8 @@
 // A server with its line is the queue of the books, request by request; what its figures are on average is in
 // queues.slow.test.ts.
 import { expect, test } from 'vitest';
-import type { TapeEvent } from '../../../model/event.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { runSystem, systemOf } from './testing/system.ts';
 
 /** When each request came, its work, and how long it waited (ns), in the order in which they came. */

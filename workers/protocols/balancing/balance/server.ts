@@ -1,8 +1,8 @@
 /** A server: so many workers, and a line before them. */
-import type { Self } from '../../../model/protocol.ts';
-import { emptyTable, tableFirst, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import { emptyTable, tableFirst, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { keyOf } from './client.ts';
 import type { Config, Job, Message, ServerState, Serving, State, Status, Timer } from './state.ts';
 

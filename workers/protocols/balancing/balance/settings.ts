@@ -1,7 +1,7 @@
-import type { Live } from '../../../model/control.ts';
-import type { Requests, Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
-import { distributions } from '../../variates.ts';
+import type { Live } from '../../../core/model/presentation/control.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { distributions } from '../../shared/variates.ts';
 
 const HOUR = 3600 * SECOND;
 /** More than any sensible count of requests or servers. */

@@ -1,10 +1,10 @@
 /** Clients, balancers and servers, and the HTTP messages that go between them. */
-import type { Json } from '../../../model/json.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import type { LaneChoice } from '../../../model/view.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { LaneChoice } from '../../../core/model/presentation/view.ts';
 import type { Members } from '../policies/members.ts';
 import type { Candidate, PolicyId } from '../policies/policy.ts';
 import type { balanceRequests, balanceSettings } from './settings.ts';

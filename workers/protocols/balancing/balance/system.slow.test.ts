@@ -1,12 +1,12 @@
 // The system around the policies: the same arrivals whatever the policy, what each rule does, and which check catches
 // its bug.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import { Kernel } from '../../../kernel/kernel.ts';
-import type { AddressedIntervention, Intervention } from '../../../model/intervention.ts';
-import type { Json, JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { frozen } from '../../../testing/frozen.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { frozen } from '../../../dev/testing/frozen.ts';
 import { registry } from '../../registry.ts';
 import { balancingScenarios } from '../scenarios.ts';
 import { slowStartFactor } from './available.ts';

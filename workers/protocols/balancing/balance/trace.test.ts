@@ -1,6 +1,6 @@
 // Open-loop clients whose requests come from a trace.
 import { expect, test } from 'vitest';
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { balancingScenarios } from '../scenarios.ts';
 import { notesOfRun, systemOf } from './testing/system.ts';
 

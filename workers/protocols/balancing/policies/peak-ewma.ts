@@ -1,6 +1,6 @@
 import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import { exp } from '../../variates.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { exp } from '../../shared/variates.ts';
 
 type Measured = Pick<Candidate, 'latency' | 'latencyAt'>;
 

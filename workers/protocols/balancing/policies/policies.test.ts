@@ -1,7 +1,7 @@
 // Sequences as the real systems give them; what hashing has to move, and what not.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../../model/json.ts';
+import type { Json } from '../../../core/util/json.ts';
 import { maglevTable, tableOf } from './maglev.ts';
 import { observed } from './peak-ewma.ts';
 import type { Candidate, PolicyId, PolicySettings } from './policy.ts';

@@ -1,8 +1,8 @@
 /** What a load-balancing policy is: whom it sees, what it chooses, and the arithmetic that it shows. */
-import type { Json } from '../../../model/json.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { balanceSettings } from '../balance/settings.ts';
 
 type Config = ConfigOf<typeof balanceSettings>;

@@ -1,4 +1,4 @@
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { decimal, leastOf, tellEach, type Candidate, type Policy } from './policy.ts';
 
 /** So long IPVS keeps a connection that is closed (ip_vs_proto_tcp.c, timeout of TIME_WAIT). */

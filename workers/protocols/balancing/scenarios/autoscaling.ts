@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario, happens } from './build.ts';
 
 /** The rule sees the load when it is there, and a server has to start before it helps. */

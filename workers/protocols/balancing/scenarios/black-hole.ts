@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario, happens } from './build.ts';
 
 /** A server that fails at once looks idle, and draws everything to itself. */

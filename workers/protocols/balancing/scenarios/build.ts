@@ -1,6 +1,6 @@
-import type { JsonObject } from '../../../model/json.ts';
-import type { Parameter, ProcessSpec, Scenario, ScenarioText } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Parameter, ProcessSpec, Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import {
   DEFAULT_DETECTION,
   defaultDirection,
@@ -8,11 +8,11 @@ import {
   type LinkSpec,
   type NodeId,
   type Topology,
-} from '../../../model/topology.ts';
-import { scenarioOf } from '../../scenario.ts';
+} from '../../../core/model/topology.ts';
+import { scenarioOf } from '../../shared/scenario.ts';
 import { balanceSettings } from '../balance/settings.ts';
 
-export { happens } from '../../scenario.ts';
+export { happens } from '../../shared/scenario.ts';
 
 /** `C1` to `C3`. */
 function named(letter: string, count: number): readonly NodeId[] {

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
 /** Who waits does not ask: a closed loop slows down with its servers, and the median looks as if nothing were wrong. */

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario, happens } from './build.ts';
 
 /** A server goes: which keys move depends on the hash. */

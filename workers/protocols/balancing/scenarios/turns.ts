@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
 /** So slow that each request can be followed with the finger, and with health checks, so that a server may go. */

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
 /** Mitzenmacher 2001: two random choices instead of one. */

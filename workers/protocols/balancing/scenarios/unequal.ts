@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from './build.ts';
 
 /** Servers of different speed: counting requests is not enough, looking at them is. */

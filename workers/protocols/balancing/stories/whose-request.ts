@@ -1,5 +1,5 @@
-import type { Story } from '../../../model/story.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Story } from '../../../core/model/presentation/story.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 
 /** Round-robin with health checks, as every load balancer begins. */
 export const whoseRequest: Story = {

@@ -1,10 +1,10 @@
 /** What is done with each message, on one clock: where it waits, who has it, who works on it, and how that ends. */
-import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
-import { joinNames } from '../../../model/names.ts';
-import { tableValues } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { TextRef } from '../../../model/view.ts';
-import type { Span } from '../../spans.ts';
+import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { Span } from '../../shared/spans.ts';
 import { fold } from './delivery.ts';
 import type { Attempt, Copy, Ledger } from './ledger.ts';
 

@@ -9,11 +9,11 @@
  *
  * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts stand in this family's `text.*.ts`.
  */
-import type { TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import { isObject, type Json } from '../../../model/json.ts';
-import { tableValues } from '../../../model/table.ts';
-import { isHad } from '../../messaging/patterns/had.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import { isHad } from '../../messaging/patterns/duplicates.ts';
 import { noLedger, record, recorded, type Copy, type Ledger } from './ledger.ts';
 
 /** All readers share one record, which is folded once. */

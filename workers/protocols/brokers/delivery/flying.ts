@@ -1,8 +1,8 @@
 /** Messages under way that nobody would send again: with their connection they are lost. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { PacketId } from '../../../model/packet.ts';
-import { tableValues, type Table } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { PacketId } from '../../../core/model/packet.ts';
+import { tableValues, type Table } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 
 /** Which copy of which message; without a group it is on its way to the broker. */
 export type CopyName = { readonly origin: NodeId; readonly number: number; readonly group: string };

@@ -1,7 +1,7 @@
 /** What has become of each message, as a fold over the notes that all brokers write (`notes.ts`). */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import { extended } from '../../../model/json.ts';
-import { escapedName } from '../../../model/names.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { extended } from '../../../core/util/json.ts';
+import { escapedName } from '../../../core/util/names.ts';
 import {
   emptyTable,
   tableFirst,
@@ -10,14 +10,14 @@ import {
   tableRemove,
   tableSet,
   type Table,
-} from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import type { PacketId } from '../../../model/packet.ts';
-import { isHad, withHad } from '../../messaging/patterns/had.ts';
+} from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { PacketId } from '../../../core/model/packet.ts';
+import { isHad, withHad } from '../../messaging/patterns/duplicates.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
 import type { Had } from '../../messaging/patterns/state.ts';
-import { sharedStep } from '../../shared-step.ts';
+import { sharedStep } from '../../shared/shared-step.ts';
 import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './flying.ts';
 import { deliveryNotes } from './notes.ts';
 

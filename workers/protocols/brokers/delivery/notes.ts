@@ -1,5 +1,5 @@
-import type { NoteArgs } from '../../../model/event.ts';
-import type { NoteKind } from '../../../model/looks.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteKind } from '../../../core/model/presentation/appearance.ts';
 
 const about = ['origin', 'number'];
 const copy = ['node', ...about, 'group'];

@@ -1,8 +1,8 @@
 /** Messages a second that each producer publishes and each consumer handles. */
-import type { ChartFold } from '../../../model/chart.ts';
-import { emptyTable, tableFrom, tableGet, tableKeys, tableSet, type Table } from '../../../model/table.ts';
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
-import { withPoint, type Curve } from '../../curves.ts';
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import { emptyTable, tableFrom, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { withPoint, type Curve } from '../../shared/curves.ts';
 
 /** `counts`: by node, in the second that ends at `until`. */
 type Rates = { readonly until: Nanoseconds; readonly counts: Table<number>; readonly curves: readonly Curve[] };

@@ -1,12 +1,12 @@
 // Each rule that is turned off is caught by a check, on a run in which none complains with the rule on.
 import { expect, test } from 'vitest';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Intervention } from '../../../model/intervention.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Intervention } from '../../../core/model/intervention.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at, run } from '../../routing/testing/run.ts';
-import { applySettings } from '../../../formats/settings.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
 import { registry } from '../../registry.ts';
-import { exactlyOnce } from '../scenarios/exactly-once.ts';
+import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { kafkaBugs } from './bugs.ts';
 import { clusterOf } from './testing/cluster.ts';
 

@@ -1,4 +1,4 @@
-import type { BugSwitch } from '../../../model/protocol.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
 
 /** Rules of Kafka that can be turned off, each with where it stands. */
 export const kafkaBugs: readonly BugSwitch[] = [

@@ -2,11 +2,11 @@
  * Messages as clients and brokers write them (kafka.apache.org/protocol), in the versions whose lengths `size.ts`
  * counts.
  */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { Json, JsonObject } from '../../../model/json.ts';
-import { tableGet } from '../../../model/table.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { bytesOf, lengthOf } from '../../../wire/kinds/utf8.ts';
 import { CORRELATIONS } from './connections.ts';
 import { valueBytesOf } from './records.ts';

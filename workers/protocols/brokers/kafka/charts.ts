@@ -1,12 +1,12 @@
 /** How far the groups have come, and how far they are behind, partition by partition. */
-import type { Chart, ChartFold } from '../../../model/chart.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Look } from '../../../model/invariant.ts';
-import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import { withPoint, type Curve } from '../../curves.ts';
+import type { Chart, ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Look } from '../../../core/model/invariant.ts';
+import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import { withPoint, type Curve } from '../../shared/curves.ts';
 import { brokerAt } from './checks.ts';
-import { offsetKey } from './coordinator.ts';
+import { offsetKey } from './broker/coordinator.ts';
 import { isInternal } from './metadata.ts';
 import type { Partition } from './state.ts';
 

@@ -1,8 +1,8 @@
 /** What Kafka promises, and what is measured. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, type Table } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { deliveryMetrics, untilChanged } from '../delivery/delivery.ts';
 import { read, type Log, type Batch } from './log.ts';
 import { topicPartitions } from './metadata.ts';

@@ -1,5 +1,5 @@
 /** Connections that a program opens to brokers. Whoever is asked answers over the same one. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { News, Wish } from '../../messaging/tcp/socket.ts';
 import type { Message } from './messages.ts';
 import type { Line, Process } from './state.ts';

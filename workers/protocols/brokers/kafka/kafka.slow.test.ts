@@ -1,15 +1,15 @@
 // What Kafka's documentation promises, at a cluster of three brokers.
 import { describe, expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { survivableFaults } from '../../../model/fault.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Intervention } from '../../../model/intervention.ts';
-import { tableGet } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Intervention } from '../../../core/model/intervention.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { exactlyOnce } from '../scenarios/exactly-once.ts';
+import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { allBatches } from './log.ts';
 import type { Message } from './messages.ts';
 import type { BrokerState } from './state.ts';

@@ -2,9 +2,9 @@
  * A partition's log as a value: batches in chunks that are shared by all states that hold them, so that appending one
  * copies a chunk and not the log.
  */
-import type { Json } from '../../../model/json.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 
 /** A record: its place in its batch, and what it says. */
 export type Entry = {

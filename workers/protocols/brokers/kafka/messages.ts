@@ -1,7 +1,7 @@
 /** Kafka's requests and responses, with the names of kafka.apache.org/protocol. */
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Batch } from './log.ts';
 import type { kafkaSettings } from './settings.ts';
 

@@ -2,9 +2,9 @@
  * The cluster's metadata: what follows from the records of its log, which all brokers read in the same order (KIP-500,
  * KIP-631).
  */
-import { emptyTable, tableForEach, tableGet, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { partitionOfGroup } from './murmur2.ts';
+import { emptyTable, tableForEach, tableGet, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { partitionOfGroup } from './clients/murmur2.ts';
 import type { Config, Metadata, MetadataRecord, Partition, Registration } from './state.ts';
 
 export const OFFSETS = '__consumer_offsets';

@@ -1,8 +1,8 @@
 /** What is shown of a process: beside its node, and in the inspector. */
-import { tableForEach, tableGet, tableKeys } from '../../../model/table.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Queue, QueueCell, View } from '../../../model/view.ts';
+import { tableForEach, tableGet, tableKeys } from '../../../core/util/table.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import { isInternal } from './metadata.ts';
 import type { Message } from './messages.ts';
 import type { BrokerState, ClientState, ConsumerState, Partition, State, Taken } from './state.ts';

@@ -1,12 +1,12 @@
-import type { Json } from '../../../model/json.ts';
-import type { Protocol } from '../../../model/protocol.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { News } from '../../messaging/tcp/socket.ts';
-import { expireAtBroker, receiveAtBroker, startBroker, toldAtBroker } from './broker.ts';
-import { answeredBy, disconnected, learn, look, overdue, refresh, refreshLater } from './client.ts';
-import { beginAt, fetchedFrom, fetchMore, newConsumer, noteCommitted, seek, workedOn } from './consumer.ts';
+import { expireAtBroker, receiveAtBroker, startBroker, toldAtBroker } from './broker/broker.ts';
+import { answeredBy, disconnected, learn, look, overdue, refresh, refreshLater } from './clients/client.ts';
+import { beginAt, fetchedFrom, fetchMore, newConsumer, noteCommitted, seek, workedOn } from './clients/consumer.ts';
 import { connectionOf, lostBy } from './connections.ts';
-import { found, goOn, heartbeat, joined, leaveGroup, offsetsKnown, refused, synced } from './membership.ts';
+import { found, goOn, heartbeat, joined, leaveGroup, offsetsKnown, refused, synced } from './clients/membership.ts';
 import {
   beginProducing,
   confirm,
@@ -17,8 +17,8 @@ import {
   publish,
   unanswered,
   withProducer,
-} from './producer.ts';
-import { foundForTransactions, interrupted, transact, transacted } from './transacting.ts';
+} from './clients/producer.ts';
+import { foundForTransactions, interrupted, transact, transacted } from './clients/transacting.ts';
 import { LOWER_HEADERS, sizeOf } from './size.ts';
 import type { Message } from './messages.ts';
 import type { BrokerDisk, ClientState, Config, Pending, Process, Request, State } from './state.ts';

@@ -1,7 +1,7 @@
 /** Records and batches as they are made, with their true lengths (kafka.apache.org/documentation, "Message Format"). */
-import type { Json } from '../../../model/json.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { lengthOf } from '../../../wire/kinds/utf8.ts';
 import type { Batch, Entry } from './log.ts';
 import type { Process } from './state.ts';

@@ -1,4 +1,4 @@
-import type { Requests, Settings } from '../../../model/setting.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { workloadSettings } from '../workload.ts';
 
 /** The longest time that an `int` of milliseconds holds, which is what most of these settings are. */

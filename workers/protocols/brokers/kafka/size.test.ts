@@ -1,8 +1,8 @@
 // Lengths by arithmetic, held against the bytes that `workers/wire` writes, which are those of real clients.
 import { expect, test } from 'vitest';
-import type { JsonObject } from '../../../model/json.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { kafka } from '../../../wire/protocols/kafka.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { encode } from '../../../wire/codec.ts';
+import { kafka } from '../../../wire/codecs/brokers/kafka.ts';
 import { batchOf, messageEntry } from './records.ts';
 import { sizeOf } from './size.ts';
 import type { Message } from './messages.ts';

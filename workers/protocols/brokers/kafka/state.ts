@@ -4,11 +4,11 @@
  * To read in this order: `protocol.ts`, `broker.ts`, `producing.ts`, `fetching.ts`, `controller.ts`, `coordinator.ts`,
  * `client.ts`.
  */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Entry, Log } from './log.ts';
 import type { Asked, ErrorName, LeaderOf, Message } from './messages.ts';
 import type { kafkaRequests, kafkaSettings } from './settings.ts';

@@ -1,5 +1,5 @@
-import type { NoteKind, ProtocolLooks } from '../../../model/looks.ts';
-import type { View } from '../../../model/view.ts';
+import type { NoteKind, ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
 import { requestText } from '../requests.ts';
 import type { Message } from './messages.ts';

@@ -1,10 +1,10 @@
 /**
  * The broker: what it does with each packet of a client (MQTT 3), as mosquitto does it where the standard leaves room.
  */
-import { joinNames } from '../../../model/names.ts';
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
-import { SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { News, Wish } from '../../messaging/tcp/socket.ts';
 import { aboutOf, fill, isCounted, wayOf } from './copies.ts';
 import { acknowledged, forget, keep, released, say } from './flow.ts';

@@ -1,11 +1,11 @@
 // Each rule that can be turned off is missed by a check.
 import { expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at, run, violations } from '../../routing/testing/run.ts';
-import { applySettings } from '../../../formats/settings.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
 import { registry } from '../../registry.ts';
-import { lastWill } from '../scenarios/last-will.ts';
-import { sensors } from '../scenarios/sensors.ts';
+import { lastWill } from '../scenarios/mqtt/last-will.ts';
+import { sensors } from '../scenarios/mqtt/sensors.ts';
 import { mqttBugs } from './checks.ts';
 
 /** Sensors with QoS 2, whose screen loses its connection again and again, and then takes leave. */

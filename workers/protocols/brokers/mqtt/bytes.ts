@@ -1,7 +1,7 @@
 /** Packets as the standard writes them (MQTT 3.1.1 and 5, sections 2 and 3). */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { SECOND } from '../../../model/time.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import type { Message, Publish } from './state.ts';
 
 /** The first byte of a packet: its type, and flags that are fixed for all but PUBLISH (2.2.2). */

@@ -1,4 +1,4 @@
-import type { ChartFold } from '../../../model/chart.ts';
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { deliveries } from '../delivery/deliveries.ts';
 import type { Config } from './state.ts';
 

@@ -1,8 +1,8 @@
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { emptyTable, tableGet, tableValues, type Table } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { isHad, withHad } from '../../messaging/patterns/had.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableValues, type Table } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { isHad, withHad } from '../../messaging/patterns/duplicates.ts';
 import { streamKey } from '../../messaging/patterns/names.ts';
 import type { Had } from '../../messaging/patterns/state.ts';
 import { deliveryMetrics, handledOnce, nothingLost, untilChanged } from '../delivery/delivery.ts';

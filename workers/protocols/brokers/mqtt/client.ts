@@ -2,8 +2,8 @@
  * A client's connection and session: it connects, connects again, and says that it is there (MQTT 3.1 to 3.4, 3.12,
  * 4.4).
  */
-import { emptyTable, tableForEach } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { emptyTable, tableForEach } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import type { Wish } from '../../messaging/tcp/socket.ts';
 import { subscriptionOf } from './filters.ts';

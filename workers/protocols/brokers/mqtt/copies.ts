@@ -1,6 +1,6 @@
 /** A client's copies of messages: under way to it, or waiting (MQTT 4.5, 4.6, 4.9). */
-import { extended } from '../../../model/json.ts';
-import { tableRemove, tableSet } from '../../../model/table.ts';
+import { extended } from '../../../core/util/json.ts';
+import { tableRemove, tableSet } from '../../../core/util/table.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
 import { publish, type Way } from './flow.ts';
 import type { Copy, Process, Session } from './state.ts';

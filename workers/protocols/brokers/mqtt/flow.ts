@@ -2,9 +2,9 @@
  * How a message with QoS 1 or 2 gets from one end of a connection to the other, over as many connections as it takes
  * (MQTT 4.3, 4.4). It is the same between a producer and the broker, and between the broker and a consumer.
  */
-import { extended } from '../../../model/json.ts';
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { extended } from '../../../core/util/json.ts';
+import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
 import type { Copy, Line, Packet, Process, Publish, Receiving, Sending, Sent } from './state.ts';
 

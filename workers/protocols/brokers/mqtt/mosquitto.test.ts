@@ -1,6 +1,6 @@
 // What mosquitto 2.0.11 was seen to do. Each test names the observation that it repeats.
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at, notes, received } from '../../routing/testing/run.ts';
 import { isMatch, subscriptionOf } from './filters.ts';
 import { converse, got, payloads } from './testing/clients.ts';

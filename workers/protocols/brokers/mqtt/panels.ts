@@ -1,8 +1,8 @@
 /** What is shown of a client, and of the broker. */
-import { tableValues, type Table } from '../../../model/table.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Queue, QueueCell, View } from '../../../model/view.ts';
+import { tableValues, type Table } from '../../../core/util/table.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { BrokerState, ClientState, Copy, Message, Sending, Session, State } from './state.ts';
 import { mqttLooks } from './view.ts';
 

@@ -1,5 +1,5 @@
-import type { Parcel } from '../../../model/packet.ts';
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { News } from '../../messaging/tcp/socket.ts';

@@ -1,7 +1,7 @@
 /** What a client publishes, and what it learns of it. */
-import { tableFirst, tableRemove, tableSet } from '../../../model/table.ts';
-import type { Parcel } from '../../../model/packet.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
 import { keyAt, planPublish } from '../workload.ts';
 import { acknowledged, publish, type Way } from './flow.ts';

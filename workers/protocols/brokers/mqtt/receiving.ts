@@ -1,6 +1,6 @@
 /** What a consumer does with messages: it works on one after the other, and acknowledges. */
-import { extended } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { extended } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { timeFor } from '../workload.ts';
 import { forget, keep, released, say } from './flow.ts';
 import { wayOf } from './publishing.ts';

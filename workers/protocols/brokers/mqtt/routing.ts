@@ -1,6 +1,6 @@
 /** Who gets a message that was published (MQTT 3.3.1.3, 3.3.4, 4.8.2). */
-import { splitNames } from '../../../model/names.ts';
-import { tableForEach, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
+import { splitNames } from '../../../core/util/names.ts';
+import { tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { offer } from './copies.ts';
 import { isMatch } from './filters.ts';
 import type { BrokerState, Content, Manner, Process, Session, Subscription } from './state.ts';

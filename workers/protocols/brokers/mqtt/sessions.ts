@@ -1,7 +1,7 @@
 /** Sessions (MQTT 4.1): what the broker remembers of a client, how long, and what waits for it. */
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Wish } from '../../messaging/tcp/socket.ts';
 import { aboutOf, fill, isCounted, wayOf } from './copies.ts';
 import { nothingSent, repeat, say } from './flow.ts';

@@ -1,7 +1,7 @@
 /** Exact lengths of packets: what `workers/wire` makes of them, counted without it for those that are many. */
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { mqtt311, mqtt5 } from '../../../wire/protocols/mqtt.ts';
+import { encode } from '../../../wire/codec.ts';
+import { mqtt311, mqtt5 } from '../../../wire/codecs/brokers/mqtt.ts';
 import { fieldsOf } from './bytes.ts';
 import type { Message } from './state.ts';
 

@@ -1,7 +1,7 @@
 // Normative statements of MQTT 3.1.1, and of MQTT 5 where it says so, by their numbers in the standard.
 import { describe, expect, test } from 'vitest';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at, notes, type Run } from '../../routing/testing/run.ts';
 import type { Message, Publish } from './state.ts';
 import { converse, got, payloads } from './testing/clients.ts';

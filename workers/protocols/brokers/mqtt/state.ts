@@ -2,12 +2,12 @@
  * MQTT 3.1.1 and 5: clients that publish, clients that subscribe, and a broker between them.
  * To read in this order: `flow.ts` (how a message gets from one end to the other, 4.3), `client.ts`, `broker.ts`.
  */
-import type { Parcel } from '../../../model/packet.ts';
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { mqttRequests, mqttSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof mqttSettings>;

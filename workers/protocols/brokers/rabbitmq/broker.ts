@@ -1,5 +1,5 @@
 /** A broker: what programs say on their channels, what its timers do, and what it writes to its disk. */
-import type { Json } from '../../../model/json.ts';
+import type { Json } from '../../../core/util/json.ts';
 import {
   emptyTable,
   tableFrom,
@@ -8,8 +8,8 @@ import {
   tableRemove,
   tableSet,
   tableValues,
-} from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+} from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Told } from '../../consensus/raft/state.ts';
 import {
   beat,

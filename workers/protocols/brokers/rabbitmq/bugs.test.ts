@@ -1,18 +1,18 @@
 // Each rule that can be turned off, and the check that finds it missing. With all rules on, the same runs break
 // nothing.
 import { expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { survivableFaults } from '../../../model/fault.ts';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, run, violations } from '../../routing/testing/run.ts';
-import { poison } from '../scenarios/poison.ts';
-import { brokerRestart } from '../scenarios/restart.ts';
-import { topicExchange } from '../scenarios/topic.ts';
-import { workQueue } from '../scenarios/work-queue.ts';
+import { poison } from '../scenarios/rabbitmq/poison.ts';
+import { brokerRestart } from '../scenarios/rabbitmq/restart.ts';
+import { topicExchange } from '../scenarios/rabbitmq/topic.ts';
+import { workQueue } from '../scenarios/rabbitmq/work-queue.ts';
 import { rabbitmqBugs } from './checks.ts';
 
 /** The power fails while messages wait that were confirmed. */

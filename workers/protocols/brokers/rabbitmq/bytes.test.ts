@@ -1,7 +1,7 @@
 // What the built-in scenarios do not say.
 import { expect, test } from 'vitest';
-import { encode } from '../../../wire/protocol.ts';
-import { amqp } from '../../../wire/protocols/amqp.ts';
+import { encode } from '../../../wire/codec.ts';
+import { amqp } from '../../../wire/codecs/brokers/amqp.ts';
 import { headsOf, PAYLOAD_MAX, rabbitmqBytes } from './bytes.ts';
 import { sizeOf } from './size.ts';
 import type { Message } from './state.ts';

@@ -1,9 +1,9 @@
 /**
  * Frames of AMQP 0-9-1 (section 4.2): a method, and behind it the header and the body of the message that it carries.
  */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import { isObject, type Json, type JsonObject } from '../../../model/json.ts';
-import { SECOND } from '../../../model/time.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { handshake, method } from './handshake.ts';
 import type { Content, Delivery, Message } from './state.ts';
 

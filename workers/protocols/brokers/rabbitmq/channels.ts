@@ -2,8 +2,8 @@
  * How a broker's channels end: by a mistake, by silence, or by a delivery that nobody acknowledges. What they held
  * waits again.
  */
-import { tableFirst, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { tableFirst, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { deliver, requeued, say } from './queueing.ts';
 import type { BrokerState, Process } from './state.ts';
 import { renew } from './unused.ts';

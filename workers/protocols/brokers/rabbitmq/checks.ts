@@ -1,10 +1,10 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
-import type { TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import { extended } from '../../../model/json.ts';
-import { joinNames } from '../../../model/names.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../model/table.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import { extended } from '../../../core/util/json.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { deliveryMetrics, handledOnce, nothingLost } from '../delivery/delivery.ts';
 import type { Copy } from '../delivery/ledger.ts';
 import type { Config, Delivery, Item, Message, State } from './state.ts';

@@ -1,7 +1,7 @@
 /** A program and its connection: how it opens, how it is noticed to be dead, and how it comes again. */
-import type { Json } from '../../../model/json.ts';
-import { emptyTable, tableValues } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { emptyTable, tableValues } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { hasOldPrefetch, receiveDelivery } from './consumer.ts';
 import { handshake } from './handshake.ts';
 import { isOpen, pulse, say } from './link.ts';

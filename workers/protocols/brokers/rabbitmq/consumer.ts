@@ -1,6 +1,6 @@
 /** A consumer: one message at a time; what was delivered meanwhile waits in its line. */
-import { extended } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { extended } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { timeFor } from '../workload.ts';
 import { say } from './link.ts';
 import type { ClientState, Message, Process } from './state.ts';

@@ -2,8 +2,8 @@
  * Exchanges, queues, bindings and policies in the form of RabbitMQ's definitions file. What it may say and is not
  * simulated is told by name.
  */
-import { isObject, type Json, type JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { definitionFor, policiesOf, type Policy } from './policies.ts';
 
 export const overflows = ['drop-head', 'reject-publish', 'reject-publish-dlx'] as const;

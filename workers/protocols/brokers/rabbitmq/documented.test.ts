@@ -1,11 +1,11 @@
 // What the AMQP 0-9-1 specification and RabbitMQ's documentation say, beyond what was observed.
 import { describe, expect, test } from 'vitest';
-import type { JsonObject } from '../../../model/json.ts';
-import { tableValues } from '../../../model/table.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { at } from '../../routing/testing/run.ts';
 import { noLedger, record } from '../delivery/ledger.ts';
-import { binding, deadLettersTo, queue } from '../scenarios/rabbit.ts';
+import { binding, deadLettersTo, queue } from '../scenarios/rabbitmq/build.ts';
 import { definitionsOf } from './definitions.ts';
 import { route } from './routing.ts';
 import { play, published, timeOf, type Step } from './testing/by-hand.ts';

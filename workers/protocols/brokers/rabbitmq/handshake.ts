@@ -1,5 +1,5 @@
 /** How a connection begins (AMQP 0-9-1, section 2.2.4): what is said in turn, the program first. */
-import type { JsonObject } from '../../../model/json.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 
 type Step = {
   readonly name: string;

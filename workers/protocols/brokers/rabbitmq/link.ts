@@ -1,5 +1,5 @@
 /** What a program says on its connection, and how both ends notice that nobody is there any more. */
-import { extended } from '../../../model/json.ts';
+import { extended } from '../../../core/util/json.ts';
 import type { ClientState, Process, Said } from './state.ts';
 
 /** Both ends say something twice an interval, and look once an interval whether anything came. */

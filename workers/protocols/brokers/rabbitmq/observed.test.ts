@@ -1,7 +1,7 @@
 // What RabbitMQ 3.10.8 was observed to do, program by program: each test names the observation.
 import { describe, expect, test } from 'vitest';
-import type { Json, JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at } from '../../routing/testing/run.ts';
 import { matches } from '../../messaging/patterns/topics.ts';
 import type { Message } from './state.ts';

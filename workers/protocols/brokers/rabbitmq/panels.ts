@@ -1,8 +1,8 @@
 /** What is shown of a broker with its queues, and of the programs that use it. */
-import { tableForEach, tableValues } from '../../../model/table.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Queue as Row, QueueCell } from '../../../model/view.ts';
+import { tableForEach, tableValues } from '../../../core/util/table.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue as Row, QueueCell } from '../../../core/model/presentation/view.ts';
 import type { BrokerState, ClientState, Item, Message, Queue, State } from './state.ts';
 import { rabbitmqLooks } from './view.ts';
 

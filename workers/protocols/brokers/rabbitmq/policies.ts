@@ -2,8 +2,8 @@
  * Policies of a definitions file (rabbitmq.com/docs/policies): arguments for all queues or exchanges whose names match
  * a pattern.
  */
-import { isObject, type JsonObject } from '../../../model/json.ts';
-import { compilePattern, type Pattern } from '../../../model/pattern.ts';
+import { isObject, type JsonObject } from '../../../core/util/json.ts';
+import { compilePattern, type Pattern } from '../../../core/util/pattern.ts';
 
 export type Policy = {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** A producer: what it publishes at which time, and what it sends again because nobody has confirmed it. */
-import type { Json, JsonObject } from '../../../model/json.ts';
-import { tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { keyed } from '../delivery/notes.ts';
 import { keyAt, planPublish } from '../workload.ts';
 import { isOpen, say } from './link.ts';

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { Told } from '../../consensus/raft/state.ts';
 import type { News } from '../../messaging/tcp/socket.ts';

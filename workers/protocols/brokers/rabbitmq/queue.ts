@@ -1,5 +1,5 @@
 /** A queue as such: messages in their places. The first key of `ready` is the head. */
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
+import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Item, Queue } from './state.ts';
 
 export function emptyQueue(name: string): Queue {

@@ -1,7 +1,7 @@
 /** What a broker does with its queues: it stores, delivers, drops, and sends on to the dead-letter exchange. */
-import { extended } from '../../../model/json.ts';
-import { tableGet, tableSet } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import { extended } from '../../../core/util/json.ts';
+import { tableGet, tableSet } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { QueueRules } from './definitions.ts';
 import { dropHead, forget, giveBack, handOut, headOf, put } from './queue.ts';
 import { route } from './routing.ts';

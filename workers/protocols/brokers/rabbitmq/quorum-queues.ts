@@ -2,8 +2,8 @@
  * Quorum queues: every broker has a copy, and the log of Raft says what is put into it and what leaves it
  * (rabbitmq.com/docs/quorum-queues). Here programs talk to the broker whose Raft leads; the others turn them away.
  */
-import type { Json } from '../../../model/json.ts';
-import { tableFrom, tableGet, tableKeys, tableValues } from '../../../model/table.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { tableFrom, tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
 import { rulesOf } from './queueing.ts';
 import type { BrokerState, Process } from './state.ts';
 

@@ -2,8 +2,8 @@
  * Where an exchange sends a message (AMQP 0-9-1, section 3.1.3; alternate exchanges and bindings between exchanges are
  * RabbitMQ's).
  */
-import type { Json, JsonObject } from '../../../model/json.ts';
-import { lookUp } from '../../../model/names.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { lookUp } from '../../../core/util/names.ts';
 import { matches } from '../../messaging/patterns/topics.ts';
 import type { Binding, Definitions, Exchange } from './definitions.ts';
 

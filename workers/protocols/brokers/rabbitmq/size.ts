@@ -1,6 +1,6 @@
 /** Exact lengths: what `workers/wire` makes of a message, counted without it for those that are many. */
-import { encode } from '../../../wire/protocol.ts';
-import { amqp } from '../../../wire/protocols/amqp.ts';
+import { encode } from '../../../wire/codec.ts';
+import { amqp } from '../../../wire/codecs/brokers/amqp.ts';
 import { FRAME, headsOf, PAYLOAD_MAX } from './bytes.ts';
 import type { Content, Message } from './state.ts';
 

@@ -3,12 +3,12 @@
  * To read in this order: `definitions.ts`, `routing.ts`, `queue.ts`, `broker.ts`, then the programs: `client.ts`,
  * `producer.ts`, `consumer.ts`.
  */
-import type { JsonObject } from '../../../model/json.ts';
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Definitions } from './definitions.ts';
 import type { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
 

@@ -2,8 +2,8 @@
  * Queue TTL (`x-expires`, rabbitmq.com/docs/ttl): a queue without consumers and without `basic.get` is deleted after
  * that time.
  */
-import { tableGet, tableRemove, tableValues } from '../../../model/table.ts';
-import { MILLISECOND, TIME_MAX } from '../../../model/time.ts';
+import { tableGet, tableRemove, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND, TIME_MAX } from '../../../core/model/time.ts';
 import { rulesOf } from './queueing.ts';
 import type { BrokerState, Process } from './state.ts';
 

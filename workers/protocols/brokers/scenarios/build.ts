@@ -1,12 +1,12 @@
 /** What the scenarios of brokers share: programs around a broker, their connections over TCP. */
-import type { JsonObject } from '../../../model/json.ts';
-import type { ParameterDraft } from '../../../model/parameter.ts';
-import type { Scenario, ScenarioText } from '../../../model/scenario.ts';
-import type { Settings } from '../../../model/setting.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { LinkDirection, NodeId } from '../../../model/topology.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { ParameterDraft } from '../../../core/model/parameter.ts';
+import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { LinkDirection, NodeId } from '../../../core/model/topology.ts';
 import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { link, nodesOf, scenarioOf } from '../../scenario.ts';
+import { link, nodesOf, scenarioOf } from '../../shared/scenario.ts';
 
 type Draft = {
   readonly id: string;

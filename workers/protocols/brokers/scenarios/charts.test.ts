@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 import { metric, run, violations } from '../../routing/testing/run.ts';
 import type { BrokerState } from '../rabbitmq/state.ts';
-import { deadLeader } from './dead-leader.ts';
-import { exactlyOnce } from './exactly-once.ts';
-import { replay } from './replay.ts';
+import { deadLeader } from './kafka/dead-leader.ts';
+import { exactlyOnce } from './kafka/exactly-once.ts';
+import { replay } from './kafka/replay.ts';
 import { sameJob } from './same-job.ts';
-import { session } from './session.ts';
-import { workQueue } from './work-queue.ts';
+import { session } from './mqtt/session.ts';
+import { workQueue } from './rabbitmq/work-queue.ts';
 
 const { kernel } = run(applySettings(exactlyOnce, { set: { 'transactional.id': 'billing' } }, registry), 4.5 * SECOND);
 const { charts } = kernel.folds.chartReading(kernel.world, kernel.look);

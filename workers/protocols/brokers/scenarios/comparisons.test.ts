@@ -1,12 +1,12 @@
 // Scenarios of Kafka that open as two runs show the difference of which their texts speak.
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { notes, run, type Run } from '../../routing/testing/run.ts';
-import { exactlyOnce } from './exactly-once.ts';
-import { rebalance } from './rebalance.ts';
+import { exactlyOnce } from './kafka/exactly-once.ts';
+import { rebalance } from './kafka/rebalance.ts';
 
 function bothOf(scenario: Scenario, seconds: number): readonly Run[] {
   return [{}, scenario.opening.beside ?? {}].map((set) =>

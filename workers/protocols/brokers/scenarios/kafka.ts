@@ -1,14 +1,14 @@
-import type { Scenario } from '../../../model/scenario.ts';
-import { compaction } from './compaction.ts';
-import { deadConsumer } from './dead-consumer.ts';
-import { deadLeader } from './dead-leader.ts';
-import { exactlyOnce } from './exactly-once.ts';
-import { lag } from './lag.ts';
-import { partitions } from './partitions.ts';
-import { rebalance } from './rebalance.ts';
-import { replay } from './replay.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { compaction } from './kafka/compaction.ts';
+import { deadConsumer } from './kafka/dead-consumer.ts';
+import { deadLeader } from './kafka/dead-leader.ts';
+import { exactlyOnce } from './kafka/exactly-once.ts';
+import { lag } from './kafka/lag.ts';
+import { partitions } from './kafka/partitions.ts';
+import { rebalance } from './kafka/rebalance.ts';
+import { replay } from './kafka/replay.ts';
 import { sameJob } from './same-job.ts';
-import { unclean } from './unclean.ts';
+import { unclean } from './kafka/unclean.ts';
 
 export const kafkaScenarios: readonly Scenario[] = [
   partitions,

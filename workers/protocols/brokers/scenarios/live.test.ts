@@ -1,10 +1,10 @@
 // Settings that are changed while a run plays.
 import { expect, test } from 'vitest';
-import { SECOND } from '../../../model/time.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { at, metric, notes, run, violations } from '../../routing/testing/run.ts';
 import type { Message } from '../mqtt/state.ts';
-import { prefetch } from './prefetch.ts';
-import { sensors } from './sensors.ts';
+import { prefetch } from './rabbitmq/prefetch.ts';
+import { sensors } from './mqtt/sensors.ts';
 
 test('a new prefetch takes the backlog from a slow worker, and nothing is handled twice', () => {
   const done = run(prefetch, 10 * SECOND, [

@@ -1,6 +1,6 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { happens } from '../../scenario.ts';
-import { kafkaScenario } from './kafka-build.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { happens } from '../../shared/scenario.ts';
+import { kafkaScenario } from './kafka/build.ts';
 
 /** The same orders, the same workers and the same crash, for a log and for a queue. */
 export const sameJob = kafkaScenario({

@@ -1,6 +1,6 @@
 /** Frames of ZMTP 3.1 (ZeroMQ RFC 37), without encryption. */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import type { Carried, Message } from './state.ts';
 

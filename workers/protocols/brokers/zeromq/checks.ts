@@ -1,6 +1,6 @@
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { deliveryMetrics, handledOnce } from '../delivery/delivery.ts';
 import type { Config, Message, State } from './state.ts';
 

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { deliveries } from '../delivery/deliveries.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { zeromqUnsimulated } from '../unsimulated.ts';

@@ -1,11 +1,11 @@
 // What libzmq 4.3.4 was seen to do. Each test names the observation that it repeats.
 import { describe, expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
-import { scenarioOf } from '../../../testing/small.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { scenarioOf } from '../../../dev/testing/small.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { link, nodesOf } from '../../scenario.ts';
+import { link, nodesOf } from '../../shared/scenario.ts';
 import type { State } from './state.ts';
 
 /** One producer `p`, linked to consumers that are 1 ms away. */

@@ -1,7 +1,7 @@
 /** What is shown of a socket: its queue for each peer, and what its program has not read. */
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Queue, QueueCell, View } from '../../../model/view.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { Message, Pipe, State } from './state.ts';
 import { zeromqLooks } from './view.ts';
 

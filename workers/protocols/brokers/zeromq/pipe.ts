@@ -1,6 +1,6 @@
 /** What a socket keeps for one peer: a queue with a high-water mark, before TCP's own buffers. */
-import { emptyTable, tableFirst, tableRemove, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { emptyTable, tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
 import type { Wish } from '../../messaging/tcp/socket.ts';
 import { sizeOf } from './size.ts';

@@ -1,7 +1,7 @@
 /** The programs on both sides: one sends messages, the other works on one after the other. */
-import { extended } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { extended } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { keyAt, planPublish, timeFor } from '../workload.ts';
 import { answer, groupOf, isWanted, pipeAt, publish, readFrom, sendInTurn } from './socket.ts';
 import type { Carried, Content, Process, State, Task } from './state.ts';

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { News, Room } from '../../messaging/tcp/socket.ts';
 import { tellTcp } from './pipe.ts';

@@ -1,5 +1,5 @@
-import type { Requests, Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND } from '../../../model/time.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 import { workloadSettings } from '../workload.ts';
 
 const socket = { group: 'zeromq' } as const;

@@ -1,6 +1,6 @@
 /** A socket: its connections (ZMTP 3.1), and to whom it sends (ZeroMQ RFC 28 to 31). */
-import { tableValues } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { News, Room } from '../../messaging/tcp/socket.ts';
 import { flush, isFull, lowWaterOf, newPipe, tellTcp, write } from './pipe.ts';
 import type { Carried, Content, Message, Pipe, Process, Request, State, Task } from './state.ts';

@@ -3,11 +3,11 @@
  * sent twice. To read in this order: `pipe.ts` (what a socket keeps for one peer), `socket.ts` (whom it sends to),
  * `programs.ts`.
  */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { zeromqRequests, zeromqSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof zeromqSettings>;

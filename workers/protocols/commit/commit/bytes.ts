@@ -1,5 +1,5 @@
-import { commitService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcBytes } from '../../grpc.ts';
+import { commitService } from '../../../wire/codecs/services/consensus-services.ts';
+import { grpcBytes } from '../../shared/grpc.ts';
 import type { Message } from './state.ts';
 
 export const commitBytes = grpcBytes<Message>(commitService, '/netsplit.Commit/Talk', [

@@ -2,12 +2,12 @@
  * Who works, who has voted and waits with its locks, and who is blocked: on one clock, and as figures that two runs can
  * be compared by.
  */
-import type { ActivityRow, ChartFold, Track } from '../../../model/chart.ts';
-import type { Look } from '../../../model/invariant.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { TextRef } from '../../../model/view.ts';
-import { notesIn } from '../../notes.ts';
-import { openSpan, withCrashes, withSpan, type Span, type SpanRow, type SpanRows } from '../../spans.ts';
+import type { ActivityRow, ChartFold, Track } from '../../../core/model/presentation/chart.ts';
+import type { Look } from '../../../core/model/invariant.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
+import { notesIn } from '../../shared/notes.ts';
+import { openSpan, withCrashes, withSpan, type Span, type SpanRow, type SpanRows } from '../../shared/spans.ts';
 import { roleOf } from './panels.ts';
 import type { State } from './state.ts';
 

@@ -1,10 +1,10 @@
 /** What must hold of every transaction, and what is measured. */
-import type { NoteArgs } from '../../../model/event.ts';
-import { ofState, type Invariant, type Look, type Metric } from '../../../model/invariant.ts';
-import type { Json } from '../../../model/json.ts';
-import { lookUp } from '../../../model/names.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { ofState, type Invariant, type Look, type Metric } from '../../../core/model/invariant.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Phase, State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;

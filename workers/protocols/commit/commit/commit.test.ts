@@ -1,9 +1,9 @@
 // What the scenarios promise in their words, and the counts that are published for the same specification.
 import { describe, expect, test } from 'vitest';
-import { Explorer } from '../../../checks/explore/explore.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { Explorer } from '../../../analysis/explore/explore.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { happens } from '../../consensus/scenarios/build.ts';
 import { registry } from '../../registry.ts';
 import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';

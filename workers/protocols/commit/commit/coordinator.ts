@@ -1,5 +1,5 @@
 /** The coordinator ("transaction manager"): it asks everybody, and decides. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { managersOf, sendToManagers, type Process } from './roles.ts';
 import type { CoordinatorState, Disk, Message, Phase } from './state.ts';
 

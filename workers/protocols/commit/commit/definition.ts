@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { commitBytes } from './bytes.ts';
 import { commitBugs } from './bugs.ts';
 import { commitCharts } from './charts.ts';
 import { commitInvariants, commitMetrics } from './checks.ts';
 import { commitView } from './panels.ts';
 import { commit } from './protocol.ts';
-import { commitPlacement } from './put.ts';
+import { commitPlacement } from './placement.ts';
 import { commitRequests, commitSettings } from './settings.ts';
 
 export const commitDefinition: ProtocolEntry = {

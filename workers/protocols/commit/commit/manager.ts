@@ -1,5 +1,5 @@
 /** A resource manager: it does its part, votes, and then depends on others. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { end, waitForOutcome } from './outcome.ts';
 import { managersOf, sendToManagers, type Process } from './roles.ts';
 import type { Disk, ManagerState, Message, Phase } from './state.ts';

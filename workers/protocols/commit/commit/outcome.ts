@@ -1,5 +1,5 @@
 /** How a manager waits for the outcome, and how it ends the transaction. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Process } from './roles.ts';
 import type { ManagerState } from './state.ts';
 

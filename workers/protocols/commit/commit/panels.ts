@@ -1,7 +1,7 @@
 /** What is shown of a process: beside its node, and in the inspector. */
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { View } from '../../../model/view.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
 import type { ManagerState, Message, State } from './state.ts';
 import { commitLooks } from './view.ts';
 

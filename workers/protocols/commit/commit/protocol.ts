@@ -1,10 +1,10 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { begin, decide, giveUp, receiveAtCoordinator, startCoordinator } from './coordinator.ts';
 import { breakSilence, prepare, receiveAtManager, refuse, startManager } from './manager.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import { commitService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import { commitService } from '../../../wire/codecs/services/consensus-services.ts';
+import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
 /** One transaction: a coordinator on one node, managers on all others. */
 export const commit: Protocol<Config, State, Message, Timer, Request> = {

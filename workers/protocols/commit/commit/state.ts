@@ -4,8 +4,8 @@
  * Goodman (1987, section 7.4), and Skeen's three phases (1981) with theirs (section 7.5).
  * To read in this order: `protocol.ts`, `coordinator.ts`, `manager.ts`, `termination.ts`.
  */
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { commitRequests, commitSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof commitSettings>;

@@ -1,8 +1,8 @@
 // Three-phase commit under crashes alone is safe and does not block (Skeen 1981).
 import { expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { backup } from '../scenarios/two-phase.ts';
 import type { State } from './state.ts';

@@ -3,7 +3,7 @@
  * coordinator is silent, the first manager that is still up takes its place. It holds as long as silence means that
  * somebody is down, and not that the network is torn.
  */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { end, waitForOutcome } from './outcome.ts';
 import { managersOf, sendToManagers, type Process } from './roles.ts';
 import type { ManagerState, Phase, Termination } from './state.ts';

@@ -1,9 +1,9 @@
-import type { JsonObject } from '../../../model/json.ts';
-import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { NodeId, Topology } from '../../../model/topology.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeId, Topology } from '../../../core/model/topology.ts';
 import { meshOf } from '../../consensus/scenarios/build.ts';
-import { scenarioOf, type ScenarioDraft } from '../../scenario.ts';
+import { scenarioOf, type ScenarioDraft } from '../../shared/scenario.ts';
 import { commitSettings } from '../commit/settings.ts';
 
 /** The coordinator above, the managers in a row below. */

@@ -1,4 +1,4 @@
-import { SECOND } from '../../../model/time.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { meshOf, nodesOf } from '../../consensus/scenarios/build.ts';
 import { commitScenario } from './build.ts';
 

@@ -1,4 +1,4 @@
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { happens, meshOf } from '../../consensus/scenarios/build.ts';
 import { commitOn, commitScenario, oneAboveThree } from './build.ts';
 

@@ -1,9 +1,9 @@
 // Many seeds of raft-chaos with random faults: whatever happens to a correct cluster, its clients see one store.
 import { expect, test, vi } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { survivableFaults, type FaultKind } from '../../../model/fault.ts';
-import type { Json } from '../../../model/json.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { survivableFaults, type FaultKind } from '../../../core/model/fault.ts';
+import type { Json } from '../../../core/util/json.ts';
 import { registry } from '../../registry.ts';
 import { chaos } from '../scenarios/chaos.ts';
 

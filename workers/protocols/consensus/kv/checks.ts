@@ -1,7 +1,7 @@
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import type { Json } from '../../../model/json.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { advance, emptyLive, liveEvents, type Live } from './live.ts';
 
 const initialLive: Live & Json = emptyLive;

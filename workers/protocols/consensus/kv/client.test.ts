@@ -1,7 +1,7 @@
 // A client, with the servers played by the test (dissertation, sections 6.2 and 6.3).
 import { describe, expect, test } from 'vitest';
-import type { NoteArgs } from '../../../model/event.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { Recorder } from '../../routing/testing/recorder.ts';
 import { kv } from './protocol.ts';
 import { kvDefaults } from './settings.ts';

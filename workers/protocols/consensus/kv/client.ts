@@ -2,10 +2,10 @@
  * A client: it keeps asking until somebody answers who leads (dissertation, sections 6.2 and 6.3), and notes what it
  * asked and what came back.
  */
-import { appended } from '../../../model/list.ts';
-import type { Self } from '../../../model/protocol.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { appended } from '../../../core/util/list.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import {
   clientDraft,
   type ClientState,

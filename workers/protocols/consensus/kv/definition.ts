@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { kvBytes } from './bytes.ts';
 import { kvInvariants, kvMetrics } from './checks.ts';
 import { kvView } from './panels.ts';

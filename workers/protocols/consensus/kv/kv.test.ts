@@ -1,7 +1,7 @@
 // The store above Raft in a simulated network.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 import { at, metric, notes, run, violations } from '../../routing/testing/run.ts';
 import { kv } from './protocol.ts';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { History, historyEventOf, judgeHistory, verdictOf } from '../../../checks/history.ts';
-import type { Effect, NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { Look } from '../../../model/invariant.ts';
-import type { Json } from '../../../model/json.ts';
-import { emptyTable } from '../../../model/table.ts';
+import { History, historyEventOf, judgeHistory, verdictOf } from '../../../core/linearizability/history.ts';
+import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Look } from '../../../core/model/invariant.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { emptyTable } from '../../../core/util/table.ts';
 import { kvInvariants, kvMetrics } from './checks.ts';
 import { advance, emptyLive, type Live } from './live.ts';
 

@@ -3,12 +3,17 @@
  * the operations since. Whenever one is answered the search tells whether an order still exists; when then none is
  * under way, what the key may hold now takes the place of the operations.
  */
-import { historyEventOf, operationOf, type HistoryEvent, type HistoryOperation } from '../../../checks/history.ts';
-import { configurationsAfter, continues } from '../../../checks/linearizability.ts';
-import type { Configuration, Operation } from '../../../checks/register-search.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import { appended } from '../../../model/list.ts';
-import { sharedStep } from '../../shared-step.ts';
+import {
+  historyEventOf,
+  operationOf,
+  type HistoryEvent,
+  type HistoryOperation,
+} from '../../../core/linearizability/history.ts';
+import { configurationsAfter, continues } from '../../../core/linearizability/linearizability.ts';
+import type { Configuration, Operation } from '../../../core/linearizability/register-search.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { appended } from '../../../core/util/list.ts';
+import { sharedStep } from '../../shared/shared-step.ts';
 
 /**
  * Steps of one search, and operations and configurations of one key that are kept: far more than a correct store needs.

@@ -1,8 +1,8 @@
 /** What is shown of the store on a server, and of a client. */
-import { tableGet, tableKeys, tableValues } from '../../../model/table.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
+import { tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { ClientState, Message, ServerState, State } from './state.ts';
 import { operationText } from './store.ts';
 import { kvLooks } from './view.ts';

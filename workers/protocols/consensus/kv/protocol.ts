@@ -1,12 +1,12 @@
-import type { Json } from '../../../model/json.ts';
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import type { Told } from '../raft/state.ts';
 import { expireAtClient, receiveAtClient, requestAtClient, startClient } from './client.ts';
 import { receiveAtServer, startServer, toldAtServer } from './server.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 import { LOWER_HEADERS } from '../raft/size.ts';
-import { storeService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import { storeService } from '../../../wire/codecs/services/consensus-services.ts';
+import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
 /** A key-value store on the servers, above Raft, and its clients on all other nodes that run this protocol. */
 export const kv: Protocol<Config, State, Message, Timer, Request> = {

@@ -1,6 +1,6 @@
 // The store on a server, with Raft played by the test (dissertation, chapter 6).
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Json } from '../../../model/json.ts';
+import type { Json } from '../../../core/util/json.ts';
 import { Recorder } from '../../routing/testing/recorder.ts';
 import type { Told } from '../raft/state.ts';
 import { kv } from './protocol.ts';

@@ -2,11 +2,11 @@
  * The store on a server: it proposes to Raft what clients ask, applies what Raft has committed, and answers
  * (dissertation, chapter 6).
  */
-import type { Json } from '../../../model/json.ts';
-import { appended } from '../../../model/list.ts';
-import type { Self } from '../../../model/protocol.ts';
-import { tableGet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { appended } from '../../../core/util/list.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Request as RaftRequest, Told } from '../raft/state.ts';
 import {
   serverDraft,

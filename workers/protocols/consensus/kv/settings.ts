@@ -1,6 +1,6 @@
-import type { JsonObject } from '../../../model/json.ts';
-import { defaultsOf, type Bounds, type Requests, type Settings } from '../../../model/setting.ts';
-import { DAY, MICROSECOND, MILLISECOND } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { defaultsOf, type Bounds, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { DAY, MICROSECOND, MILLISECOND } from '../../../core/model/time.ts';
 
 /** In an open loop without an end nothing but the interval keeps requests apart. */
 function apart({ loop, count }: JsonObject): Bounds | null {

@@ -2,10 +2,10 @@
  * A key-value store replicated by Raft, and its clients. The RPCs and their names are those of the dissertation
  * (Ongaro 2014, chapter 6 and Figure 6.1): RegisterClient, ClientRequest, ClientQuery.
  */
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { kvRequests, kvSettings } from './settings.ts';
 
 export type Request = RequestOf<typeof kvRequests>;

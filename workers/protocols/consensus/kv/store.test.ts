@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { tableGet } from '../../../model/table.ts';
+import { tableGet } from '../../../core/util/table.ts';
 import type { Command, Operation, Store } from './state.ts';
 import { applyCommand, emptyStore, operate, operationText } from './store.ts';
 

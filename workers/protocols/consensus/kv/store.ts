@@ -2,7 +2,7 @@
  * The replicated state machine: a map, and the sessions that keep a command from happening twice (dissertation, section
  * 6.3).
  */
-import { emptyTable, tableGet, tableSet } from '../../../model/table.ts';
+import { emptyTable, tableGet, tableSet } from '../../../core/util/table.ts';
 import type { Command, Operation, Result, Session, Store } from './state.ts';
 
 export const emptyStore: Store = { values: emptyTable(), sessions: emptyTable() };

@@ -1,6 +1,6 @@
-import type { Json } from '../../../model/json.ts';
-import type { Ask, ProtocolLooks } from '../../../model/looks.ts';
-import type { View } from '../../../model/view.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Ask, ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
 import { client, server } from '../nodes.ts';
 import type { Message, Operation, Request } from './state.ts';
 import { operationText } from './store.ts';

@@ -1,4 +1,4 @@
-import type { Self } from '../../../model/protocol.ts';
+import type { Self } from '../../../core/model/protocol.ts';
 import type { Told } from './state.ts';
 
 /** A server of any protocol that keeps a log for the process above. */

@@ -1,11 +1,11 @@
 /** AppendEntries, as the follower sees it (paper, Figure 2, "AppendEntries RPC"; section 5.3). */
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { applyUpTo } from './commit.ts';
 import { becomeFollower, resetElectionTimer } from './follower.ts';
 import { commandText } from './command.ts';
 import { append, entryAt, slice, termAt, truncateAfter, type Log } from './log.ts';
-import { withConfigurationFrom } from './members.ts';
+import { withConfigurationFrom } from './membership/members.ts';
 import { send, type Process } from './persistence.ts';
 import { draftOf, type Draft, type Message, type State } from './state.ts';
 

@@ -1,7 +1,7 @@
 /** What a person may ask of a server. */
-import type { Json } from '../../../model/json.ts';
-import type { Ask } from '../../../model/looks.ts';
-import type { View } from '../../../model/view.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Ask } from '../../../core/model/presentation/appearance.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
 import type { Request } from './state.ts';
 
 const isLeader = ({ role }: View): boolean => role === 'leader';

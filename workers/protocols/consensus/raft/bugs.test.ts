@@ -1,7 +1,7 @@
 // Each rule of the core that can be turned off, and the story in which it is missed: without it a check fails, with it
 // none does.
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../model/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { run, violations } from '../../routing/testing/run.ts';
 import { snapshot } from '../scenarios/snapshot.ts';
 import { raftBugs } from './bugs.ts';

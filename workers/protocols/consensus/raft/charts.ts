@@ -1,9 +1,9 @@
 /** All logs of a cluster side by side, with what each server had to delete; its leaders and commits over time. */
-import type { ChartFold, LogCell, LogRow } from '../../../model/chart.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { leadershipCharts } from '../../leadership.ts';
-import { nobody, ofServer, withServer, type ByServer } from './checks-seen.ts';
+import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { leadershipCharts } from '../../shared/leadership.ts';
+import { nobody, ofServer, withServer, type ByServer } from './checks/seen.ts';
 import { commandLabel } from './command.ts';
 import { slice } from './log.ts';
 import type { State } from './state.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { Json } from '../../../model/json.ts';
-import type { Look } from '../../../model/invariant.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Look } from '../../../core/model/invariant.ts';
 import { raftInvariants } from './checks.ts';
 import { append, compactTo, emptyLog, truncateAfter, type Log } from './log.ts';
 import type { Configuration, Entry, Progress, State } from './state.ts';

@@ -1,4 +1,4 @@
-import { isObject, type Json } from '../../../model/json.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
 import type { Entry } from './state.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** What is committed, and is applied in order (paper, section 5.3; the rule of section 5.4.2 and Figure 8). */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tellAbove } from './above.ts';
 import { commandText } from './command.ts';
 import { entryAt, termAt } from './log.ts';
 import type { Process } from './persistence.ts';
-import { majorityOf, reachedByMajority, tallyOf, withTally } from './quorum.ts';
+import { majorityOf, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
 import { draftOf, type Draft, type State } from './state.ts';
 
 /**

@@ -1,10 +1,10 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { raftBytes } from './bytes.ts';
 import { raftCharts } from './charts.ts';
 import { raftBugs, raftInvariants, raftMetrics } from './checks.ts';
 import { raftView } from './panels.ts';
 import { raft } from './protocol.ts';
-import { raftPlacement } from './put.ts';
+import { raftPlacement } from './placement.ts';
 import { raftRequests, raftSettings } from './settings.ts';
 
 export const raftDefinition: ProtocolEntry = {

@@ -1,6 +1,6 @@
 // Pre-Vote (dissertation, section 9.6), the leader that steps down (6.2), and the vote that defends a leader (4.2.3).
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { meshOf, nodesOf, raftOn, raftScenario, serversOf } from '../scenarios/build.ts';
 import type { Config } from './state.ts';

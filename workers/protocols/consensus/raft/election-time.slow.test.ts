@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { downtime, firstElection, ms, percentile, type Range } from './testing/trials.ts';
 
 const TRIALS = 1000;

@@ -1,10 +1,10 @@
 /** Leader election, as the one who wants to lead sees it (paper, section 5.2; Pre-Vote: dissertation, section 9.6). */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { hasJustHeard, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
-import { mayCampaign, membersOf } from './members.ts';
+import { mayCampaign, membersOf } from './membership/members.ts';
 import { sendAll, unsynced, type Process } from './persistence.ts';
-import { isQuorum, votesOf } from './quorum.ts';
+import { isQuorum, votesOf } from './membership/quorum.ts';
 import { becomeLeader } from './replication.ts';
 import { changed, type Message, type State } from './state.ts';
 

@@ -1,7 +1,7 @@
 // Figures 7 and 8 of the extended paper, and the rule of section 5.4.2, as they happen in a network.
 import { describe, expect, test } from 'vitest';
-import { SECOND } from '../../../model/time.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { notes, run, violations } from '../../routing/testing/run.ts';
 import { campaign, actions, join, ms, propose, split, stateOf, termsOf, withLogs } from './testing/scripted.ts';
 

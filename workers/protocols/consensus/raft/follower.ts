@@ -1,6 +1,6 @@
 /** Becoming a follower, and waiting for a leader. */
-import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tellAbove } from './above.ts';
 import type { Process } from './persistence.ts';
 import { changed, type Draft, type State } from './state.ts';

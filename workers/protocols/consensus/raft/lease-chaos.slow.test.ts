@@ -1,9 +1,9 @@
 // Hunting finds a stale read inside a lease by chance, with the faults that everybody gets. The story itself:
 // stale-read.test.ts.
 import { expect, test, vi } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { survivableFaults } from '../../../model/fault.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
 import { registry } from '../../registry.ts';
 import { leaseChaos } from '../scenarios/lease-chaos.ts';
 

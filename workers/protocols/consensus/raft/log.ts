@@ -3,7 +3,7 @@
  * entry copies the tail and not the log. Indices begin at 1 (paper, Figure 2); what a snapshot has replaced is gone
  * from the front.
  */
-import { appended } from '../../../model/list.ts';
+import { appended } from '../../../core/util/list.ts';
 import type { Entry } from './state.ts';
 
 export type Log = {

@@ -1,10 +1,10 @@
 // Every optional part of the algorithm under random faults, with the store and its clients above: no check fails.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { survivableFaults } from '../../../model/fault.ts';
-import type { Scenario, WorkloadRequest } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
+import type { Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { chaos } from '../scenarios/chaos.ts';
 import { serversOf } from '../scenarios/build.ts';

@@ -1,11 +1,11 @@
 /** What is shown of a server: beside its node, and in the inspector. */
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Strip, TextRef, View } from '../../../model/view.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Strip, TextRef, View } from '../../../core/model/presentation/view.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { commandLabel } from './command.ts';
 import { entryAt, type Log } from './log.ts';
-import { isQuorum, votesOf } from './quorum.ts';
+import { isQuorum, votesOf } from './membership/quorum.ts';
 import type { Message, Progress, State } from './state.ts';
 import { raftLooks } from './view.ts';
 

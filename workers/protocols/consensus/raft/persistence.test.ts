@@ -1,8 +1,8 @@
 // Figure 2: "Persistent state on all servers (Updated on stable storage before responding to RPCs)", with a disk that
 // takes its time.
 import { describe, expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at, notes, run, violations } from '../../routing/testing/run.ts';
 import { meshOf, nodesOf, raftOn, raftScenario, serversOf } from '../scenarios/build.ts';
 import { command, Lone } from './testing/lone.ts';

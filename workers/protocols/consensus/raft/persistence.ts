@@ -3,9 +3,9 @@
  * storage before responding to RPCs"). Where the disk takes its time, everything that is sent waits for it; a sync
  * covers what was written before it ends.
  */
-import type { Self } from '../../../model/protocol.ts';
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { changed, draftOf, type Config, type Disk, type Message, type State, type Timer } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;

@@ -1,6 +1,6 @@
 // Reads that do not go through the log (dissertation, section 6.4), and leases (section 6.4.1).
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { Config } from './state.ts';
 import { Lone } from './testing/lone.ts';
 

@@ -1,10 +1,10 @@
 /** Reads that do not go through the log (dissertation, section 6.4), and leases (section 6.4.1). */
-import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tellAbove } from './above.ts';
 import { termAt } from './log.ts';
 import type { Process } from './persistence.ts';
-import { isQuorum, neededOf, reachedByMajority, tallyOf, withTally } from './quorum.ts';
+import { isQuorum, neededOf, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
 import { beginRound } from './replication.ts';
 import { changed, draftOf, type PendingRead, type State } from './state.ts';
 

@@ -1,16 +1,16 @@
 /** Log replication, as the leader sees it (paper, section 5.3 and Figure 2, "Rules for Servers: Leaders"). */
-import type { Json } from '../../../model/json.ts';
-import { appended } from '../../../model/list.ts';
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { appended } from '../../../core/util/list.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tellAbove } from './above.ts';
 import { advanceCommit } from './commit.ts';
 import { becomeFollower } from './follower.ts';
 import { append, slice, termAt } from './log.ts';
-import { progressOf } from './members.ts';
+import { progressOf } from './membership/members.ts';
 import { sendAll, unsynced, type Outgoing, type Process } from './persistence.ts';
-import { isQuorum, neededOf, tallyOf, votesOf, withTally } from './quorum.ts';
-import { bytesOf, installSnapshot } from './snapshot.ts';
+import { isQuorum, neededOf, tallyOf, votesOf, withTally } from './membership/quorum.ts';
+import { bytesOf, installSnapshot } from './snapshots/compaction.ts';
 import { changed, draftOf, type Entry, type Message, type Progress, type State } from './state.ts';
 
 type AppendEntries = Extract<Message, { kind: 'AppendEntries' }>;

@@ -1,5 +1,5 @@
-import { defaultsOf, type Requests, type Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND } from '../../../model/time.ts';
+import { defaultsOf, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /**
  * Every optional part of the algorithm is a setting. Timeouts are those that the paper's section 9.3 recommends; a

@@ -1,8 +1,8 @@
 /** Sizes on the wire (bytes). */
-import type { Json } from '../../../model/json.ts';
+import type { Json } from '../../../core/util/json.ts';
 import { lengthOf } from '../../../wire/kinds/utf8.ts';
-import { raftService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLengthOfNumbers, grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import { raftService } from '../../../wire/codecs/services/consensus-services.ts';
+import { grpcLengthOfNumbers, grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 import type { Message } from './state.ts';
 
 /** Ethernet 14 and 4, IPv4 20, TCP 20 with its time stamps 12 below every message. */

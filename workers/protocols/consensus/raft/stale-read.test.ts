@@ -1,8 +1,8 @@
 // A stale read inside a lease, with right clocks: what becomes of a promise that ends with its term (dissertation,
 // sections 4.2.3 and 6.4.1).
 import { expect, test } from 'vitest';
-import type { Scenario, WorkloadRequest } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { notes, run, violations } from '../../routing/testing/run.ts';
 import type { Operation } from '../kv/state.ts';
 import { kvOn, meshOf, nodesOf, raftOn, raftScenario } from '../scenarios/build.ts';

@@ -3,10 +3,10 @@
  * Consensus Algorithm", extended version, 2014) and of the dissertation (Ongaro: "Consensus: Bridging Theory and
  * Practice", 2014).
  */
-import type { Json } from '../../../model/json.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Log } from './log.ts';
 import type { raftRequests, raftSettings } from './settings.ts';
 

@@ -1,8 +1,8 @@
 /** Leadership transfer (dissertation, section 3.10): the target is brought up to date and told to stand at once. */
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { campaign } from './election.ts';
-import { isVoter } from './members.ts';
+import { isVoter } from './membership/members.ts';
 import { send, type Process } from './persistence.ts';
 import { changed, type State } from './state.ts';
 

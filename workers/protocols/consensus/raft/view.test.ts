@@ -1,7 +1,7 @@
 // What is shown of a server and of its messages, and that every note says what its texts need.
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { Panel } from '../../../model/panel.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
 import { run } from '../../routing/testing/run.ts';
 import { consensusScenarios } from '../scenarios.ts';
 import { command as commandEntry, Lone } from './testing/lone.ts';

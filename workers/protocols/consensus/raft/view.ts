@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import { server } from '../nodes.ts';
 import { raftAsks, requestText } from './asks.ts';
 import type { Message } from './state.ts';

@@ -1,5 +1,5 @@
 /** RequestVote, as the voter sees it (paper, Figure 2, "RequestVote RPC"; section 5.4.1). */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { becomeFollower, hasJustHeard, meetHigherTerm, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
 import { send, type Process } from './persistence.ts';

@@ -1,22 +1,22 @@
-import type { JsonObject } from '../../../model/json.ts';
-import type { ParameterDraft } from '../../../model/parameter.ts';
-import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../model/scenario.ts';
-import type { Settings } from '../../../model/setting.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { ParameterDraft } from '../../../core/model/parameter.ts';
+import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import {
   DEFAULT_DETECTION,
   defaultDirection,
   type LinkDirection,
   type LinkSpec,
   type NodeId,
-} from '../../../model/topology.ts';
-import { scenarioOf, type ScenarioDraft } from '../../scenario.ts';
+} from '../../../core/model/topology.ts';
+import { scenarioOf, type ScenarioDraft } from '../../shared/scenario.ts';
 import { linkStateSettings } from '../../routing/link-state/settings.ts';
 import { kvSettings } from '../kv/settings.ts';
 import { raftSettings } from '../raft/settings.ts';
 import type { Config } from '../raft/state.ts';
 
-export { happens, nodesOf } from '../../scenario.ts';
+export { happens, nodesOf } from '../../shared/scenario.ts';
 
 /** `S1` to `S5`. */
 export function serversOf(count: number): readonly NodeId[] {

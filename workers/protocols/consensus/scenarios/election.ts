@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { meshOf, nodesOf, raftOn, raftParameters, raftScenario, serversOf, timingParameters } from './build.ts';
 
 const servers = serversOf(5);

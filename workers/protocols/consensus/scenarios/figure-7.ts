@@ -1,5 +1,5 @@
-import type { ProcessSpec } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { ProcessSpec } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { campaignAt, meshOf, nodesOf, proposals, raftParameters, raftScenario } from './build.ts';
 
 /** The logs of Figure 7 of the paper: the terms of the entries, one digit each. */

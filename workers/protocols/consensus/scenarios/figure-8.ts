@@ -1,5 +1,5 @@
-import type { ProcessSpec } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { ProcessSpec } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { campaignAt, happens, meshOf, nodesOf, proposals, raftScenario, serversOf } from './build.ts';
 
 const servers = serversOf(5);

@@ -1,5 +1,5 @@
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Request } from '../raft/state.ts';
 import {
   campaignAt,

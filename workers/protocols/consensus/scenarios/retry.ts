@@ -1,6 +1,6 @@
 import type { Operation } from '../kv/state.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { WorkloadRequest } from '../../../model/scenario.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { WorkloadRequest } from '../../../core/model/scenario.ts';
 import {
   campaignAt,
   clientParameters,

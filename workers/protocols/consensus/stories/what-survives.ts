@@ -1,5 +1,5 @@
-import type { Story } from '../../../model/story.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Story } from '../../../core/model/presentation/story.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 
 /**
  * Ongaro and Ousterhout (2014), sections 5.3 and 5.4.1: a majority has the entry, and no majority elects somebody

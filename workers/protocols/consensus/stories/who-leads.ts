@@ -1,5 +1,5 @@
-import type { Story } from '../../../model/story.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Story } from '../../../core/model/presentation/story.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 
 /** Two servers, two servers and one: wherever somebody has crashed, nobody reaches three. */
 const cuts = ['S1-S3', 'S1-S4', 'S1-S5', 'S2-S3', 'S2-S4', 'S2-S5', 'S3-S5', 'S4-S5'].map((link) => ({ link }));

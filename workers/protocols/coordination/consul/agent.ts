@@ -1,6 +1,6 @@
 /** An agent on every other machine: it watches its program and tells the catalogue, or looks the service up. */
-import { joinNames } from '../../../model/names.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { AgentState, Command, Found, Message, Mode, Process, Task } from './state.ts';
 
 const modes: readonly Mode[] = ['default', 'consistent', 'stale'];

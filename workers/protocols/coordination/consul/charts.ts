@@ -1,12 +1,12 @@
 /**
  * What each reader was told in each read mode, on one clock; and how many instances believe that they hold the lock.
  */
-import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { TextRef } from '../../../model/view.ts';
-import { withPoint, type Curve } from '../../curves.ts';
-import { notesIn } from '../../notes.ts';
+import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
+import { withPoint, type Curve } from '../../shared/curves.ts';
+import { notesIn } from '../../shared/notes.ts';
 import type { Config } from './state.ts';
 
 /** So many answers of a row are remembered. */

@@ -1,9 +1,9 @@
-import type { Effect } from '../../../model/event.ts';
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import { joinNames } from '../../../model/names.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { emptyTable, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
+import type { Effect } from '../../../core/model/event.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Command, Config } from './state.ts';
 
 /** The newest place of the log that any server had applied, and what it was when each client began to read. */

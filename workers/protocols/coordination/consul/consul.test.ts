@@ -1,9 +1,9 @@
 // What Consul's documentation promises of its registry, its three ways to read, and its locks.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { lockDelay } from '../scenarios/lock-delay.ts';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { consulBytes } from './bytes.ts';
 import { answerChart, lockChart } from './charts.ts';
 import { consulBugs, consulInvariants, consulMetrics } from './checks.ts';

@@ -1,8 +1,8 @@
 /** What is shown of a server, of a reader, and of an instance. */
-import { tableForEach, tableGet, tableKeys } from '../../../model/table.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Cell, Panel } from '../../../model/panel.ts';
-import type { Queue, QueueCell, View } from '../../../model/view.ts';
+import { tableForEach, tableGet, tableKeys } from '../../../core/util/table.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { AgentState, Found, Message, ServerState, State } from './state.ts';
 import { usable } from './store.ts';
 import { consulLooks } from './view.ts';

@@ -1,7 +1,7 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { consulService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { consulService } from '../../../wire/codecs/services/consensus-services.ts';
+import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { Told } from '../../consensus/raft/state.ts';
 import type { Standing } from '../gossip/state.ts';

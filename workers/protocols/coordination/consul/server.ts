@@ -1,5 +1,5 @@
 /** A server: it passes on what only the leader may answer, and applies what Raft has committed. */
-import type { Json } from '../../../model/json.ts';
+import type { Json } from '../../../core/util/json.ts';
 import {
   emptyTable,
   tableForEach,
@@ -8,9 +8,9 @@ import {
   tableKeys,
   tableRemove,
   tableSet,
-} from '../../../model/table.ts';
-import { SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+} from '../../../core/util/table.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Told } from '../../consensus/raft/state.ts';
 import type { Standing } from '../gossip/state.ts';
 import type { Command, Message, Pending, Process, ServerState, Status } from './state.ts';

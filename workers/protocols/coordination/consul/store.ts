@@ -1,6 +1,6 @@
 /** The catalogue, sessions and locks: what the servers apply in the order of Raft's log. */
-import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Command, Instance, Store } from './state.ts';
 
 export const emptyStore: Store = { instances: emptyTable(), sessions: emptyTable(), locks: emptyTable() };

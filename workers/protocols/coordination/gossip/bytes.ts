@@ -2,9 +2,9 @@
  * Messages as memberlist and Serf write them, uncompressed. What is sent in an exchange stands in a datagram here;
  * memberlist opens a connection for it.
  */
-import type { Carriage, MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Carriage, MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { isChecked } from './size.ts';
 import type { Entry, Message, Rumour, Standing } from './state.ts';
 

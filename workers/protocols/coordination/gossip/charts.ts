@@ -2,11 +2,11 @@
  * How many know a rumour after how many rounds, beside what the formula expects; and how often members accuse each
  * other.
  */
-import type { ChartFold } from '../../../model/chart.ts';
-import type { Look } from '../../../model/invariant.ts';
-import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
-import type { TextRef } from '../../../model/view.ts';
-import { withPoint, type Curve } from '../../curves.ts';
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { Look } from '../../../core/model/invariant.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
+import { withPoint, type Curve } from '../../shared/curves.ts';
 import type { Config } from './state.ts';
 import { expectedShare } from './timing.ts';
 

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { gossipBytes } from './bytes.ts';
 import { accusationChart, rumourCharts } from './charts.ts';
 import { gossipBugs, gossipInvariants, gossipMetrics } from './checks.ts';

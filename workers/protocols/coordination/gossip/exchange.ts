@@ -1,6 +1,6 @@
 /** All that one member knows for all that another one knows: regularly, on joining, and with those that failed. */
-import { tableForEach, tableGet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { tableForEach, tableGet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { hear, hearDead, hearSuspect } from './membership.ts';
 import { wayOut } from './probing.ts';
 import { someOf, untilNext } from './rumours.ts';

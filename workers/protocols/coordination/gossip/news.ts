@@ -1,5 +1,5 @@
 /** What spreads, as items with versions: of two that are said of a member, the higher version holds. */
-import type { Version } from '../../../model/view.ts';
+import type { Version } from '../../../core/model/presentation/view.ts';
 import type { Rumour, Standing } from './state.ts';
 
 /** Of what is said about the same incarnation, the graver thing holds. */

@@ -1,9 +1,9 @@
 /** What is shown of a member: whom it takes for what. */
-import { tableForEach, tableGet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Cell, Panel } from '../../../model/panel.ts';
-import type { View } from '../../../model/view.ts';
+import { tableForEach, tableGet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
 import type { Message, Standing, State } from './state.ts';
 import { gossipLooks } from './view.ts';
 

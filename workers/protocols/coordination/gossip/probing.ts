@@ -1,7 +1,7 @@
 /** Asking others whether they are there: directly, then through others (SWIM, section 3.1; Lifeguard, section IV-A). */
-import { extended } from '../../../model/json.ts';
-import { tableGet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { extended } from '../../../core/util/json.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { hearSuspect } from './membership.ts';
 import { someOf, taken, untilNext } from './rumours.ts';
 import type { Message, Process, Rumour, State } from './state.ts';

@@ -1,6 +1,6 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import { emptyTable, tableFrom, tableGet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { emptyTable, tableFrom, tableGet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { hear, hearDead, hearEvent } from './membership.ts';
 import { askToJoin, exchange, merge, planExchange, reconnect } from './exchange.ts';
 import { acknowledged, askOthers, judge, probeNext, send, tellSilence, tryFor, wayOut } from './probing.ts';

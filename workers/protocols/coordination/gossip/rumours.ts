@@ -1,6 +1,6 @@
 /** What a member still has to tell: each rumour a limited number of times, with whatever else it sends. */
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { eventName } from './news.ts';
 import { sizeOfRumour } from './size.ts';
 import type { News, Process, Rumour, State } from './state.ts';

@@ -1,6 +1,6 @@
 /** Exact lengths of messages: what `workers/wire` makes of them, counted without it, because there are many. */
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Message, Rumour } from './state.ts';
 
 /** A byte for the type of a message and one for the number of its fields, which have names. */

@@ -1,6 +1,6 @@
 /** Suspicions, and when they become certain: the sooner, the more members say the same (Lifeguard, section IV-B). */
-import { tableForEach, tableGet, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { tableForEach, tableGet, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { spread } from './rumours.ts';
 import type { Process, Rumour, State, Suspicion } from './state.ts';
 import { shortened, suspicionTimeout } from './timing.ts';

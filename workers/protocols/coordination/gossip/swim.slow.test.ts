@@ -1,8 +1,8 @@
 // What SWIM and Serf promise on average, measured over many runs; and what a hunt finds once a rule is off.
 import { expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { faultKinds } from '../../../model/fault.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { faultKinds } from '../../../core/model/fault.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, run } from '../../routing/testing/run.ts';
 import { gossipChaos } from '../scenarios/gossip-chaos.ts';

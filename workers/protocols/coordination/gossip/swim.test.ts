@@ -1,7 +1,7 @@
 // What the papers, Serf and memberlist say of members that gossip, number by number.
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { JsonObject } from '../../../model/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import { at, notes, received, run, type Run } from '../../routing/testing/run.ts';
 import type { State } from './state.ts';
 import { cluster } from './testing/cluster.ts';

@@ -1,6 +1,6 @@
 /** The formulas of SWIM and Lifeguard, as memberlist computes them. */
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import { exp, ln } from '../../variates.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { exp, ln } from '../../shared/variates.ts';
 
 /** How often a member tells a rumour: `mult` × ⌈log10(members + 1)⌉. */
 export function retransmitLimit(mult: number, members: number): number {

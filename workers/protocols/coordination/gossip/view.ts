@@ -1,5 +1,5 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
-import type { Version } from '../../../model/view.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { Version } from '../../../core/model/presentation/view.ts';
 import { versionOf } from './news.ts';
 import type { Message } from './state.ts';
 

@@ -1,13 +1,13 @@
 /** What the scenarios of a registry share: three servers, whoever looks the service up, and its instances. */
-import type { JsonObject } from '../../../model/json.ts';
-import type { ParameterDraft } from '../../../model/parameter.ts';
-import type { Scenario, ScenarioText } from '../../../model/scenario.ts';
-import type { Settings } from '../../../model/setting.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { ParameterDraft } from '../../../core/model/parameter.ts';
+import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { raftSettings } from '../../consensus/raft/settings.ts';
 import { campaignAt, meshOf, raftOn } from '../../consensus/scenarios/build.ts';
-import { nodesOf, scenarioOf } from '../../scenario.ts';
+import { nodesOf, scenarioOf } from '../../shared/scenario.ts';
 import { consulSettings } from '../consul/settings.ts';
 import { gossipSettings } from '../gossip/settings.ts';
 

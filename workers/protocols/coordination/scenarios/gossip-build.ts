@@ -1,12 +1,12 @@
 /** What the scenarios of members that gossip share. */
-import type { Intervention } from '../../../model/intervention.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { ParameterDraft } from '../../../model/parameter.ts';
-import type { Scenario, ScenarioText, WorkloadRequest } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { LinkDirection, NodeId } from '../../../model/topology.ts';
+import type { Intervention } from '../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { ParameterDraft } from '../../../core/model/parameter.ts';
+import type { Scenario, ScenarioText, WorkloadRequest } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { LinkDirection, NodeId } from '../../../core/model/topology.ts';
 import { meshOf } from '../../consensus/scenarios/build.ts';
-import { nodesOf, scenarioOf } from '../../scenario.ts';
+import { nodesOf, scenarioOf } from '../../shared/scenario.ts';
 import { gossipSettings } from '../gossip/settings.ts';
 
 type Draft = {

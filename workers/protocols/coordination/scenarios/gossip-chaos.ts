@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { gossipScenario } from './gossip-build.ts';
 
 /** Members in a hurry: soon after the last fault everybody must know again who is there. */

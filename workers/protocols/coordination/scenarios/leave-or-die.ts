@@ -1,5 +1,5 @@
-import { SECOND } from '../../../model/time.ts';
-import { happens } from '../../scenario.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import { happens } from '../../shared/scenario.ts';
 import { gossipScenario } from './gossip-build.ts';
 
 /** One member says that it goes, another one loses its power at the same moment. */

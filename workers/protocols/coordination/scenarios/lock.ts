@@ -1,4 +1,4 @@
-import { SECOND } from '../../../model/time.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { zookeeperScenario } from './zookeeper-build.ts';
 
 /** Four programs want the same lock, one after the other. */

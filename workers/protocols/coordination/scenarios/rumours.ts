@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { gossipScenario } from './gossip-build.ts';
 
 /** One member has news, and everybody tells three others in each round. */

@@ -1,11 +1,11 @@
 /** What a program believes of its lock, beside what is true: no process knows both. */
-import type { NodePanel } from '../../../model/chart.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Look } from '../../../model/invariant.ts';
-import type { Cell, Panel } from '../../../model/panel.ts';
-import { tableGet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { inOrder, numberOf, ownerOf } from './recipes.ts';
+import type { NodePanel } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Look } from '../../../core/model/invariant.ts';
+import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { inOrder, numberOf, ownerOf } from './clients/recipes.ts';
 import type { ClientState, Config, ServerState, State } from './state.ts';
 
 type Row = readonly [about: string, believed: Cell['value'], truth: Cell['value']];

@@ -1,8 +1,8 @@
 /** Messages as ZooKeeper 3.8 writes them, without digests of its tree; what the lock protects is asked over HTTP. */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { tableKeys, tableValues } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { tableKeys, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { NO_SESSION } from './deliver.ts';
 import type {
   Answer,

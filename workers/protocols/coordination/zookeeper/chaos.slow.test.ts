@@ -1,10 +1,10 @@
 // What only random faults bring to light, and what is read where nobody promises the newest value.
 import { expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { Kernel } from '../../../kernel/kernel.ts';
-import { survivableFaults } from '../../../model/fault.ts';
-import { SECOND } from '../../../model/time.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 import { run, violations } from '../../routing/testing/run.ts';
 

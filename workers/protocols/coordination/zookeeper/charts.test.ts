@@ -1,7 +1,7 @@
 // Who has the lock while one program stands still with it (coordination-fencing): A believes in a lock that B has.
 import { expect, test } from 'vitest';
-import { Kernel } from '../../../kernel/kernel.ts';
-import { SECOND } from '../../../model/time.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 
 function readingAt(id: string, time: number) {

@@ -2,14 +2,14 @@
  * Who has the lock, who only believes it, and who waits for it, on one clock; below them what the storage took from
  * whom.
  */
-import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import type { TextRef } from '../../../model/view.ts';
-import { withPoint, type Curve } from '../../curves.ts';
-import { notesIn } from '../../notes.ts';
-import { openSpan, withCrashes, withMark, withSpan, type SpanRow, type SpanRows } from '../../spans.ts';
+import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
+import { withPoint, type Curve } from '../../shared/curves.ts';
+import { notesIn } from '../../shared/notes.ts';
+import { openSpan, withCrashes, withMark, withSpan, type SpanRow, type SpanRows } from '../../shared/spans.ts';
 import { beliefsIn } from './beliefs.ts';
 import type { Config } from './state.ts';
 

@@ -1,10 +1,10 @@
-import { ofState, type Invariant, type Look } from '../../../model/invariant.ts';
-import { lookUp } from '../../../model/names.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { ofState, type Invariant, type Look } from '../../../core/model/invariant.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { lastOf } from './disk.ts';
-import { numberOf } from './recipes.ts';
+import { numberOf } from './clients/recipes.ts';
 import type { ClientState, Config, ServerState, State, Zxid } from './state.ts';
 import { zxidText } from './zxid.ts';
 

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { zookeeperBytes } from './bytes.ts';
 import { zookeeperCharts } from './charts.ts';
 import { zookeeperBugs, zookeeperInvariants } from './checks.ts';

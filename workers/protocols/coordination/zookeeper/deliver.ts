@@ -11,8 +11,8 @@ import {
   tableSet,
   tableValues,
   type Table,
-} from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+} from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { between, condensed } from './disk.ts';
 import { say, tellTcp } from './ensemble.ts';
 import type {

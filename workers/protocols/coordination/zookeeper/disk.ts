@@ -1,5 +1,5 @@
 /** What a server has written: a snapshot, and the transactions since. */
-import { emptyTable, tableFrom, tableKeys, tableSet, tableValues } from '../../../model/table.ts';
+import { emptyTable, tableFrom, tableKeys, tableSet, tableValues } from '../../../core/util/table.ts';
 import type { Database, Disk, Process, ServerState, Transaction, Zxid } from './state.ts';
 import { applied, emptyDatabase } from './tree.ts';
 import { logKey, zxidText } from './zxid.ts';

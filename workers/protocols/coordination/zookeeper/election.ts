@@ -3,9 +3,9 @@
  * others when it changes its mind. Who sees a majority behind its vote waits a moment for a better one, and goes with
  * it.
  */
-import { emptyTable, tableGet, tableSet, tableValues } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { emptyTable, tableGet, tableSet, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { lastOf } from './disk.ts';
 import { ELECTION, majorityOf, placeOf, say, tellTcp } from './ensemble.ts';
 import type { Config, Notification, Process, ServerState, Vote } from './state.ts';

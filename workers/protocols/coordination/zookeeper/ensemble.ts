@@ -1,6 +1,6 @@
 /** Who the servers are, and how they reach each other. */
-import { extended } from '../../../model/json.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { extended } from '../../../core/util/json.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Wish } from '../../messaging/tcp/socket.ts';
 import type { Config, Line, Message, Process } from './state.ts';
 

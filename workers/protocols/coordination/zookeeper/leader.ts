@@ -12,8 +12,8 @@ import {
   tableRemove,
   tableSet,
   tableValues,
-} from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+} from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { changeText, deliver, synced } from './deliver.ts';
 import { between, lastOf, logged, replayed, written } from './disk.ts';
 import { majorityOf, say, tellTcp } from './ensemble.ts';

@@ -2,9 +2,9 @@
  * Who follows a leader: it takes over the leader's history, writes what is proposed, and delivers what is committed
  * (`Learner.java`, `Follower.java`).
  */
-import { emptyTable, tableSet } from '../../../model/table.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { emptyTable, tableSet } from '../../../core/util/table.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { deliver } from './deliver.ts';
 import { between, lastOf, logged, truncated, written } from './disk.ts';
 import { newConnection, say, tellTcp } from './ensemble.ts';

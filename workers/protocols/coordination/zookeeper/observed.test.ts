@@ -1,10 +1,10 @@
 // What ZooKeeper 3.8.0 was seen to do and to write (tickTime 500 ms, clients kazoo 2.8.0 and Java).
 import { describe, expect, test } from 'vitest';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { zookeeper } from '../../../wire/protocols/zookeeper.ts';
+import { encode } from '../../../wire/codec.ts';
+import { zookeeper } from '../../../wire/codecs/services/zookeeper.ts';
 import { at, notes, run, type Run } from '../../routing/testing/run.ts';
 import { zookeeperScenario } from '../scenarios/zookeeper-build.ts';
 import { fieldsOf } from './bytes.ts';

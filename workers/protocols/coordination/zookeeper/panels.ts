@@ -1,10 +1,10 @@
 /** What is shown of a server, a program, and the storage. */
-import { tableForEach, tableGet, tableKeys, tableValues } from '../../../model/table.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Cell, Panel } from '../../../model/panel.ts';
-import type { Queue, Ticket, Tickets, View } from '../../../model/view.ts';
+import { tableForEach, tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue, Ticket, Tickets, View } from '../../../core/model/presentation/view.ts';
 import { lastOf } from './disk.ts';
-import { inOrder, numberOf, ownerOf } from './recipes.ts';
+import { inOrder, numberOf, ownerOf } from './clients/recipes.ts';
 import { secondsOf } from './sessions.ts';
 import type { ClientState, Message, ServerState, State, StorageState } from './state.ts';
 import { nameOf } from './tree.ts';

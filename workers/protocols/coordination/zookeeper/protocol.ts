@@ -1,12 +1,12 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import type { News } from '../../messaging/tcp/socket.ts';
-import { startClient } from './client.ts';
-import { endAtProgram, expireAtProgram, receiveAtProgram, requestAtProgram } from './program.ts';
+import { startClient } from './clients/client.ts';
+import { endAtProgram, expireAtProgram, receiveAtProgram, requestAtProgram } from './clients/program.ts';
 import { expireAtServer, hearEnd, receiveAtServer, startServer } from './server.ts';
 import { sizeOf } from './size.ts';
 import type { Config, Disk, Message, Request, State } from './state.ts';
-import { receiveAtStorage, startStorage } from './storage.ts';
+import { receiveAtStorage, startStorage } from './clients/storage.ts';
 
 /** An ensemble of servers, programs that use it, and what their lock protects; TCP below them carries what they say. */
 export const zookeeper: Protocol<Config, State, Message, string, Request> = {

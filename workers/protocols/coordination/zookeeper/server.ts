@@ -1,6 +1,6 @@
 /** A server: it looks for a leader, leads or follows, and serves clients while there is a majority. */
-import { emptyTable, tableGet, tableValues } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { emptyTable, tableGet, tableValues } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { News, Wish } from '../../messaging/tcp/socket.ts';
 import { dismiss, nameOfConnection, synced, withoutConnection } from './deliver.ts';
 import { emptyDisk } from './disk.ts';

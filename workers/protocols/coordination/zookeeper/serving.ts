@@ -2,9 +2,9 @@
  * What a server does for its clients: it reads from its own tree, and gives everything else to the leader
  * (`FollowerRequestProcessor`, `CommitProcessor`).
  */
-import { tableGet, tableSet, tableValues, type Table } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { answer, NO_SESSION, nameOfConnection, welcome, withConnection } from './deliver.ts';
 import { placeOf, say, tellTcp } from './ensemble.ts';
 import { bringUpToDate, propose } from './leader.ts';

@@ -1,8 +1,8 @@
 /**
  * Sessions, as their leader counts them (`SessionTrackerImpl`, `ExpiryQueue`): they end with a tick, never between two.
  */
-import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
+import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Process, Reign, ServerState, SessionId } from './state.ts';
 
 /** Seconds with one digit. */

@@ -1,5 +1,5 @@
-import type { Requests, Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /**
  * What can be set of ZooKeeper and of the programs that use it. What stands in `zoo.cfg` has its name and default

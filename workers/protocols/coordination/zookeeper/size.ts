@@ -1,8 +1,8 @@
 /** Exact lengths of messages: what `workers/wire` makes of them. */
-import { encode } from '../../../wire/protocol.ts';
-import { http1 } from '../../../wire/protocols/http1.ts';
-import { zookeeper } from '../../../wire/protocols/zookeeper.ts';
-import { zookeeperElection, zookeeperQuorum } from '../../../wire/protocols/zookeeper-quorum.ts';
+import { encode } from '../../../wire/codec.ts';
+import { http1 } from '../../../wire/codecs/web/http1.ts';
+import { zookeeper } from '../../../wire/codecs/services/zookeeper.ts';
+import { zookeeperElection, zookeeperQuorum } from '../../../wire/codecs/services/zookeeper-quorum.ts';
 import { fieldsOf, formatOf, isAnswer } from './bytes.ts';
 import type { Message } from './state.ts';
 

@@ -2,8 +2,8 @@
  * The tree of nodes: what a transaction makes of it (`DataTree`), and which one a request becomes
  * (`PrepRequestProcessor`).
  */
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
+import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Asks, Change, Database, ErrorName, SessionId, Stat, Transaction, Write, Zxid, Znode } from './state.ts';
 
 const ROOT: Znode = {

@@ -1,4 +1,4 @@
-import type { MessageGlyph, MessageMarks, ProtocolLooks } from '../../../model/looks.ts';
+import type { MessageGlyph, MessageMarks, ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const asked = (shape: MessageGlyph['shape'], hue: MessageGlyph['hue']): MessageGlyph => ({ shape, hue });

@@ -1,12 +1,12 @@
 // What a client and a server of grpc-js 1.14 did, with the times that their handlers were given.
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MICROSECOND, MILLISECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MICROSECOND, MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { link } from '../scenarios/build.ts';
-import { deadline } from '../scenarios/calls.ts';
+import { deadline } from '../scenarios/web/calls.ts';
 
 /** One client and one server on the same machine, whose handler goes on whatever becomes of its call. */
 function called(handling: number, config: JsonObject = {}): Run {

@@ -2,15 +2,15 @@
  * Calls in frames of HTTP/2 (grpc.io, "PROTOCOL-HTTP2"). Headers are written as on a new connection, whatever was
  * learned on it before.
  */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { valuesOf } from '../../../wire/field.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
-import { decode, encode } from '../../../wire/protocol.ts';
-import { http2 } from '../../../wire/protocols/http2.ts';
-import { protobufOf, type Message as Type } from '../../../wire/protocols/protobuf.ts';
-import { order, orderRequest } from '../../../wire/protocols/services.ts';
+import { decode, encode } from '../../../wire/codec.ts';
+import { http2 } from '../../../wire/codecs/web/http2.ts';
+import { protobufOf, type Message as Type } from '../../../wire/codecs/encodings/protobuf.ts';
+import { order, orderRequest } from '../../../wire/codecs/services/services.ts';
 import type { Message, Status } from './state.ts';
 
 const codes: { readonly [Name in Status]: string } = {

@@ -1,12 +1,12 @@
 // Deadlines and cancellations down a chain of calls: grpc.io's guides "Deadlines" and "Cancellation", and what grpc-js
 // 1.14 was seen to do.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { Json } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { cancellation, deadline } from '../scenarios/calls.ts';
+import { cancellation, deadline } from '../scenarios/web/calls.ts';
 import { sizeOf } from './bytes.ts';
 
 function called(

@@ -1,8 +1,8 @@
 /** What must hold of calls, and what is measured. */
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import type { Json } from '../../../model/json.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { notesOf } from '../../notes.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { notesOf } from '../../shared/notes.ts';
 import type { Config } from './state.ts';
 
 /** Calls that ended last: none ends again much later. */

@@ -1,5 +1,5 @@
 /** The client: it waits as long as its deadline says, and tells the service when it gives up. */
-import { millisecondsOf } from '../../../model/time.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
 import { nextOf, patient, type ClientState, type Process, type Status } from './state.ts';
 
 export function call(self: Process, state: ClientState): ClientState {

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { callsBytes } from './bytes.ts';
 import { callsCharts } from './charts.ts';
 import { callsBugs, callsInvariants, callsMetrics } from './checks.ts';

@@ -1,5 +1,5 @@
-import type { ProtocolView } from '../../../model/looks.ts';
-import { millisecondsOf } from '../../../model/time.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
 import type { Message, State } from './state.ts';
 import { callsLooks } from './view.ts';
 

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { sizeOf } from './bytes.ts';
 import { cancel, call, end, expireAtClient } from './client.ts';
 import type { News } from '../tcp/socket.ts';

@@ -1,6 +1,6 @@
 /** A service: it works, calls the next one with what is left of the deadline, and answers. */
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import {
   nextOf,
   patient,

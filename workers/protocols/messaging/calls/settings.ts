@@ -1,5 +1,5 @@
-import type { Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND } from '../../../model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /** Who calls whom, how long each works, and how long the client waits. */
 export const callsSettings = {

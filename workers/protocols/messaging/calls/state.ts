@@ -2,10 +2,10 @@
  * Remote procedure calls down a chain of services, as gRPC makes them: deadlines that shrink on their way, and
  * cancellations. To read in this order: `protocol.ts`, `client.ts`, `service.ts`.
  */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { callsSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof callsSettings>;

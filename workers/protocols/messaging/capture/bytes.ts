@@ -1,4 +1,4 @@
-import type { CapturedBytes } from '../../../model/bytes.ts';
+import type { CapturedBytes } from '../../../core/model/bytes.ts';
 import type { Config, Recorded } from './state.ts';
 
 /** Captured packets stand in their list with their bytes. */

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { captureBytes } from './bytes.ts';
 import { captureView } from './panels.ts';
 import { capture } from './protocol.ts';

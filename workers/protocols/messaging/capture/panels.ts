@@ -1,6 +1,6 @@
-import { tableForEach } from '../../../model/table.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Queue as Row, QueueCell } from '../../../model/view.ts';
+import { tableForEach } from '../../../core/util/table.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Queue as Row, QueueCell } from '../../../core/model/presentation/view.ts';
 import type { Queue, Recorded, State } from './state.ts';
 import { captureLooks } from './view.ts';
 

@@ -1,6 +1,6 @@
-import type { Protocol, Self } from '../../../model/protocol.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Protocol, Self } from '../../../core/model/protocol.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { after, queuesOf } from './queues.ts';
 import type { Config, Count, Recorded, Sighting, State } from './state.ts';
 

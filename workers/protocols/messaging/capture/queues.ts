@@ -1,6 +1,6 @@
 /** The queues of a broker, as far as the packets that it sends and gets show them. */
-import { emptyTable, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Config, Queue, Sighting } from './state.ts';
 
 type Move = NonNullable<Sighting['moves']>[number];

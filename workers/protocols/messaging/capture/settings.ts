@@ -1,5 +1,5 @@
-import type { Settings } from '../../../model/setting.ts';
-import { TIME_MAX } from '../../../model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { TIME_MAX } from '../../../core/model/time.ts';
 
 /** What a capture has of a packet. */
 const sighting = {

@@ -1,6 +1,6 @@
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import type { Table } from '../../../model/table.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { Table } from '../../../core/util/table.ts';
 import type { captureSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof captureSettings>;

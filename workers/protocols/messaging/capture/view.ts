@@ -1,4 +1,4 @@
-import type { MessageGlyph, ProtocolLooks } from '../../../model/looks.ts';
+import type { MessageGlyph, ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import type { Recorded } from './state.ts';
 
 /** Segments of TCP that say nothing themselves. */

@@ -1,4 +1,4 @@
-import type { MessageBytes } from '../../../model/bytes.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { Message } from './state.ts';
 
 const [A, NO_SUCH_NAME, TTL_SECONDS] = [1, 3, 300];

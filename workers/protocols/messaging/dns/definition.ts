@@ -1,5 +1,5 @@
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { dnsBytes } from './bytes.ts';
 import { dns } from './protocol.ts';
 import { dnsSettings } from './settings.ts';

@@ -1,9 +1,9 @@
 // What a lookup does when datagrams are lost or a name does not exist.
 import { expect, test } from 'vitest';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { run } from '../../routing/testing/run.ts';
-import { phases } from '../scenarios/phases.ts';
+import { phases } from '../scenarios/web/phases.ts';
 
 /** Notes of the lookup and of its end, each with its time (ms). */
 function notesOf(changes: Partial<Scenario>): readonly string[] {

@@ -1,6 +1,6 @@
-import type { Protocol, Self } from '../../../model/protocol.ts';
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Protocol, Self } from '../../../core/model/protocol.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Config, Found, Lookup, Message, Query, Response, State } from './state.ts';
 
 type Timer = 'again' | 'recursion';

@@ -1,5 +1,5 @@
-import type { Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** A resolver, and how all other nodes ask it. Timeout and attempts are those of glibc (resolv.conf(5)). */
 export const dnsSettings = {

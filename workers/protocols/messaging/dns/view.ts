@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 /** How queries and responses look, and how heavy the notes are. */

@@ -2,14 +2,14 @@
  * Frames of HTTP/2 with messages of gRPC in them (grpc.io, "PROTOCOL-HTTP2"). Headers are as long as at the beginning
  * of a connection.
  */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { http2 } from '../../../wire/protocols/http2.ts';
-import { protobufOf } from '../../../wire/protocols/protobuf.ts';
-import { order } from '../../../wire/protocols/services.ts';
+import { encode } from '../../../wire/codec.ts';
+import { http2 } from '../../../wire/codecs/web/http2.ts';
+import { protobufOf } from '../../../wire/codecs/encodings/protobuf.ts';
+import { order } from '../../../wire/codecs/services/services.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import type { Data, Message, Status } from './state.ts';
 

@@ -1,8 +1,8 @@
 /** Who makes messages and who has to wait, on one clock, and how many lie unhandled at their receiver. */
-import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { Span } from '../../spans.ts';
+import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { Span } from '../../shared/spans.ts';
 import { lengthOf } from './bytes.ts';
 import type { Config } from './state.ts';
 

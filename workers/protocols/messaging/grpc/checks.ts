@@ -1,7 +1,7 @@
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import { lookUp } from '../../../model/names.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import { countOf, type Config } from './state.ts';
 

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { grpcStreamBytes } from './bytes.ts';
 import { grpcCharts } from './charts.ts';
 import { grpcBugs, grpcInvariants, grpcMetrics } from './checks.ts';

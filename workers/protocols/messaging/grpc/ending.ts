@@ -1,7 +1,7 @@
 /**
  * How a call ends: with a status in the server's trailers, or because the client gives up, or the connection breaks.
  */
-import { millisecondsOf } from '../../../model/time.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
 import { countOf, type Process, type State, type Status } from './state.ts';
 
 /** The server has said all: its last words are the status. */

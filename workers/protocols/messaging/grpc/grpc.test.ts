@@ -1,11 +1,11 @@
 // Calls with streams of messages: grpc.io ("Core concepts", "gRPC over HTTP2", guides "Deadlines" and "Cancellation"),
 // and RFC 9113.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { grpc as grpcWire } from '../../../wire/protocols/grpc.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import { encode } from '../../../wire/codec.ts';
+import { grpc as grpcWire } from '../../../wire/codecs/web/grpc.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { stream } from '../scenarios/stream.ts';

@@ -2,7 +2,7 @@
  * What either side receives: it reads and handles one message after the other, and tells the other side how much it has
  * read.
  */
-import { millisecondsOf } from '../../../model/time.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
 import { lengthOf } from './bytes.ts';
 import { cancel, finish } from './ending.ts';
 import { make } from './outgoing.ts';

@@ -1,5 +1,5 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import { millisecondsOf } from '../../../model/time.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { sizeOf } from './bytes.ts';
 import { cancel, end, stop } from './ending.ts';

@@ -2,10 +2,10 @@
  * A call of gRPC in which messages follow each other: frames of HTTP/2 on one stream, which travel over TCP.
  * To read in this order: `protocol.ts`, `outgoing.ts`, `incoming.ts`, `ending.ts`.
  */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { grpcSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof grpcSettings>;

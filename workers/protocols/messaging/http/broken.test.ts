@@ -1,16 +1,16 @@
 // One side crashes while a page loads, and starts again: what was being said over the old connection is said to nobody.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { DiskFate } from '../../../model/intervention.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { DiskFate } from '../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { chunks } from '../scenarios/chunks.ts';
-import { eavesdropper } from '../scenarios/eavesdropper.ts';
-import { flowControl } from '../scenarios/flow-control.ts';
-import { pageLoad } from '../scenarios/page-load.ts';
+import { chunks } from '../scenarios/web/chunks.ts';
+import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
+import { flowControl } from '../scenarios/web/flow-control.ts';
+import { pageLoad } from '../scenarios/web/page-load.ts';
 
 /**
  * `node` is down for 40 ms while two files are being written. After a power failure nobody is told so: only the next

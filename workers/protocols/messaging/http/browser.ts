@@ -1,6 +1,6 @@
 /** The browser: the page, then all files that it names, on as many connections as the version of HTTP needs. */
-import { lookUp } from '../../../model/names.ts';
-import { millisecondsOf } from '../../../model/time.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
 import type { Found, Lookup } from '../dns/state.ts';
 import type { News } from '../tcp/socket.ts';
 import { entryOf, filesOf, HOST, ORDERS, PAGE } from './paths.ts';

@@ -1,6 +1,6 @@
 /** Messages in the words of `workers/wire`. Nobody reads the files, so they are filled with zeros. */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import { HOST } from './paths.ts';
 import { bodyLength, phraseOf } from './post.ts';
 import { USUAL_WINDOW } from './settings.ts';

@@ -1,7 +1,7 @@
-import type { TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import { USUAL_WINDOW } from './settings.ts';
 import type { BrowserState, Config, Data, Message } from './state.ts';
 import { windowsOf } from './windows.ts';

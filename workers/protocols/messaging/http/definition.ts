@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { httpBytes } from './bytes.ts';
 import { httpCharts } from './charts.ts';
 import { httpBugs, httpInvariants, httpMetrics } from './checks.ts';

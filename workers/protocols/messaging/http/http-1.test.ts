@@ -1,15 +1,15 @@
 // Pipelining and chunks of HTTP/1.1: RFC 9112.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { http1 } from '../../../wire/protocols/http1.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import { encode } from '../../../wire/codec.ts';
+import { http1 } from '../../../wire/codecs/web/http1.ts';
 import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { registry } from '../../registry.ts';
-import { happens } from '../../scenario.ts';
-import { chunks } from '../scenarios/chunks.ts';
-import { pipelining } from '../scenarios/pipelining.ts';
+import { happens } from '../../shared/scenario.ts';
+import { chunks } from '../scenarios/web/chunks.ts';
+import { pipelining } from '../scenarios/web/pipelining.ts';
 import { httpBytes } from './bytes.ts';
 import { sizeOf } from './size.ts';
 import type { Message } from './state.ts';

@@ -1,12 +1,12 @@
 // Flow control and the end of a connection of HTTP/2: RFC 9113.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { registry } from '../../registry.ts';
-import { flowControl } from '../scenarios/flow-control.ts';
-import { goAway } from '../scenarios/go-away.ts';
+import { flowControl } from '../scenarios/web/flow-control.ts';
+import { goAway } from '../scenarios/web/go-away.ts';
 import { headOf } from './bytes.ts';
 import type { Message } from './state.ts';
 

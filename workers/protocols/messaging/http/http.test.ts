@@ -1,11 +1,11 @@
 // Head-of-line blocking: what one lost segment holds up over HTTP/1.1, and what over HTTP/2.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { Json } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { registry } from '../../registry.ts';
 import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { pageLoad } from '../scenarios/page-load.ts';
+import { pageLoad } from '../scenarios/web/page-load.ts';
 import { sizeOf } from './size.ts';
 
 function loaded(set: { readonly [parameter: string]: Json }, scenario: Scenario = pageLoad): Run {

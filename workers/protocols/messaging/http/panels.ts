@@ -1,5 +1,5 @@
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Message, ServerState, State } from './state.ts';
 import { httpLooks } from './view.ts';
 

@@ -1,13 +1,13 @@
 // A POST with JSON: RFC 9110, sections 9.3.3 and 15; its bytes as Node.js and python-requests were recorded.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { http1 } from '../../../wire/protocols/http1.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { encode } from '../../../wire/codec.ts';
+import { http1 } from '../../../wire/codecs/web/http1.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { post } from '../scenarios/post.ts';
+import { post } from '../scenarios/web/post.ts';
 import { httpBytes } from './bytes.ts';
 import type { Message } from './state.ts';
 

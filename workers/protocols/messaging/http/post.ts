@@ -1,6 +1,6 @@
 /** An order that a browser posts as JSON, and what becomes of it (RFC 9110, sections 9.3.3 and 15). */
-import type { NoteArgs } from '../../../model/event.ts';
-import { isObject, type Json } from '../../../model/json.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
 import { lengthOf } from '../../../wire/kinds/utf8.ts';
 import type { Outcome, Post, Status } from './state.ts';
 

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { find, leave, lookedUp, receiveAtBrowser, reconnect, startBrowser, take } from './browser.ts';
 import { dropAnswers, goAway, make, receiveAtServer, receiveUpdate, startServer, write } from './server.ts';

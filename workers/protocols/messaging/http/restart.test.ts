@@ -1,13 +1,13 @@
 // Who restarts begins anew: what was under way before is nobody's fault, and is not taken for something new.
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { goAway } from '../scenarios/go-away.ts';
-import { post } from '../scenarios/post.ts';
+import { goAway } from '../scenarios/web/go-away.ts';
+import { post } from '../scenarios/web/post.ts';
 
 const after = (scenario: Scenario, actions: readonly AddressedIntervention[], bugs: readonly string[] = []): Run =>
   run(applySettings(scenario, { set: {}, bugs }, registry), 3 * SECOND, actions);

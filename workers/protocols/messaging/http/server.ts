@@ -1,6 +1,6 @@
 /** The server: it writes a piece of each answer in turn, so that no file waits until another one is through. */
-import type { Json } from '../../../model/json.ts';
-import { millisecondsOf } from '../../../model/time.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
 import type { News } from '../tcp/socket.ts';
 import { bytesOf, entryOf } from './paths.ts';
 import { outcomeOf, told } from './post.ts';

@@ -1,5 +1,5 @@
-import type { Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND } from '../../../model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /** The largest window and the highest number of a stream (RFC 9113, sections 5.1.1 and 6.9.1). */
 export const LARGEST = 0x7fff_ffff;

@@ -1,7 +1,7 @@
 /** Exact lengths: what `workers/wire` makes of a message, and the bytes of the file. */
-import { encode } from '../../../wire/protocol.ts';
-import { http1 } from '../../../wire/protocols/http1.ts';
-import { http2 } from '../../../wire/protocols/http2.ts';
+import { encode } from '../../../wire/codec.ts';
+import { http1 } from '../../../wire/codecs/web/http1.ts';
+import { http2 } from '../../../wire/codecs/web/http2.ts';
 import { aroundChunk, headOf } from './bytes.ts';
 import type { Message } from './state.ts';
 

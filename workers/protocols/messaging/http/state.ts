@@ -3,10 +3,10 @@
  * messages are made to travel over TCP, where one lost segment holds up whatever stands behind it on the same
  * connection. To read in this order: `protocol.ts`, `browser.ts`, `server.ts`, `windows.ts`.
  */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { httpSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof httpSettings>;

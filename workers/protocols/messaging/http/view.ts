@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 /** What becomes of a POST. */

@@ -1,16 +1,16 @@
 // The waterfall of requests: what each file waited for.
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { ActivityRow } from '../../../model/chart.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { ActivityRow } from '../../../core/model/presentation/chart.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { run } from '../../routing/testing/run.ts';
-import { eavesdropper } from '../scenarios/eavesdropper.ts';
-import { overUdp } from '../scenarios/over-udp.ts';
-import { pageLoad } from '../scenarios/page-load.ts';
-import { phases as withLookup } from '../scenarios/phases.ts';
+import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
+import { overUdp } from '../scenarios/web/over-udp.ts';
+import { pageLoad } from '../scenarios/web/page-load.ts';
+import { phases as withLookup } from '../scenarios/web/phases.ts';
 import { waterfall } from './waterfall.ts';
 
 function rowsOf(scenario: Scenario, set: JsonObject = {}): readonly ActivityRow[] {

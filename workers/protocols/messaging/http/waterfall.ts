@@ -2,12 +2,12 @@
  * What each file waited for, and when it came, on one clock: the waterfall that every browser draws. What arrived
  * behind a lost segment is there, but cannot be read: of that a browser knows nothing, so it is taken from TCP.
  */
-import type { ActivityRow, ChartFold } from '../../../model/chart.ts';
-import type { Effect, NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { Look } from '../../../model/invariant.ts';
-import type { Parcel } from '../../../model/packet.ts';
-import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
-import type { Span } from '../../spans.ts';
+import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Look } from '../../../core/model/invariant.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
+import type { Span } from '../../shared/spans.ts';
 import type { Packet } from '../quic/state.ts';
 import type { Segment } from '../tcp/state.ts';
 import type { Data, Message as TlsMessage } from '../tls/state.ts';

@@ -1,6 +1,6 @@
 /** Flow control of HTTP/2 (RFC 9113, section 5.2): how much may still be sent, of each answer and of all together. */
-import { lookUp } from '../../../model/names.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Answer, BrowserState, Config, Control, Process, ServerState, Windows } from './state.ts';
 
 /** The windows that a browser keeps; null where they are larger than everything that it asks for. */

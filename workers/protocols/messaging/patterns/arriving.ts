@@ -1,14 +1,14 @@
 /** What a node does with a message that arrives: it is new or known, for this node, for others, or for both. */
-import { tableGet, tableSet, tableValues } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { tableGet, tableSet, tableValues } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { prune, setParent } from './spanning-tree.ts';
-import { isHad, withHad } from './had.ts';
+import { isHad, withHad } from './duplicates.ts';
 import { labelOf, nameKey, nameOf } from './names.ts';
 import { answer, answered, sendCopies } from './passing.ts';
 import { hasRoom, isLate, seenTo, takeIn } from './receiving.ts';
 import { sequence } from './sending.ts';
 import { changed, type Data, type Name, type Process, type State } from './state.ts';
-import { isAnswered, isFor, isSame, nextOf } from './ways.ts';
+import { isAnswered, isFor, isSame, nextOf } from './next-hops.ts';
 
 /** Whether a node knows a message when it comes again. A flood would never end without that. */
 function remembers(self: Process): boolean {

@@ -1,7 +1,7 @@
 // Broadcast: blind copying, flooding, and the tree that a flood leaves behind.
 import { expect, test } from 'vitest';
-import type { TapeEvent } from '../../../model/event.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { at } from '../../routing/testing/run.ts';
 import { broadcast as broadcastScenario } from '../scenarios/broadcast.ts';
 import { network, runTo } from './testing/network.ts';

@@ -1,6 +1,6 @@
 // Each rule that can be turned off is one that a check misses then, and only then.
 import { expect, test } from 'vitest';
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { network, runTo } from './testing/network.ts';
 
 const bad = { loss: 0.2, jitter: 20 * MILLISECOND };

@@ -1,4 +1,4 @@
-import type { MessageBytes } from '../../../model/bytes.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import { formats, readingOf } from './encoding.ts';

@@ -2,9 +2,9 @@
  * In which order receivers handle messages, judged from what they say on the tape and not from the protocol's own
  * clocks.
  */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Look } from '../../../model/invariant.ts';
-import { joinNames } from '../../../model/names.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Look } from '../../../core/model/invariant.ts';
+import { joinNames } from '../../../core/util/names.ts';
 import {
   emptyTable,
   tableForEach,
@@ -13,7 +13,7 @@ import {
   tableRemove,
   tableSet,
   type Table,
-} from '../../../model/table.ts';
+} from '../../../core/util/table.ts';
 import { keyOf, streamKey } from './names.ts';
 import type { Config } from './state.ts';
 

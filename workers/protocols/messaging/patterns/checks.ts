@@ -1,13 +1,13 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { emptyTable, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { causalOrder, configOf, fifoOrder, notesOf, totalOrder } from './checks-order.ts';
-import { isHad, withHad } from './had.ts';
+import { isHad, withHad } from './duplicates.ts';
 import type { Had, Name } from './state.ts';
 import { onTheWay, tallied, type Tally } from './tally.ts';
-import { isAnswered } from './ways.ts';
+import { isAnswered } from './next-hops.ts';
 
 export const patternsBugs: readonly BugSwitch[] = [
   {

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { patternsBytes } from './bytes.ts';
-import { patternsActivity } from './activity.ts';
+import { patternsActivity } from './charts/activity.ts';
 import { patternsBugs, patternsInvariants, patternsMetrics } from './checks.ts';
 import { patternsView } from './panels.ts';
 import { patterns } from './protocol.ts';
-import { patternsPlacements } from './put.ts';
-import { patternsSums } from './sums.ts';
+import { patternsPlacements } from './placement.ts';
+import { patternsSums } from './charts/sums.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 
 export const patternsDefinition: ProtocolEntry = {

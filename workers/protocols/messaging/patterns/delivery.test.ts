@@ -1,6 +1,6 @@
 // Lost, doubled, late: what "at most once", "at least once" and "exactly once" are worth.
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { network, runTo } from './testing/network.ts';
 
 const bad = { loss: 0.2, duplication: 0.1, jitter: 5 * MILLISECOND };

@@ -1,14 +1,14 @@
 /** A reading of a sensor as bytes: the same object, written by each encoding. */
-import { encode, type Protocol } from '../../../wire/protocol.ts';
-import { cbor } from '../../../wire/protocols/cbor.ts';
-import { json } from '../../../wire/protocols/json.ts';
-import { msgpack } from '../../../wire/protocols/msgpack.ts';
-import { reading } from '../../../wire/protocols/reading.ts';
+import { encode, type Protocol } from '../../../wire/codec.ts';
+import { cbor } from '../../../wire/codecs/encodings/cbor.ts';
+import { json } from '../../../wire/codecs/encodings/json.ts';
+import { msgpack } from '../../../wire/codecs/encodings/msgpack.ts';
+import { reading } from '../../../wire/codecs/encodings/reading.ts';
 import type { Config } from './state.ts';
 
 export type Encoding = Exclude<Config['encoding'], 'none'>;
 
-/** The names of their descriptions in `workers/wire/protocols.ts`. */
+/** The names of their descriptions in `workers/wire/codecs.ts`. */
 export const formats: { readonly [encoding in Encoding]: string } = {
   json: 'json',
   cbor: 'cbor',

@@ -1,6 +1,6 @@
 // Delay = queueing + size / bandwidth + propagation; stop-and-wait; what waiting for each answer costs.
 import { expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { network, runTo } from './testing/network.ts';
 
 const pair = { senders: ['a'], receivers: ['b'], handling: [0] };

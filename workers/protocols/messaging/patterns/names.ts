@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Name } from './state.ts';
 
 /** Numbers as keys of a table: in their order. */

@@ -1,8 +1,8 @@
 // Order: a question and its answer, several senders, and what is lost.
 import { describe, expect, test } from 'vitest';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { link } from '../scenarios/build.ts';
 import { network, runTo } from './testing/network.ts';
 

@@ -1,9 +1,9 @@
 /** What is shown of a sender, a receiver and a broker. */
-import { tableKeys, tableValues } from '../../../model/table.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Line, View } from '../../../model/view.ts';
+import { tableKeys, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Line, View } from '../../../core/model/presentation/view.ts';
 import { labelOf } from './names.ts';
 import type { Job, Message, State } from './state.ts';
 import { patternsLooks } from './view.ts';

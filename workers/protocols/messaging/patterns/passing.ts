@@ -1,10 +1,10 @@
 /** Copies on their way, until they are answered, sent again or given up; and what waits for that. */
-import { tableGet, tableRemove, tableSet } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { labelOf, nameKey, nameOf } from './names.ts';
 import { changed, type Copy, type Data, type Name, type Process, type State, type Task } from './state.ts';
-import { isAnswered } from './ways.ts';
+import { isAnswered } from './next-hops.ts';
 
 /** The length tells where the topic ends and the receiver begins. */
 function copyKey(name: Name, to: NodeId): string {

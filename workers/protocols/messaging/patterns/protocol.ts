@@ -1,5 +1,5 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import { emptyTable } from '../../../model/table.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { emptyTable } from '../../../core/util/table.ts';
 import { arrive, pruned } from './arriving.ts';
 import { graft, lose } from './spanning-tree.ts';
 import { answered, resend, watch } from './passing.ts';

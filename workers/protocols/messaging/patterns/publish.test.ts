@@ -1,6 +1,6 @@
 // Publish/subscribe: who gets what, through a broker or without one.
 import { expect, test } from 'vitest';
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { network, runTo } from './testing/network.ts';
 import { matches } from './topics.ts';
 

@@ -1,14 +1,14 @@
 /**
  * A receiver: one thing at a time, in the promised order; what cannot be handled yet waits in a line of limited room.
  */
-import { tableFirst, tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { variate } from '../../variates.ts';
+import { tableFirst, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { variate } from '../../shared/variates.ts';
 import { keyOf, labelOf, nameKey, nameOf, streamKey } from './names.ts';
 import { answer, handledHere } from './passing.ts';
 import { changed, type Config, type Data, type Job, type Name, type Process, type State } from './state.ts';
-import { isAnswered } from './ways.ts';
+import { isAnswered } from './next-hops.ts';
 
 /** The last number of a stream that has been put into the line. */
 function lastOf({ delivered }: State, origin: string, topic: string): number {

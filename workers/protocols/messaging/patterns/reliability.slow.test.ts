@@ -1,6 +1,6 @@
 // Reliability of a way over several hops, each tried again by itself, or the whole way by its sender.
 import { expect, test } from 'vitest';
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { network, runTo } from './testing/network.ts';
 
 const MESSAGES = 4000;

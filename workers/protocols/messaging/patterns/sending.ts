@@ -1,17 +1,17 @@
 /** A sender: messages that it has to send come at times that hang on nothing but the seed, in either manner. */
-import { extended } from '../../../model/json.ts';
-import { tableGet, tableSet } from '../../../model/table.ts';
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { variate } from '../../variates.ts';
+import { extended } from '../../../core/util/json.ts';
+import { tableGet, tableSet } from '../../../core/util/table.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { variate } from '../../shared/variates.ts';
 import { readingOf } from './encoding.ts';
-import { withHad } from './had.ts';
+import { withHad } from './duplicates.ts';
 import { labelOf, nameKey, nameOf, streamKey } from './names.ts';
 import { sendCopies, settle } from './passing.ts';
 import { putInLine } from './receiving.ts';
 import { HEADERS, SMALLEST } from './size.ts';
 import { changed, type Data, type Name, type Process, type State } from './state.ts';
-import { countFor, isAnswered, isFor, nextOf, sequencerOf } from './ways.ts';
+import { countFor, isAnswered, isFor, nextOf, sequencerOf } from './next-hops.ts';
 
 /** Whether messages come to this node to be sent; who only replies has none of its own. */
 function hasWork({ id, config: { senders, repliers } }: Process): boolean {

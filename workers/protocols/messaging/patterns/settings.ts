@@ -1,6 +1,6 @@
-import type { Live } from '../../../model/control.ts';
-import type { Requests, Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Live } from '../../../core/model/presentation/control.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** A choice that names a run, and can be made while it plays. */
 const naming = (id: string, ...choices: readonly string[]) =>

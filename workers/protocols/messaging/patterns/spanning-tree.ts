@@ -2,10 +2,10 @@
  * The tree that a flood leaves behind: links over which it brought nothing new are given up (Leitão, Pereira, Rodrigues
  * 2007, "Epidemic Broadcast Trees", section 3).
  */
-import { tableForEach, tableGet, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { tableForEach, tableGet, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { changed, type Branch, type Process, type State } from './state.ts';
-import { neighboursOf } from './ways.ts';
+import { neighboursOf } from './next-hops.ts';
 
 const whole: Branch = { parent: null, pruned: [] };
 

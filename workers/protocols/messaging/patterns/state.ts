@@ -1,9 +1,9 @@
 /** Senders, receivers and those who pass messages on, and what goes between them. */
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { patternsRequests, patternsSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof patternsSettings>;

@@ -1,7 +1,7 @@
 /** What has become of all messages: a record that metrics and charts fold from the tape. */
-import type { Effect, NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { Metric } from '../../../model/invariant.ts';
-import { appended } from '../../../model/list.ts';
+import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Metric } from '../../../core/model/invariant.ts';
+import { appended } from '../../../core/util/list.ts';
 import {
   emptyTable,
   tableFirst,
@@ -10,9 +10,9 @@ import {
   tableSet,
   tableValues,
   type Table,
-} from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+} from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { nameKey } from './names.ts';
 import type { Data, Message, Name } from './state.ts';
 

@@ -1,7 +1,7 @@
 // Two golden transcripts: what is noted when a publisher waits, and when an answer overtakes its question.
 import { expect, test } from 'vitest';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { causalOrder } from '../scenarios/causal-order.ts';
 import { slowSubscriber } from '../scenarios/slow-subscriber.ts';
 import { runTo } from './testing/network.ts';

@@ -1,4 +1,4 @@
-import type { MessageBytes } from '../../../model/bytes.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { noiseOf } from '../tls/noise.ts';
 import type { Packet } from './state.ts';
 

@@ -1,5 +1,5 @@
-import type { Invariant } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
+import type { Invariant } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
 
 const inOrder: Invariant = {
   name: 'quic.stream-in-order',

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { quicBytes } from './bytes.ts';
 import { quicBugs, quicInvariants } from './checks.ts';
 import { quicView } from './panels.ts';

@@ -1,6 +1,6 @@
-import { millisecondsOf } from '../../../model/time.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Connection, Packet, State } from './state.ts';
 import { quicLooks } from './view.ts';
 

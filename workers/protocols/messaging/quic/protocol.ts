@@ -1,7 +1,7 @@
-import type { Parcel } from '../../../model/packet.ts';
-import type { Protocol } from '../../../model/protocol.ts';
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { News } from '../tcp/socket.ts';
 import { take, tell } from './receiving.ts';
 import { acknowledge, findLost, probe, pump, wait } from './sending.ts';

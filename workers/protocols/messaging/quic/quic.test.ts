@@ -1,11 +1,11 @@
 // QUIC under HTTP: RFC 9000 (streams, connections) and RFC 9002 (losses, windows).
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { overUdp } from '../scenarios/over-udp.ts';
+import { overUdp } from '../scenarios/web/over-udp.ts';
 
 function loaded(
   set: JsonObject = {},

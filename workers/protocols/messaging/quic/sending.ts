@@ -1,5 +1,5 @@
 /** What is sent, and what becomes of it: acknowledged, lost, or asked after (RFC 9002). */
-import { MILLISECOND, millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
+import { MILLISECOND, millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import { FRAME_MAX } from './size.ts';
 import type { Connection, Frame, Process, Range, Sent } from './state.ts';
 

@@ -1,4 +1,4 @@
-import type { Settings } from '../../../model/setting.ts';
+import type { Settings } from '../../../core/model/setting.ts';
 
 /** QUIC under other protocols, where TCP could be as well: what both have is called the same. */
 export const quicSettings = {

@@ -2,11 +2,11 @@
  * QUIC (RFC 9000 and 9002): a connection over UDP whose streams do not wait for each other. Its keys are agreed on in
  * the same round trip. To read in this order: `protocol.ts`, `sending.ts`, `receiving.ts`.
  */
-import type { Parcel } from '../../../model/packet.ts';
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { quicSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof quicSettings>;

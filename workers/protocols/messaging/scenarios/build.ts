@@ -1,11 +1,11 @@
-import type { JsonObject } from '../../../model/json.ts';
-import { LINKS, type linkSettings, type ParameterDraft } from '../../../model/parameter.ts';
-import type { ProcessSpec, Scenario, ScenarioText } from '../../../model/scenario.ts';
-import type { LinkSpec, NodeId, NodeSpec } from '../../../model/topology.ts';
-import { scenarioOf } from '../../scenario.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { LINKS, type linkSettings, type ParameterDraft } from '../../../core/model/parameter.ts';
+import type { ProcessSpec, Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import type { LinkSpec, NodeId, NodeSpec } from '../../../core/model/topology.ts';
+import { scenarioOf } from '../../shared/scenario.ts';
 import { patternsSettings } from '../patterns/settings.ts';
 
-export { link } from '../../scenario.ts';
+export { link } from '../../shared/scenario.ts';
 
 export function nodesOf(...ids: readonly NodeId[]): readonly NodeSpec[] {
   return ids.map((id) => ({ id, label: id }));

@@ -1,4 +1,4 @@
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { link, patternsScenario, placed } from './build.ts';
 
 /** An answer overtakes its question, because the way of the question is longer. */

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link, patternsScenario, placed } from './build.ts';
 
 /** A link that loses, doubles and delays, and what a sender and a receiver can promise over it. */

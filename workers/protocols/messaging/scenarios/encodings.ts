@@ -1,4 +1,4 @@
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { link, patternsScenario, placed } from './build.ts';
 
 /** The same readings in two of four encodings, over a slow link, where a byte takes 64 µs. */

@@ -1,4 +1,4 @@
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { link, placed, patternsScenario } from './build.ts';
 
 /** 1,200 km of fibre take 6 ms; 8,192 bytes take 6.55 ms at 10 Mb/s. */

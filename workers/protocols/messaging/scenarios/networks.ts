@@ -1,5 +1,5 @@
-import { MILLISECOND } from '../../../model/time.ts';
-import type { LinkDirection } from '../../../model/topology.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { LinkDirection } from '../../../core/model/topology.ts';
 import { link, placed } from './build.ts';
 
 /** Eight nodes in two rings that share a side: there are two ways to everybody. */

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../model/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { broadcast } from './broadcast.ts';
 import { causalOrder } from './causal-order.ts';
 import { delivery } from './delivery.ts';

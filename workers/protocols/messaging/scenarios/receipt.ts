@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link, patternsScenario, placed } from './build.ts';
 
 /** Two people and one link that loses nothing by itself: whatever gets lost, a hand has taken. */

@@ -1,5 +1,5 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { scenarioOf } from '../../scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { scenarioOf } from '../../shared/scenario.ts';
 import { grpcSettings } from '../grpc/settings.ts';
 import { tcpSettings } from '../tcp/settings.ts';
 import { link, placed } from './build.ts';

@@ -1,4 +1,4 @@
-import { MILLISECOND } from '../../../model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { link, patternsScenario, placed } from './build.ts';
 
 /** The same five messages twice: each after the answer to the one before, and all that there is room for. */

@@ -1,5 +1,5 @@
-import type { Story } from '../../../model/story.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Story } from '../../../core/model/presentation/story.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 
 /**
  * Saltzer, Reed, Clark, "End-to-end arguments in system design" (1984): only the ends can tell, and a copy must do no

@@ -1,6 +1,6 @@
 /** Segments as RFC 9293 has them, with the options of RFC 2018 and RFC 7323. */
-import type { StreamBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
+import type { StreamBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import { initialOf, SEQUENCES } from './initial.ts';
 import { LISTENING } from './keys.ts';
 import type { Segment } from './state.ts';

@@ -1,7 +1,7 @@
 /** The congestion windows of a run's connections over time. */
-import type { ChartFold, ChartLine } from '../../../model/chart.ts';
-import type { TapeEvent } from '../../../model/event.ts';
-import { withPoint, type Curve } from '../../curves.ts';
+import type { ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import { withPoint, type Curve } from '../../shared/curves.ts';
 
 function step(value: readonly Curve[], { effects, time }: TapeEvent): readonly Curve[] {
   let curves = value;

@@ -1,13 +1,13 @@
 /** What must hold of every connection. */
-import type { TapeEvent } from '../../../model/event.ts';
-import type { Invariant, Look } from '../../../model/invariant.ts';
-import type { Json } from '../../../model/json.ts';
-import { appended } from '../../../model/list.ts';
-import { joinNames } from '../../../model/names.ts';
-import type { Parcel } from '../../../model/packet.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { emptyTable, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import { endOf, firstMissing, onSegments, received, sent, withArrival, type Arrivals } from './arrivals.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Look } from '../../../core/model/invariant.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { appended } from '../../../core/util/list.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { endOf, firstMissing, onSegments, received, sent, withArrival, type Arrivals } from './checks/arrivals.ts';
 import { isOfPeer } from './initial.ts';
 import { keyOf } from './keys.ts';
 import type { Wish } from './socket.ts';

@@ -1,11 +1,11 @@
 // TCP between two nodes: the scenario `message-socket` with other settings.
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
-import { socket } from '../scenarios/socket.ts';
+import { socket } from '../scenarios/tcp/socket.ts';
 import { tcpView } from './panels.ts';
 import type { Segment, State } from './state.ts';
 

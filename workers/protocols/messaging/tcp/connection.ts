@@ -1,6 +1,6 @@
 /** One end of a connection: what each segment, and each wish of its program, makes of it (RFC 9293, 3.10). */
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { halve, initialWindowOf } from './congestion.ts';
 import { draftOf } from './draft.ts';
 import { answersEarlier, countedFrom, initialOf, isOfPeer } from './initial.ts';

@@ -1,7 +1,7 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { tcpBytes } from './bytes.ts';
 import { tcpCharts } from './charts.ts';
-import { tcpMetrics } from './checks-metrics.ts';
+import { tcpMetrics } from './checks/metrics.ts';
 import { tcpBugs, tcpInvariants } from './checks.ts';
 import { tcpView } from './panels.ts';
 import { tcp } from './protocol.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 
 /** The name of a connection at one of its ends. */
 export function keyOf(peer: NodeId, port: number, peerPort: number): string {

@@ -1,12 +1,12 @@
 // A protocol that stands on TCP is the same protocol: it sends and gets the same messages, and knows nothing of it.
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, metric, notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
-import { raftOverTcp } from '../scenarios/raft-over-tcp.ts';
-import { refused } from '../scenarios/refused.ts';
+import { raftOverTcp } from '../scenarios/tcp/raft-over-tcp.ts';
+import { refused } from '../scenarios/tcp/refused.ts';
 
 function raftWith(set: JsonObject): Run {
   return run(applySettings(raftOverTcp, { set }, registry), 3 * SECOND);

@@ -2,9 +2,9 @@
  * Lines: what a program takes for its connection to another node. A line has the other node's name, and a number where
  * it is not the only one. Below it is a connection, until that is no more.
  */
-import type { Parcel } from '../../../model/packet.ts';
-import { tableForEach, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import { tableForEach, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Process } from './outlet.ts';
 import type { News, Room } from './socket.ts';
 import type { State } from './state.ts';

@@ -5,7 +5,7 @@
 import { beginRecovery, endRecovery, grow, reduce } from './congestion.ts';
 import type { Draft, Outlet, Range, Segment, Sending, Sent } from './state.ts';
 import { measure } from './timing.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 
 /** So many segments that arrived after it make a missing one a lost one (RFC 5681, 3.2). */
 export const DUPLICATES = 3;

@@ -1,7 +1,7 @@
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Self } from '../../../model/protocol.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Config, Outlet, Segment, State, Timer } from './state.ts';
 
 export type Process = Self<Config, Segment, string>;

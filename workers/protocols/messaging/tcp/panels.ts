@@ -1,8 +1,8 @@
-import { tableValues } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Stream, View } from '../../../model/view.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Stream, View } from '../../../core/model/presentation/view.ts';
 import { flyingOf, windowOf } from './congestion.ts';
 import type { Connection, Segment, State } from './state.ts';
 import { tcpLooks } from './view.ts';

@@ -1,7 +1,7 @@
-import type { Parcel } from '../../../model/packet.ts';
-import type { Protocol } from '../../../model/protocol.ts';
-import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { windowOf } from './congestion.ts';
 import { abort, acknowledgeLate, answer, arrive, close, connect, refuse, send } from './connection.ts';
 import { draftOf, withConnections } from './draft.ts';

@@ -10,11 +10,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at, run } from '../../routing/testing/run.ts';
-import { socket } from '../scenarios/socket.ts';
+import { socket } from '../scenarios/tcp/socket.ts';
 import type { Request, Segment } from './state.ts';
 
 type Recorded = {

@@ -1,11 +1,11 @@
 // A node that restarts has forgotten its connections, but segments of them may still be under way.
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
-import { hello } from '../scenarios/hello.ts';
-import { post } from '../scenarios/post.ts';
+import { hello } from '../scenarios/tcp/hello.ts';
+import { post } from '../scenarios/web/post.ts';
 
 /**
  * S reads C's request and restarts; what it has answered is lost. Then C's first SYN arrives, in whose place C had long

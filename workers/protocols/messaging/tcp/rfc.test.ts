@@ -1,6 +1,6 @@
 // One test a sentence of an RFC, on two ends that are joined by hand.
 import { expect, test } from 'vitest';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { close, connect, send } from './connection.ts';
 import { write } from './sending.ts';
 import { tcpDefaults } from './settings.ts';

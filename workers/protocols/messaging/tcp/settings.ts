@@ -1,5 +1,5 @@
-import { defaultsOf, type Requests, type Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND } from '../../../model/time.ts';
+import { defaultsOf, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /**
  * What can be set of TCP. Of what Linux has under such a name, the default is its own.

@@ -1,11 +1,11 @@
 // A program that holds its connections itself learns how each of them ends.
 import { describe, expect, test } from 'vitest';
-import { Kernel } from '../../../kernel/kernel.ts';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { courierAt, courierEntry, couriers, drops, errand } from '../../../testing/courier.ts';
-import { eventsOf, lineOf, scenarioOf, setupOf } from '../../../testing/small.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { courierAt, courierEntry, couriers, drops, errand } from '../../../dev/testing/courier.ts';
+import { eventsOf, lineOf, scenarioOf, setupOf } from '../../../dev/testing/small.ts';
 import { at } from '../../routing/testing/run.ts';
 import { tcpDefinition } from './definition.ts';
 import type { Wish } from './socket.ts';

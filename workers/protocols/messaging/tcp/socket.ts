@@ -4,7 +4,7 @@
  * it, with a number above 0. Who says nothing of the kind is given connections as it needs them, and hears of them only
  * how they end, if it wants to (`Protocol.followsConnections`).
  */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 
 type Named = { readonly peer: NodeId; readonly connection: number };
 

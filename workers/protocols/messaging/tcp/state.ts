@@ -1,9 +1,9 @@
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Parcel } from '../../../model/packet.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { tcpRequests, tcpSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof tcpSettings>;

@@ -1,5 +1,5 @@
 /** What the sending side waits for, and what it does when that does not come in time. */
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { beginRecovery, collapse, flyingOf } from './congestion.ts';
 import { lose, loseOvertaken } from './loss.ts';
 import { dataIn, emitAcknowledgement, isQuiet, repeat, transmit, type Held } from './sending.ts';

@@ -1,5 +1,5 @@
 /** Round-trip times and the retransmission timeout (RFC 6298). */
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Draft, Timing } from './state.ts';
 
 /** As long as nothing has been measured (RFC 6298, 2.1). */

@@ -2,10 +2,10 @@
  * Records of TLS 1.3 (RFC 8446, sections 4 and 5). Without the keys nobody reads what is encrypted, so noise stands in
  * its place.
  */
-import type { MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { tls13 } from '../../../wire/protocols/tls.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { encode } from '../../../wire/codec.ts';
+import { tls13 } from '../../../wire/codecs/web/tls.ts';
 import { noiseOf, type Noise } from './noise.ts';
 import type { Finished, Message } from './state.ts';
 

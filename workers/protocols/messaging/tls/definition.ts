@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { tlsBytes } from './bytes.ts';
 import { tlsView } from './panels.ts';
 import { tls } from './protocol.ts';

@@ -1,4 +1,4 @@
-import type { ProtocolView } from '../../../model/looks.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Message, State } from './state.ts';
 import { tlsLooks } from './view.ts';
 

@@ -1,8 +1,8 @@
-import type { Parcel } from '../../../model/packet.ts';
-import type { Protocol } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
-import { crc32 } from '../../../wire/protocols/crc32.ts';
+import { crc32 } from '../../../wire/codecs/encodings/crc32.ts';
 import type { News } from '../tcp/socket.ts';
 import { sizeOf } from './bytes.ts';
 import type { Alert, Config, Data, Finished, Message, Process, Session, State } from './state.ts';

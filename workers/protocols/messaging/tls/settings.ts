@@ -1,4 +1,4 @@
-import type { Settings } from '../../../model/setting.ts';
+import type { Settings } from '../../../core/model/setting.ts';
 
 /** TLS 1.3 between the programs and TCP, which has to carry both `tls` and what it encrypts. */
 export const tlsSettings = {

@@ -1,7 +1,7 @@
-import type { Parcel } from '../../../model/packet.ts';
-import type { Self } from '../../../model/protocol.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { tlsSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof tlsSettings>;

@@ -1,14 +1,14 @@
 // TLS 1.3 (RFC 8446): who can read what, and who notices what.
 import { describe, expect, test } from 'vitest';
-import type { TapeEvent } from '../../../model/event.ts';
-import { Kernel } from '../../../kernel/kernel.ts';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import { isObject, type Json, type JsonObject } from '../../../model/json.ts';
-import { applySettings } from '../../../formats/settings.ts';
-import { SECOND } from '../../../model/time.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { sizeOf } from './bytes.ts';
-import { eavesdropper } from '../scenarios/eavesdropper.ts';
+import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
 
 function run(set: JsonObject = {}, interventions: readonly AddressedIntervention[] = []): readonly TapeEvent[] {
   const scenario = applySettings(eavesdropper, { set }, registry);

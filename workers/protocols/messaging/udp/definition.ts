@@ -1,5 +1,5 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
-import { discardBytes } from '../../discard.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { discardBytes } from '../../shared/discard.ts';
 import { udpView } from './panels.ts';
 import { udp } from './protocol.ts';
 import { udpSettings } from './settings.ts';

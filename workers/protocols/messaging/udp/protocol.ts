@@ -1,4 +1,4 @@
-import type { Protocol, Self } from '../../../model/protocol.ts';
+import type { Protocol, Self } from '../../../core/model/protocol.ts';
 import type { Config, Datagram, State } from './state.ts';
 
 /** Ethernet 14 and 4, IPv4 20, UDP 8. */

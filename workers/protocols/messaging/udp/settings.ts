@@ -1,5 +1,5 @@
-import type { Settings } from '../../../model/setting.ts';
-import { DAY, MICROSECOND } from '../../../model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { DAY, MICROSECOND } from '../../../core/model/time.ts';
 
 /**
  * A program on `from` sends bytes to one on `to`. What TCP has as well is called the same, so that one can run in the

@@ -1,4 +1,4 @@
-import type { ConfigOf } from '../../../model/setting.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { udpSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof udpSettings>;

@@ -1,10 +1,10 @@
 // RFC 768: datagrams are sent once; delivery and protection from duplicates are not guaranteed.
 import { expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { notes, received, run } from '../../routing/testing/run.ts';
-import { socket } from '../scenarios/socket.ts';
+import { socket } from '../scenarios/tcp/socket.ts';
 
 test('instead of TCP: no handshake, nothing again, and nobody waits for what is lost', () => {
   const done = run(applySettings(socket, { set: { transport: 'udp' } }, registry), SECOND);

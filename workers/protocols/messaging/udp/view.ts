@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import type { Datagram } from './state.ts';
 
 const arrived = ['node', 'peer', 'number', 'bytes', 'missing'];

@@ -1,7 +1,7 @@
 /** What must hold of every run of Multi-Paxos, and what is measured. */
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { logMetric, sameApplied, type LogWords } from '../checks-log.ts';
 import type { Accepted, State } from './state.ts';
 

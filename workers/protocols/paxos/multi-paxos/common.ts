@@ -1,6 +1,6 @@
 /** What leaders and followers share: memory, and what the process above is told. */
-import type { Self } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tellAbove } from '../../consensus/raft/above.ts';
 import { dataText } from '../../consensus/raft/command.ts';
 import { placeAt } from '../log.ts';

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { multiPaxosBytes } from './bytes.ts';
 import { multiPaxosBugs } from './bugs.ts';
 import { multiPaxosCharts } from './charts.ts';
 import { multiPaxosInvariants, multiPaxosMetrics } from './checks.ts';
 import { multiPaxosView } from './panels.ts';
 import { multiPaxos } from './protocol.ts';
-import { multiPaxosPlacement } from './put.ts';
+import { multiPaxosPlacement } from './placement.ts';
 import { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
 
 export const multiPaxosDefinition: ProtocolEntry = {

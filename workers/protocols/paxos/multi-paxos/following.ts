@@ -1,5 +1,5 @@
 /** What a server does that does not lead: it accepts, learns what is chosen, and asks for what it has missed. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { placeAt } from '../log.ts';
 import { applyTo, remember, type Process } from './common.ts';
 import { heard } from './leading.ts';

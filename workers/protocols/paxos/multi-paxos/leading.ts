@@ -1,5 +1,5 @@
 /** How a server becomes leader: phase 1 of Paxos, for all slots at once. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { majorityOf, sendToOthers, waitForLeader } from '../servers.ts';
 import { ballotAbove, follow, remember, type Process } from './common.ts';
 import { drain, heartbeat, offer } from './proposing.ts';

@@ -1,13 +1,13 @@
 // Multi-Paxos: what its scenarios promise in their words, and each rule that can be turned off with the run that misses
 // it.
 import { describe, expect, test } from 'vitest';
-import { applySettings } from '../../../formats/settings.ts';
-import { Explorer } from '../../../checks/explore/explore.ts';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { survivableFaults } from '../../../model/fault.ts';
-import type { Scenario, WorkloadRequest } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { Explorer } from '../../../analysis/explore/explore.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
+import type { Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { happens, meshOf, nodesOf, serversOf } from '../../consensus/scenarios/build.ts';
 import { registry } from '../../registry.ts';
 import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';

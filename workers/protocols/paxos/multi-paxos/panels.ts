@@ -1,6 +1,6 @@
 /** What is shown of a server: beside its node, and in the inspector. */
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { View } from '../../../model/view.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
 import { dataText } from '../../consensus/raft/command.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';
 import type { Accepted, Message, State } from './state.ts';

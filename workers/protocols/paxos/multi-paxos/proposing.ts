@@ -1,5 +1,5 @@
 /** What a leader does: one round trip a command, heartbeats, and reads that no other leader can overtake. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tellAbove } from '../../consensus/raft/above.ts';
 import { dataText } from '../../consensus/raft/command.ts';
 import { placeAt } from '../log.ts';

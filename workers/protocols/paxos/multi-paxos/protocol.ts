@@ -1,5 +1,5 @@
-import { emptyTable } from '../../../model/table.ts';
-import type { Protocol } from '../../../model/protocol.ts';
+import { emptyTable } from '../../../core/util/table.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { waitForLeader } from '../servers.ts';
 import type { Process } from './common.ts';
 import { onAccept, onChosen, onFetch, onHeartbeat } from './following.ts';
@@ -7,8 +7,8 @@ import { campaign, onPrepare, onPromise, onRefused } from './leading.ts';
 import { heartbeat, onAccepted, onHeartbeatReply, propose, read } from './proposing.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import { multiPaxosService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import { multiPaxosService } from '../../../wire/codecs/services/consensus-services.ts';
+import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
 const fresh: Omit<State, 'servers'> = {
   role: 'follower',

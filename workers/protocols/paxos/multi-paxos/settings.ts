@@ -1,5 +1,5 @@
-import type { Requests, Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND } from '../../../model/time.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /** The times are Raft's, so that both can be compared under the same faults. */
 export const multiPaxosSettings = {

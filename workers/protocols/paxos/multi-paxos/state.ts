@@ -5,10 +5,10 @@
  * Moderately Complex", 2015). To read in this order: `protocol.ts`, `leading.ts` (how one becomes leader),
  * `proposing.ts` (what a leader does), `following.ts`.
  */
-import type { Json } from '../../../model/json.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof multiPaxosSettings>;

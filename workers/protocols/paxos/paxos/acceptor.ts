@@ -1,5 +1,5 @@
 /** The acceptor: what it promises and accepts ("Paxos Made Simple", section 2.2, and 2.5 for its memory). */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Process } from './roles.ts';
 import type { Proposal, ServerState, Wish } from './state.ts';
 

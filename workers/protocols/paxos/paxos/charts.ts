@@ -2,12 +2,12 @@
  * The stairs of promises: each acceptor's highest ballot over time, the accepts that came too late for it, and where
  * two majorities overlap.
  */
-import type { Chart, ChartFold, ChartMark } from '../../../model/chart.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import type { TextRef } from '../../../model/view.ts';
-import { withPoint, type Curve } from '../../curves.ts';
+import type { Chart, ChartFold, ChartMark } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
+import { withPoint, type Curve } from '../../shared/curves.ts';
 
 type Tally = { readonly ballot: number; readonly value: string; readonly by: readonly NodeId[] };
 type Majority = { readonly ballot: number; readonly members: readonly NodeId[] };

@@ -1,10 +1,10 @@
 /** What must hold of every run of Paxos, and what is measured. */
-import type { NoteArgs, TapeEvent } from '../../../model/event.ts';
-import { ofState, type Invariant, type Look, type Metric } from '../../../model/invariant.ts';
-import type { Json } from '../../../model/json.ts';
-import { lookUp } from '../../../model/names.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { ofState, type Invariant, type Look, type Metric } from '../../../core/model/invariant.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { majorityOf } from './roles.ts';
 import type { Config, Message, State } from './state.ts';
 

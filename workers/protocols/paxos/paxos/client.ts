@@ -1,5 +1,5 @@
 /** A client: it asks one proposer to have its value chosen, and when that is answered, asks another what was chosen. */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { proposersOf, type Process } from './roles.ts';
 import type { ClientState, Message } from './state.ts';
 

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { paxosBytes } from './bytes.ts';
 import { paxosBugs } from './bugs.ts';
 import { paxosCharts } from './charts.ts';
 import { paxosInvariants, paxosMetrics } from './checks.ts';
 import { paxosView } from './panels.ts';
 import { paxos } from './protocol.ts';
-import { paxosPlacement } from './put.ts';
+import { paxosPlacement } from './placement.ts';
 import { paxosRequests, paxosSettings } from './settings.ts';
 
 export const paxosDefinition: ProtocolEntry = {

@@ -1,7 +1,7 @@
 // "Paxos Made Simple" (Lamport, 2001), sentence by sentence, and what the scenarios promise in their words.
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { happens } from '../../consensus/scenarios/build.ts';
 import { paxosBugs } from './bugs.ts';

@@ -1,8 +1,8 @@
 /**
  * The proposer: it asks a majority for their promises, and then to accept a value ("Paxos Made Simple", section 2.2).
  */
-import { millisecondsOf } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { millisecondsOf } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { accept, remember, reported } from './acceptor.ts';
 import { acceptorsOf, ballotAbove, majorityOf, triersOf, type Process } from './roles.ts';
 import type { Message, Proposal, ServerState, Wish } from './state.ts';

@@ -1,13 +1,13 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { receiveAtClient, startClient } from './client.ts';
 import { learn, onAccepted, onPromise, onRefused, prepare, propose } from './proposer.ts';
 import { acceptorsOf, type Process } from './roles.ts';
 import type { Config, Disk, Message, Request, ServerState, State, Timer } from './state.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import { paxosService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import { paxosService } from '../../../wire/codecs/services/consensus-services.ts';
+import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
 const blank: ServerState = {
   role: 'server',

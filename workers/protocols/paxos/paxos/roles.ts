@@ -1,6 +1,6 @@
 /** Who is what, and the rules that follow from how many they are. */
-import type { Self } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Config, Message, Timer } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;

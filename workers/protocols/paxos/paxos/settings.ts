@@ -1,5 +1,5 @@
-import type { Requests, Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND } from '../../../model/time.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /**
  * Who has which role ("Paxos Made Simple", section 2); a node may have several. Empty: every node that runs Paxos and

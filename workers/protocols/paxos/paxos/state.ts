@@ -3,8 +3,8 @@
  * To read in this order: `protocol.ts`, `proposer.ts` (phases 1 and 2 as the proposer sees them), `acceptor.ts` (what
  * it may answer), `client.ts`.
  */
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { paxosRequests, paxosSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof paxosSettings>;

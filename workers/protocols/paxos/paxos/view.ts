@@ -1,5 +1,5 @@
-import type { Json } from '../../../model/json.ts';
-import type { ProtocolLooks } from '../../../model/looks.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 const asked = ['node', 'from', 'ballot', 'promised'];

@@ -1,10 +1,10 @@
-import type { JsonObject } from '../../../model/json.ts';
-import type { ParameterDraft } from '../../../model/parameter.ts';
-import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../model/scenario.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId, Topology } from '../../../model/topology.ts';
-import type { Settings } from '../../../model/setting.ts';
-import { link, scenarioOf, type ScenarioDraft } from '../../scenario.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { ParameterDraft } from '../../../core/model/parameter.ts';
+import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId, Topology } from '../../../core/model/topology.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { link, scenarioOf, type ScenarioDraft } from '../../shared/scenario.ts';
 import { kvSettings } from '../../consensus/kv/settings.ts';
 import { raftSettings } from '../../consensus/raft/settings.ts';
 import { multiPaxosSettings } from '../multi-paxos/settings.ts';

@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../model/scenario.ts';
-import { SECOND } from '../../../model/time.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { clientsOf, meshOf, nodesOf, serversOf } from '../../consensus/scenarios/build.ts';
 import { paxosOn, paxosScenario } from './build.ts';
 

@@ -1,5 +1,5 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { defaultDirection } from '../../../model/topology.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { defaultDirection } from '../../../core/model/topology.ts';
 import { happens } from '../../consensus/scenarios/build.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 

@@ -1,5 +1,5 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { WorkloadRequest } from '../../../model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { WorkloadRequest } from '../../../core/model/scenario.ts';
 import {
   clientMesh,
   clientParameters,

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 
 /** One proposer has its value chosen; a later one finds it, and has to propose it too. */

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 
 const workload = [wants(SECOND, 'S1', 'tea'), wants(1070 * MILLISECOND, 'S2', 'coffee')];

@@ -1,6 +1,6 @@
 /** What the parts of a replica share: who is primary, how the log changes, and what is executed. */
-import type { Self } from '../../../model/protocol.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tellAbove } from '../../consensus/raft/above.ts';
 import { dataText } from '../../consensus/raft/command.ts';
 import { placeAt, withoutPlace, withPlace } from '../log.ts';

@@ -3,8 +3,8 @@
  * it does not know any more, so it counts no longer in any majority: "crash-consistent quorums" (Michael et al., DISC
  * 2017, section 3).
  */
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 
 /** `since`: what its clock showed when it came back. Who is not listed has never crashed. */
 export type Life = { readonly node: NodeId; readonly since: Nanoseconds };

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
 import { viewstampedCharts } from './charts.ts';
 import { viewstampedInvariants, viewstampedMetrics } from './checks.ts';
 import { viewstampedView } from './panels.ts';
 import { viewstamped } from './protocol.ts';
-import { viewstampedPlacement } from './put.ts';
+import { viewstampedPlacement } from './placement.ts';
 import { viewstampedRequests, viewstampedSettings } from './settings.ts';
 
 export const viewstampedDefinition: ProtocolEntry = {

@@ -1,7 +1,7 @@
 // Rules of Viewstamped Replication whose absence only random faults bring to light.
 import { expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { survivableFaults } from '../../../model/fault.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
 import { registry } from '../../registry.ts';
 import { viewChange, viewChaos } from '../scenarios/viewstamped.ts';
 

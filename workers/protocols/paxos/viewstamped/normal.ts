@@ -2,8 +2,8 @@
  * A view at work: the primary gives each operation its number, and has it committed when a majority has it (section
  * 4.1).
  */
-import type { Json } from '../../../model/json.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { tellAbove } from '../../consensus/raft/above.ts';
 import { placeAt } from '../log.ts';
 import { majorityOf, sendToOthers, waitForLeader } from '../servers.ts';

@@ -1,7 +1,7 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import { emptyTable } from '../../../model/table.ts';
-import { viewstampedService } from '../../../wire/protocols/consensus-services.ts';
-import { grpcLengths } from '../../../wire/protocols/grpc-messages.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { emptyTable } from '../../../core/util/table.ts';
+import { viewstampedService } from '../../../wire/codecs/services/consensus-services.ts';
+import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { majorityOf, waitForLeader } from '../servers.ts';
 import { onDoViewChange, onStartView, onStartViewChange, suspect } from './view-change.ts';

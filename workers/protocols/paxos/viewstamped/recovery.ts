@@ -1,5 +1,5 @@
 /** How a replica comes back that has forgotten everything (section 4.3). */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { placesFrom } from '../log.ts';
 import { majorityOf, sendToOthers } from '../servers.ts';
 import { continued, leave, primaryOf, type Process } from './common.ts';

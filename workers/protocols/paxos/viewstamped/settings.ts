@@ -1,4 +1,4 @@
-import type { Requests, Settings } from '../../../model/setting.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { multiPaxosSettings } from '../multi-paxos/settings.ts';
 
 const { electionTimeoutMin, electionTimeoutMax, heartbeatInterval, stateMachine } = multiPaxosSettings;

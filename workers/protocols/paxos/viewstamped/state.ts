@@ -6,10 +6,10 @@
  * 2017.
  * To read in this order: `protocol.ts`, `normal.ts` (a view at work), `view-change.ts`, `recovery.ts`, `transfer.ts`.
  */
-import type { Json } from '../../../model/json.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Life } from './crash-vectors.ts';
 import type { viewstampedRequests, viewstampedSettings } from './settings.ts';
 

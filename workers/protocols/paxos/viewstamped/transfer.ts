@@ -1,5 +1,5 @@
 /** How a replica that has fallen behind gets what it lacks (section 5.2). */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { placesFrom } from '../log.ts';
 import { waitForLeader } from '../servers.ts';
 import { continued, execute, leave, type Process } from './common.ts';

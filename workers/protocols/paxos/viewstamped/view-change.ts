@@ -1,5 +1,5 @@
 /** The next view: a majority has to want it, and its primary takes over the log of the latest view (section 4.2). */
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { placesFrom } from '../log.ts';
 import { majorityOf, sendToOthers, waitForLeader, withNode } from '../servers.ts';
 import { continued, execute, leave, primaryOf, type Process } from './common.ts';

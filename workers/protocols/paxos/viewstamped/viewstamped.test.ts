@@ -1,9 +1,9 @@
 // Viewstamped Replication: what its scenarios promise in their words, and each rule that can be turned off with the run
 // that misses it.
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { happens } from '../../consensus/scenarios/build.ts';
 import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { placesFrom } from '../log.ts';

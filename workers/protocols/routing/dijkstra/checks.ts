@@ -1,6 +1,6 @@
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Invariant } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Invariant } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { firstWrongRoute } from '../judge-routes.ts';
 import { RouteOracle, type Edge } from '../route-oracle.ts';
 import { costScale, unitsOf } from '../shortest-path/cost-unit.ts';

@@ -1,6 +1,6 @@
-import type { Self } from '../../../model/protocol.ts';
-import { emptyTable } from '../../../model/table.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import { emptyTable } from '../../../core/util/table.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { routesFrom } from '../routes.ts';
 import { costScale, unitsOf } from '../shortest-path/cost-unit.ts';
 import { buildGraph } from '../shortest-path/graph.ts';

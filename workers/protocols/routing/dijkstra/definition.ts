@@ -1,8 +1,8 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { dijkstraBugs, dijkstraInvariants } from './checks.ts';
 import { dijkstraView } from './panels.ts';
 import { dijkstra } from './protocol.ts';
-import { dijkstraPlacement } from './put.ts';
+import { dijkstraPlacement } from './placement.ts';
 import { dijkstraSettings } from './settings.ts';
 
 export const dijkstraDefinition: ProtocolEntry = {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { tableForEach, tableGet, tableKeys, tableSet, tableValues } from '../../../model/table.ts';
-import { SECOND } from '../../../model/time.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import { tableForEach, tableGet, tableKeys, tableSet, tableValues } from '../../../core/util/table.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { textbook } from '../scenarios/textbook.ts';
 import { at, network, notes, run, violations, type Run } from '../testing/run.ts';
 import type { State } from './state.ts';

@@ -1,8 +1,8 @@
-import { tableForEach, tableGet, type Table } from '../../../model/table.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
-import type { Search, SearchedNode } from '../../../model/view.ts';
+import { tableForEach, tableGet, type Table } from '../../../core/util/table.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { Search, SearchedNode } from '../../../core/model/presentation/view.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import type { Edge, Label, State } from './state.ts';
 import { dijkstraLooks } from './view.ts';

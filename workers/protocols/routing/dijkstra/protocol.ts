@@ -1,4 +1,4 @@
-import type { Protocol, Self } from '../../../model/protocol.ts';
+import type { Protocol, Self } from '../../../core/model/protocol.ts';
 import { compute } from './computed.ts';
 import type { Config, State, Timer } from './state.ts';
 import { initialise, step } from './stepped.ts';

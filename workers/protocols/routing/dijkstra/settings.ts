@@ -1,4 +1,4 @@
-import type { Settings } from '../../../model/setting.ts';
+import type { Settings } from '../../../core/model/setting.ts';
 
 /** Every node computes for itself, at once. */
 export const dijkstraSettings = {

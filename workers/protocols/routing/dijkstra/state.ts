@@ -1,9 +1,9 @@
-import type { Routes } from '../../../model/protocol.ts';
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
+import type { Routes } from '../../../core/model/protocol.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import type { dijkstraSettings } from './settings.ts';
-import type { TriedLink } from '../../../model/view.ts';
+import type { TriedLink } from '../../../core/model/presentation/view.ts';
 
 export type Config = ConfigOf<typeof dijkstraSettings>;
 

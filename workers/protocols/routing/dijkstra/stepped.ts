@@ -1,4 +1,4 @@
-import type { NextHop, Route, Routes, Self } from '../../../model/protocol.ts';
+import type { NextHop, Route, Routes, Self } from '../../../core/model/protocol.ts';
 import {
   emptyTable,
   tableForEach,
@@ -7,10 +7,10 @@ import {
   tableRemove,
   tableSet,
   type Table,
-} from '../../../model/table.ts';
-import { otherEnd, type NodeId } from '../../../model/topology.ts';
+} from '../../../core/util/table.ts';
+import { otherEnd, type NodeId } from '../../../core/model/topology.ts';
 import { addCosts, costScale } from '../shortest-path/cost-unit.ts';
-import type { TriedLink } from '../../../model/view.ts';
+import type { TriedLink } from '../../../core/model/presentation/view.ts';
 import type { Config, Edge, Label, Predecessor, State, Timer } from './state.ts';
 
 type Process = Self<Config, never, Timer>;

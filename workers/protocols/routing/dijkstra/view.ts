@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
 import { nodes } from '../nodes.ts';
 
 /** How it looks and how heavy its notes are. */

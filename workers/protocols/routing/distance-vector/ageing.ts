@@ -1,5 +1,5 @@
-import { tableForEach } from '../../../model/table.ts';
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
+import { tableForEach } from '../../../core/util/table.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { forget, giveUp, type Process } from './entries.ts';
 import { announce } from './updates.ts';
 import type { State } from './state.ts';

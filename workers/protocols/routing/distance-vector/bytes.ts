@@ -1,5 +1,5 @@
 /** RIP version 2 (RFC 2453, section 4): a router is a subnet of one address. */
-import type { MessageBytes } from '../../../model/bytes.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { Message } from './state.ts';
 
 const [REQUEST, RESPONSE, VERSION] = [1, 2, 2] as const;

@@ -1,6 +1,6 @@
-import type { Invariant } from '../../../model/invariant.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { tableGet } from '../../../model/table.ts';
+import type { Invariant } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { tableGet } from '../../../core/util/table.ts';
 import { realNetwork } from '../real-network.ts';
 import { firstWrongRoute } from '../judge-routes.ts';
 import { RouteOracle } from '../route-oracle.ts';

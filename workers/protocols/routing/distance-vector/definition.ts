@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { exchangeConvergence } from '../convergence-track.ts';
 import { convergenceTime } from '../convergence.ts';
 import { distanceVectorBytes } from './bytes.ts';
@@ -7,7 +7,7 @@ import { distanceVectorBugs, distanceVectorInvariants } from './checks.ts';
 import { distanceVectorMemory } from './memory.ts';
 import { distanceVectorView } from './panels.ts';
 import { distanceVector } from './protocol.ts';
-import { distanceVectorPlacement } from './put.ts';
+import { distanceVectorPlacement } from './placement.ts';
 import { distanceVectorSettings } from './settings.ts';
 
 export const distanceVectorDefinition: ProtocolEntry = {

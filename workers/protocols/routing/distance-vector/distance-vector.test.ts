@@ -1,10 +1,10 @@
 // One test for each rule of RFC 2453 (RIP version 2), and the rounds of Kurose & Ross, Computer Networking, section
 // 5.2.
 import { describe, expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import { defaultsOf } from '../../../model/setting.ts';
-import { tableForEach, tableGet } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import { defaultsOf } from '../../../core/model/setting.ts';
+import { tableForEach, tableGet } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { badNews } from '../scenarios/bad-news.ts';
 import { distanceVector, link, plainNode, routingScenario } from '../scenarios/build.ts';
 import { countToInfinity } from '../scenarios/count-to-infinity.ts';

@@ -1,7 +1,7 @@
-import type { Self } from '../../../model/protocol.ts';
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import type { Config, Entry, Message, State, Timer, Told, Way } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;

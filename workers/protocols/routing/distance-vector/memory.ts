@@ -1,4 +1,4 @@
-import type { RouteMemory } from '../../../model/size-limit.ts';
+import type { RouteMemory } from '../../../core/model/size-limit.ts';
 
 /** Each router keeps a route to every other one that is nearer than infinity. */
 export const distanceVectorMemory: RouteMemory = {

@@ -1,5 +1,5 @@
-import { tableGet } from '../../../model/table.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import type { Message, State } from './state.ts';
 import { distanceVectorLooks } from './view.ts';

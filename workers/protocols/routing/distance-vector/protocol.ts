@@ -1,5 +1,5 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import { emptyTable } from '../../../model/table.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { emptyTable } from '../../../core/util/table.ts';
 import { ageExpired, watch } from './ageing.ts';
 import { giveUp, learn, noEntries, type Changed, type Process } from './entries.ts';
 import { announce, tell, triggerExpired, updateExpired } from './updates.ts';

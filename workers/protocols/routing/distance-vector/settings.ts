@@ -1,5 +1,5 @@
-import type { Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** Defaults of RIP version 2 (RFC 2453, sections 3.8 and 3.10). */
 export const distanceVectorSettings = {

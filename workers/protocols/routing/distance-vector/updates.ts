@@ -1,6 +1,6 @@
-import type { Interface } from '../../../model/protocol.ts';
-import { tableForEach } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import type { Interface } from '../../../core/model/protocol.ts';
+import { tableForEach } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Process } from './entries.ts';
 import type { State, Told } from './state.ts';
 

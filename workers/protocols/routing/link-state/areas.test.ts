@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { tableGet, tableKeys } from '../../../model/table.ts';
-import { SECOND } from '../../../model/time.ts';
+import { tableGet, tableKeys } from '../../../core/util/table.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { linkStateWithProbe } from '../scenarios/build.ts';
 import { twoAreas } from '../scenarios/two-areas.ts';
 import { at, network, notes, run, stateOf, violations, type Run } from '../testing/run.ts';

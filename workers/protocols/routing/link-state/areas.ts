@@ -1,14 +1,14 @@
 /**
  * Areas: each has a database of its own, and its routers compute shortest paths only within it (RFC 2328, section 3).
  */
-import { splitNames } from '../../../model/names.ts';
-import type { Interface, Routes } from '../../../model/protocol.ts';
-import type { Json } from '../../../model/json.ts';
-import type { Parcel } from '../../../model/packet.ts';
-import type { LinkId, NodeId, Topology } from '../../../model/topology.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import type { DrawKey } from '../../../model/protocol.ts';
-import type { Process } from './neighbours.ts';
+import { splitNames } from '../../../core/util/names.ts';
+import type { Interface, Routes } from '../../../core/model/protocol.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Parcel } from '../../../core/model/packet.ts';
+import type { LinkId, NodeId, Topology } from '../../../core/model/topology.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { DrawKey } from '../../../core/model/protocol.ts';
+import type { Process } from './adjacency/neighbours.ts';
 import type { Config, Message, Timer } from './state.ts';
 
 /** The areas in which a node is, ascending; those who stand in none are in the backbone, area 0. */

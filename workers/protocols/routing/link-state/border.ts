@@ -2,17 +2,17 @@
  * A router in several areas: in each it is a router like others, and tells each what lies in the others (RFC 2328,
  * sections 3.3 and 12.4.3).
  */
-import type { Route, Routes } from '../../../model/protocol.ts';
-import { emptyTable, tableForEach } from '../../../model/table.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
+import type { Route, Routes } from '../../../core/model/protocol.ts';
+import { emptyTable, tableForEach } from '../../../core/util/table.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { AreaProcess, areaOfTimer, areasOf } from './areas.ts';
 import { LS_INFINITY } from './constants.ts';
 import { sameLinks } from './lsa.ts';
-import type { Process } from './neighbours.ts';
-import { originateOthers } from './others.ts';
+import type { Process } from './adjacency/neighbours.ts';
+import { originateOthers } from './origination/network-and-summary-lsas.ts';
 import { partsOf } from './parts.ts';
 import { expire, linkChanged, receive, request, start } from './router.ts';
-import { tableOf } from './summaries.ts';
+import { tableOf } from './routes/summaries.ts';
 import type { LinkDescription, Message, Request, State, Timer } from './state.ts';
 
 /** All ways: those within an area before those that another border router tells of. */

@@ -1,7 +1,7 @@
 // Hunting with random faults finds each rule that is turned off, by the check that is named for it.
 import { expect, test } from 'vitest';
-import { huntSeed } from '../../../checks/hunt.ts';
-import { survivableFaults } from '../../../model/fault.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import { survivableFaults } from '../../../core/model/fault.ts';
 import { registry } from '../../registry.ts';
 import { ring } from '../scenarios/ring.ts';
 import { linkStateBugs } from './bugs.ts';

@@ -1,5 +1,5 @@
 /** Rules that can be turned off. Each has a check that finds it out. */
-import type { BugSwitch } from '../../../model/protocol.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
 
 export const linkStateBugs: readonly BugSwitch[] = [
   {

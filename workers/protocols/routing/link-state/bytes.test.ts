@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { hexOf } from '../../../wire/kinds/hex.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { ospfv2 } from '../../../wire/protocols/ospfv2.ts';
-import { SECOND } from '../../../model/time.ts';
-import { Addresses } from '../../../traffic/addresses.ts';
+import { encode } from '../../../wire/codec.ts';
+import { ospfv2 } from '../../../wire/codecs/internet/ospfv2.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import { Addresses } from '../../../io/packets/addresses.ts';
 import { twoAreas } from '../scenarios/two-areas.ts';
 import { Recorder } from '../testing/recorder.ts';
 import { received, run, stateOf } from '../testing/run.ts';

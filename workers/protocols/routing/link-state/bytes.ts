@@ -1,11 +1,11 @@
 /** OSPFv2 packets (RFC 2328, appendix A) on links without numbers of their own: a router's id is its address. */
-import type { Carriage, MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Carriage, MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
-import { encode } from '../../../wire/protocol.ts';
-import { advertisementAlone } from '../../../wire/protocols/ospfv2.ts';
+import { encode } from '../../../wire/codec.ts';
+import { advertisementAlone } from '../../../wire/codecs/internet/ospfv2.ts';
 import { areaBetween, areasOf } from './areas.ts';
 import { MAX_LINK_METRIC } from './constants.ts';
 import { sequenceText } from './lsa.ts';

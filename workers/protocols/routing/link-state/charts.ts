@@ -1,11 +1,11 @@
 /**
  * Where the time to converge goes: detection, flooding and the SPF delay. Hellos are not counted among the messages.
  */
-import type { ChartFold, Track } from '../../../model/chart.ts';
-import type { TapeEvent } from '../../../model/event.ts';
-import { emptyTable, tableRemove, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import { emptyTable, tableRemove, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { convergenceTrack, nothingSpent, withChange, withMessage, type Spent } from '../convergence-track.ts';
 import type { Message } from './state.ts';
 

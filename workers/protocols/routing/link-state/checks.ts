@@ -1,15 +1,15 @@
-import type { Invariant, Metric } from '../../../model/invariant.ts';
-import type { Route } from '../../../model/protocol.ts';
-import { emptyTable, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import { millisecondsOf, SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import type { Route } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { millisecondsOf, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { convergenceTime } from '../convergence.ts';
 import { firstWrongRoute } from '../judge-routes.ts';
 import { RouteOracle, type Edge } from '../route-oracle.ts';
 import { areaOfTimer } from './areas.ts';
 import { MAX_LINK_METRIC } from './constants.ts';
-import { floodingInvariants } from './flooding-checks.ts';
-import { areasIn, faultBetweenAreas, stateIn, stateOf } from './reality.ts';
+import { floodingInvariants } from './checks/flooding.ts';
+import { areasIn, faultBetweenAreas, stateIn, stateOf } from './checks/real-network.ts';
 import type { Config, Lsa, Message, State } from './state.ts';
 
 const routesOptimal: Invariant = {

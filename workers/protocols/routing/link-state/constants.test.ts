@@ -1,8 +1,8 @@
 // What each constant of RFC 2328, appendix B, means for a network. The numbers stand here once more, so that changing
 // one makes its test fail.
 import { expect, test } from 'vitest';
-import { tableGet } from '../../../model/table.ts';
-import { SECOND } from '../../../model/time.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { at, network, notes, run, stateOf, type Run } from '../testing/run.ts';
 import { compareInstances } from './lsa.ts';
 import { recordOf } from './records.ts';

@@ -1,4 +1,4 @@
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 
 // RFC 2328, appendix B: architectural constants.
 

@@ -1,13 +1,13 @@
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
-import { scheduleSpf } from './backoff.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
+import { scheduleSpf } from './routes/backoff.ts';
 import { sumOf } from './checksum.ts';
 import { CHECK_AGE, MAX_AGE } from './constants.ts';
 import { flood, forgetFlushed } from './flood.ts';
 import { copyOf, isSound, olderBy, sameLinks, subjectOf } from './lsa.ts';
-import type { Process } from './neighbours.ts';
+import type { Process } from './adjacency/neighbours.ts';
 import { eachRecord, recordOf, wholeSeconds, withRecords } from './records.ts';
-import { isSummary, summariesChanged } from './summaries.ts';
+import { isSummary, summariesChanged } from './routes/summaries.ts';
 import type { Batch, Copy, Lsa, State } from './state.ts';
 
 /** Newest instances that a router is shown to know. */

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { linkStateBugs } from './bugs.ts';
 import { linkStateBytes } from './bytes.ts';
 import { linkStateCharts } from './charts.ts';
 import { linkStateInvariants, linkStateMetrics } from './checks.ts';
 import { linkStateView } from './panels.ts';
 import { linkState } from './protocol.ts';
-import { linkStatePlacement } from './put.ts';
+import { linkStatePlacement } from './placement.ts';
 import { linkStateRequests, linkStateSettings } from './settings.ts';
 
 export const linkStateDefinition: ProtocolEntry = {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../model/intervention.ts';
-import { tableGet, tableKeys } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import { tableGet, tableKeys } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link as linkBetween, plainNode } from '../scenarios/build.ts';
 import { ring } from '../scenarios/ring.ts';
 import { at, metric, network, notes, received, ringOf, run, stateOf, violations, type Run } from '../testing/run.ts';

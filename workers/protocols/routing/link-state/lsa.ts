@@ -1,7 +1,7 @@
-import { joinNames } from '../../../model/names.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { MAX_AGE, MAX_AGE_DIFF } from './constants.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Copy, Header, LinkDescription, Lsa, Message } from './state.ts';
 
 /**

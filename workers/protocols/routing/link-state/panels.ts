@@ -1,16 +1,16 @@
-import { emptyTable } from '../../../model/table.ts';
-import { SECOND } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { NodeList, Panel } from '../../../model/panel.ts';
-import type { Version, View } from '../../../model/view.ts';
+import { emptyTable } from '../../../core/util/table.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { NodeList, Panel } from '../../../core/model/presentation/panel.ts';
+import type { Version, View } from '../../../core/model/presentation/view.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import { eachTightEdge } from '../shortest-path/equal-cost.ts';
 import { linksMissing, sequenceText, subjectOf } from './lsa.ts';
 import { eachRecord, recordOf } from './records.ts';
 import { partsOf } from './parts.ts';
 import { listedCount } from './retransmission.ts';
-import { previousRoutes, treeOf } from './spf.ts';
+import { previousRoutes, treeOf } from './routes/spf.ts';
 import type { Copy, Database, Learnt, LinkDescription, Lsa, Message, Neighbour, State } from './state.ts';
 import { linkStateLooks, versionOfLsa, WITHDRAWN } from './view.ts';
 

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../model/protocol.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
 import { expireIn, linksChangedIn, receiveIn, requestIn, startIn } from './border.ts';
 import { LOWER_HEADERS, sizeOf } from './lsa.ts';
 import { expire, linkChanged, receive, request, start } from './router.ts';

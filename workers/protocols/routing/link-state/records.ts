@@ -1,6 +1,6 @@
-import { CHUNK_MAX } from '../../../model/table.ts';
-import { SECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { CHUNK_MAX } from '../../../core/util/table.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { headerOf, olderBy } from './lsa.ts';
 import type { Batch, Copy, Database, DatabaseChunk, Header } from './state.ts';
 

@@ -1,5 +1,5 @@
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { sharedList } from './lsa.ts';
 import type { Batch, Copy, Neighbour, Sent } from './state.ts';
 

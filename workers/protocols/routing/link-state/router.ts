@@ -1,20 +1,20 @@
 /** What a router does in one area. */
-import { emptyTable } from '../../../model/table.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
-import { holddownExpired, learnExpired } from './backoff.ts';
-import { databaseExpired, receiveDatabase, receiveDatabaseAck } from './brief-exchange.ts';
+import { emptyTable } from '../../../core/util/table.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
+import { holddownExpired, learnExpired } from './routes/backoff.ts';
+import { databaseExpired, receiveDatabase, receiveDatabaseAck } from './adjacency/brief-exchange.ts';
 import { CHECK_AGE, LS_REFRESH_TIME, MAX_LINK_METRIC } from './constants.ts';
 import { ageExpired, corruptedSince } from './database.ts';
-import { beginAnew, descriptionExpired, receiveDescription } from './exchange.ts';
+import { beginAnew, descriptionExpired, receiveDescription } from './adjacency/exchange.ts';
 import { ackExpired, gatherExpired, receiveAck, resendExpired } from './flood.ts';
-import { deadExpired, helloExpired, receiveHello } from './hello.ts';
-import { interfacesChanged } from './interfaces.ts';
+import { deadExpired, helloExpired, receiveHello } from './adjacency/hello.ts';
+import { interfacesChanged } from './adjacency/interfaces.ts';
 import { secondsOf } from './lsa.ts';
-import { answerRequest, requestExpired } from './loading.ts';
-import { exchanges, neighbourOn, segmentOf, senderOver, silent, type Process } from './neighbours.ts';
-import { originate, restartSequence, scheduleOrigination } from './origination.ts';
-import { copyToAll, isShared, raise, receiveCandidacy, segmentsOf, waitExpired } from './segments.ts';
-import { runSpf } from './spf.ts';
+import { answerRequest, requestExpired } from './adjacency/loading.ts';
+import { exchanges, neighbourOn, segmentOf, senderOver, silent, type Process } from './adjacency/neighbours.ts';
+import { originate, restartSequence, scheduleOrigination } from './origination/router-lsa.ts';
+import { copyToAll, isShared, raise, receiveCandidacy, segmentsOf, waitExpired } from './adjacency/segments.ts';
+import { runSpf } from './routes/spf.ts';
 import type { Message, Request, State, Timer } from './state.ts';
 import { receiveUpdate } from './update.ts';
 

@@ -1,5 +1,5 @@
-import { defaultsOf, type Requests, type Settings } from '../../../model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../model/time.ts';
+import { defaultsOf, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** Point-to-point defaults of RFC 2328 (appendix C), and the example values of RFC 8405 for the back-off. */
 export const linkStateSettings = {

@@ -1,7 +1,7 @@
-import type { Routes } from '../../../model/protocol.ts';
-import type { ConfigOf, RequestOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
+import type { Routes } from '../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import type { linkStateRequests, linkStateSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof linkStateSettings>;

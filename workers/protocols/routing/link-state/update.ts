@@ -1,11 +1,11 @@
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { sumOf } from './checksum.ts';
 import { MAX_AGE, MAX_SEQUENCE, MIN_LS_ARRIVAL, TRANSMIT_DELAY } from './constants.ts';
 import { floodInstalled, install, originsOf } from './database.ts';
 import { acknowledgeLater, floodWidth, forgetFlushed, unlisted } from './flood.ts';
-import { beginAnew } from './exchange.ts';
-import { continueLoading } from './loading.ts';
+import { beginAnew } from './adjacency/exchange.ts';
+import { continueLoading } from './adjacency/loading.ts';
 import {
   advertiserOf,
   compareCopies,
@@ -17,10 +17,10 @@ import {
   subjectOf,
 } from './lsa.ts';
 import { acknowledges } from './multicast.ts';
-import { isSynchronizing, tell, withNeighbour, type Process } from './neighbours.ts';
+import { isSynchronizing, tell, withNeighbour, type Process } from './adjacency/neighbours.ts';
 import { heldAt, recordOf, wholeSeconds } from './records.ts';
-import { isRequested, withoutAnswered } from './requests.ts';
-import { outbid, restartSequence } from './origination.ts';
+import { isRequested, withoutAnswered } from './adjacency/requests.ts';
+import { outbid, restartSequence } from './origination/router-lsa.ts';
 import { withoutListed } from './retransmission.ts';
 import type { Copy, Lsa, Neighbour, OtherType, State } from './state.ts';
 

@@ -1,5 +1,5 @@
-import type { ProtocolLooks } from '../../../model/looks.ts';
-import type { Version } from '../../../model/view.ts';
+import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { Version } from '../../../core/model/presentation/view.ts';
 import { nodes } from '../nodes.ts';
 import type { Lsa, Message } from './state.ts';
 

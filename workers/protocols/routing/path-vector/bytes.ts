@@ -1,7 +1,7 @@
 /** BGP messages (RFC 4271, section 4): a node is a network with one address, whose last two bytes are its number. */
-import type { Carriage, MessageBytes } from '../../../model/bytes.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import { SECOND } from '../../../model/time.ts';
+import type { Carriage, MessageBytes } from '../../../core/model/bytes.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { pathVectorSettings } from './settings.ts';
 import type { Message, Offer } from './state.ts';
 

@@ -1,7 +1,7 @@
-import type { Invariant, Look, Metric } from '../../../model/invariant.ts';
-import { lookUp } from '../../../model/names.ts';
-import type { BugSwitch } from '../../../model/protocol.ts';
-import { tableForEach } from '../../../model/table.ts';
+import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { tableForEach } from '../../../core/util/table.ts';
 import { stableOutcomes } from './outcomes.ts';
 import { relationOf } from './policy.ts';
 import type { Config, State } from './state.ts';

@@ -1,7 +1,7 @@
-import { joinNames } from '../../../model/names.ts';
-import type { NextHop, Self } from '../../../model/protocol.ts';
-import { tableGet, tableRemove, tableSet } from '../../../model/table.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import type { NextHop, Self } from '../../../core/model/protocol.ts';
+import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { compareWays, isAsGood, preferenceOf, type Candidate } from './policy.ts';
 import type { Choice, Config, Message, Neighbour, State, Timer } from './state.ts';
 

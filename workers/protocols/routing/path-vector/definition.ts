@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import { exchangeConvergence } from '../convergence-track.ts';
 import { convergenceTime } from '../convergence.ts';
 import { pathVectorBytes } from './bytes.ts';
@@ -6,7 +6,7 @@ import { pathVectorBugs, pathVectorInvariants, pathVectorMetrics } from './check
 import { pathVectorMemory } from './memory.ts';
 import { pathVectorView } from './panels.ts';
 import { pathVector } from './protocol.ts';
-import { pathVectorPlacement } from './put.ts';
+import { pathVectorPlacement } from './placement.ts';
 import { pathVectorSettings } from './settings.ts';
 
 export const pathVectorDefinition: ProtocolEntry = {

@@ -1,4 +1,4 @@
-import type { RouteMemory } from '../../../model/size-limit.ts';
+import type { RouteMemory } from '../../../core/model/size-limit.ts';
 
 /** Each network keeps a path to every other one, and what each neighbour has told it and been told. */
 export const pathVectorMemory: RouteMemory = {

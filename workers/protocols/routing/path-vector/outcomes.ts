@@ -1,5 +1,5 @@
 /** Which states a network can end in, by trying all: the stable paths problem of Griffin, Shepherd & Wilfong (2002). */
-import { joinNames, splitNames } from '../../../model/names.ts';
+import { joinNames, splitNames } from '../../../core/util/names.ts';
 
 /** More states than are tried. */
 const STATES_MAX = 100_000;

@@ -1,6 +1,6 @@
-import { tableForEach, tableGet } from '../../../model/table.ts';
-import type { ProtocolView } from '../../../model/looks.ts';
-import type { Panel } from '../../../model/panel.ts';
+import { tableForEach, tableGet } from '../../../core/util/table.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Message, State } from './state.ts';
 import { pathVectorLooks } from './view.ts';
 

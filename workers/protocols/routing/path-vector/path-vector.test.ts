@@ -1,9 +1,9 @@
 // RFC 4271 (BGP-4), and what Gao & Rexford and Griffin, Shepherd & Wilfong found out about its policies.
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../model/scenario.ts';
-import { defaultsOf } from '../../../model/setting.ts';
-import { tableGet } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { defaultsOf } from '../../../core/model/setting.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link, plainNode, routingScenario } from '../scenarios/build.ts';
 import { badGadget, goodGadget, undecidedGadget } from '../scenarios/gadgets.ts';
 import { routeLeak } from '../scenarios/route-leak.ts';

@@ -1,5 +1,5 @@
-import { joinNames, splitNames } from '../../../model/names.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import { joinNames, splitNames } from '../../../core/util/names.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Choice, Config, Neighbour, Offer } from './state.ts';
 
 /** What a neighbour is to a network: it pays, is paid, or neither. */

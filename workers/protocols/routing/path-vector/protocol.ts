@@ -1,5 +1,5 @@
-import type { Protocol } from '../../../model/protocol.ts';
-import { emptyTable, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import { emptyTable, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { decide, type Process } from './choosing.ts';
 import { advertiseAll, keepaliveExpired, receiveOpen, reset, silent, withNeighbour } from './sessions.ts';
 import type { Choice, Config, Message, Neighbour, State, Timer } from './state.ts';

@@ -1,7 +1,7 @@
-import { joinNames } from '../../../model/names.ts';
-import type { Interface } from '../../../model/protocol.ts';
-import { emptyTable, tableGet, tableKeys, tableRemove, tableSet } from '../../../model/table.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import type { Interface } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { decide, type Process } from './choosing.ts';
 import { exports } from './policy.ts';
 import type { Neighbour, Offer, State } from './state.ts';

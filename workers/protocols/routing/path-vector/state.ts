@@ -1,8 +1,8 @@
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Table } from '../../../model/table.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
-import type { Routes } from '../../../model/protocol.ts';
-import type { LinkId, NodeId } from '../../../model/topology.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { Routes } from '../../../core/model/protocol.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import type { pathVectorSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof pathVectorSettings>;

@@ -1,11 +1,11 @@
 /** How the stream of probes fares: the delay of each, those that were lost, and how long there was no way. */
-import type { ChartFold, Track } from '../../../model/chart.ts';
-import type { TapeEvent } from '../../../model/event.ts';
-import { joinNames } from '../../../model/names.ts';
-import { newest, none, pairs, withNewest, type Newest } from '../../../model/newest.ts';
-import { senderOf } from '../../../model/packet.ts';
-import { millisecondsOf, type Nanoseconds } from '../../../model/time.ts';
-import type { NodeId } from '../../../model/topology.ts';
+import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import { newest, none, pairs, withNewest, type Newest } from '../../../core/util/newest.ts';
+import { senderOf } from '../../../core/model/packet.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { probeLoads } from './loads.ts';
 import type { Message } from './state.ts';
 

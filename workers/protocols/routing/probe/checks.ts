@@ -1,6 +1,6 @@
-import type { TapeEvent } from '../../../model/event.ts';
-import type { Metric } from '../../../model/invariant.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Metric } from '../../../core/model/invariant.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** What has been seen of the stream. Times in ns, over all hops. */
 type Seen = {

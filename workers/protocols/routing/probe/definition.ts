@@ -1,5 +1,5 @@
-import type { ProtocolEntry } from '../../../model/protocol.ts';
-import { discardBytes } from '../../discard.ts';
+import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { discardBytes } from '../../shared/discard.ts';
 import { probeCharts } from './charts.ts';
 import { probeMetrics } from './checks.ts';
 import { probeView } from './panels.ts';

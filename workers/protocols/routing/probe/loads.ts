@@ -1,9 +1,9 @@
 /** How much of the data each link carries just now: what a cut moves to the others is seen as their width. */
-import type { ChartFold, DataStream, LinkLoad } from '../../../model/chart.ts';
-import type { TapeEvent } from '../../../model/event.ts';
-import type { Look } from '../../../model/invariant.ts';
-import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../model/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
+import type { ChartFold, DataStream, LinkLoad } from '../../../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Look } from '../../../core/model/invariant.ts';
+import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Config, Message, State } from './state.ts';
 
 /** Bytes of probes by link, and how many were sent in all. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { LinkDirection } from '../../../model/topology.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { LinkDirection } from '../../../core/model/topology.ts';
 import { routingScenarios } from '../scenarios.ts';
 import { at, metric, network, notes, run } from '../testing/run.ts';
 

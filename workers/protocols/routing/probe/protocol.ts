@@ -1,5 +1,5 @@
-import type { Protocol, Self } from '../../../model/protocol.ts';
-import { MILLISECOND } from '../../../model/time.ts';
+import type { Protocol, Self } from '../../../core/model/protocol.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { Config, Message, State, Timer } from './state.ts';
 
 type Process = Self<Config, Message, Timer>;

@@ -1,5 +1,5 @@
-import type { Settings } from '../../../model/setting.ts';
-import { DAY, MICROSECOND, MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { DAY, MICROSECOND, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** A stream of packets from one node to another; without these two, there is none. */
 export const probeSettings = {

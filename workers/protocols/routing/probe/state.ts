@@ -1,5 +1,5 @@
-import type { ConfigOf } from '../../../model/setting.ts';
-import type { Nanoseconds } from '../../../model/time.ts';
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { probeSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof probeSettings>;

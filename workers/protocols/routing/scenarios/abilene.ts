@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { city, linesOf, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
 /** OC-192. */

@@ -1,17 +1,17 @@
-import type { JsonObject } from '../../../model/json.ts';
-import type { ParameterDraft } from '../../../model/parameter.ts';
-import type { ProcessSpec, Scenario, ScenarioText } from '../../../model/scenario.ts';
-import type { Settings } from '../../../model/setting.ts';
-import { MICROSECOND, MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../../../model/topology.ts';
-import { link, scenarioOf } from '../../scenario.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { ParameterDraft } from '../../../core/model/parameter.ts';
+import type { ProcessSpec, Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { MICROSECOND, MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../../../core/model/topology.ts';
+import { link, scenarioOf } from '../../shared/scenario.ts';
 import { dijkstraSettings } from '../dijkstra/settings.ts';
 import { distanceVectorSettings } from '../distance-vector/settings.ts';
 import { linkStateSettings } from '../link-state/settings.ts';
 import { pathVectorSettings } from '../path-vector/settings.ts';
 import { probeSettings } from '../probe/settings.ts';
 
-export { link } from '../../scenario.ts';
+export { link } from '../../shared/scenario.ts';
 
 export function city(id: string, name: string, latitude: number, longitude: number): NodeSpec {
   return { id, label: id, name, position: { longitude, latitude } };

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link, linkStateWithStreams, plainNode, routingScenario, streamParameters } from './build.ts';
 
 const STREAMS = [1, 2, 3, 4, 5, 6];

@@ -1,5 +1,5 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { NodeSpec } from '../../../model/topology.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeSpec } from '../../../core/model/topology.ts';
 import { link, linkStateWithStreams, plainNode, routingScenario, streamParameters } from './build.ts';
 
 const PODS = [1, 2, 3, 4];

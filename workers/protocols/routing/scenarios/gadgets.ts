@@ -1,5 +1,5 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { link, plainNode, routingScenario } from './build.ts';
 
 const places = [

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link, linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
 const SIDE = 4;

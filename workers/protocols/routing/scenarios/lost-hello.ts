@@ -1,5 +1,5 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
-import { happens } from '../../scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { happens } from '../../shared/scenario.ts';
 import { diamond, fullExchange, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
 const { nodes, links } = diamond();

@@ -1,4 +1,4 @@
-import { MICROSECOND, MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MICROSECOND, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link, linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
 const PROBE_INTERVAL = 20 * MILLISECOND;

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link, plainNode, routingScenario } from './build.ts';
 
 /** A customer of two providers tells each what it heard from the other (RFC 7908, type 1). */

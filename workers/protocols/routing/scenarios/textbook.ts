@@ -1,4 +1,4 @@
-import { SECOND } from '../../../model/time.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { link, plainNode, routingScenario } from './build.ts';
 
 /** The six-node graph by which Kurose & Ross, Computer Networking, explain Dijkstra's algorithm. */

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { diamond, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
 /** The smallest network in which there is a choice: two ways from A to B, one of them shorter. */

@@ -1,4 +1,4 @@
-import type { LinkSpec } from '../../../model/topology.ts';
+import type { LinkSpec } from '../../../core/model/topology.ts';
 
 /**
  * Costs are decimal fractions, and a binary number holds few of those exactly: 0.1 + 0.2 > 0.3. So the costs of a

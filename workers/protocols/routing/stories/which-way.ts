@@ -1,5 +1,5 @@
-import type { Story } from '../../../model/story.ts';
-import { MILLISECOND, SECOND } from '../../../model/time.ts';
+import type { Story } from '../../../core/model/presentation/story.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** Link-State in its smallest form: everybody has the map, so a cut is told once and everybody finds the way alone. */
 export const whichWay: Story = {

@@ -1,8 +1,8 @@
-import type { Json, JsonObject } from '../../../model/json.ts';
-import type { NoteArgs } from '../../../model/event.ts';
-import type { Interface, Routes, Self } from '../../../model/protocol.ts';
-import { emptyTable } from '../../../model/table.ts';
-import type { Topology } from '../../../model/topology.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Interface, Routes, Self } from '../../../core/model/protocol.ts';
+import { emptyTable } from '../../../core/util/table.ts';
+import type { Topology } from '../../../core/model/topology.ts';
 
 export type Sent<Message> = {
   readonly to: string;

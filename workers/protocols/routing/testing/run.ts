@@ -1,10 +1,10 @@
-import { Kernel } from '../../../kernel/kernel.ts';
-import type { Input, NoteArgs, TapeEvent } from '../../../model/event.ts';
-import type { AddressedIntervention, Intervention } from '../../../model/intervention.ts';
-import type { JsonObject } from '../../../model/json.ts';
-import type { Scenario } from '../../../model/scenario.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../model/time.ts';
-import type { LinkDirection, LinkSpec } from '../../../model/topology.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { Input, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { LinkDirection, LinkSpec } from '../../../core/model/topology.ts';
 import { registry } from '../../registry.ts';
 import type { State } from '../link-state/state.ts';
 import { link, plainNode, routingScenario } from '../scenarios/build.ts';

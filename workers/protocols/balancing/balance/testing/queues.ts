@@ -2,10 +2,10 @@
  * Queues whose answers are known, and what is measured of them. µ = 1 a second everywhere, and links that cost next to
  * no time: what is measured is the queue. The first requests do not count: they came to an empty system.
  */
-import { Kernel } from '../../../../kernel/kernel.ts';
-import type { TapeEvent } from '../../../../model/event.ts';
-import type { JsonObject } from '../../../../model/json.ts';
-import { MICROSECOND, MILLISECOND, SECOND } from '../../../../model/time.ts';
+import { Kernel } from '../../../../core/kernel/kernel.ts';
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { JsonObject } from '../../../../core/util/json.ts';
+import { MICROSECOND, MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { registry } from '../../../registry.ts';
 import { balanceScenario } from '../../scenarios/build.ts';
 

@@ -1,11 +1,11 @@
 /** Clients of a broker that do what a test asks of them. */
-import type { AddressedIntervention } from '../../../../model/intervention.ts';
-import type { JsonObject } from '../../../../model/json.ts';
-import type { ProcessSpec } from '../../../../model/scenario.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../model/time.ts';
-import { link, nodesOf } from '../../../scenario.ts';
+import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../../core/util/json.ts';
+import type { ProcessSpec } from '../../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { link, nodesOf } from '../../../shared/scenario.ts';
 import { received, run, type Run } from '../../../routing/testing/run.ts';
-import { scenarioOf } from '../../../../testing/small.ts';
+import { scenarioOf } from '../../../../dev/testing/small.ts';
 import type { Publish, Request } from '../state.ts';
 
 type Ask = readonly [milliseconds: number, client: string, request: Request];

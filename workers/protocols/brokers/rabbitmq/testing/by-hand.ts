@@ -1,11 +1,11 @@
 /** A broker and programs that do what a test says, a step every so often. */
-import { Kernel } from '../../../../kernel/kernel.ts';
-import type { AddressedIntervention } from '../../../../model/intervention.ts';
-import type { Json, JsonObject } from '../../../../model/json.ts';
-import type { TapeEvent } from '../../../../model/event.ts';
-import { tableGet, tableValues } from '../../../../model/table.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../model/time.ts';
-import { ask, eventsOf, linkOf, nodeOf, scenarioOf, setupOf } from '../../../../testing/small.ts';
+import { Kernel } from '../../../../core/kernel/kernel.ts';
+import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
+import type { Json, JsonObject } from '../../../../core/util/json.ts';
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import { tableGet, tableValues } from '../../../../core/util/table.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { ask, eventsOf, linkOf, nodeOf, scenarioOf, setupOf } from '../../../../dev/testing/small.ts';
 import { tcpDefinition } from '../../../messaging/tcp/definition.ts';
 import { rabbitmqDefinition } from '../definition.ts';
 import type { BrokerState, Message, Request } from '../state.ts';

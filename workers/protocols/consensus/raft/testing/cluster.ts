@@ -2,11 +2,11 @@
  * A handful of Raft servers without a network: messages lie there until somebody delivers or drops them, and time
  * passes when told.
  */
-import type { NoteArgs } from '../../../../model/event.ts';
-import type { Json } from '../../../../model/json.ts';
-import type { Interface, Self } from '../../../../model/protocol.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../../model/time.ts';
-import type { NodeId, Topology } from '../../../../model/topology.ts';
+import type { NoteArgs } from '../../../../core/model/event.ts';
+import type { Json } from '../../../../core/util/json.ts';
+import type { Interface, Self } from '../../../../core/model/protocol.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId, Topology } from '../../../../core/model/topology.ts';
 import { raft } from '../protocol.ts';
 import type { Config, Disk, Message, Request, State, Timer, Told } from '../state.ts';
 

@@ -1,6 +1,6 @@
 /** One server, `S1`, of five: the test plays the other four. */
-import type { NoteArgs } from '../../../../model/event.ts';
-import type { NodeId } from '../../../../model/topology.ts';
+import type { NoteArgs } from '../../../../core/model/event.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
 import { entryAt } from '../log.ts';
 import { raftDefaults } from '../settings.ts';
 import type { Config, Entry, Initial, Message, Request, State, Timer, Told } from '../state.ts';

@@ -1,5 +1,5 @@
 /** Transcripts' short forms of messages, notes, logs and servers. */
-import type { Json } from '../../../../model/json.ts';
+import type { Json } from '../../../../core/util/json.ts';
 import { entryAt } from '../log.ts';
 import type { Configuration, Entry, Message, Told } from '../state.ts';
 import type { Outcome, Server } from './cluster.ts';

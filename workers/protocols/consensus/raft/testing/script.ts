@@ -2,9 +2,9 @@
  * Golden transcripts, in the manner of etcd/raft's datadriven tests: a file of commands, and under each, after `----`,
  * what came of it. A blank line ends what came of it; `#` begins a comment.
  */
-import type { Json } from '../../../../model/json.ts';
-import { MILLISECOND, parseDuration } from '../../../../model/time.ts';
-import type { NodeId } from '../../../../model/topology.ts';
+import type { Json } from '../../../../core/util/json.ts';
+import { MILLISECOND, parseDuration } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
 import { raftDefaults } from '../settings.ts';
 import type { Config, Request, Timer } from '../state.ts';
 import { Cluster, type Flying, type Outcome } from './cluster.ts';

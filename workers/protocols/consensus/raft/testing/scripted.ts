@@ -2,10 +2,10 @@
  * Stories that are told from outside: nobody times out, whoever is to stand is told to, and links and crashes come when
  * they are meant to.
  */
-import type { AddressedIntervention, Intervention } from '../../../../model/intervention.ts';
-import type { Scenario, WorkloadRequest } from '../../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../../model/time.ts';
-import type { NodeId } from '../../../../model/topology.ts';
+import type { AddressedIntervention, Intervention } from '../../../../core/model/intervention.ts';
+import type { Scenario, WorkloadRequest } from '../../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
 import { at, type Run } from '../../../routing/testing/run.ts';
 import { meshOf, nodesOf, raftOn, raftScenario } from '../../scenarios/build.ts';
 import { entryAt } from '../log.ts';

@@ -1,8 +1,8 @@
 /** Many small elections, each with a seed of its own. */
-import { Kernel } from '../../../../kernel/kernel.ts';
-import type { AddressedIntervention } from '../../../../model/intervention.ts';
-import type { ProcessSpec, Scenario } from '../../../../model/scenario.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../../model/time.ts';
+import { Kernel } from '../../../../core/kernel/kernel.ts';
+import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
+import type { ProcessSpec, Scenario } from '../../../../core/model/scenario.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { raftDefinition } from '../definition.ts';
 import { campaignAt, happens, meshOf, nodesOf, raftOn, raftScenario, serversOf } from '../../scenarios/build.ts';
 

@@ -1,6 +1,6 @@
-import type { JsonObject } from '../../../../model/json.ts';
-import type { Scenario } from '../../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../../model/time.ts';
+import type { JsonObject } from '../../../../core/util/json.ts';
+import type { Scenario } from '../../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { gossipScenario } from '../../scenarios/gossip-build.ts';
 
 const unsaid = { title: '', watch: '', try: '' };

@@ -1,11 +1,11 @@
 /** Small networks of senders and receivers, run to their end. */
-import { Kernel } from '../../../../kernel/kernel.ts';
-import type { NoteArgs, TapeEvent } from '../../../../model/event.ts';
-import type { AddressedIntervention } from '../../../../model/intervention.ts';
-import type { JsonObject } from '../../../../model/json.ts';
-import type { Scenario } from '../../../../model/scenario.ts';
-import { MILLISECOND, SECOND } from '../../../../model/time.ts';
-import type { LinkDirection } from '../../../../model/topology.ts';
+import { Kernel } from '../../../../core/kernel/kernel.ts';
+import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
+import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../../core/util/json.ts';
+import type { Scenario } from '../../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import type { LinkDirection } from '../../../../core/model/topology.ts';
 import { registry } from '../../../registry.ts';
 import { link, nodesOf, patternsScenario } from '../../scenarios/build.ts';
 

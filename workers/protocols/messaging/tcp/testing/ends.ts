@@ -1,5 +1,5 @@
-import type { NoteArgs } from '../../../../model/event.ts';
-import type { Nanoseconds } from '../../../../model/time.ts';
+import type { NoteArgs } from '../../../../core/model/event.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { acknowledgeLate, answer, arrive } from '../connection.ts';
 import { draftOf } from '../draft.ts';
 import { tcpDefaults } from '../settings.ts';

@@ -1,0 +1,103 @@
+/** What can be done with a run as a whole: its keys, the palette and the sheet of shortcuts all take it from here. */
+import { firstPage } from '../../panels/drawer/pages.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import type { IconName } from '../../base/ui/icons.tsx';
+import { nextSpeed } from '../../run/playback/speeds.ts';
+import type { Session } from '../../run/state/types.ts';
+import { ask } from '../../panels/why/ask.ts';
+
+export type CommandActions = {
+  readonly session: Session;
+  readonly toggleTable: () => void;
+  /** Opens the field for a step or a time. */
+  readonly goTo: () => void;
+  readonly fork: () => void;
+  readonly palette: () => void;
+  readonly shortcuts: () => void;
+};
+
+export type Command = {
+  /** Its name is the text `command.ID`. */
+  readonly id: string;
+  readonly group: 'time' | 'run';
+  /** As they are written: `⇧→`, `⌘Z` (Ctrl elsewhere). */
+  readonly keys: readonly string[];
+  readonly icon: IconName;
+  readonly act: (actions: CommandActions) => void;
+};
+
+/** In the order in which they are listed. */
+export const commands: readonly Command[] = [
+  {
+    id: 'play',
+    group: 'time',
+    keys: ['Space'],
+    icon: 'play',
+    act: ({ session: { player, store } }) => (store.getState().playing ? player.pause() : player.play()),
+  },
+  { id: 'forward', group: 'time', keys: ['→'], icon: 'stepForward', act: ({ session }) => session.player.step(1) },
+  { id: 'back', group: 'time', keys: ['←'], icon: 'stepBack', act: ({ session }) => session.player.step(-1) },
+  {
+    id: 'own-forward',
+    group: 'time',
+    keys: ['⇧→'],
+    icon: 'stepForward',
+    act: ({ session }) => session.player.step(1, selectedNode(session)),
+  },
+  {
+    id: 'own-back',
+    group: 'time',
+    keys: ['⇧←'],
+    icon: 'stepBack',
+    act: ({ session }) => session.player.step(-1, selectedNode(session)),
+  },
+  { id: 'next-mark', group: 'time', keys: [']'], icon: 'nextMark', act: ({ session }) => session.player.seekMark(1) },
+  {
+    id: 'previous-mark',
+    group: 'time',
+    keys: ['['],
+    icon: 'previousMark',
+    act: ({ session }) => session.player.seekMark(-1),
+  },
+  { id: 'cause', group: 'time', keys: [','], icon: 'left', act: ({ session }) => void walkTo('cause', session) },
+  { id: 'effect', group: 'time', keys: ['.'], icon: 'right', act: ({ session }) => void walkTo('effect', session) },
+  { id: 'why', group: 'time', keys: ['W'], icon: 'about', act: ({ session }) => ask(session) },
+  { id: 'slower', group: 'time', keys: ['-'], icon: 'minus', act: ({ session }) => changeSpeed(session, -1) },
+  { id: 'faster', group: 'time', keys: ['=', '+'], icon: 'plus', act: ({ session }) => changeSpeed(session, 1) },
+  { id: 'start', group: 'time', keys: ['Home'], icon: 'restart', act: ({ session }) => session.player.seekEvent(-1) },
+  { id: 'end', group: 'time', keys: ['End'], icon: 'nextMark', act: ({ session }) => toEnd(session) },
+  { id: 'go-to', group: 'time', keys: ['G'], icon: 'clock', act: ({ goTo }) => goTo() },
+  { id: 'fork', group: 'run', keys: ['F'], icon: 'fork', act: ({ fork }) => fork() },
+  { id: 'undo', group: 'run', keys: ['⌘Z'], icon: 'undo', act: ({ session }) => session.undo() },
+  { id: 'redo', group: 'run', keys: ['⇧⌘Z'], icon: 'redo', act: ({ session }) => session.redo() },
+  { id: 'drawer', group: 'run', keys: ['S'], icon: 'up', act: ({ session }) => toggleDrawer(session) },
+  { id: 'table', group: 'run', keys: ['T'], icon: 'table', act: ({ toggleTable }) => toggleTable() },
+  { id: 'palette', group: 'run', keys: ['⌘K'], icon: 'search', act: ({ palette }) => palette() },
+  { id: 'shortcuts', group: 'run', keys: ['?'], icon: 'about', act: ({ shortcuts }) => shortcuts() },
+];
+
+/** As far as the run is known. */
+function toEnd({ store, player }: Session): void {
+  const { index } = store.getState();
+  if (index) player.seekEvent(index.events - 1);
+}
+
+function selectedNode({ store }: Session): string | undefined {
+  const { selection } = store.getState();
+  return selection?.kind === 'node' ? selection.id : undefined;
+}
+
+/** Walking from effect to cause comes with the space–time diagram, which the first screen goes without. */
+async function walkTo(end: 'cause' | 'effect', session: Session): Promise<void> {
+  const { goToCause, goToEffect } = await insist(() => import('../../panels/spacetime/model/causes.ts'));
+  if (end === 'cause') goToCause(session);
+  else await goToEffect(session);
+}
+
+function changeSpeed({ store }: Session, direction: 1 | -1): void {
+  store.setState(({ speed }) => ({ speed: nextSpeed(speed, direction) }));
+}
+
+function toggleDrawer(session: Session): void {
+  session.store.setState(({ drawer }) => ({ drawer: drawer === 'closed' ? firstPage(session) : 'closed' }));
+}

@@ -1,0 +1,42 @@
+import { use, useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
+import { actionText } from '../../run/interventions/sentences.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import { useRuns } from '../../run/state/runs.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
+import { CompareContext } from '../../run/state/compare-context.ts';
+
+type Way = { readonly name: string; readonly possible: boolean };
+
+/** Undo and redo, each named by the action that it takes back or brings again: of two runs the latest in either. */
+export function useHistory(session: Session): { readonly undo: Way; readonly redo: Way } {
+  const text = useText();
+  const { pair } = use(CompareContext);
+  const [first = session, second = session] = useRuns(session).map((run) => run.session);
+  useStore(first.store, historyOf);
+  useStore(second.store, historyOf);
+  useSyncExternalStore(
+    (changed) => pair?.store.subscribe(changed) ?? (() => {}),
+    () => pair?.store.getState().actions ?? 0,
+  );
+  const way = (kind: 'undo' | 'redo', of: Session, touched: number | null): Way => {
+    const info = touched === null ? undefined : findBranch(of.store.getState().branches, touched);
+    const edit = info?.edit;
+    if (!edit) return { name: text(`app.${kind}`), possible: false };
+    if (edit.kind === 'remove') return { name: text(`app.${kind}`), possible: true };
+    return { name: text(`app.${kind}.action`, { action: actionText(edit.do, sessionNames(of)) }), possible: true };
+  };
+  const undoes = pair ? pair.lastDone()[0] : session;
+  const redoes = pair?.lastUndone()[0] ?? session;
+  return {
+    undo: way('undo', undoes ?? session, undoes?.store.getState().branch ?? null),
+    redo: way('redo', redoes, redoes.store.getState().undone?.at(-1) ?? null),
+  };
+}
+
+/** Changes with whatever can be undone or done again. */
+function historyOf({ branch, branches, undone = [] }: SessionState): string {
+  return `${branch} ${branches.length} ${undone.join(',')}`;
+}

@@ -1,0 +1,26 @@
+import { useEffect, useEffectEvent, useRef } from 'react';
+import { preferences } from '../../base/preferences/preferences.ts';
+import type { CommandActions } from './commands.ts';
+import { shortcutOf } from './shortcuts.ts';
+
+/** Listens to the keys of time for as long as a run is on the page. */
+export function useShortcuts(actions: CommandActions): void {
+  const clicked = useRef(false);
+  const listen = useEffectEvent((press: KeyboardEvent): void => {
+    if (press.key === 'Tab') clicked.current = false;
+    if (press.defaultPrevented) return;
+    const act = shortcutOf(press, { singleKeys: preferences.getState().singleKeys, clicked: clicked.current }, actions);
+    if (!act) return;
+    press.preventDefault();
+    // Firefox presses a button when Space is let go, whatever became of the press.
+    if (press.key === ' ') window.addEventListener('keyup', (release) => release.preventDefault(), { once: true });
+    act();
+  });
+  useEffect(() => {
+    const listening = new AbortController();
+    const { signal } = listening;
+    window.addEventListener('keydown', (press) => listen(press), { signal });
+    window.addEventListener('pointerdown', () => (clicked.current = true), { signal, capture: true });
+    return () => listening.abort();
+  }, []);
+}

@@ -1,0 +1,19 @@
+import { Suspense, type ReactNode } from 'react';
+import type { Simulator } from '../../../workers/service/contract.ts';
+import { bringSoon } from '../../base/i18n/text.ts';
+import { part } from '../../base/ui/lazy-component.tsx';
+
+// Whoever opens a scenario's own address does not need the gallery.
+const GalleryPage = part(
+  async () => (await Promise.all([import('./GalleryPage.tsx'), bringSoon()]))[0],
+  (module) => module.GalleryPage,
+);
+
+/** All scenarios, to choose from. */
+export function Gallery({ simulator }: { readonly simulator: Simulator }): ReactNode {
+  return (
+    <Suspense fallback={<main className="gal" aria-busy="true" />}>
+      <GalleryPage simulator={simulator} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,159 @@
+import { use, useEffect, useRef, useState, type MouseEvent, type ReactNode } from 'react';
+import type { Opening, Recording } from '../../../workers/service/contract.ts';
+import { WaysContext } from '../routing/navigation.ts';
+import { actionText } from '../../run/interventions/sentences.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import type { Names } from '../../base/i18n/names.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { Icon } from '../../base/ui/icons.tsx';
+import { classes } from '../../stage/scene/classes.ts';
+import type { RecentRun } from '../../run/persistence/types.ts';
+import { PICTURED_MAX, posterName } from './posters.ts';
+import { RenameDialog } from './RenameDialog.tsx';
+import { Thumbnail } from './Thumbnail.tsx';
+import type { KeptRuns } from './useKeptRuns.ts';
+
+type Posters = ReadonlyMap<string, Opening | null>;
+
+/** So many runs fit into the row without scrolling. */
+const ROW_MAX = 3;
+
+/** The runs that this browser keeps: each link goes on with one of them. */
+export function Recent({ kept, posters }: { readonly kept: KeptRuns; readonly posters: Posters }): ReactNode {
+  const text = useText();
+  const [expanded, setExpanded] = useState(false);
+  const runs = kept.runs ?? [];
+  if (runs.length === 0) return null;
+  return (
+    <section className={classes('starts recent', { expanded })} aria-labelledby="recent">
+      <header>
+        <h2 id="recent">{text('gallery.go-on')}</h2>
+        {runs.length > ROW_MAX || expanded ? (
+          <button type="button" className="btn ghost" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
+            {text('gallery.show-all', { count: formatCount(runs.length) })}
+            <Icon name={expanded ? 'up' : 'down'} size={12} />
+          </button>
+        ) : null}
+        <button type="button" className="btn ghost" onClick={kept.exportAll}>
+          {text('gallery.export')}
+        </button>
+      </header>
+      <ul>
+        {runs.map((run, at) => (
+          <RunCard key={run.id} run={run} kept={kept} posters={at < PICTURED_MAX ? posters : null} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+type CardProps = {
+  readonly run: RecentRun;
+  readonly kept: KeptRuns;
+  /** Null: it has no picture. */
+  readonly posters: Posters | null;
+};
+
+function RunCard({ run, kept, posters }: CardProps): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const { goOn } = use(WaysContext);
+  const [renaming, setRenaming] = useState(false);
+  const { scenario } = run.recording;
+  const { title } = scenario.text[language];
+  const isPictured = posters !== null && !run.scenarioKeys;
+  const when = new Date(run.at);
+  return (
+    <li>
+      <a href={run.hash} onClick={followed(() => goOn(run))}>
+        <div className={classes('thumb', { plain: !isPictured })}>
+          {isPictured ? (
+            <Thumbnail scenario={scenario} poster={posters.get(posterName(run)) ?? undefined} />
+          ) : (
+            <Icon name="network" size={32} />
+          )}
+        </div>
+        <strong>{title}</strong>
+        <span>{run.outdated ? text('gallery.outdated') : doneIn(run.recording, text)}</span>
+        <time dateTime={when.toISOString()}>
+          {when.toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}
+        </time>
+      </a>
+      <span className="runacts">
+        <IconButton icon="pen" name={text('gallery.rename', { title })} onClick={() => setRenaming(true)} />
+        <IconButton icon="bin" name={text('gallery.forget', { title })} onClick={() => kept.remove(run)} />
+      </span>
+      {renaming ? (
+        <RenameDialog title={title} rename={(name) => kept.rename(run, name)} close={() => setRenaming(false)} />
+      ) : null}
+    </li>
+  );
+}
+
+/** What has failed, and what was removed last. Undo takes the focus from the button that went with the run. */
+export function KeptNotice({
+  kept: {
+    deleted: [last],
+    failure,
+    restore,
+  },
+}: {
+  readonly kept: KeptRuns;
+}): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const undo = useRef<HTMLButtonElement>(null);
+  useEffect(() => undo.current?.focus(), [last]);
+  return (
+    <>
+      {failure ? (
+        <p className="keptnotice" role="alert">
+          <Icon name="warning" />
+          {text(failure)}
+        </p>
+      ) : null}
+      {last ? (
+        <output className="keptnotice">
+          <span>{text('gallery.deleted', { title: last.recording.scenario.text[language].title })}</span>
+          <button ref={undo} type="button" className="btn primary" onClick={() => restore(last)}>
+            {text('gallery.undo')}
+          </button>
+        </output>
+      ) : null}
+    </>
+  );
+}
+
+/** For a link that does more than its address says. Opened in another tab, it is its address. */
+export function followed(follow: () => void): (event: MouseEvent) => void {
+  return (event) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    follow();
+  };
+}
+
+/** What was done last in the branch in view, and how much besides; where nothing was, the step at which it was left. */
+function doneIn(
+  { branches, branch, playhead, scenario: { topology } }: Recording,
+  text: ReturnType<typeof useText>,
+): string {
+  const actions = [];
+  for (let at = branches[branch - 1]; at; at = branches[at.parent - 1]) {
+    if (at.edit.kind !== 'remove') actions.push(at.edit.do);
+  }
+  const [last, ...others] = actions;
+  if (!last) return text('gallery.at-step', { step: formatCount(playhead) });
+  const node = (id: string): string => topology.nodes.find((each) => each.id === id)?.label ?? id;
+  const names: Names = {
+    node,
+    link: (id) =>
+      topology.links
+        .find((each) => each.id === id)
+        ?.ends.map(node)
+        .join('–') ?? id,
+  };
+  const action = actionText(last, names);
+  return others.length === 0 ? action : text('gallery.done', { action, count: formatCount(others.length) });
+}

@@ -1,5 +1,0 @@
-import { createContext } from 'react';
-import type { OpenedMenu } from './MoreMenu.tsx';
-
-/** Opens a menu or dialog of the bar from elsewhere on the page. */
-export const OpenMenuContext = createContext<(menu: OpenedMenu) => void>(() => {});

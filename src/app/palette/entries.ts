@@ -1,0 +1,183 @@
+/** What the palette finds: commands, nodes and links with what can be done to them, moments of the run, scenarios. */
+import type { Family } from '../../../workers/core/model/presentation/family.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { LinkId } from '../../../workers/core/model/topology.ts';
+import { actsOnLink, actsOnNode, type Act } from '../../run/actions/actions.ts';
+import { commands, type CommandActions } from '../commands/commands.ts';
+import { scenarioHash } from '../../run/persistence/route.ts';
+import { currentLanguage, type Translate } from '../../base/i18n/text.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import type { IconName } from '../../base/ui/icons.tsx';
+import { matching } from '../../base/util/matching.ts';
+import type { MenuItem } from '../../base/ui/Menu.tsx';
+import { joins } from '../../run/frames/connection.ts';
+import type { Frame, LinkAt, Selection, Session } from '../../run/state/types.ts';
+
+export type Entry = {
+  readonly id: string;
+  readonly name: string;
+  readonly icon: IconName;
+  /** Further words by which it is found. */
+  readonly words?: string;
+  /** Stands at its end: a time, a family, a number. */
+  readonly aside?: string;
+  readonly keys?: string;
+  /** It changes the run. */
+  readonly hand?: boolean;
+  /** What lights up on the stage while it is pointed at, and the links that it would cut. */
+  readonly about?: Selection;
+  readonly cuts?: readonly LinkId[];
+  readonly act: () => void;
+};
+
+type Room = {
+  readonly actions: CommandActions;
+  readonly more: readonly MenuItem[];
+  readonly families: readonly Family[];
+  readonly text: Translate;
+};
+
+/** So many are listed. */
+const LISTED = 40;
+/** Of a large network only so many nodes and links are asked what can be done to them. */
+const TARGETS = 60;
+
+/** The best entries for what was typed; without a word, what can be done with the run. */
+export function entriesFor(sought: string, room: Room): readonly Entry[] {
+  const found = [
+    ...commandsIn(room),
+    ...(sought.trim() === '' ? [] : [...onNetwork(sought, room), ...momentsOf(room), ...scenariosOf(room)]),
+  ];
+  const { fixed } = room.actions.session.store.getState().info;
+  const all = found.filter(({ hand }) => !(fixed && hand));
+  return matching(sought, all, ({ name, words = '', aside = '' }) => [name, words, aside]).slice(0, LISTED);
+}
+
+function commandsIn({ actions, more, text }: Room): readonly Entry[] {
+  const own = commands.filter(({ id }) => id !== 'palette');
+  return [
+    ...own.map(({ id, icon, keys, act }): Entry => ({
+      id,
+      name: text(`command.${id}`),
+      icon,
+      keys: keys[0]!,
+      act: () => act(actions),
+    })),
+    ...more
+      .filter(({ disabled, id }) => !disabled && !own.some((command) => command.id === id))
+      .map(({ id, name, icon = 'right', act }): Entry => ({ id: `more ${id}`, name, icon, act })),
+  ];
+}
+
+/** Some word of what was typed names it. */
+function isNamed(sought: string, name: string): boolean {
+  const label = name.toLowerCase();
+  return sought
+    .toLowerCase()
+    .split(/\s+/)
+    .some((word) => word !== '' && label.includes(word));
+}
+
+function onNetwork(sought: string, { actions: { session }, text }: Room): readonly Entry[] {
+  const frame = session.player.frame();
+  if (!frame) return [];
+  const names = sessionNames(session);
+  // In a small network a verb alone is enough: “cut” lists the links.
+  const few = frame.links.length <= TARGETS && frame.nodes.length <= TARGETS;
+  const nodes = frame.nodes
+    .filter(({ spec }) => few || isNamed(sought, `${spec.label} ${spec.name ?? ''}`))
+    .slice(0, TARGETS);
+  const links = frame.links
+    .filter(
+      ({ spec }) =>
+        few || isNamed(sought, names.link(spec.id)) || spec.ends.some((end) => isNamed(sought, names.node(end))),
+    )
+    .slice(0, TARGETS);
+  const doing = (act: Act, about: Selection, what: string): Entry => ({
+    id: `${act.id} ${about.id}`,
+    name: text('palette.act', { act: text(`act.${act.id}`), what }),
+    icon: act.icon,
+    ...(act.shortcut !== undefined && { keys: act.shortcut }),
+    hand: true,
+    about,
+    ...(act.cuts && { cuts: act.cuts }),
+    act: () => void session.act(act.action),
+  });
+  return [
+    ...nodes.flatMap((node): readonly Entry[] => {
+      const about: Selection = { kind: 'node', id: node.spec.id };
+      const label = names.long(node.spec.id);
+      return [
+        {
+          id: `node ${node.spec.id}`,
+          name: text('palette.look', { what: label }),
+          icon: 'eye',
+          words: node.spec.label,
+          about,
+          act: () => session.select(about),
+        },
+        ...cutOff(frame, session, about, text('palette.cut-off', { node: node.spec.id, what: label }), text),
+        ...actsOnNode(node).map((act) => doing(act, about, label)),
+      ];
+    }),
+    ...links.flatMap((link) =>
+      actsOnLink(link).map((act) =>
+        doing(act, { kind: 'link', id: link.spec.id }, text('palette.link', { link: names.link(link.spec.id) })),
+      ),
+    ),
+  ];
+}
+
+/** All links of a node at once, where it has several that are whole. */
+function cutOff({ links }: Frame, session: Session, about: Selection, name: string, text: Translate): readonly Entry[] {
+  const whole = links
+    .filter((link: LinkAt) => link.spec.ends.includes(about.id) && joins(link.state))
+    .map(({ spec }) => spec.id);
+  if (whole.length < 2) return [];
+  const action: Intervention = { kind: 'partition', cuts: whole.map((link) => ({ link })) };
+  return [
+    {
+      id: `off ${about.id}`,
+      name,
+      icon: 'scissors',
+      aside: text('palette.links', { count: whole.length }),
+      hand: true,
+      about,
+      cuts: whole,
+      act: () => void session.act(action),
+    },
+  ];
+}
+
+function momentsOf({ actions: { session }, text }: Room): readonly Entry[] {
+  const { index } = session.store.getState();
+  const names = sessionNames(session);
+  return (index?.moments ?? []).map(({ event, time, node, key, args }) => ({
+    id: `event ${event} ${key}`,
+    name: text(`${key}.sentence`, { node, ...args }, names),
+    icon: 'flag',
+    words: text('palette.event', { event: formatCount(event) }),
+    aside: `${(time / 1e9).toFixed(3)} s`,
+    act: () => {
+      session.player.pause();
+      session.player.seekEvent(event);
+    },
+  }));
+}
+
+function scenariosOf({ families }: Room): readonly Entry[] {
+  const language = currentLanguage();
+  return families.flatMap(({ name, scenarios }) =>
+    scenarios.map(({ id, text: words }) => ({
+      id: `scenario ${id}`,
+      name: words[language].title,
+      icon: 'network',
+      words: id,
+      aside: name[language],
+      act: () => {
+        location.hash = scenarioHash(id);
+      },
+    })),
+  );
+}

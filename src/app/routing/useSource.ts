@@ -1,0 +1,132 @@
+import { useEffect, useRef, useState } from 'react';
+import type { OpenFileRequest, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { blankSheet, isSheet } from '../../stage/editor/sheet.ts';
+import { randomId } from '../../base/util/random-id.ts';
+import type { Source } from '../../run/state/source.ts';
+import { completedRun, recentRuns } from '../../run/persistence/run-list.ts';
+import { isReturn, keptRun } from '../../run/persistence/tab-run.ts';
+import type { KeptRun } from '../../run/persistence/types.ts';
+import { FILE_HASH, fileHash, parseRoute, useHash } from '../../run/persistence/route.ts';
+
+/** What is open at an address; each opening has its number. */
+type Place = {
+  readonly hash: string;
+  /** Undefined while it is being looked up. */
+  readonly source: Source | null | undefined;
+  /** The record to open, where it need not be the newest at the address. */
+  readonly wanted?: KeptRun;
+  readonly number: number;
+};
+
+export type Ways = {
+  readonly open: (file: OpenFileRequest) => void;
+  /** Runs what is at this address anew, with other settings. */
+  readonly settle: (request: OpenRequest) => void;
+  /** Opens what is at this address as it is, without what was done to it. */
+  readonly startAfresh: (scenario: Scenario) => void;
+  readonly goOn: (run: KeptRun) => void;
+};
+
+/** The file that was opened last, at its address. */
+type OpenedFile = { readonly hash: string; readonly request: OpenFileRequest };
+
+type Found = {
+  /** Null for the gallery, undefined while it is being looked up. */
+  readonly source: Source | null | undefined;
+  /** The address is that of a file that this browser does not keep. */
+  readonly isMissing: boolean;
+  readonly number: number;
+};
+
+/** What the address names, as it was left. */
+export function useSource(simulator: Simulator): Ways & Found {
+  const hash = useHash();
+  const file = useRef<OpenedFile | null>(null);
+  const [place, setPlace] = useState(() => firstPlace(hash));
+  const go = (to: string, source: Source | null): void =>
+    setPlace((before) => ({ hash: to, source, number: before.number + 1 }));
+  const source = place.hash === hash ? place.source : undefined;
+  const known = source !== undefined;
+  const wanted = place.hash === hash ? place.wanted : undefined;
+  useEffect(() => {
+    if (known) return;
+    let left = false;
+    const look = async (): Promise<void> => {
+      const kept = (wanted && (await completedRun(wanted))) ?? (await keptAt(hash, simulator));
+      if (left) return;
+      if (kept && kept.hash !== hash) location.replace(kept.hash);
+      go(kept?.hash ?? hash, kept ? sourceFrom(kept, file.current) : sourceOf(hash, file.current));
+    };
+    void look();
+    return () => {
+      left = true;
+    };
+  }, [hash, known, wanted, simulator]);
+  const { kind } = parseRoute(hash);
+  return {
+    source: kind === 'gallery' ? null : source,
+    isMissing: source === null && kind === 'file' && hash !== FILE_HASH,
+    number: place.number,
+    open: (request) => {
+      const to = fileHash(randomId());
+      file.current = { hash: to, request };
+      location.hash = to;
+      go(to, { kind: 'file', request });
+    },
+    settle: (request) => go(hash, { kind: 'scenario', request }),
+    startAfresh: (scenario) => go(hash, sourceOf(hash, file.current) ?? { kind: 'scenario', request: { scenario } }),
+    goOn: (run) => {
+      location.hash = run.hash;
+      setPlace(({ number }) => ({ hash: run.hash, source: undefined, wanted: run, number }));
+    },
+  };
+}
+
+/** The first picture of a built-in scenario or a link does not wait for IndexedDB. */
+function firstPlace(hash: string): Place {
+  const kept = keptRun();
+  if (kept?.hash === hash) {
+    return { hash, source: kept.scenarioKeys ? undefined : sourceFrom(kept, null), wanted: kept, number: 0 };
+  }
+  const route = parseRoute(hash);
+  const isOnlyKept = route.kind === 'file' || (route.kind === 'scenario' && isSheet(route.id));
+  return { hash, source: isOnlyKept || isReturn() ? undefined : sourceOf(hash, null), number: 0 };
+}
+
+/** The newest run that is kept at an address. */
+async function keptAt(hash: string, simulator: Simulator): Promise<KeptRun | null> {
+  if (parseRoute(hash).kind === 'gallery') return null;
+  const isThere = (run: KeptRun): boolean =>
+    hash === FILE_HASH ? parseRoute(run.hash).kind === 'file' : run.hash === hash;
+  const run = (await recentRuns(simulator)).find(isThere);
+  return run ? completedRun(run) : null;
+}
+
+function sourceFrom(kept: KeptRun, file: OpenedFile | null): Source {
+  const instead = sourceOf(kept.hash, file);
+  return { kind: 'recording', recording: kept.recording, own: kept.own, kept, ...(instead && { instead }) };
+}
+
+function sourceOf(hash: string, file: OpenedFile | null): Source | null {
+  const route = parseRoute(hash);
+  switch (route.kind) {
+    case 'gallery':
+      return null;
+    case 'scenario':
+      return {
+        kind: 'scenario',
+        request: { scenario: isSheet(route.id) ? blankSheet(route.id) : route.id },
+        ...(route.story !== undefined && { story: route.story }),
+      };
+    case 'link':
+      return {
+        kind: 'link',
+        link: route.link,
+        scenario: route.id,
+        ...(route.beside !== undefined && { beside: route.beside }),
+      };
+    case 'file':
+      return file?.hash === hash ? { kind: 'file', request: file.request } : null;
+  }
+}

@@ -1,0 +1,188 @@
+import { Suspense, use, useEffect, useEffectEvent, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { OpenRequest } from '../../../workers/service/contract.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
+import { part } from '../../base/ui/lazy-component.tsx';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
+import type { Session } from '../../run/state/types.ts';
+import { setPreference, usePreference } from '../../base/preferences/preferences.ts';
+import { useTheme } from './Choices.tsx';
+import type { CommandActions } from '../commands/commands.ts';
+import { CompareContext } from '../../run/state/compare-context.ts';
+import { elsewhere } from './open-menu-items.ts';
+import { keyName } from '../../base/ui/keys.ts';
+import { useHistory } from '../commands/useHistory.ts';
+import type { Typed } from '../commands/useTypedAhead.ts';
+import { WaysContext } from '../routing/navigation.ts';
+
+const Palette = part(
+  () => import('../palette/Palette.tsx'),
+  (module) => module.Palette,
+);
+const Shortcuts = part(
+  () => import('../palette/Shortcuts.tsx'),
+  (module) => module.Shortcuts,
+);
+const CompareMenu = part(
+  () => import('../../panels/compare/CompareMenu.tsx'),
+  (module) => module.CompareMenu,
+);
+const HuntDialog = part(
+  () => import('../../dialogs/hunt/HuntDialog.tsx'),
+  (module) => module.HuntDialog,
+);
+const ExploreDialog = part(
+  () => import('../../dialogs/hunt/ExploreDialog.tsx'),
+  (module) => module.ExploreDialog,
+);
+const ShareDialog = part(
+  () => import('../../dialogs/share/ShareDialog.tsx'),
+  (module) => module.ShareDialog,
+);
+const SettingsDialog = part(
+  () => import('../../panels/settings/SettingsDialog.tsx'),
+  (module) => module.SettingsDialog,
+);
+
+/** What a person opens first: the menu, or what keys and buttons open directly. */
+export type OpenedMenu = 'menu' | 'palette' | 'shortcuts' | 'share' | 'settings' | null;
+
+type Props = {
+  readonly actions: CommandActions;
+  readonly first: OpenedMenu;
+  /** What was typed for the palette before it was there. */
+  readonly typed: Typed;
+  /** Neither the menu nor what it opened is there any more. */
+  readonly done: () => void;
+};
+
+/** Under the button at the right end of the bar. */
+const at = { x: Infinity, y: 48 };
+
+async function savePicture(session: Session, as: 'svg' | 'png'): Promise<void> {
+  const { save } = await insist(() => import('../../panels/export/save.ts'));
+  await save(session, as);
+}
+
+/** What is drawn before the first step changes the scenario itself, which can then be saved or shared. */
+function drawOn({ player, store }: Session): void {
+  player.pause();
+  player.seekEvent(-1);
+  store.setState({ tool: 'add', selection: null, story: null });
+}
+
+/** What has no room of its own: on a phone, more than beside a keyboard. */
+export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
+  const { session } = actions;
+  const text = useText();
+  const language = useLanguage();
+  const theme = useTheme();
+  const singleKeys = usePreference('singleKeys');
+  const large = usePreference('large');
+  const phone = useMedia(PHONE);
+  const { redo } = useHistory(session);
+  const { settle, startAfresh } = use(WaysContext);
+  const openFile = use(OpenFileContext);
+  const { pair, compare, separate } = use(CompareContext);
+  const charts = useStore(session.store, (state) => state.info.charts === true);
+  const hasSettings = useStore(session.store, (state) => state.info.scenario.parameters.length > 0);
+  const drawable = useStore(session.store, ({ info }) => !info.fixed && !info.scenario.runs);
+  const [asking, ask] = useState<OpenedMenu | 'compare' | 'hunt' | 'explore'>(first);
+  const close = (): void => ask(null);
+  const tellDone = useEffectEvent(done);
+  useEffect(() => {
+    if (asking === null) tellDone();
+  }, [asking]);
+  const onPhone: readonly MenuItem[] = [
+    { id: 'about', name: text('caption.about'), icon: 'about', act: () => session.store.setState({ reading: true }) },
+    { id: 'redo', name: redo.name, icon: 'redo', disabled: !redo.possible, act: () => session.redo() },
+    { id: 'restart', name: text('timeline.restart'), icon: 'restart', act: () => session.player.seekEvent(-1) },
+    {
+      id: 'language',
+      name: language === 'en' ? '中文' : 'English',
+      icon: 'right',
+      act: () => setPreference('language', language === 'en' ? 'zh' : 'en'),
+    },
+    {
+      id: 'theme',
+      name: theme.otherName,
+      icon: theme.other === 'dark' ? 'moon' : 'sun',
+      act: () => setPreference('theme', theme.other),
+    },
+  ];
+  const run = pair && (pair.runs[0] === session ? 'A' : 'B');
+  const alone: readonly MenuItem[] = hasSettings
+    ? [
+        {
+          id: 'compare',
+          name: text(charts ? 'app.compare' : 'app.compare.settings'),
+          icon: 'beside',
+          act: () => ask('compare'),
+        },
+      ]
+    : [];
+  const besides: readonly MenuItem[] = run
+    ? [{ id: 'separate', name: text('app.separate', { run }), icon: 'beside', act: separate }]
+    : alone;
+  const runAnew = async (request: OpenRequest): Promise<void> => {
+    const beside = session.store.getState().info.scenario.opening.beside !== undefined || pair !== null;
+    settle(
+      beside ? (await insist(() => import('../../panels/compare/beside.ts'))).anew(pair, session, request) : request,
+    );
+  };
+  const items: readonly MenuItem[] = [
+    ...(phone ? onPhone : []),
+    ...besides,
+    {
+      id: 'afresh',
+      name: text('app.afresh'),
+      icon: 'restart',
+      act: () => startAfresh(session.store.getState().info.scenario),
+    },
+    ...(drawable
+      ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', act: () => drawOn(session) } as const]
+      : []),
+    { id: 'settings', name: text('parameters.title'), icon: 'pen', act: () => ask('settings') },
+    { id: 'hunt', name: text('app.hunt'), icon: 'search', act: () => ask('hunt') },
+    { id: 'explore', name: text('app.explore'), icon: 'fork', act: () => ask('explore') },
+    { id: 'share', name: text('app.share'), icon: 'share', separated: true, act: () => ask('share') },
+    { id: 'svg', name: text('app.picture.svg'), icon: 'save', act: () => void savePicture(session, 'svg') },
+    { id: 'png', name: text('app.picture.png'), icon: 'save', act: () => void savePicture(session, 'png') },
+    {
+      id: 'large',
+      name: text(large ? 'app.size.usual' : 'app.size.large'),
+      icon: 'eye',
+      separated: true,
+      act: () => setPreference('large', !large),
+    },
+    {
+      id: 'palette',
+      name: text('app.find'),
+      icon: 'search',
+      shortcut: keyName('K', 'command'),
+      act: () => ask('palette'),
+    },
+    { id: 'shortcuts', name: text('app.shortcuts'), icon: 'about', shortcut: '?', act: () => ask('shortcuts') },
+    {
+      id: 'keys',
+      name: text(singleKeys ? 'app.single-keys.off' : 'app.single-keys.on'),
+      icon: singleKeys ? 'close' : 'check',
+      act: () => setPreference('singleKeys', !singleKeys),
+    },
+    ...elsewhere(text, openFile),
+  ];
+  const shown: Readonly<Record<NonNullable<typeof asking>, ReactNode>> = {
+    menu: <Menu title={text('app.more')} items={items} at={at} close={close} />,
+    palette: <Palette actions={actions} more={items} typed={typed} close={close} />,
+    shortcuts: <Shortcuts close={close} />,
+    share: <ShareDialog session={session} close={close} />,
+    compare: <CompareMenu session={session} at={at} compare={(set) => void compare(set)} close={close} />,
+    settings: <SettingsDialog session={session} open={(request) => void runAnew(request)} close={close} />,
+    hunt: <HuntDialog session={session} close={close} />,
+    explore: <ExploreDialog session={session} close={close} />,
+  };
+  return asking && <Suspense key={asking}>{shown[asking]}</Suspense>;
+}

@@ -1,0 +1,223 @@
+import {
+  Suspense,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type ComponentProps,
+  type ReactNode,
+} from 'react';
+import { useStore } from 'zustand';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { Guard, part } from '../../base/ui/lazy-component.tsx';
+import type { SimulatorClient } from '../../run/worker/client.ts';
+import type { Pair } from '../../run/session/pair.ts';
+import { RunsContext, type RunOnPage } from '../../run/state/runs.ts';
+import type { OpenSession } from '../../run/session/session.ts';
+import type { Source } from '../../run/state/source.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { Stage } from './Stage.tsx';
+import type { Asking } from '../../panels/timeline/Transport.tsx';
+import type { CommandActions } from '../commands/commands.ts';
+import { CompareContext } from '../../run/state/compare-context.ts';
+import { Computing } from './Computing.tsx';
+import type { OpenedMenu } from './MoreMenu.tsx';
+import { OpenMenuContext } from '../../base/ui/open-menu.ts';
+import { Progress } from '../../run/progress/Progress.tsx';
+import { useAround } from './useDeferredUi.ts';
+import { useSession } from './useSession.ts';
+
+// Only some protocols have something to say about a run as such; of two, each has a letter.
+const Said = part(
+  () => import('../../dialogs/share/Said.tsx'),
+  (module) => module.Said,
+);
+const Warnings = part(
+  () => import('./Warnings.tsx'),
+  (module) => module.Warnings,
+);
+const RunHead = part(
+  () => import('../../panels/compare/RunHead.tsx'),
+  (module) => module.RunHead,
+);
+
+/** One run, or two side by side: bar, stage, caption, drawer, inspector, transport. */
+export function ScenarioScreen(props: { readonly client: SimulatorClient; readonly source: Source }): ReactNode {
+  const [attempt, setAttempt] = useState(0);
+  return <Opening key={attempt} again={() => setAttempt(attempt + 1)} {...props} />;
+}
+
+type OpeningProps = { readonly client: SimulatorClient; readonly source: Source; readonly again: () => void };
+
+function Opening({ client, source, again }: OpeningProps): ReactNode {
+  const text = useText();
+  const opened = useSession(client, source);
+  switch (opened.kind) {
+    case 'opening':
+      return (
+        <main className="sorry" data-idle="false" aria-label={text('app.opening')}>
+          <Progress simulator={client.simulator} task="run" stop={opened.stop} />
+        </main>
+      );
+    case 'refused':
+      return <Sorry sentence={text(opened.problem.key, opened.problem.args)} />;
+    case 'failed':
+      return <Sorry sentence={text('app.no-worker', { reason: opened.reason })} again={again} />;
+    case 'open':
+      return (
+        <CompareContext value={opened}>
+          <Runs session={opened.session} pair={opened.pair} />
+        </CompareContext>
+      );
+  }
+}
+
+export function Sorry({ sentence, again }: { readonly sentence: string; readonly again?: () => void }): ReactNode {
+  const text = useText();
+  return (
+    <main className="sorry">
+      <p role="alert">{sentence}</p>
+      <div className="ways">
+        {again ? (
+          <button type="button" className="btn primary" onClick={again}>
+            {text('app.again')}
+          </button>
+        ) : null}
+        <a className="btn ghost" href="#/">
+          {text('app.all-scenarios')}
+        </a>
+      </div>
+    </main>
+  );
+}
+
+type RunsProps = { readonly session: OpenSession; readonly pair: Pair | null };
+
+const noRuns: readonly RunOnPage[] = [];
+
+/** What is on the page: bar, panels, caption and transport are those of the focused run. */
+function Runs({ session, pair }: RunsProps): ReactNode {
+  const focused = useFocused(session, pair);
+  const runs = useMemo(
+    () => pair?.runs.map((run, at): RunOnPage => ({ session: run, letter: at === 0 ? 'A' : 'B' })) ?? noRuns,
+    [pair],
+  );
+  return (
+    <RunsContext value={runs}>
+      <Screen session={focused} pair={pair} stages={pair?.runs ?? [session]} />
+    </RunsContext>
+  );
+}
+
+function useFocused(session: OpenSession, pair: Pair | null): OpenSession {
+  return useSyncExternalStore(
+    (changed) => pair?.store.subscribe(changed) ?? (() => {}),
+    () => pair?.store.getState().focused ?? session,
+  );
+}
+
+type ScreenProps = RunsProps & { readonly stages: readonly OpenSession[] };
+
+function Screen({ session, pair, stages }: ScreenProps): ReactNode {
+  const main = useRef<HTMLElement>(null);
+  const [table, setTable] = useState(false);
+  const [asking, ask] = useState<Asking>(null);
+  const [opened, open] = useState<OpenedMenu>(null);
+  const actions: CommandActions = {
+    session,
+    toggleTable: () => setTable(!table),
+    goTo: () => ask('go-to'),
+    fork: () => ask('fork'),
+    palette: () => open('palette'),
+    shortcuts: () => open('shortcuts'),
+  };
+  const [first = session] = stages;
+  const language = useLanguage();
+  const { family, text } = session.store.getState().info.scenario;
+  const { title } = text[language];
+  useEffect(() => {
+    document.title = `${title} · Netsplit`;
+  }, [title]);
+  const warnings = useStore(session.store, (state) => state.info.warnings);
+  const around = useAround(session);
+  const { Bar, Caption, Drawer, DrawerOpener, Hello, Inspector, keepRun, showNow, StageTable, Transport } = around;
+  // Before the keys that were pressed early are pressed again.
+  useLayoutEffect(() => keepRun(first, pair), [keepRun, first, pair]);
+  useEffect(() => (main.current ? showNow(main.current, session) : undefined), [showNow, session]);
+  return (
+    <OpenMenuContext value={open}>
+      <div className={`app ${family}`}>
+        <Bar actions={actions} opened={opened} open={open} />
+        <main ref={main} className="main">
+          <Hello session={session} className="only-phone" />
+          <section className={classes('stage', { two: pair !== null })}>
+            {stages.map((run) => (
+              <Guard key={run.number}>
+                <StageOf run={run} pair={pair} focused={run === session} around={around} />
+              </Guard>
+            ))}
+            {table ? <StageTable session={session} /> : null}
+            <DrawerOpener session={session} />
+            <Computing session={session} />
+          </section>
+          {first.store.getState().info.recorded?.comment === undefined ? null : (
+            <Suspense>
+              <Said session={first} />
+            </Suspense>
+          )}
+          {warnings?.length ? (
+            <Suspense>
+              <Warnings warnings={warnings} />
+            </Suspense>
+          ) : null}
+          <Guard>
+            <Caption session={session} />
+          </Guard>
+          <Guard>
+            <Drawer session={session} />
+          </Guard>
+        </main>
+        <Guard>
+          <Inspector session={session} />
+        </Guard>
+        <Guard>
+          <Transport session={session} asking={asking} ask={ask} />
+        </Guard>
+      </div>
+    </OpenMenuContext>
+  );
+}
+
+type StageProps = {
+  readonly run: OpenSession;
+  readonly pair: Pair | null;
+  readonly focused: boolean;
+  readonly around: ComponentProps<typeof Stage>['around'];
+};
+
+/** The stage of one run. Whoever presses or tabs into it turns to that run. */
+function StageOf({ run, pair, focused, around }: StageProps): ReactNode {
+  const text = useText();
+  const focus = pair ? () => pair.focus(run) : undefined;
+  const label = pair ? { role: 'group', 'aria-label': text('app.run', { run: run === pair.runs[0] ? 'A' : 'B' }) } : {};
+  const { figures = false } = run.store.getState().info;
+  return (
+    <div
+      className={classes('runstage', { named: figures || pair !== null, headed: figures })}
+      data-focused={pair !== null && focused}
+      {...label}
+      onPointerDownCapture={focus}
+      onFocusCapture={focus}
+    >
+      <Stage session={run} around={around}>
+        {figures || pair ? (
+          <Suspense>
+            <RunHead session={run} />
+          </Suspense>
+        ) : null}
+      </Stage>
+    </div>
+  );
+}

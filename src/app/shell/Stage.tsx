@@ -1,0 +1,182 @@
+import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type * as Around from './deferred-ui.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { Menu } from '../../base/ui/Menu.tsx';
+import { part } from '../../base/ui/lazy-component.tsx';
+import type { Session } from '../../run/state/types.ts';
+import type { Point } from '../../stage/layout/geometry.ts';
+import type { Size } from '../../stage/paint/layers.ts';
+import type { StageMenu } from '../../stage/input/menu.ts';
+import type { StageDescription } from '../../stage/scene/description.ts';
+import { mountStage, type MountedStage } from '../../stage/mount.ts';
+import '../../stage/stage.css';
+
+// Few runs search step by step.
+const SearchStrip = part(
+  () => import('../../stage/overlays/search/SearchStrip.tsx'),
+  (module) => module.SearchStrip,
+);
+
+const StageDelay = part(
+  () => import('../../panels/delays/StageDelay.tsx'),
+  (module) => module.StageDelay,
+);
+const StageLoads = part(
+  () => import('../../panels/charts/StageLoads.tsx'),
+  (module) => module.StageLoads,
+);
+const StageWay = part(
+  () => import('../../panels/why/StageWay.tsx'),
+  (module) => module.StageWay,
+);
+const Hints = part(
+  () => import('../../stage/editor/Hints.tsx'),
+  (module) => module.Hints,
+);
+
+type OpenMenu = { readonly menu: StageMenu; readonly at: Point };
+
+const unknown: StageDescription = {
+  spreads: false,
+  root: null,
+  empty: false,
+  cluster: false,
+  searches: false,
+  hears: false,
+  lanes: null,
+};
+
+type Props = {
+  readonly session: Session;
+  readonly around: Pick<typeof Around, 'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'StageTools'>;
+  /** Stands before the chips. */
+  readonly children?: ReactNode;
+};
+
+/** The network of a run, and the few controls over it. The drawing itself is made outside React. */
+export function Stage({
+  session,
+  around: { mountGestures, mountKeyboard, StageChips, StageKey, StageTools },
+  children,
+}: Props): ReactNode {
+  const language = useLanguage();
+  const element = useRef<HTMLDivElement>(null);
+  const stage = useRef<MountedStage | null>(null);
+  const [opened, setOpened] = useState<OpenMenu | null>(null);
+  const [description, setDescription] = useState(unknown);
+  const [key, setKey] = useState<Size>({ width: 0, height: 0 });
+  const looked = useStore(session.store, ({ selection }) => selection !== null && selection.kind !== 'node');
+  const asks = useStore(session.store, ({ asked }) => Boolean(asked));
+
+  useEffect(() => {
+    if (!element.current) return;
+    const mounted = mountStage(element.current, session, {
+      openMenu: (menu, at) => setOpened({ menu, at }),
+      described: setDescription,
+    });
+    stage.current = mounted;
+    const stop = session.store.subscribe(
+      ({ previewed }, before) => previewed === before.previewed || mounted.preview(previewed ?? []),
+    );
+    return () => {
+      stop();
+      stage.current = null;
+      mounted.destroy();
+    };
+  }, [session]);
+  useEffect(() => (stage.current ? mountGestures(stage.current.context) : undefined), [session, mountGestures]);
+  useEffect(() => (stage.current ? mountKeyboard(stage.current.context) : undefined), [session, mountKeyboard]);
+  useEffect(() => stage.current?.keyed(key), [session, key]);
+  useEffect(() => {
+    if (language) stage.current?.redraw();
+  }, [language]);
+
+  return (
+    <>
+      <svg width="0" height="0" className="stagedefs" aria-hidden="true">
+        <defs>
+          <pattern id="stage-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+            <path d="M0 0v6" stroke="var(--line-strong)" strokeWidth="1.5" />
+          </pattern>
+        </defs>
+      </svg>
+      <div ref={element} className="sheetview" />
+      {description.empty ? <EmptyNote /> : null}
+      {session.store.getState().info.scenario.runs ? (
+        <Suspense fallback={null}>
+          <Hints session={session} />
+        </Suspense>
+      ) : null}
+      {session.store.getState().info.loads ? (
+        <Suspense fallback={null}>
+          <StageLoads session={session} stage={element} />
+        </Suspense>
+      ) : null}
+      {asks ? (
+        <Suspense fallback={null}>
+          <StageWay session={session} stage={element} />
+        </Suspense>
+      ) : null}
+      <div className="stagetop">
+        <div className="stagestate">
+          {children}
+          <StageChips session={session} agreement={() => stage.current?.agreement() ?? null} />
+        </div>
+        <StageTools
+          session={session}
+          fit={() => stage.current?.fit()}
+          preview={(links) => stage.current?.preview(links)}
+          scene={() => stage.current?.scene ?? null}
+        />
+      </div>
+      {description.searches ? (
+        <Suspense fallback={null}>
+          <SearchStrip session={session} />
+        </Suspense>
+      ) : null}
+      <StageKey
+        session={session}
+        root={description.root}
+        spreads={description.spreads}
+        cluster={description.cluster}
+        searches={description.searches}
+        hears={description.hears}
+        lanes={description.lanes}
+        measured={setKey}
+      />
+      {looked ? (
+        <Suspense fallback={null}>
+          <StageDelay session={session} />
+        </Suspense>
+      ) : null}
+      {opened ? (
+        <Menu
+          title={opened.menu.title}
+          items={opened.menu.items}
+          at={opened.at}
+          close={() => {
+            stage.current?.preview([]);
+            setOpened(null);
+          }}
+          preview={(item) => stage.current?.preview((item && opened.menu.previews.get(item.id)) ?? [])}
+        />
+      ) : null}
+    </>
+  );
+}
+
+function EmptyNote(): ReactNode {
+  const text = useText();
+  return (
+    <div className="emptynote">
+      <svg width="120" height="44" aria-hidden="true">
+        <circle cx="24" cy="22" r="20" />
+        <circle cx="96" cy="22" r="20" />
+        <path d="M44 22H76" />
+      </svg>
+      <span className="only-desk">{text('stage.empty')}</span>
+      <span className="only-phone">{text('stage.empty.touch')}</span>
+    </div>
+  );
+}

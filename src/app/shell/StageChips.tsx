@@ -1,0 +1,166 @@
+import { Suspense, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { invariantText } from '../../run/checks/violations.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { bringProblems, hasText, useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { part } from '../../base/ui/lazy-component.tsx';
+import { useFrame } from '../../run/state/useFrame.ts';
+import type { Frame, Session } from '../../run/state/types.ts';
+import { useIsSheet } from '../../stage/useIsSheet.ts';
+import { powerless, withoutMajoritySince } from '../../stage/scene/islands.ts';
+import type { News } from '../../stage/scene/version-spread.ts';
+
+// Only where a run is measured as it goes.
+const Warnings = part(
+  () => import('../../panels/charts/Warnings.tsx'),
+  (module) => module.Warnings,
+);
+
+// Only where something was lost.
+const Losses = part(
+  async () => (await Promise.all([import('../../panels/why/Losses.tsx'), bringProblems()]))[0],
+  (module) => module.Losses,
+);
+
+// Only where a capture is shown.
+const RecordedChips = part(
+  async () => (await Promise.all([import('../../dialogs/open/RecordedChips.tsx'), bringProblems()]))[0],
+  (module) => module.RecordedChips,
+);
+
+// Only where messages are held.
+const Breakpoints = part(
+  async () => (await Promise.all([import('../../panels/packets/Breakpoints.tsx'), bringProblems()]))[0],
+  (module) => module.Breakpoints,
+);
+
+// Only where somebody draws.
+const RunsButton = part(
+  () => import('../../stage/editor/RunsButton.tsx'),
+  (module) => module.RunsButton,
+);
+
+/** More would cover the network; the first are the cause. */
+const BROKEN_NAMED = 2;
+
+type Props = { readonly session: Session; readonly agreement: () => ReturnType<News['agreement']> };
+
+/** What runs, and how it stands. The first stays, with its focus, while another branch is computed. */
+export function StageChips(props: Props): ReactNode {
+  const sheet = useIsSheet(props.session);
+  return (
+    <div className="chips">
+      {sheet ? (
+        <Suspense fallback={null}>
+          <RunsButton session={props.session} />
+        </Suspense>
+      ) : null}
+      <Checks {...props} />
+    </div>
+  );
+}
+
+/** How the checks stand: what is broken first, good news quietly. Each opens its page in the drawer. */
+function Checks({ session, agreement }: Props): ReactNode {
+  const text = useText();
+  const index = useStore(session.store, (state) => state.index);
+  const measured = useStore(session.store, (state) => state.info.charts);
+  const fixed = useStore(session.store, (state) => state.info.fixed);
+  const frame = useFrame(session);
+  if (!index || !frame) return null;
+  const broken = [
+    ...new Set(index.violations.filter(({ event }) => event <= frame.playhead.event).map(({ invariant }) => invariant)),
+  ];
+  const lost = index.losses?.some(({ event }) => event <= frame.playhead.event) ?? false;
+  const agreed = agreement();
+  const weak = powerless(frame.nodes, frame.links);
+  const unbroken = index.invariants.filter(({ name }) => !broken.includes(name));
+  const lapsed = unbroken.filter(({ lapsedAt }) => (lapsedAt ?? Infinity) <= frame.playhead.event).length;
+  const holding = unbroken.length - lapsed;
+  const openChecks = (): void => session.store.setState({ drawer: 'checks' });
+  return (
+    <>
+      {fixed ? (
+        <Suspense fallback={null}>
+          <RecordedChips session={session} />
+        </Suspense>
+      ) : null}
+      {index.marks.some((mark) => mark.do?.kind === 'set-breakpoint') ? (
+        <Suspense fallback={null}>
+          <Breakpoints session={session} />
+        </Suspense>
+      ) : null}
+      {broken.slice(0, BROKEN_NAMED).map((invariant, at) => (
+        <button key={invariant} type="button" className="chip bad" onClick={openChecks}>
+          <Icon name="close" size={13} />
+          <span>{invariantText(invariant, text)}</span>
+          {at === BROKEN_NAMED - 1 && broken.length > BROKEN_NAMED ? (
+            <em>{text('stage.chip.more', { count: broken.length - BROKEN_NAMED })}</em>
+          ) : null}
+        </button>
+      ))}
+      {lost ? (
+        <Suspense fallback={null}>
+          <Losses session={session} />
+        </Suspense>
+      ) : null}
+      {measured ? (
+        <Suspense fallback={null}>
+          <Warnings session={session} />
+        </Suspense>
+      ) : null}
+      {holding > 0 ? (
+        <button
+          type="button"
+          className={`chip ok ${broken.length > 0 || lost || weak.length > 0 ? 'only-desk' : ''}`}
+          onClick={openChecks}
+        >
+          <Icon name="check" size={13} />
+          <span>{text('stage.chip.hold', { count: holding })}</span>
+          {lapsed > 0 ? <em>{text('stage.chip.lapsed', { count: lapsed })}</em> : null}
+        </button>
+      ) : null}
+      {weak.slice(0, 1).map((leader) => (
+        <Powerless key={leader} session={session} frame={frame} leader={leader} />
+      ))}
+      {agreed ? <span className="chip only-desk">{text(agreeKey(frame), agreed)}</span> : null}
+    </>
+  );
+}
+
+/** A protocol may say in its own words how many have the same news. */
+function agreeKey({ nodes: [first] }: Frame): string {
+  return first?.processes.map(({ process }) => `${process}.agree`).find(hasText) ?? 'stage.chip.agree';
+}
+
+/** A leader without a majority in reach: the one warning that a healthy protocol gives rise to. */
+function Powerless({
+  session,
+  frame,
+  leader,
+}: {
+  readonly session: Session;
+  readonly frame: Frame;
+  readonly leader: NodeId;
+}): ReactNode {
+  const text = useText();
+  const branch = useStore(session.store, (state) => state.branches.find((each) => each.branch === state.branch));
+  const since = withoutMajoritySince(
+    leader,
+    frame.nodes,
+    frame.links,
+    branch?.interventions ?? [],
+    frame.playhead.time,
+  );
+  return (
+    <button type="button" className="chip warn" onClick={() => session.select({ kind: 'node', id: leader })}>
+      <Icon name="warning" size={13} />
+      <span>{text('stage.chip.powerless', { node: leader }, sessionNames(session))}</span>
+      {since === null ? null : (
+        <em className="only-desk">{text('stage.chip.since', { time: (since / 1e9).toFixed(3) })}</em>
+      )}
+    </button>
+  );
+}

@@ -1,0 +1,27 @@
+import { useState, type ReactNode } from 'react';
+import type { Problem } from '../../../workers/service/contract.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { Icon } from '../../base/ui/icons.tsx';
+
+/**
+ * What a person should know of the scenario that runs. A kind of warning that was put away stays away while the network
+ * is drawn on.
+ */
+export function Warnings({ warnings }: { readonly warnings: readonly Problem[] }): ReactNode {
+  const text = useText();
+  const [read, setRead] = useState<readonly string[]>([]);
+  const unread = warnings.filter((warning) => !read.includes(kindOf(warning)));
+  if (unread.length === 0) return null;
+  return (
+    <div className="trouble" role="alert">
+      <Icon name="warning" />
+      <p>{unread.map(({ key, args }) => text(key, args)).join(' ')}</p>
+      <IconButton icon="close" name={text('kit.close')} onClick={() => setRead([...read, ...unread.map(kindOf)])} />
+    </div>
+  );
+}
+
+function kindOf({ key, args }: Problem): string {
+  return JSON.stringify([key, args['what']]);
+}

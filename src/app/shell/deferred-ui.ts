@@ -1,0 +1,18 @@
+/**
+ * What stands around the picture of a network and over it, in one piece: it is loaded when the first picture has been
+ * drawn.
+ */
+export { Caption } from '../../panels/caption/Caption.tsx';
+export { Drawer, DrawerOpener } from '../../panels/drawer/Drawer.tsx';
+export { StageTable } from '../../panels/drawer/StageTable.tsx';
+export { Inspector } from '../../panels/inspector/Inspector.tsx';
+export { mountGestures } from '../../stage/input/gestures.ts';
+export { mountKeyboard } from '../../stage/input/keyboard.ts';
+export { StageChips } from './StageChips.tsx';
+export { StageKey } from '../../stage/StageKey.tsx';
+export { StageTools } from '../../stage/StageTools.tsx';
+export { keepRun } from '../../run/persistence/kept-run.ts';
+export { Transport } from '../../panels/timeline/Transport.tsx';
+export { Bar } from './Bar.tsx';
+export { Hello } from './Hello.tsx';
+export { showNow } from './playhead-attributes.ts';

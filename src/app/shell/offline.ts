@@ -1,0 +1,37 @@
+/** The page outlives its server: a service worker (`workers/service/offline.worker.ts`) keeps its files on this machine. */
+import { createStore } from 'zustand/vanilla';
+
+/**
+ * Whether a newer page than this one has been fetched. This one goes on with its own files until somebody loads it
+ * again.
+ */
+export const newerPage = createStore<{ readonly ready: boolean }>(() => ({ ready: false }));
+
+/** @param script the address of the page's own script: its name changes with every build */
+export async function keepPage(script: string): Promise<void> {
+  try {
+    const registration = await navigator.serviceWorker.register('./service-worker.js');
+    registration.addEventListener('updatefound', () => {
+      const { installing } = registration;
+      installing?.addEventListener('statechange', async () => {
+        if (installing.state === 'installed' && !(await serverHas(script))) newerPage.setState({ ready: true });
+      });
+    });
+    // Browsers look for a newer one when a page is opened: this one may stay open for weeks.
+    document.addEventListener('visibilitychange', () => {
+      if (!document.hidden) registration.update().catch(() => {});
+    });
+  } catch {
+    // Where no service worker is allowed (private windows, no HTTPS), the page needs its server.
+  }
+}
+
+/** Whether the page, as the server has it now, begins with this script. */
+async function serverHas(script: string): Promise<boolean> {
+  try {
+    const page = await fetch('./', { cache: 'no-cache' });
+    return !page.ok || (await page.text()).includes(script.slice(script.lastIndexOf('/')));
+  } catch {
+    return true;
+  }
+}

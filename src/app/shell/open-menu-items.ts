@@ -1,0 +1,19 @@
+import { newSheet } from '../../stage/editor/sheet.ts';
+import type { Translate } from '../../base/i18n/text.ts';
+import type { MenuItem } from '../../base/ui/Menu.tsx';
+import { scenarioHash } from '../../run/persistence/route.ts';
+
+/** The ways to another network, which both menus of the bar offer. */
+export function elsewhere(text: Translate, openFile: () => void): readonly MenuItem[] {
+  return [
+    {
+      id: 'sheet',
+      name: text('app.draw'),
+      icon: 'pen',
+      separated: true,
+      act: () => location.assign(scenarioHash(newSheet())),
+    },
+    { id: 'file', name: text('app.open-file'), icon: 'open', act: openFile },
+    { id: 'gallery', name: text('app.all-scenarios'), icon: 'network', act: () => location.assign('#/') },
+  ];
+}

@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react';
+import { useLanguage } from '../../base/i18n/text.ts';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import type { Session } from '../../run/state/types.ts';
+import { preferences } from '../../base/preferences/preferences.ts';
+import type * as Around from './deferred-ui.ts';
+import { greets } from './greeting.ts';
+
+type Props = { readonly session: Session };
+
+const nothing = (): null => null;
+
+/** Keeps the places of what stands around the first picture, so that nothing moves when it comes. */
+export const blank: typeof Around = {
+  Bar: () => <header className="bar" />,
+  Caption: FirstWords,
+  Drawer,
+  DrawerOpener: nothing,
+  Hello: ({ session, className }) =>
+    preferences.getState().greeted || !greets(session.store.getState()) ? null : (
+      <div className={`hello ${className}`}>
+        <span className="ib" />
+      </div>
+    ),
+  Inspector: ({ session }) => (session.store.getState().selection ? <section className="inspector only-desk" /> : null),
+  keepRun: () => () => {},
+  mountGestures: () => () => {},
+  mountKeyboard: () => () => {},
+  showNow: () => () => {},
+  StageChips: nothing,
+  StageKey: nothing,
+  StageTable: nothing,
+  StageTools: nothing,
+  Transport: () => <footer className="transport" />,
+};
+
+/** Most runs open with these words. */
+function FirstWords({ session }: Props): ReactNode {
+  const { recorded, scenario } = session.store.getState().info;
+  const words = scenario.text[useLanguage()];
+  return (
+    <div className="caption">
+      <div className="say">
+        {recorded ? null : (
+          <>
+            <p>{words.try}</p>
+            <div className="why">
+              <span>{words.watch}</span>
+            </div>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Drawer({ session }: Props): ReactNode {
+  const phone = useMedia(PHONE);
+  return phone || session.store.getState().drawer !== 'closed' ? <div className="drawer" /> : null;
+}

@@ -1,0 +1,51 @@
+import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { bringSoon } from '../../base/i18n/text.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import type { Session } from '../../run/state/types.ts';
+import type * as Around from './deferred-ui.ts';
+import { blank } from './placeholders.tsx';
+
+const parts = createStore<{ readonly around: typeof Around }>(() => ({ around: blank }));
+
+/**
+ * What stands around the picture of a run. It is loaded when the first picture has been drawn: until then its places
+ * are kept free.
+ */
+export function useAround({ player, store }: Session): typeof Around {
+  const around = useStore(parts, (state) => state.around);
+  const isThere = around !== blank;
+  useEffect(() => {
+    if (isThere) return undefined;
+    const load = async (): Promise<void> => {
+      const [loaded] = await Promise.all([insist(() => import('./deferred-ui.ts')), bringSoon()]);
+      parts.setState({ around: loaded });
+    };
+    // The stage hears of a picture first, and has drawn it when this task is over.
+    let stop = (): void => {};
+    const pictured = (): void => {
+      stop();
+      setTimeout(load);
+    };
+    // What tells a story also leads to its first picture.
+    if (player.frame() || store.getState().story) pictured();
+    else stop = player.onFrame(pictured);
+    return () => stop();
+  }, [isThere, player, store]);
+  useEarlyKeys(isThere);
+  return around;
+}
+
+/** Keys that are pressed before anything listens to them are pressed again as soon as it does. */
+function useEarlyKeys(isListening: boolean): void {
+  const early = useRef<readonly KeyboardEvent[]>([]);
+  useEffect(() => {
+    for (const press of early.current) press.target?.dispatchEvent(new KeyboardEvent(press.type, press));
+    early.current = [];
+    if (isListening) return undefined;
+    const keep = (press: KeyboardEvent): void => void (early.current = [...early.current, press]);
+    addEventListener('keydown', keep);
+    return () => removeEventListener('keydown', keep);
+  }, [isListening]);
+}

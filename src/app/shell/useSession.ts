@@ -1,0 +1,184 @@
+import { useCallback, useEffect, useRef, useState } from 'react';
+import type { Answer, BranchId, Problem, Recorded } from '../../../workers/service/contract.ts';
+import type { JsonObject } from '../../../workers/core/util/json.ts';
+import type { Runs, Scenario } from '../../../workers/core/model/scenario.ts';
+import { bringProtocols } from '../../base/i18n/text.ts';
+import type * as Beside from '../../panels/compare/beside.ts';
+import { firstPage } from '../../panels/drawer/pages.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import type { SimulatorClient } from '../../run/worker/client.ts';
+import type { Pair } from '../../run/session/pair.ts';
+import { createSession, type OpenSession } from '../../run/session/session.ts';
+import type { Source } from '../../run/state/source.ts';
+import type { Session } from '../../run/state/types.ts';
+import { preferences } from '../../base/preferences/preferences.ts';
+
+export type Opened =
+  | { readonly kind: 'opening' }
+  | { readonly kind: 'open'; readonly session: OpenSession; readonly pair: Pair | null }
+  | { readonly kind: 'refused'; readonly problem: Problem }
+  | { readonly kind: 'failed'; readonly reason: string };
+
+/** How a second run comes to stand beside the one that is open, and goes. */
+export type Comparing = {
+  /** @param runs what the second one runs on the same network, where that is something else */
+  readonly compare: (set: JsonObject, runs?: Runs) => Promise<void>;
+  /** The same run as it went in another branch. */
+  readonly compareBranch: (branch: BranchId) => Promise<void>;
+  /** The focused one of two runs goes on alone. */
+  readonly separate: () => void;
+};
+
+/** Opens a run for as long as the component is there, with a second one beside it where its scenario has one. */
+export function useSession(
+  client: SimulatorClient,
+  source: Source,
+): Opened & Comparing & { readonly stop: () => void } {
+  const [opened, setOpened] = useState<Opened>({ kind: 'opening' });
+  /** What is to be closed: with it goes the run beside it. */
+  const current = useRef<Session | null>(null);
+  const comparing = useRef(false);
+  const stopped = useRef(false);
+  /** Ends the opening early: the run is shown as far as it has been computed. */
+  const stop = useCallback((): void => {
+    stopped.current = true;
+    client.simulator.stop('run').catch(() => {});
+  }, [client]);
+  useEffect(() => {
+    let left = false;
+    stopped.current = false;
+    const begin = async (): Promise<void> => {
+      await client.restart();
+      if (left) return;
+      const answer = await createSession(client, source, { bring: bringWordsOf });
+      if (answer.ok) await bringWordsOf(answer.value.store.getState().info.scenario);
+      if (!answer.ok) return setOpened({ kind: 'refused', problem: answer.problem });
+      const session = answer.value;
+      if (left) return session.close();
+      current.current = session;
+      rememberDrawer(session);
+      const pair = await besideFrom(session, source);
+      const keeping = source.kind === 'file' ? await insist(() => import('../../run/persistence/kept-run.ts')) : null;
+      if (!left) await keeping?.keepOpened(session, pair);
+      if (stopped.current && !left) await session.stay();
+      if (left) pair?.end(session);
+      else setOpened({ kind: 'open', session, pair });
+    };
+    begin().catch((error: unknown) => {
+      if (!left) setOpened({ kind: 'failed', reason: error instanceof Error ? error.message : String(error) });
+    });
+    return () => {
+      left = true;
+      stop();
+      current.current?.close();
+      current.current = null;
+    };
+  }, [client, source, stop]);
+  const stand = useCallback(
+    async (open: (session: OpenSession, module: typeof Beside) => Promise<Answer<Pair>>): Promise<void> => {
+      if (opened.kind !== 'open' || opened.pair || comparing.current) return;
+      comparing.current = true;
+      const opening = beside(opened.session, (module) => open(opened.session, module));
+      const pair = await opened.session.player.playback.during(opening).finally(() => {
+        comparing.current = false;
+      });
+      // Whoever has gone elsewhere meanwhile leaves nothing behind.
+      if (current.current !== opened.session) pair?.end(opened.session);
+      else if (pair) setOpened({ ...opened, pair });
+    },
+    [opened],
+  );
+  const compare = useCallback(
+    (set: JsonObject, runs?: Runs) => stand((session, { openBeside }) => openBeside(session, set, runs)),
+    [stand],
+  );
+  const compareBranch = useCallback(
+    (branch: BranchId) => stand((session, { openBranchBeside }) => openBranchBeside(session, branch)),
+    [stand],
+  );
+  const separate = useCallback((): void => {
+    if (opened.kind !== 'open' || !opened.pair) return;
+    const { focused } = opened.pair.store.getState();
+    opened.pair.end();
+    if (focused !== opened.session) rememberDrawer(focused);
+    current.current = focused;
+    setOpened({ kind: 'open', session: focused, pair: null });
+  }, [opened]);
+  return { ...opened, compare, compareBranch, separate, stop };
+}
+
+/**
+ * The run that belongs beside one that has just been opened: what was recorded with it, or what its scenario compares
+ * it with.
+ */
+async function besideFrom(session: OpenSession, source: Source): Promise<Pair | null> {
+  const {
+    scenario: { opening },
+    recorded,
+  } = session.store.getState().info;
+  const second = recorded && secondOf(recorded, source);
+  if (second) return beside(session, ({ openRecordedBeside }) => openRecordedBeside(session, second));
+  const set = recorded ? undefined : opening.beside;
+  return set ? beside(session, ({ openBeside }) => openBeside(session, set)) : null;
+}
+
+function secondOf(recorded: Recorded, source: Source): Source | null {
+  if (recorded.beside) return { kind: 'recording', recording: recorded.beside };
+  return source.kind === 'link' && source.beside !== undefined
+    ? { kind: 'link', link: source.beside, scenario: source.scenario }
+    : null;
+}
+
+/** What the protocols of a run say and how they look. */
+function bringWordsOf({ processes }: Scenario): Promise<void> {
+  return bringProtocols(processes.map(({ protocol }) => protocol));
+}
+
+/**
+ * Opens a second run beside a session. What is needed for it is loaded when it is wanted. The session says what is
+ * wrong with it.
+ */
+async function beside(
+  session: OpenSession,
+  open: (module: typeof Beside) => Promise<Answer<Pair>>,
+): Promise<Pair | null> {
+  const module = await insist(() => import('../../panels/compare/beside.ts'));
+  try {
+    const answer = await open(module);
+    if (answer.ok) {
+      // What somebody has drawn looks the same in both.
+      const { info, positions } = session.store.getState();
+      if (info.scenario.runs) {
+        answer.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
+      }
+      // It may run other protocols than the first.
+      await Promise.all(answer.value.runs.map(({ store }) => bringWordsOf(store.getState().info.scenario)));
+      return answer.value;
+    }
+    session.store.setState({ problem: answer.problem });
+  } catch (error) {
+    // A worker that died has been told of.
+    if (session.store.getState().stoppedAt === null) throw error;
+  }
+  return null;
+}
+/**
+ * The drawer comes back as it was left in the last scenario of the same family. Where none was, charts are there to be
+ * read.
+ */
+function rememberDrawer(session: Session): void {
+  const { store } = session;
+  const { charts = false, activity = false, scenario } = store.getState().info;
+  const { family } = scenario;
+  const before =
+    preferences.getState().drawers[family] ??
+    ((charts || activity || scenario.opening.beside) && matchMedia(ROOMY).matches ? firstPage(session) : undefined);
+  // A story is told by the stage alone.
+  if (before && !store.getState().story) store.setState({ drawer: before });
+  store.subscribe(({ drawer }, last) => {
+    if (drawer !== last.drawer) preferences.setState(({ drawers }) => ({ drawers: { ...drawers, [family]: drawer } }));
+  });
+}
+
+/** Where the drawer leaves the stage room enough. */
+const ROOMY = '(min-height: 641px)';

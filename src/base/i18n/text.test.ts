@@ -1,0 +1,88 @@
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { setPreference } from '../preferences/preferences.ts';
+import { slotText, type Names } from './names.ts';
+import { bringSoon, followLanguage, hasText, onLanguage, plainOf, setLanguage, translate } from './text.ts';
+
+// Another file may have brought all texts already.
+vi.hoisted(() => void vi.resetModules());
+
+await bringSoon();
+
+const names: Names = { node: (id) => ({ n1: 'DNVR', n2: 'KSCY' })[id] ?? id, link: () => 'Denver–Kansas City' };
+
+beforeEach(async () => {
+  await setLanguage('en');
+});
+
+describe('a text', () => {
+  test('has its slots filled, its marks taken out, and ids told by their names', () => {
+    expect(translate('caption.receive', { node: 'n1', from: 'n2', message: 'LSA' }, names)).toBe(
+      'DNVR receives LSA from KSCY.',
+    );
+  });
+
+  test('never makes markup of what stands in a slot', () => {
+    expect(translate('caption.request', { node: '<b>x</b>', request: '<h>{node}</h>' })).toBe(
+      '<b>x</b> receives a client request: <h>{node}</h>.',
+    );
+  });
+
+  test('has words that agree with a number or with the length of a list', () => {
+    const sizes = [0, 1, 2, '1', '1,000'].map((bytes) =>
+      plainOf('<b>{bytes}</b> {bytes:byte|bytes}', { bytes }, names),
+    );
+    expect(sizes).toEqual(['0 bytes', '1 byte', '2 bytes', '1 byte', '1,000 bytes']);
+    const lists = [[], ['n1'], ['n1', 'n2']].map((nodes) => plainOf('{nodes:voter|voters}: {nodes}', { nodes }, names));
+    expect(lists).toEqual(['voters: –', 'voter: DNVR', 'voters: DNVR, KSCY']);
+  });
+
+  test('has a singular of its own in English, and none in Chinese, which the document says when it is there', async () => {
+    expect(translate('stage.chip.hold', { count: 1 })).toBe('1 invariant holds');
+    expect(translate('stage.chip.hold', { count: 3 })).toBe('3 invariants hold');
+    const root = { lang: '' };
+    await followLanguage(root);
+    setPreference('language', 'zh');
+    expect(root.lang).toBe('en');
+    await new Promise<void>((changed) => void onLanguage(changed));
+    expect(root.lang).toBe('zh-Hans');
+    expect(translate('stage.chip.hold', { count: 1 })).toBe('1 条不变式成立');
+  });
+
+  test('of a problem comes when it is first wanted', async () => {
+    const come = new Promise<void>((resolve) => {
+      const stop = onLanguage(() => {
+        stop();
+        resolve();
+      });
+    });
+    expect(translate('file.empty')).toBe('');
+    await come;
+    expect(translate('file.empty')).toBe('The file is empty.');
+  });
+
+  test('that does not exist is known not to', () => {
+    expect(hasText('caption.receive')).toBe(true);
+    expect(hasText('caption.nothing-of-the-kind')).toBe(false);
+  });
+});
+
+describe('what stands in a slot', () => {
+  test('shows itself when it is missing, so that it is found', () => {
+    expect(slotText('via', {}, names)).toBe('{via}');
+  });
+
+  test('is a list of names where it holds several nodes', () => {
+    expect(slotText('nodes', { nodes: ['n1', 'n2'] }, names)).toBe('DNVR, KSCY');
+  });
+
+  test('is a number with as many digits as a person reads', () => {
+    expect(['took', 'count'].map((slot) => slotText(slot, { took: 178.49939, count: 65_535 }, names))).toEqual([
+      '178.5',
+      '65535',
+    ]);
+  });
+
+  test('is a link by the places that it joins', () => {
+    expect(slotText('link', { link: 'l7' }, names)).toBe('Denver–Kansas City');
+  });
+});

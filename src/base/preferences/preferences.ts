@@ -1,0 +1,152 @@
+import { useStore } from 'zustand';
+import { createJSONStorage, persist, type StateStorage } from 'zustand/middleware';
+import { createStore } from 'zustand/vanilla';
+import type { SessionState } from '../../run/state/types.ts';
+
+export type Theme = 'light' | 'dark' | 'system';
+export type Language = 'en' | 'zh';
+
+/** What a person has chosen for every run: kept on this machine, never part of a run. */
+export type Preferences = {
+  readonly theme: Theme;
+  readonly language: Language;
+  /** Whether keys without ⌘ or Ctrl do something (WCAG 2.1.4: they can be turned off). */
+  readonly singleKeys: boolean;
+  /** Words large enough for the back row. */
+  readonly large: boolean;
+  /** Somebody has been here before. */
+  readonly greeted: boolean;
+  /** The columns of the list of packets, where others than the usual ones were chosen. */
+  readonly columns: readonly string[] | null;
+  /** The drawer as it was left, for each family of scenarios. */
+  readonly drawers: { readonly [family: string]: SessionState['drawer'] };
+};
+
+/** Chinese for whoever's browser asks for it, otherwise English. */
+function languageOfBrowser(): Language {
+  return globalThis.navigator?.language?.startsWith('zh') ? 'zh' : 'en';
+}
+
+const KEY = 'netsplit.preferences';
+
+/** Where storage is refused or full, a choice holds until the page is closed. */
+const storage: StateStorage = {
+  getItem: (name) => tried(() => localStorage.getItem(name)),
+  setItem: (name, value) => tried(() => localStorage.setItem(name, value)),
+  removeItem: (name) => tried(() => localStorage.removeItem(name)),
+};
+
+function tried<Value>(use: () => Value): Value | null {
+  try {
+    return use();
+  } catch {
+    return null;
+  }
+}
+
+const themes: readonly unknown[] = ['light', 'dark', 'system'] satisfies Theme[];
+const languages: readonly unknown[] = ['en', 'zh'] satisfies Language[];
+const drawers = {
+  closed: true,
+  search: true,
+  activity: true,
+  streams: true,
+  charts: true,
+  logs: true,
+  moments: true,
+  layers: true,
+  spacetime: true,
+  operations: true,
+  events: true,
+  branches: true,
+  checks: true,
+  metrics: true,
+  packets: true,
+} satisfies Record<SessionState['drawer'], true>;
+
+/** What is stored may be damaged, or of another version: what this one does not know is left out. */
+function soundOf(stored: unknown): Partial<Preferences> {
+  if (typeof stored !== 'object' || stored === null) return {};
+  const {
+    theme,
+    language,
+    singleKeys,
+    large,
+    greeted,
+    columns,
+    drawers: left,
+  }: { readonly [Name in keyof Preferences]?: Preferences[Name] | null } = stored;
+  return {
+    ...(theme && themes.includes(theme) && { theme }),
+    ...(language && languages.includes(language) && { language }),
+    ...(typeof singleKeys === 'boolean' && { singleKeys }),
+    ...(typeof large === 'boolean' && { large }),
+    ...(typeof greeted === 'boolean' && { greeted }),
+    ...(Array.isArray(columns) && { columns: columns.map(String) }),
+    ...(left && {
+      drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => Object.hasOwn(drawers, drawer))),
+    }),
+  };
+}
+
+export const preferences = createStore<Preferences>()(
+  persist<Preferences>(
+    () => ({
+      theme: 'system',
+      language: languageOfBrowser(),
+      singleKeys: true,
+      large: false,
+      greeted: false,
+      columns: null,
+      drawers: {},
+    }),
+    {
+      name: KEY,
+      version: 1,
+      storage: createJSONStorage(() => storage),
+      merge: (stored, current) => ({ ...current, ...soundOf(stored) }),
+    },
+  ),
+);
+
+/** What is chosen in another tab holds in this one too: otherwise each would write over the other's choices. */
+export function followOtherTabs(): void {
+  window.addEventListener('storage', ({ key }) => {
+    if (key === KEY) void preferences.persist.rehydrate();
+  });
+}
+
+/** One of the preferences, in a React component. */
+export function usePreference<Name extends keyof Preferences>(name: Name): Preferences[Name] {
+  return useStore(preferences, (state) => state[name]);
+}
+
+export function setPreference<Name extends keyof Preferences>(name: Name, value: Preferences[Name]): void {
+  preferences.setState({ [name]: value } as Pick<Preferences, Name>);
+}
+
+/** The name under which `public/theme.js` looks before the first paint. */
+const THEME_KEY = 'netsplit.theme';
+
+/**
+ * Keeps the document's theme and size as they are preferred: `data-theme` (none: the system's) and `data-size` on the
+ * root element.
+ */
+export function applyPreferences(root: HTMLElement): () => void {
+  const apply = ({ theme, large }: Preferences): void => {
+    root.dataset['size'] = large ? 'large' : 'usual';
+    if (theme === 'system') delete root.dataset['theme'];
+    else root.dataset['theme'] = theme;
+    try {
+      if (theme === 'system') localStorage.removeItem(THEME_KEY);
+      else localStorage.setItem(THEME_KEY, theme);
+    } catch {
+      // Storage is refused: the choice holds until the page is closed.
+    }
+  };
+  apply(preferences.getState());
+  // Even the same values, written again, have the browser find the styles of the whole page anew.
+  return preferences.subscribe((now, before) => {
+    if (now.theme !== before.theme || now.large !== before.large) apply(now);
+  });
+}

@@ -1,0 +1,20 @@
+import { Suspense, type ReactNode } from 'react';
+import type { MenuProps } from './MenuList.tsx';
+import { part } from './lazy-component.tsx';
+import './kit.css';
+
+export type { MenuItem } from './MenuList.tsx';
+
+const MenuList = part(
+  () => import('./MenuList.tsx'),
+  (module) => module.MenuList,
+);
+
+/** A menu, open as long as it is mounted. The first picture does without it. */
+export function Menu(props: MenuProps): ReactNode {
+  return (
+    <Suspense>
+      <MenuList {...props} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,11 @@
+/**
+ * What is read at most, as `workers/io/scenarios` has it: said beforehand, and larger files refused before they are read.
+ */
+export const limits = {
+  bytes: 20_000_000,
+  savedBytes: 400_000_000,
+  captureBytes: 64_000_000,
+  packets: 100_000,
+  nodes: 5_000,
+  links: 20_000,
+} as const;

@@ -1,0 +1,31 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { awaited, bring, insist, MissingPart, tryAgain } from './lazy-import.ts';
+
+beforeEach(() => {
+  vi.stubGlobal('location', { pathname: '/' });
+  vi.stubGlobal('fetch', async () => new Response());
+});
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+test('a part that cannot be had says whether the server answers', async () => {
+  const load = (): Promise<never> => Promise.reject(new TypeError('Importing a module script failed.'));
+  await expect(bring(load)).rejects.toMatchObject({ name: 'MissingPart', answers: true });
+  vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Load failed')));
+  await expect(bring(load)).rejects.toMatchObject({ name: 'MissingPart', answers: false });
+});
+
+test('who insists waits until a person has had it tried again', async () => {
+  let server = false;
+  const wanted = insist(async () => {
+    if (!server) throw new TypeError('Importing a module script failed.');
+    return 'the part';
+  });
+  await vi.waitUntil(() => awaited.getState().length > 0);
+  expect(awaited.getState()[0]?.part).toBeInstanceOf(MissingPart);
+  server = true;
+  tryAgain();
+  expect(await wanted).toBe('the part');
+  expect(awaited.getState()).toEqual([]);
+});

@@ -1,9 +1,0 @@
-import type { RefObject } from 'react';
-import { useMeasured } from '../kit/useMeasured.ts';
-
-const heightOf = (box: HTMLElement): number => box.clientHeight;
-
-/** The height of an element in px, without what scrolls beyond it, kept up to date. */
-export function useHeight(element: RefObject<HTMLElement | null>): number {
-  return useMeasured(element, heightOf, 0);
-}

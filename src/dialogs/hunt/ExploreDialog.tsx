@@ -1,0 +1,190 @@
+import { useEffect, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Allowance } from '../../../workers/core/model/scenario.ts';
+import { invariantLine, invariantText } from '../../run/checks/violations.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import { hasText, useText } from '../../base/i18n/text.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { Dialog } from '../../base/ui/Dialog.tsx';
+import type { Session } from '../../run/state/types.ts';
+import { explore, unexplored, type ExploreState } from './explorer.ts';
+import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
+import { useSearch, whole } from './search.ts';
+import { SearchForm } from './SearchForm.tsx';
+
+/** What is asked for before exploring. */
+type Asked = { readonly most: string; readonly allowance: Allowance; readonly off: readonly string[] };
+
+/** A million states of a small cluster take some 300 MB. */
+const STATES_MAX = 1_000_000;
+
+const faults = ['losses', 'duplicates', 'crashes'] as const;
+const counts = [0, 1, 2, 3] as const;
+
+/** Visits every state that the scenario can reach, and opens the shortest run that violates a check. */
+export function ExploreDialog({
+  session,
+  close,
+}: {
+  readonly session: Session;
+  readonly close: () => void;
+}): ReactNode {
+  const text = useText();
+  const { scenario } = useStore(session.store, (state) => state.info);
+  const [asked, setAsked] = useState<Asked>({
+    most: '200000',
+    allowance: { losses: 0, duplicates: 0, crashes: 0, ...scenario.allows },
+    off: scenario.bugs,
+  });
+  const { state, start, stop } = useSearch<ExploreState>();
+  const most = whole(asked.most);
+  const protocols = [...new Set(scenario.processes.map(({ protocol }) => protocol))];
+
+  useEffect(() => session.player.pause(), [session]);
+
+  const begin = (): void => {
+    const request = { scenario: { ...scenario, bugs: [] }, bugs: asked.off, allowance: asked.allowance };
+    start(unexplored, (simulator, tell) =>
+      explore({ simulator, request, most: most ?? 1, now: () => performance.now(), tell }),
+    );
+  };
+  return (
+    <Dialog title={text('explore.title')} close={close}>
+      <p className="muted">{text('explore.what')}</p>
+      <p className="muted">{text('explore.limits')}</p>
+      {protocols.length > 1 ? <p role="alert">{text('explore.several', { protocols })}</p> : null}
+      <SearchForm
+        session={session}
+        close={close}
+        fields={<Form asked={asked} change={setAsked} />}
+        off={asked.off}
+        setOff={(off) => setAsked({ ...asked, off })}
+        state={state}
+        canStart={protocols.length === 1 && most !== null && most >= 1 && most <= STATES_MAX}
+        start={begin}
+        stop={stop}
+      >
+        {state ? <Progress state={state} most={most ?? 1} /> : null}
+      </SearchForm>
+    </Dialog>
+  );
+}
+
+function Form({ asked, change }: { readonly asked: Asked; readonly change: (asked: Asked) => void }): ReactNode {
+  const text = useText();
+  return (
+    <div className="huntseeds">
+      {faults.map((fault) => (
+        <label key={fault} className="pick">
+          {text(`explore.${fault}`)}
+          <select
+            value={asked.allowance[fault]}
+            onChange={({ target: { value } }) =>
+              change({ ...asked, allowance: { ...asked.allowance, [fault]: value === 'any' ? value : Number(value) } })
+            }
+          >
+            {counts.map((count) => (
+              <option key={count} value={count}>
+                {count}
+              </option>
+            ))}
+            {fault === 'duplicates' ? <option value="any">{text('explore.any')}</option> : null}
+          </select>
+        </label>
+      ))}
+      <label className="pick">
+        {text('explore.most', { most: formatCount(STATES_MAX) })}
+        <input
+          inputMode="numeric"
+          value={asked.most}
+          onChange={(event) => change({ ...asked, most: event.target.value })}
+        />
+      </label>
+    </div>
+  );
+}
+
+function Progress({ state, most }: { readonly state: ExploreState; readonly most: number }): ReactNode {
+  const text = useText();
+  const { explored, statesPerSecond, problem } = state;
+  if (problem) return <ProblemLine problem={problem} />;
+  const { states, transitions, depth } = explored ?? { states: 0, transitions: 0, depth: 0 };
+  const isDone = explored !== null && (explored.complete || explored.violations.length > 0);
+  return (
+    <>
+      <div className="huntprogress">
+        <progress max={most} value={isDone ? most : states} aria-label={text('explore.progress')} />
+        <output>
+          {text('explore.done', {
+            states: formatCount(states),
+            transitions: formatCount(transitions),
+            depth,
+            rate: formatCount(Math.round(statesPerSecond)),
+          })}{' '}
+          <Verdict state={state} />
+        </output>
+      </div>
+      <Properties state={state} />
+      <Found state={state} />
+    </>
+  );
+}
+
+/** What is known where no check was violated. */
+function Verdict({ state: { phase, explored } }: { readonly state: ExploreState }): ReactNode {
+  const text = useText();
+  if (phase !== 'over' || !explored || explored.violations.length > 0) return null;
+  if (explored.always.length + explored.eventually.length === 0) return text('explore.unchecked');
+  // States of the last step are not all there yet.
+  return explored.complete ? text('explore.complete') : text('explore.more', { depth: explored.depth - 1 });
+}
+
+/**
+ * Which checks were judged, since those that need a run's past are not; and what can happen, of the notes that have a
+ * text `KEY.reached`.
+ */
+function Properties({ state: { phase, explored } }: { readonly state: ExploreState }): ReactNode {
+  const text = useText();
+  if (phase !== 'over' || !explored || explored.violations.length > 0) return null;
+  const reached = Object.entries(explored.first).filter(([note]) => hasText(`${note}.reached`));
+  return (
+    <ul className="huntproperties">
+      {explored.always.map((name) => (
+        <li key={name}>
+          <b>{text('explore.always')}</b>
+          {invariantText(name, text)}
+        </li>
+      ))}
+      {explored.eventually.map((name) => (
+        <li key={name}>
+          <b>{text('explore.eventually')}</b>
+          {invariantText(name, text)}
+        </li>
+      ))}
+      {reached.map(([note, depth]) => (
+        <li key={note}>
+          <b>{text('explore.sometimes')}</b>
+          {text('explore.first', { what: text(`${note}.reached`), depth })}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Found({ state: { phase, explored, found } }: { readonly state: ExploreState }): ReactNode {
+  const text = useText();
+  const violation = explored?.violations[0];
+  if (!violation) return null;
+  const line = invariantLine(violation.invariant);
+  return (
+    <div className="huntfound">
+      <p>
+        <b>{text('explore.found', { count: violation.depth })}</b>
+      </p>
+      <p>
+        <Text id={line.key} args={line.args} />
+      </p>
+      {phase === 'over' ? <p className="muted">{text(found ? 'explore.told' : 'explore.untold')}</p> : null}
+    </div>
+  );
+}

@@ -1,0 +1,149 @@
+import { useEffect, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Counterexample, HuntRequest } from '../../../workers/service/contract.ts';
+import { faultKinds, survivableFaults, type FaultKind } from '../../../workers/core/model/fault.ts';
+import { invariantLine } from '../../run/checks/violations.ts';
+import { formatCount, formatInstant } from '../../base/i18n/format.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { Dialog } from '../../base/ui/Dialog.tsx';
+import type { Session } from '../../run/state/types.ts';
+import { atStart, hunt, type HuntState } from './hunter.ts';
+import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
+import { useSearch, whole } from './search.ts';
+import { SearchForm } from './SearchForm.tsx';
+
+/** What is asked for before a hunt. */
+type Asked = {
+  readonly first: string;
+  readonly count: string;
+  readonly faults: readonly FaultKind[];
+  readonly off: readonly string[];
+};
+
+const COUNT_MAX = 100_000;
+
+/** Tries many seeds of the scenario with random faults, and opens the tape of the first that fails. */
+export function HuntDialog({ session, close }: { readonly session: Session; readonly close: () => void }): ReactNode {
+  const text = useText();
+  const { scenario } = useStore(session.store, (state) => state.info);
+  const [asked, setAsked] = useState<Asked>({ first: '1', count: '200', faults: survivableFaults, off: scenario.bugs });
+  const [total, setTotal] = useState(0);
+  const { state, start, stop } = useSearch<HuntState>();
+
+  useEffect(() => session.player.pause(), [session]);
+
+  const begin = (): void => {
+    const request: HuntRequest = { scenario: { ...scenario, bugs: [] }, bugs: asked.off, faults: asked.faults };
+    const [first, count] = [whole(asked.first) ?? 1, whole(asked.count) ?? 1];
+    setTotal(count);
+    start(atStart, (simulator, tell) => hunt({ simulator, request, first, count, now: () => performance.now(), tell }));
+  };
+  return (
+    <Dialog title={text('hunt.title')} close={close}>
+      <p className="muted">{text('hunt.what')}</p>
+      <SearchForm
+        session={session}
+        close={close}
+        fields={<Form asked={asked} change={setAsked} />}
+        off={asked.off}
+        setOff={(off) => setAsked({ ...asked, off })}
+        state={state}
+        canStart={isValid(asked)}
+        start={begin}
+        stop={stop}
+      >
+        {state ? <Progress state={state} total={total} /> : null}
+        {state?.found && state.failure ? <Found state={state} found={state.found} /> : null}
+      </SearchForm>
+    </Dialog>
+  );
+}
+
+function isValid({ first, count }: Asked): boolean {
+  const seeds = whole(count);
+  return whole(first) !== null && seeds !== null && seeds >= 1 && seeds <= COUNT_MAX;
+}
+
+function Form({ asked, change }: { readonly asked: Asked; readonly change: (asked: Asked) => void }): ReactNode {
+  const text = useText();
+  const { faults } = asked;
+  const turn = (kind: FaultKind): void =>
+    change({ ...asked, faults: faultKinds.filter((other) => faults.includes(other) !== (other === kind)) });
+  return (
+    <>
+      <div className="huntseeds">
+        <label className="pick">
+          {text('hunt.seeds')}
+          <input
+            inputMode="numeric"
+            value={asked.count}
+            onChange={(event) => change({ ...asked, count: event.target.value })}
+          />
+        </label>
+        <label className="pick">
+          {text('hunt.first')}
+          <input
+            inputMode="numeric"
+            value={asked.first}
+            onChange={(event) => change({ ...asked, first: event.target.value })}
+          />
+        </label>
+      </div>
+      <fieldset className="plain faults">
+        <legend>{text('hunt.faults')}</legend>
+        {faultKinds.map((kind) => (
+          <label key={kind} className="fault">
+            <input type="checkbox" checked={faults.includes(kind)} onChange={() => turn(kind)} />
+            <span>{text(`hunt.fault.${kind}`)}</span>
+          </label>
+        ))}
+      </fieldset>
+    </>
+  );
+}
+
+function Progress({ state, total }: { readonly state: HuntState; readonly total: number }): ReactNode {
+  const text = useText();
+  const { phase, done, seedsPerSecond, failure, unknown, halted, problem } = state;
+  const args = {
+    done: formatCount(done),
+    total: formatCount(total),
+    rate: seedsPerSecond < 10 ? seedsPerSecond.toFixed(1) : formatCount(Math.round(seedsPerSecond)),
+  };
+  return (
+    <div className="huntprogress">
+      <progress max={total} value={failure ? total : done} aria-label={text('hunt.progress')} />
+      <output>
+        {text('hunt.done', args)} {phase === 'over' && !failure && !problem ? text('hunt.nothing') : ''}
+        {unknown > 0 ? ` ${text('hunt.unknown', { count: unknown })}` : ''}
+        {halted > 0 ? ` ${text('hunt.halted', { count: halted })}` : ''}
+      </output>
+      {problem ? <ProblemLine problem={problem} /> : null}
+    </div>
+  );
+}
+
+/** What was found, and how small it is by now. */
+function Found({ state, found }: { readonly state: HuntState; readonly found: Counterexample }): ReactNode {
+  const text = useText();
+  const { failure, phase } = state;
+  if (!failure) return null;
+  const line = invariantLine(failure.invariant);
+  const { interventions, events, scenario } = found.recording;
+  const own = scenario.interventions.length;
+  return (
+    <div className="huntfound">
+      <p>
+        <b>{text('hunt.found', { seed: failure.seed, time: formatInstant(found.time) })}</b>
+      </p>
+      <p>
+        <Text id={line.key} args={line.args} />
+      </p>
+      <output className="muted">
+        {text('hunt.size', { count: interventions.length - own, events: formatCount(events) })}{' '}
+        {phase === 'shrinking' ? text('hunt.shrinking') : ''}
+      </output>
+    </div>
+  );
+}

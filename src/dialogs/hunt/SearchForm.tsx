@@ -1,0 +1,85 @@
+import { useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Counterexample } from '../../../workers/service/contract.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { RuleSwitches } from '../../panels/settings/RuleSwitches.tsx';
+import type { Session } from '../../run/state/types.ts';
+import { useOpener } from './search.ts';
+import '../../panels/settings/settings.css';
+import './hunt.css';
+
+type Props = {
+  readonly session: Session;
+  readonly close: () => void;
+  /** What this search can be told besides the rules. */
+  readonly fields: ReactNode;
+  /** The rules that are turned off. */
+  readonly off: readonly string[];
+  readonly setOff: (off: readonly string[]) => void;
+  /** Null before the first search. */
+  readonly state: { readonly phase: string; readonly found: Counterexample | null } | null;
+  readonly canStart: boolean;
+  readonly start: () => void;
+  readonly stop: () => void;
+  /** How far it has come, and what it has found. */
+  readonly children: ReactNode;
+};
+
+/** Starts and stops a search for violations, and opens what it found. */
+export function SearchForm({
+  session,
+  close,
+  fields,
+  off,
+  setOff,
+  state,
+  canStart,
+  start,
+  stop,
+  children,
+}: Props): ReactNode {
+  const text = useText();
+  const { bugs: rules = [] } = useStore(session.store, ({ info }) => info);
+  const open = useOpener(close);
+  const main = useRef<HTMLButtonElement>(null);
+  const running = state !== null && state.phase !== 'over';
+  const halt = (): void => {
+    main.current?.focus();
+    stop();
+  };
+  return (
+    <form
+      className="settings hunt"
+      onSubmit={(event) => {
+        event.preventDefault();
+        // The fields are disabled while it runs, and would lose the focus.
+        main.current?.focus();
+        if (!running) start();
+      }}
+    >
+      <fieldset className="plain" disabled={running}>
+        {fields}
+        <RuleSwitches rules={rules} off={off} change={setOff} />
+      </fieldset>
+      <div className="huntfoot">
+        {children}
+        <div className="dialogacts">
+          {running ? (
+            <button type="button" className="btn ghost" onClick={halt}>
+              {text('hunt.stop')}
+            </button>
+          ) : null}
+          {state?.found ? (
+            <button ref={main} type="button" className="btn primary" onClick={() => open(state.found)}>
+              {text('hunt.open')}
+            </button>
+          ) : (
+            <button ref={main} type="submit" className="btn primary" disabled={!canStart} aria-disabled={running}>
+              {text('hunt.start')}
+            </button>
+          )}
+        </div>
+      </div>
+    </form>
+  );
+}

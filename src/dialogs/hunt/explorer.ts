@@ -1,0 +1,70 @@
+/**
+ * Exploring in a worker of its own: further and further, until a check is violated, nothing is left, or enough states
+ * are known.
+ */
+import {
+  CONTRACT_VERSION,
+  type Counterexample,
+  type Explored,
+  type ExploreRequest,
+  type Problem,
+  type Simulator,
+} from '../../../workers/service/contract.ts';
+
+export type ExploreState = {
+  /** `over`: nothing is computed any more. */
+  readonly phase: 'exploring' | 'telling' | 'over';
+  readonly explored: Explored | null;
+  readonly statesPerSecond: number;
+  /** The shortest way to a violation, where it can be run. */
+  readonly found: Counterexample | null;
+  readonly problem: Problem | null;
+};
+
+export const unexplored: ExploreState = {
+  phase: 'exploring',
+  explored: null,
+  statesPerSecond: 0,
+  found: null,
+  problem: null,
+};
+
+/** The worker is asked for as many states as it finds in about this time (ms). */
+const PIECE_MILLISECONDS = 250;
+const PIECE_FIRST = 500;
+
+type Exploring = {
+  readonly simulator: Pick<Simulator, 'hello' | 'explore' | 'exploredWay'>;
+  readonly request: ExploreRequest;
+  /** So many states are enough. */
+  readonly most: number;
+  readonly now: () => number;
+  readonly tell: (state: ExploreState) => void;
+};
+
+/** It is stopped by taking its worker away. */
+export async function explore({ simulator, request, most, now, tell }: Exploring): Promise<void> {
+  let state = unexplored;
+  const become = (change: Partial<ExploreState>): void => {
+    state = { ...state, ...change };
+    tell(state);
+  };
+  // Until the worker answers, it explores nothing.
+  await simulator.hello(CONTRACT_VERSION);
+  const start = now();
+  let wanted = Math.min(PIECE_FIRST, most);
+  for (let asked: ExploreRequest | null = request; ; asked = null) {
+    const before = now();
+    const answer = await simulator.explore(asked, wanted);
+    if (!answer.ok) return become({ phase: 'over', problem: answer.problem });
+    const explored = answer.value;
+    const fresh = explored.states - (state.explored?.states ?? 0);
+    become({ explored, statesPerSecond: now() > start ? (1000 * explored.states) / (now() - start) : 0 });
+    if (explored.violations.length > 0) break;
+    if (explored.complete || explored.states >= most) return become({ phase: 'over' });
+    const piece = Math.max(1, Math.round((fresh * PIECE_MILLISECONDS) / Math.max(1, now() - before)));
+    wanted = Math.min(most, explored.states + piece);
+  }
+  become({ phase: 'telling' });
+  become({ phase: 'over', found: await simulator.exploredWay() });
+}

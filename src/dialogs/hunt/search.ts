@@ -1,0 +1,67 @@
+/** What every search for violations has: a worker of its own, and a way to open what was found. */
+import { use, useEffect, useRef, useState } from 'react';
+import type { Counterexample, Problem, Simulator } from '../../../workers/service/contract.ts';
+import { OpenRequestContext } from '../open/OpenFile.tsx';
+import { connect } from '../../run/worker/client.ts';
+import { startWorker } from '../../run/worker/start-worker.ts';
+
+type Searching = { readonly phase: string; readonly problem: Problem | null };
+
+type SearchControl<State> = {
+  readonly state: State | null;
+  readonly start: (first: State, search: (simulator: Simulator, tell: (state: State) => void) => Promise<void>) => void;
+  readonly stop: () => void;
+};
+
+/** A search that lives as long as the component, in a worker that dies with it. */
+export function useSearch<State extends Searching>(): SearchControl<State> {
+  const [state, setState] = useState<State | null>(null);
+  const end = useRef<() => void>(() => {});
+  useEffect(() => () => end.current(), []);
+  return {
+    state,
+    start(first, search) {
+      end.current();
+      const client = connect(() => startWorker('search'));
+      let over = false;
+      end.current = () => {
+        if (over) return;
+        over = true;
+        client.close();
+      };
+      setState(first);
+      const tell = (now: State): void => {
+        if (!over) setState(now);
+      };
+      search(client.simulator, tell).then(
+        () => end.current(),
+        () => setState((before) => before && { ...before, phase: 'over', problem: { key: 'open.failed', args: {} } }),
+      );
+    },
+    stop() {
+      end.current();
+      setState((before) => before && { ...before, phase: 'over' });
+    },
+  };
+}
+
+/** Opens a counterexample: by its link where it fits into one, so that the address can be passed on at once. */
+export function useOpener(close: () => void): (found: Counterexample | null) => void {
+  const openRequest = use(OpenRequestContext);
+  return (found) => {
+    if (!found) return;
+    close();
+    if (found.link !== null) location.hash = found.link;
+    else {
+      openRequest({
+        name: `${found.recording.scenario.id}.recording.json`,
+        bytes: new TextEncoder().encode(JSON.stringify(found.recording)),
+      });
+    }
+  };
+}
+
+/** A whole number that somebody typed; null where it is none. */
+export function whole(text: string): number | null {
+  return /^\d{1,15}$/.test(text.trim()) ? Number(text) : null;
+}

@@ -1,0 +1,136 @@
+import { useId, type ReactNode } from 'react';
+import type { GraphProtocol, GraphSummary, OpenFileRequest } from '../../../workers/service/contract.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { viewOf } from '../../base/protocols/appearance.ts';
+
+export type Choice = Omit<OpenFileRequest, 'name' | 'bytes'>;
+
+/** What is chosen before anybody has chosen. */
+export function firstChoice(summary: GraphSummary): Choice {
+  const cost = summary.costs.find((name) => /^(cost|weight|metric)$/i.test(name));
+  const protocol = summary.protocols.find((each) => fits(each, summary));
+  return {
+    ...(protocol && { protocol: protocol.name }),
+    ...(cost !== undefined && { cost, ...divisorOf(summary, protocol, cost) }),
+  };
+}
+
+function fits({ most = Infinity }: GraphProtocol, { nodes }: GraphSummary): boolean {
+  return nodes.length <= most;
+}
+
+/** Where only whole numbers are carried, others are divided and rounded. */
+function divisorOf(
+  { divisors }: GraphSummary,
+  protocol: GraphProtocol | undefined,
+  cost: string,
+): Pick<Choice, 'costDivide'> {
+  const divisor = protocol?.wholeCosts && Object.hasOwn(divisors, cost) ? divisors[cost] : undefined;
+  return divisor === undefined ? {} : { costDivide: divisor };
+}
+
+type Props = { readonly summary: GraphSummary; readonly choice: Choice; readonly choose: (choice: Choice) => void };
+
+/** What was read of a graph, and what should run on it with which costs. */
+export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const group = useId();
+  const { source, cost, costDivide } = choice;
+  const protocol = summary.protocols.find(({ name }) => name === choice.protocol);
+  const changeTo = (next: {
+    readonly protocol?: GraphProtocol;
+    readonly source?: string;
+    readonly cost?: string;
+  }): void => {
+    const whole = { protocol, source: source ?? '', cost: cost ?? '', ...next };
+    choose({
+      ...(whole.protocol && { protocol: whole.protocol.name }),
+      ...(whole.source !== '' && { source: whole.source }),
+      ...(whole.cost !== '' && { cost: whole.cost, ...divisorOf(summary, whole.protocol, whole.cost) }),
+    });
+  };
+  return (
+    <>
+      <Read summary={summary} cost={cost} />
+      <fieldset>
+        <legend>{text('open.protocol')}</legend>
+        {summary.protocols.map((each) => (
+          <label key={each.name} className="choice">
+            <input
+              type="radio"
+              name={group}
+              checked={protocol === each}
+              disabled={!fits(each, summary)}
+              onChange={() => changeTo({ protocol: each })}
+            />
+            <b>{viewOf(each.name)?.title?.[language] ?? each.name}</b>
+            <span className="muted">
+              {fits(each, summary)
+                ? text(`${each.name}.on-graphs`)
+                : text('open.most', { most: formatCount(each.most ?? 0) })}
+            </span>
+          </label>
+        ))}
+      </fieldset>
+      {protocol?.hasSource ? (
+        <label className="pick">
+          {text('open.source')}
+          <select value={source ?? ''} onChange={(event) => changeTo({ source: event.target.value })}>
+            <option value="">{text('open.source.first', { label: summary.nodes[0]?.label ?? '' })}</option>
+            {summary.nodes.map(({ id, label }) => (
+              <option key={id} value={id}>
+                {label}
+              </option>
+            ))}
+          </select>
+        </label>
+      ) : null}
+      <label className="pick">
+        {text('open.cost')}
+        <select value={cost ?? ''} onChange={(event) => changeTo({ cost: event.target.value })}>
+          <option value="">{text('open.cost.hop')}</option>
+          {summary.costs.map((name) => (
+            <option key={name} value={name}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      {costDivide === undefined ? null : (
+        <label className="pick">
+          {text('open.divide')}
+          <input
+            type="number"
+            min="0"
+            step="any"
+            required
+            defaultValue={costDivide}
+            key={cost}
+            onChange={(event) => choose({ ...choice, costDivide: event.target.valueAsNumber })}
+          />
+          <span className="muted">{text('open.divide.why')}</span>
+        </label>
+      )}
+    </>
+  );
+}
+
+/** What the file holds, and what is taken from it. */
+function Read({ summary, cost }: { readonly summary: GraphSummary; readonly cost: string | undefined }): ReactNode {
+  const text = useText();
+  const { nodes, links, places, oneWay } = summary;
+  const amountOf = (key: string, count: number): string => text(key, { count, amount: formatCount(count) });
+  const graph = text('open.graph', {
+    nodes: amountOf('open.graph.nodes', nodes.length),
+    links: amountOf('open.graph.links', links),
+  });
+  const costs = cost === undefined ? text('open.taken.hop') : text('open.taken.cost', { cost });
+  return (
+    <>
+      <p>{text('open.read', { graph, costs, places: text(places ? 'open.taken.places' : 'open.taken.no-places') })}</p>
+      {oneWay > 0 ? <p>{text('open.one-way', { count: oneWay })}</p> : null}
+    </>
+  );
+}

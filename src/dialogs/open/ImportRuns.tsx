@@ -1,0 +1,53 @@
+import { useState, type ReactNode } from 'react';
+import type { Simulator } from '../../../workers/service/contract.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { announceRuns, askForPersistence } from '../../run/persistence/run-list.ts';
+import { importRuns, type Imported } from '../../run/persistence/runs-file.ts';
+
+type Props = {
+  readonly file: File;
+  readonly count: number;
+  readonly simulator: Pick<Simulator, 'readRecording'>;
+  readonly close: () => void;
+};
+
+/** So many runs that were left out are named. */
+const NAMED_MAX = 5;
+
+/** A file of exported runs: they are added to the gallery. */
+export function ImportRuns({ file, count, simulator, close }: Props): ReactNode {
+  const text = useText();
+  const [state, setState] = useState<'asking' | 'adding' | 'failed' | Imported>('asking');
+  const add = async (): Promise<void> => {
+    setState('adding');
+    askForPersistence();
+    const imported = await importRuns(file, simulator).catch(() => 'failed' as const);
+    announceRuns();
+    if (imported === 'failed' || imported.count < count || imported.failures.length > 0) return setState(imported);
+    close();
+    location.hash = '#/';
+  };
+  return (
+    <>
+      <p>{text('open.runs', { count })}</p>
+      {state === 'failed' ? (
+        <p className="openproblem" role="alert">
+          {text('open.unreadable')}
+        </p>
+      ) : null}
+      {typeof state === 'object' ? (
+        <div className="openproblem" role="alert">
+          <p>{text('open.runs.some', { added: state.count, all: count })}</p>
+          {state.failures.slice(0, NAMED_MAX).map(({ line, problem }) => (
+            <p key={line}>{text('open.runs.line', { line, problem: text(problem.key, problem.args) })}</p>
+          ))}
+        </div>
+      ) : null}
+      <div className="dialogacts">
+        <button type="button" className="btn primary" disabled={state === 'adding'} onClick={() => void add()}>
+          {text(state === 'adding' ? 'open.opening' : 'open.run')}
+        </button>
+      </div>
+    </>
+  );
+}

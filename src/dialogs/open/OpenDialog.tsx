@@ -1,0 +1,177 @@
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import type { FileSummary, OpenFileRequest, Problem, Simulator } from '../../../workers/service/contract.ts';
+import { Progress } from '../../run/progress/Progress.tsx';
+import { formatCount } from '../../base/i18n/format.ts';
+import { bringProtocols, useText } from '../../base/i18n/text.ts';
+import { Dialog } from '../../base/ui/Dialog.tsx';
+import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
+import { countOfRuns } from '../../run/persistence/runs-file.ts';
+import { firstChoice, GraphChoices, type Choice } from './GraphChoices.tsx';
+import { ImportRuns } from './ImportRuns.tsx';
+import { limits } from '../../base/util/file-limits.ts';
+
+type Props = {
+  readonly file: File;
+  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress'>;
+  readonly open: (request: OpenFileRequest) => void;
+  readonly choose: () => void;
+  readonly close: () => void;
+};
+
+type Stage =
+  | { readonly kind: 'reading' }
+  | {
+      readonly kind: 'read';
+      readonly bytes: Uint8Array;
+      readonly summary: FileSummary;
+      readonly problem: Problem | null;
+      readonly opening: boolean;
+    }
+  | { readonly kind: 'runs'; readonly count: number }
+  | { readonly kind: 'refused'; readonly problem: Problem };
+
+/** What is in a file, and what should run on it. */
+export function OpenDialog({ file, simulator, open, choose, close }: Props): ReactNode {
+  const text = useText();
+  const [stage, setStage] = useState<Stage>({ kind: 'reading' });
+  const stopped = useRef(false);
+  const stop = (): void => {
+    stopped.current = true;
+    close();
+  };
+
+  useEffect(() => {
+    let current = true;
+    const start = async (): Promise<void> => {
+      const next = await read(file, simulator);
+      if (current) setStage(next);
+    };
+    void start();
+    return () => {
+      current = false;
+    };
+  }, [file, simulator]);
+
+  const run = async (choice: Choice): Promise<void> => {
+    if (stage.kind !== 'read') return;
+    setStage({ ...stage, problem: null, opening: true });
+    const whole = { name: file.name, bytes: stage.bytes, ...choice };
+    // A recording has been checked whole, and trying it would compute its branches twice.
+    const problem = stage.summary.kind === 'recording' ? null : await tryToOpen(whole, simulator);
+    if (stopped.current) return;
+    if (problem) return setStage({ ...stage, problem, opening: false });
+    close();
+    open(whole);
+  };
+
+  return (
+    <Dialog title={file.name} close={stop}>
+      {stage.kind === 'reading' ? <output>{text('open.reading')}</output> : null}
+      {stage.kind === 'refused' ? <Refusal problem={stage.problem} choose={choose} /> : null}
+      {stage.kind === 'runs' ? (
+        <ImportRuns file={file} count={stage.count} simulator={simulator} close={close} />
+      ) : null}
+      {stage.kind === 'read' ? (
+        <Choices summary={stage.summary} problem={stage.problem} opening={stage.opening} run={run} />
+      ) : null}
+      {stage.kind === 'reading' || (stage.kind === 'read' && stage.opening) ? (
+        <Progress simulator={simulator} task="read" stop={stop} />
+      ) : null}
+      <p className="muted">{text('open.limits', limitTexts())}</p>
+    </Dialog>
+  );
+}
+
+function limitTexts(): { readonly [slot: string]: string } {
+  const { bytes, savedBytes, nodes, links, captureBytes, packets } = limits;
+  return {
+    megabytes: formatCount(bytes / 1_000_000),
+    saved: formatCount(savedBytes / 1_000_000),
+    most: formatCount(nodes),
+    mostLinks: formatCount(links),
+    captured: formatCount(captureBytes / 1_000_000),
+    mostPackets: formatCount(packets),
+  };
+}
+
+async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promise<Stage> {
+  try {
+    const start = await file.slice(0, 100).text();
+    const count = countOfRuns(start);
+    if (count !== null) return { kind: 'runs', count };
+    // Refused before it is read: a film that was dropped by mistake must not fill the memory.
+    const maximum = start.trimStart().startsWith('{') ? limits.savedBytes : limits.captureBytes;
+    if (file.size > maximum) {
+      return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum } } };
+    }
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const answer = await simulator.summarize(file.name, bytes);
+    if (answer.ok && answer.value.kind === 'graph') {
+      await bringProtocols(answer.value.protocols.map(({ name }) => name));
+    }
+    return answer.ok
+      ? { kind: 'read', bytes, summary: answer.value, problem: null, opening: false }
+      : { kind: 'refused', problem: answer.problem };
+  } catch {
+    return { kind: 'refused', problem: { key: 'open.unreadable', args: {} } };
+  }
+}
+
+/** What is open is left only for a file that opens: it is tried first, and its run closed again. */
+async function tryToOpen(request: OpenFileRequest, simulator: Props['simulator']): Promise<Problem | null> {
+  try {
+    const answer = await simulator.openFile(request);
+    if (!answer.ok) return answer.problem;
+    await simulator.close(answer.value.run);
+    return null;
+  } catch {
+    return { key: 'open.failed', args: {} };
+  }
+}
+
+function Refusal({ problem, choose }: { readonly problem: Problem; readonly choose: () => void }): ReactNode {
+  const text = useText();
+  return (
+    <>
+      <ProblemLine problem={problem} />
+      <div className="dialogacts">
+        <button type="button" className="btn primary" onClick={choose}>
+          {text('open.another')}
+        </button>
+      </div>
+    </>
+  );
+}
+
+type ChoicesProps = {
+  readonly summary: FileSummary;
+  readonly problem: Problem | null;
+  readonly opening: boolean;
+  readonly run: (choice: Choice) => Promise<void>;
+};
+
+function Choices({ summary, problem, opening, run }: ChoicesProps): ReactNode {
+  const text = useText();
+  const [choice, setChoice] = useState<Choice>(() => (summary.kind === 'graph' ? firstChoice(summary) : {}));
+  return (
+    <form
+      className="filechoices"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void run(choice);
+      }}
+    >
+      {summary.kind === 'graph' ? (
+        <GraphChoices summary={summary} choice={choice} choose={setChoice} />
+      ) : (
+        <p>{text(`open.${summary.kind}`, { title: summary.title })}</p>
+      )}
+      {problem ? <ProblemLine problem={problem} /> : null}
+      <div className="dialogacts">
+        <button type="submit" className="btn primary" disabled={opening}>
+          {text(opening ? 'open.opening' : 'open.run')}
+        </button>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,77 @@
+import { createContext, Suspense, useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import type { OpenFileRequest, Simulator } from '../../../workers/service/contract.ts';
+import { bringProblems, useText } from '../../base/i18n/text.ts';
+import { FileInput } from '../../base/ui/FileInput.tsx';
+import { part } from '../../base/ui/lazy-component.tsx';
+import { takeLaunched } from './launch.ts';
+import { useDropped } from './useDropped.ts';
+import './open.css';
+
+/** With its words, which do not come with the first picture: a dialog without them would be empty. */
+const OpenDialog = part(
+  async () => (await Promise.all([import('./OpenDialog.tsx'), bringProblems()]))[0],
+  (module) => module.OpenDialog,
+);
+
+/** Asks for a file, as a button "Open a file" does. */
+export const OpenFileContext = createContext<() => void>(() => {});
+
+/** Goes to the run of a file that is known to open. */
+export const OpenRequestContext = createContext<(request: OpenFileRequest) => void>(() => {});
+
+type Props = {
+  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress'>;
+  /** Goes to the run of a file that is known to open. */
+  readonly open: (request: OpenFileRequest) => void;
+  readonly children: ReactNode;
+};
+
+/**
+ * Everything inside takes a file that is dropped or pasted anywhere, or chosen by `OpenFileContext`. What is open stays
+ * until the new run is.
+ */
+export function OpenFile({ simulator, open, children }: Props): ReactNode {
+  const text = useText();
+  const [file, setFile] = useState<File | null>(null);
+  const hovering = useDropped(setFile);
+  const input = useRef<HTMLInputElement>(null);
+
+  useEffect(() => takeLaunched(setFile), []);
+
+  const choose = useCallback(() => input.current?.click(), []);
+  const close = useMemo(() => () => setFile(null), []);
+  return (
+    <OpenFileContext value={choose}>
+      <OpenRequestContext value={open}>{children}</OpenRequestContext>
+      <FileInput
+        ref={input}
+        label={text('open.file')}
+        accept=".graphml,.gexf,.gml,.json,.jsonl,.cyjs,.gns3,.xml,.pcapng,.pcap,.cap,.gz,.har,.log,.txt"
+        take={setFile}
+      />
+      {hovering ? (
+        <div className="dropsheet">
+          <p>{text('open.drop')}</p>
+        </div>
+      ) : null}
+      {file ? (
+        <Suspense
+          fallback={
+            <div className="dropsheet">
+              <p>{file.name}</p>
+            </div>
+          }
+        >
+          <OpenDialog
+            key={`${file.name} ${file.lastModified}`}
+            file={file}
+            simulator={simulator}
+            open={open}
+            choose={choose}
+            close={close}
+          />
+        </Suspense>
+      ) : null}
+    </OpenFileContext>
+  );
+}

@@ -1,0 +1,40 @@
+import { use, useState, type ReactNode } from 'react';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { OpenRequestContext } from './OpenFile.tsx';
+import type { Session } from '../../run/state/types.ts';
+
+/** Says that nothing can be done to what was captured, and leads to a run in which it can. */
+export function RecordedChips({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const open = use(OpenRequestContext);
+  const [busy, setBusy] = useState(false);
+  const simulate = async (): Promise<void> => {
+    const { store, simulator } = session;
+    setBusy(true);
+    // A worker that died has been told of elsewhere.
+    const answer = await simulator.simulate(store.getState().info.run).catch(() => null);
+    setBusy(false);
+    if (answer?.ok) {
+      open({ name: `${answer.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(answer.value)) });
+    } else if (answer) store.setState({ problem: answer.problem });
+  };
+  return (
+    <>
+      <span className="chip">
+        <Icon name="eye" size={13} />
+        <span>{text('open.recorded.fixed')}</span>
+      </span>
+      <button
+        type="button"
+        className="chip"
+        disabled={busy}
+        title={text('open.recorded.simulate.why')}
+        onClick={() => void simulate()}
+      >
+        <Icon name="fork" size={13} />
+        <span>{text('open.recorded.simulate')}</span>
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+import { useEffect, useState } from 'react';
+import { useText } from '../../base/i18n/text.ts';
+
+function isTyping(target: EventTarget | null): boolean {
+  return target instanceof HTMLElement && target.closest('input, textarea, select, [contenteditable]') !== null;
+}
+
+/** A file, or a text that can be one: words that were pasted by mistake open nothing. */
+function pastedFile(data: DataTransfer | null, name: string): File | null {
+  const [file] = data?.files ?? [];
+  const text = data?.getData('text/plain') ?? '';
+  return file ?? (/^\s*[<{[]|(^|\s)graph\s*\[/i.test(text) ? new File([text], name) : null);
+}
+
+/** Takes a file that is dropped or pasted anywhere in the window. @returns whether one is held over it */
+export function useDropped(take: (file: File) => void): boolean {
+  const text = useText();
+  const [hovering, setHovering] = useState(false);
+  useEffect(() => {
+    const carriesFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
+    const over = (event: DragEvent): void => {
+      if (!carriesFiles(event)) return;
+      event.preventDefault();
+      setHovering(true);
+    };
+    const leave = (event: DragEvent): void => {
+      // Left the window, not just one element of it.
+      if (event.relatedTarget === null) setHovering(false);
+    };
+    const drop = (event: DragEvent): void => {
+      if (!carriesFiles(event)) return;
+      event.preventDefault();
+      setHovering(false);
+      const dropped = event.dataTransfer?.files[0];
+      if (dropped) take(dropped);
+    };
+    const paste = (event: ClipboardEvent): void => {
+      const pasted = isTyping(event.target) ? null : pastedFile(event.clipboardData, text('open.pasted'));
+      if (!pasted) return;
+      event.preventDefault();
+      take(pasted);
+    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    addEventListener('paste', paste, { signal });
+    // Also where it enters an element: a drop right afterwards counts only if this was taken.
+    addEventListener('dragenter', over, { signal });
+    addEventListener('dragover', over, { signal });
+    addEventListener('dragleave', leave, { signal });
+    addEventListener('drop', drop, { signal });
+    return () => listening.abort();
+  }, [text, take]);
+  return hovering;
+}

@@ -1,7 +1,0 @@
-import { viewOf } from '../kit/views.ts';
-import { capital } from './format.ts';
-
-/** How a protocol of a run is written where people read it. */
-export function protocolName(name: string): string {
-  return viewOf(name)?.spelling ?? capital(name);
-}

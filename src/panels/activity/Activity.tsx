@@ -1,0 +1,205 @@
+import { scaleLinear } from 'd3';
+import { useLayoutEffect, useRef, useState, type ReactNode, type RefObject } from 'react';
+import { useStore } from 'zustand';
+import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
+import { joinNames } from '../../../workers/core/util/names.ts';
+import { aheadBy } from '../charts/ahead.ts';
+import { useMeasures } from '../charts/measures.ts';
+import { widthOf } from '../charts/paper.ts';
+import { Past } from '../charts/drawings/Past.tsx';
+import type { Scale } from '../charts/scales.ts';
+import { roundLength, useStretch } from '../charts/stretch.ts';
+import { TimeAxis } from '../charts/drawings/TimeAxis.tsx';
+import { useHeight } from '../charts/useHeight.ts';
+import { usePolicyName } from '../controls/usePolicyName.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { useText } from '../../base/i18n/text.ts';
+import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
+import type { Session } from '../../run/state/types.ts';
+import { useWidth } from '../timeline/useWidth.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { ActivityKey } from './ActivityKey.tsx';
+import { Row } from './Row.tsx';
+import { haveRoom, heightOf, sizesFor, type Sizes } from './sizes.ts';
+import '../charts/charts.css';
+import './activity.css';
+
+/** So much of a run is shown at once. */
+const PART = 6;
+
+/** Of a run that comes to its end before that, and of a capture, all is shown. */
+function lengthOf({ store }: Session): number {
+  const { info, index } = store.getState();
+  const part = info.scenario.horizon * (info.fixed ? 4 / 3 : 1 / PART);
+  // A stretch has three quarters behind the playhead before it moves on.
+  return roundLength(index?.ended ? Math.min(part, (4 * index.time) / 3 + 1) : part);
+}
+
+const useAhead = aheadBy(lengthOf);
+
+/** Who waits and who works, of one run or of two, on one clock. */
+export function Activity({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const runs = useRuns(session);
+  const page = useRef<HTMLElement>(null);
+  const box = useRef<HTMLDivElement>(null);
+  const whole = useWidth(box);
+  const all = useHeight(page);
+  // When the end of the run is found, the stretch may become shorter.
+  useStore(session.store, ({ index }) => index?.ended);
+  const drawn = [useRows(runs[0]!.session), useRows(runs.at(-1)!.session)]
+    .slice(0, runs.length)
+    .map((rows) => rows.map((row) => row.drawn));
+  const named = drawn.flat().flatMap(({ name }) => name ?? []);
+  // Rows of messages or files are many: below each other, the second run would be out of sight.
+  const isBeside =
+    (named.length > 0 || !haveRoom(drawn, all)) && runs.length > 1 && whole >= runs.length * (NARROW + GAP) - GAP;
+  const columns = isBeside ? runs.map((run) => [run]) : [runs];
+  const width = Math.floor((whole + GAP) / columns.length) - GAP;
+  const isKeyAbove = isBeside && width < KEYED;
+  const height = all - useHeads(box, isBeside ? 1 : runs.length) - (isKeyAbove ? KEY_HEIGHT : 0);
+  const stretch = useStretch(session, lengthOf);
+  const isNarrow = width < NARROW;
+  const left = Math.max(isNarrow ? 50 : 74, ...named.map((name) => Math.min(widthOf(name) + 12, width / 4)));
+  const x = scaleLinear(
+    [stretch.from, stretch.until],
+    [left, width - (isNarrow ? 8 : width < KEYED ? SAYS_SHORT : SAYS)],
+  );
+  const sizes = sizesFor(isBeside ? drawn.slice(0, 1) : drawn, height);
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
+    <section
+      ref={page}
+      className={classes('drawerpage scrolls activity', { keyabove: isKeyAbove })}
+      aria-label={text('drawer.activity')}
+      tabIndex={0}
+    >
+      <ActivityKey session={session} rows={drawn.flat()} />
+      <div ref={box} className="activitycolumns" style={{ gap: GAP }}>
+        {columns.map((column) => (
+          <div key={column[0]?.letter}>
+            {column.map((run) => (
+              <RunActivity key={run.letter} run={run} x={x} width={width} sizes={sizes} />
+            ))}
+            <TimeAxis x={x} width={width} session={session} />
+          </div>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+/** How high the heads of the first so many runs are (px): their sums may take several lines. */
+function useHeads(columns: RefObject<HTMLElement | null>, runs: number): number {
+  const [height, setHeight] = useState(0);
+  useLayoutEffect(() => {
+    const heads = [...(columns.current?.querySelectorAll<HTMLElement>('.activityhead') ?? [])].slice(0, runs);
+    const observer = new ResizeObserver(() => setHeight(heads.reduce((sum, head) => sum + head.offsetHeight, 0)));
+    for (const head of heads) observer.observe(head);
+    return () => observer.disconnect();
+  }, [columns, runs]);
+  return height;
+}
+
+/** Below this width (px) there is no room beside the drawing. */
+const NARROW = 440;
+/** A column of this width has room for the key beside its head; otherwise the key takes a line of this height (px). */
+const KEYED = 600;
+const KEY_HEIGHT = 18;
+/** Room for what is said beside a row, and in a column without room for the key (px). */
+const [SAYS, SAYS_SHORT] = [176, 132];
+/** Between two runs side by side (px). */
+const GAP = 24;
+
+/** Rows of one node are told apart by their names. */
+const keyOf = ({ node, name = '' }: ActivityRow): string => joinNames([node, name]);
+
+/** What still goes on at a time is certain up to there. */
+function knownUntil(span: ActivityRow['spans'][number], time: number): ActivityRow['spans'] {
+  return span.until === null && span.from < time
+    ? [
+        { ...span, until: time },
+        { ...span, from: time, text: '' },
+      ]
+    : [span];
+}
+
+/**
+ * Each row as it is at the playhead, and as it is drawn: with what is still to come. Which rows there are must not
+ * depend on that.
+ */
+function useRows(session: Session): readonly (ActivityRow & { readonly drawn: ActivityRow })[] {
+  const now = useMeasures(session)?.activity ?? [];
+  const { activity: later = [], time = 0 } = useAhead(session) ?? {};
+  const ahead = new Map(
+    later.map((row) => [keyOf(row), { ...row, spans: row.spans.flatMap((span) => knownUntil(span, time)) }]),
+  );
+  return now.filter(({ aside }) => !aside).map((row) => ({ ...row, drawn: ahead.get(keyOf(row)) ?? row }));
+}
+
+type RunProps = { readonly run: RunOnPage; readonly x: Scale; readonly width: number; readonly sizes: Sizes };
+
+function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): ReactNode {
+  const text = useText();
+  const names = sessionNames(session);
+  const policy = usePolicyName(session);
+  const first = useRuns(session)[0]!.session;
+  const above = useMeasures(first)?.sums?.map((sum) => JSON.stringify(sum)) ?? [];
+  const sums =
+    useMeasures(session)?.sums?.filter(
+      (sum) => session === first || !sum.fixed || !above.includes(JSON.stringify(sum)),
+    ) ?? [];
+  const rows = useRows(session);
+  const nameOf = ({ node, name }: ActivityRow): string => name ?? names.node(node);
+  const says = (row: ActivityRow): readonly string[] => row.says.map(({ key, args }) => text(key, args, names));
+  const summary = rows
+    .map((row) => text('activity.summary', { node: nameOf(row), says: says(row).join(', ') }))
+    .join(' ');
+  return (
+    <div className="activityrun">
+      <div className="activityhead">
+        {letter === null ? null : (
+          <h2>
+            <b>{letter}</b> {policy}
+          </h2>
+        )}
+        {sums.map(({ key, args }) => (
+          <p key={key}>
+            <Text id={key} args={args ?? {}} />
+          </p>
+        ))}
+      </div>
+      <div className="activityrows">
+        <Past
+          session={session}
+          x={x}
+          width={width}
+          height={rows.reduce((sum, { drawn }) => sum + heightOf(drawn, sizes), 0)}
+          summary={summary}
+        >
+          {rows.map(({ drawn }, at) => (
+            <g
+              key={keyOf(drawn)}
+              transform={`translate(0 ${rows.slice(0, at).reduce((sum, row) => sum + heightOf(row.drawn, sizes), 0)})`}
+            >
+              <Row row={drawn} x={x} sizes={sizes} />
+            </g>
+          ))}
+        </Past>
+        <ul className="activitynames">
+          {rows.map((row) => (
+            <li key={keyOf(row)} style={{ height: heightOf(row.drawn, sizes), lineHeight: `${sizes.bar + 4}px` }}>
+              <span style={{ maxWidth: x.range()[0]! - 6 }}>{nameOf(row)}</span>
+              {width < NARROW ? null : (
+                <small style={{ width: width - x.range()[1]! - 10 }}>
+                  {says(row).map((said, place) => (place === 0 ? <b key={said}>{said}</b> : <i key={said}>{said}</i>))}
+                </small>
+              )}
+            </li>
+          ))}
+        </ul>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,81 @@
+import type { ReactNode } from 'react';
+import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
+import { hasText, useText } from '../../base/i18n/text.ts';
+import type { Session } from '../../run/state/types.ts';
+
+/**
+ * What hatching, colour and crosses mean, in the words of the protocol, or of its family, where these have some; the
+ * hatching itself is drawn from here.
+ */
+export function ActivityKey({
+  session,
+  rows,
+}: {
+  readonly session: Session;
+  readonly rows: readonly ActivityRow[];
+}): ReactNode {
+  const text = useText();
+  const { processes, family } = session.store.getState().info.scenario;
+  const own = (kind: string): string | undefined =>
+    [...processes.map(({ protocol }) => protocol), family].map((name) => `${name}.activity.${kind}`).find(hasText);
+  const [pauses, held] = [own('pauses'), own('held')];
+  return (
+    <div className="legend activitykey">
+      <svg width={0} height={0} aria-hidden="true">
+        <pattern id="activity-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+          <path d="M0 0V6" />
+        </pattern>
+      </svg>
+      <span>
+        <svg width={22} height={12} aria-hidden="true">
+          <g className="waits">
+            <rect x={1} y={1} width={20} height={10} rx={2} />
+          </g>
+        </svg>
+        {text(own('waits') ?? 'activity.waits')}
+      </span>
+      {pauses === undefined ? null : (
+        <span>
+          <svg width={22} height={12} aria-hidden="true">
+            <g className="pauses">
+              <path d="M1 6H21" />
+            </g>
+          </svg>
+          {text(pauses)}
+        </span>
+      )}
+      <span>
+        <svg width={22} height={12} aria-hidden="true">
+          <g className="works">
+            <rect x={1} y={1} width={20} height={10} rx={2} />
+          </g>
+        </svg>
+        {text(own('works') ?? 'activity.works')}
+      </span>
+      {held === undefined ? null : (
+        <span>
+          <svg width={22} height={12} aria-hidden="true">
+            <g className="held">
+              <rect x={1} y={1} width={20} height={10} rx={2} />
+            </g>
+          </svg>
+          {text(held)}
+        </span>
+      )}
+      {rows.some(({ ladder }) => ladder) ? (
+        <span title={text('activity.band.how')}>
+          <svg width={22} height={12} aria-hidden="true" className="ladder">
+            <path className="band" d="M1 1h10l10 10h-10z" />
+          </svg>
+          {text('activity.band')}
+        </span>
+      ) : null}
+      <span>
+        <svg width={12} height={12} aria-hidden="true">
+          <path className="cross" d="M2 2L10 10M10 2L2 10" />
+        </svg>
+        {text(own('lost') ?? 'activity.lost')}
+      </span>
+    </div>
+  );
+}

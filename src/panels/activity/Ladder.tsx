@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react';
+import type { Band } from '../../../workers/core/model/presentation/chart.ts';
+import { widthOf } from '../charts/paper.ts';
+import type { Scale } from '../charts/scales.ts';
+
+type Props = { readonly bands: readonly Band[]; readonly x: Scale; readonly top: number; readonly height: number };
+
+/**
+ * Packets between two rows. A band is as broad as its transmission takes, and its slope is the propagation; an answer
+ * is a dashed line.
+ */
+export function Ladder({ bands, x, top, height }: Props): ReactNode {
+  const [from = 0, until = 0] = x.domain();
+  return (
+    <g className="ladder" transform={`translate(0 ${top})`}>
+      {bands.map((band, at) =>
+        band.ends < from || band.leaves > until ? null : <Rung key={at} band={band} x={x} height={height} />,
+      )}
+    </g>
+  );
+}
+
+function Rung({
+  band: { down, isAnswer, text, leaves, transmission, ends, part },
+  x,
+  height,
+}: {
+  readonly band: Band;
+  readonly x: Scale;
+  readonly height: number;
+}): ReactNode {
+  const [start, end] = down ? [0, part * height] : [height, (1 - part) * height];
+  const width = x(leaves + transmission) - x(leaves);
+  const last = Math.max(x(ends), x(leaves) + width);
+  return (
+    <>
+      <path
+        className={isAnswer ? 'answer' : 'band'}
+        d={
+          isAnswer
+            ? `M${x(leaves)} ${start}L${last} ${end}`
+            : `M${x(leaves)} ${start}h${width}L${last} ${end}h${-width}z`
+        }
+      />
+      {part === 1 && width > widthOf(text) + 10 ? (
+        <text x={(x(leaves) + last) / 2} y={height / 2 + 4}>
+          {text}
+        </text>
+      ) : null}
+      {part < 1 ? <path className="cross" d={`M${last - 4} ${end - 4}l8 8m0-8l-8 8`} /> : null}
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+import { area, curveStepAfter, line as path } from 'd3';
+import type { ReactNode } from 'react';
+import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
+import { widthOf } from '../charts/paper.ts';
+import type { Scale } from '../charts/scales.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Ladder } from './Ladder.tsx';
+import { heightOf, type Sizes } from './sizes.ts';
+
+/** What took no time is still to be seen (px). */
+const LEAST = 2;
+
+/**
+ * What a node does: hatched is waiting, a thin line is nothing at all, solid is working, a tick is something sent, a
+ * cross something lost.
+ */
+export function Row({
+  row,
+  x,
+  sizes,
+}: {
+  readonly row: ActivityRow;
+  readonly x: Scale;
+  readonly sizes: Sizes;
+}): ReactNode {
+  const { bar, pitch } = sizes;
+  const { spans, marks, line, ladder } = row;
+  const sends = marks.filter(({ kind }) => kind === 'sends');
+  const lost = marks.filter(({ kind }) => kind === 'lost');
+  const end = x.domain()[1]!;
+  const atBar = bar / 2 + 2;
+  return (
+    <>
+      {spans.map((span) => (
+        <Span key={`${span.kind} ${span.from}`} span={span} x={x} end={end} bar={bar} />
+      ))}
+      {sends.map(({ at, text }, place) => (
+        <g key={`${at} ${text}`} className="sends" transform={`translate(${x(at)} 2)`}>
+          <rect x={-1.5} width={3} height={bar} rx={1} />
+          {spans.length === 0 && x(sends[place + 1]?.at ?? end) - x(at) > widthOf(text) + 8 ? (
+            <text x={5} y={bar / 2 + 4}>
+              {text}
+            </text>
+          ) : null}
+        </g>
+      ))}
+      {line ? <Steps line={line} x={x} end={end} top={pitch + 4} bottom={pitch + sizes.line - 3} /> : null}
+      {ladder ? <Ladder bands={ladder} x={x} top={heightOf(row, sizes) - sizes.ladder} height={sizes.ladder} /> : null}
+      {lost.map(({ at, text }) => (
+        <path
+          key={`${at} ${text}`}
+          className="cross"
+          d="M-4-4L4 4M4-4L-4 4"
+          transform={`translate(${x(at)} ${line ? pitch + 4 : atBar})`}
+        />
+      ))}
+    </>
+  );
+}
+
+function Span({
+  span: { kind, from, until, text },
+  x,
+  end,
+  bar,
+}: {
+  readonly span: ActivityRow['spans'][number];
+  readonly x: Scale;
+  readonly end: number;
+  readonly bar: number;
+}): ReactNode {
+  const [left, right] = [Math.max(x(from), x.range()[0]!), x(until ?? end)];
+  if (right < left || (kind !== 'works' && right === left)) return null;
+  return (
+    <g className={until === null ? `${kind} unended` : kind}>
+      {kind === 'pauses' ? (
+        <path d={`M${left} ${2 + bar / 2}H${right}`} />
+      ) : (
+        <rect x={left} y={2} width={Math.max(LEAST, right - left)} height={bar} rx={2} />
+      )}
+      {right - left > widthOf(text) + 12 ? (
+        <text x={left + 7} y={bar / 2 + 6}>
+          {text}
+        </text>
+      ) : null}
+    </g>
+  );
+}
+
+/** How many wait, up to the room there is. */
+function Steps({
+  line: { points, room },
+  x,
+  end,
+  top,
+  bottom,
+}: {
+  readonly line: NonNullable<ActivityRow['line']>;
+  readonly x: Scale;
+  readonly end: number;
+  readonly top: number;
+  readonly bottom: number;
+}): ReactNode {
+  const text = useText();
+  const most = Math.max(room, ...points.map(([, value]) => value));
+  const y = (value: number): number => bottom - ((bottom - top) * value) / most;
+  const last = points.at(-1)!;
+  const steps = [...points, [end, last[1]] as const];
+  const place = ([time]: readonly [number, number]): number => x(time);
+  return (
+    <g className="waitingline">
+      <path
+        className="filled"
+        d={
+          area<readonly [number, number]>()
+            .curve(curveStepAfter)
+            .digits(1)
+            .x(place)
+            .y0(bottom)
+            .y1(([, value]) => y(value))(steps) ?? undefined
+        }
+      />
+      <path
+        className="steps"
+        d={
+          path<readonly [number, number]>()
+            .curve(curveStepAfter)
+            .digits(1)
+            .x(place)
+            .y(([, value]) => y(value))(steps) ?? undefined
+        }
+      />
+      <path className="room" d={`M${x.range()[0]} ${y(room)}H${x.range()[1]}`} />
+      <text x={x.range()[0]! + 6} y={top + 13}>
+        {text('activity.room', { room })}
+      </text>
+    </g>
+  );
+}

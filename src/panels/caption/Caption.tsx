@@ -1,0 +1,260 @@
+import { Suspense, useMemo, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Violation } from '../../../workers/core/model/invariant.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { Icon } from '../../base/ui/icons.tsx';
+import { part } from '../../base/ui/lazy-component.tsx';
+import { useRuns } from '../../run/state/runs.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { ask } from '../why/ask.ts';
+import { useChallenges } from './Challenges.tsx';
+import type { Line } from '../../run/interventions/sentences.ts';
+import { describe, describeNext, type Scene, type Spoken } from './describe.ts';
+import { keepHeight } from './keep-height.ts';
+import { LiveRegion, type SaidLines } from './LiveRegion.tsx';
+import { Say } from './Say.tsx';
+import { sceneOf } from './scene.ts';
+import { strokeLines } from './stroke.ts';
+import { Trouble } from './Trouble.tsx';
+import { useOpening } from './useOpening.ts';
+import { useTopic, type Topic } from './useTopic.ts';
+import { brokenLine, invariantText } from '../../run/checks/violations.ts';
+import './caption.css';
+
+// Few runs are told as a story, and few scenarios show two runs.
+const StoryCaption = part(
+  () => import('../stories/StoryCaption.tsx'),
+  (module) => module.StoryCaption,
+);
+const CaptionOfTwo = part(
+  () => import('../compare/CaptionOfTwo.tsx'),
+  (module) => module.CaptionOfTwo,
+);
+
+/** One sentence about the event under the playhead, one line of arithmetic, and what comes next. */
+export function Caption({ session }: { readonly session: Session }): ReactNode {
+  const language = useLanguage();
+  const names = sessionNames(session);
+  const topic = useTopic(session);
+  const violations = useStore(session.store, (state) => state.index?.violations) ?? none;
+  const scene = useMemo(() => (topic ? sceneOf(session, topic.reel, topic.frame) : null), [session, topic]);
+  const spoken = useMemo(() => speak(topic, scene), [topic, scene]);
+  const event = topic?.event?.event;
+  const broken = violations.find((candidate) => candidate.event === event) ?? null;
+  const lost = useStore(session.store, (state) => lossAt(state, event));
+  const runs = useRuns(session);
+  const { shown: opening, toggle } = useOpening(runs, broken !== null);
+  const violation = opening ? null : broken;
+  const two = runs.length > 1 && !opening && !violation;
+  const said = speakOf([violation, lost], spoken);
+  const stroke = useStore(session.store, (state) => state.stroke ?? null);
+  const drawn = stroke ? strokeLines(stroke) : null;
+  const text = useText();
+  const words = session.store.getState().info.scenario.text[language];
+  const challenges = useChallenges(session);
+
+  const story = useStore(session.store, (state) => state.story ?? null);
+  if (story) {
+    return (
+      <NamesContext value={names}>
+        <Trouble session={session} />
+        <div className="caption">
+          <Suspense fallback={<div className="say" />}>
+            <StoryCaption session={session} at={story} />
+          </Suspense>
+        </div>
+      </NamesContext>
+    );
+  }
+  return (
+    <NamesContext value={names}>
+      <Trouble session={session} />
+      <div
+        ref={opening ? keepHeight : null}
+        className={classes('caption', { wrong: violation !== null, running: !violation && !opening })}
+      >
+        {drawn ? (
+          <Said said={drawn} broken={null} />
+        ) : opening ? (
+          <div className="say">
+            <p>{words.try}</p>
+            <div className="why">
+              <span>{words.watch}</span>
+            </div>
+          </div>
+        ) : two ? (
+          <Suspense fallback={<div className="say" />}>
+            <CaptionOfTwo session={session} runs={runs} />
+          </Suspense>
+        ) : (
+          <Said said={said} broken={violation} />
+        )}
+        <WrongStep session={session} violations={violations} event={event} />
+        {violation ? (
+          <PlayOn session={session} violation={violation} />
+        ) : two || opening ? null : (
+          <Next session={session} topic={topic} scene={scene} lost={lost} />
+        )}
+        {/* What is always there stands at the edge, and what changes its width farthest from it: nothing moves under the pointer. */}
+        {challenges.button}
+        <IconButton
+          className="about only-desk"
+          icon="about"
+          name={text('caption.about')}
+          aria-pressed={opening}
+          onClick={toggle}
+        />
+      </div>
+      {challenges.list}
+      <LiveRegion
+        session={session}
+        said={opening || two ? null : linesOf(said)}
+        names={names}
+        urgent={violation !== null}
+      />
+    </NamesContext>
+  );
+}
+
+const none: readonly Violation[] = [];
+
+/** What was lost at this event although nothing failed. */
+function lossAt({ index }: SessionState, event: number | undefined): Violation | null {
+  return index?.losses?.find((loss) => loss.event === event) ?? null;
+}
+
+/** What is wrong is said before anything else. */
+function speakOf(wrong: readonly (Violation | null)[], spoken: Spoken | null): Spoken | null {
+  const first = wrong.find((each) => each !== null);
+  return first ? { sentence: brokenLine(first), why: null, weight: 100 } : spoken;
+}
+
+function linesOf(said: Spoken | null): SaidLines | null {
+  return (
+    said && {
+      lines: [said.sentence, ...(said.why ? [said.why] : [])].map((line) => ({ run: null, line })),
+      weight: said.weight,
+    }
+  );
+}
+
+/** @param broken the violation that the sentence is about: its invariant is named first. */
+function Said({ said, broken }: { readonly said: Spoken | null; readonly broken: Violation | null }): ReactNode {
+  const text = useText();
+  if (!said) return <div className="say" />;
+  return (
+    <Say>
+      <p>
+        {broken ? (
+          <>
+            <Text id="caption.broken" args={{ name: invariantText(broken.invariant, text) }} />{' '}
+          </>
+        ) : null}
+        <Text id={said.sentence.key} args={said.sentence.args} />
+      </p>
+      {said.why ? (
+        <div className="why">
+          <span>
+            <Text id={said.why.key} args={said.why.args} />
+          </span>
+        </div>
+      ) : null}
+    </Say>
+  );
+}
+
+/** The sentence about a topic; before the first event, that nothing has happened yet. */
+function speak(topic: Topic | null, scene: Scene | null): Spoken | null {
+  if (!topic || !scene) return null;
+  if (topic.event) return describe(topic.event, scene);
+  return { sentence: { key: 'caption.before', args: {} }, why: null, weight: 0 };
+}
+
+type NextProps = {
+  readonly session: Session;
+  readonly topic: Topic | null;
+  readonly scene: Scene | null;
+  readonly lost: Violation | null;
+};
+
+function Next({ session, topic, scene, lost }: NextProps): ReactNode {
+  const text = useText();
+  const playing = useStore(session.store, (state) => state.playing);
+  if (!topic || !scene || topic.next === undefined) return null;
+  if (topic.next === null) return <p className="nextb over">{text('caption.next.nothing')}</p>;
+  const line: Line = describeNext(topic.next, scene);
+  const go = (): void => {
+    session.player.pause();
+    session.player.step(1);
+  };
+  return (
+    <>
+      {/* While it plays, the sentence stays to be read, and what came next has come. The room for it is kept. */}
+      <button type="button" className={playing ? 'nextb past' : 'nextb'} onClick={go}>
+        <span>{text('caption.next')}</span>
+        <span className="what">{text(line.key, line.args, sessionNames(session))}</span>
+        <Icon name="right" />
+      </button>
+      <Why session={session} violation={lost} withheld={playing || !topic.event} />
+    </>
+  );
+}
+
+/** Where one stands, one may ask for the reason. @param withheld only its room is kept */
+function Why({
+  session,
+  violation,
+  withheld = false,
+}: {
+  readonly session: Session;
+  readonly violation: Violation | null;
+  readonly withheld?: boolean;
+}): ReactNode {
+  const text = useText();
+  return (
+    <button type="button" className={classes('btn ghost askwhy', { withheld })} onClick={() => ask(session, violation)}>
+      {text('caption.why')}
+    </button>
+  );
+}
+
+type WrongStepProps = {
+  readonly session: Session;
+  readonly violations: readonly Violation[];
+  readonly event: number | undefined;
+};
+
+/** Once something has gone wrong, the first wrong step is one click away. */
+function WrongStep({ session, violations, event }: WrongStepProps): ReactNode {
+  const text = useText();
+  const first = violations[0];
+  if (!first || event === undefined || event <= first.event) return null;
+  const go = (): void => {
+    session.player.pause();
+    session.player.seekEvent(first.event);
+  };
+  return (
+    <button type="button" className="btn primary" onClick={go}>
+      <Icon name="stepBack" />
+      {text('caption.first-wrong-step')}
+    </button>
+  );
+}
+
+/** Playing has stopped at what is wrong; it goes on if one wants it to. */
+function PlayOn({ session, violation }: { readonly session: Session; readonly violation: Violation }): ReactNode {
+  const text = useText();
+  return (
+    <>
+      <button type="button" className="btn ghost playon" onClick={() => session.player.play()}>
+        {text('caption.play-on')}
+      </button>
+      <Why session={session} violation={violation} />
+    </>
+  );
+}

@@ -1,0 +1,24 @@
+import type { TapeEvent } from '../../../workers/core/model/event.ts';
+import { noteKindOf } from '../../base/protocols/appearance.ts';
+
+type Note = Extract<TapeEvent['effects'][number], { kind: 'note' }>;
+
+/** What the simulator itself notes: a breakpoint held a message. Somebody waits for that. */
+const BREAKPOINT = 'breakpoint';
+const BREAKPOINT_WEIGHT = 100;
+
+/** How heavy a note is when one sentence must be chosen (0 to 100). */
+function weightOf(note: Note): number {
+  return note.key === BREAKPOINT ? BREAKPOINT_WEIGHT : (noteKindOf(note.key)?.weight ?? 0);
+}
+
+/** The note that says best what an event was about; null where it has none. */
+export function heaviestNote(event: TapeEvent): { readonly note: Note; readonly weight: number } | null {
+  let best: { note: Note; weight: number } | null = null;
+  for (const effect of event.effects) {
+    if (effect.kind !== 'note') continue;
+    const weight = weightOf(effect);
+    if (best === null || weight > best.weight) best = { note: effect, weight };
+  }
+  return best;
+}

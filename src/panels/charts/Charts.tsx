@@ -1,0 +1,241 @@
+import { useRef, useState, type ReactNode } from 'react';
+import type { Measures } from '../../../workers/service/contract.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
+import type { Session } from '../../run/state/types.ts';
+import { useWidth } from '../timeline/useWidth.ts';
+import { Tracks } from './tracks/Tracks.tsx';
+import { groupsOf, ofKind, type Group } from './groups.ts';
+import { LinesChart } from './drawings/LinesChart.tsx';
+import { useMeasuresOf } from './measures.ts';
+import { isShown, type Shown } from './pages.ts';
+import type { Size } from './paper.ts';
+import { PercentilesChart } from './drawings/PercentilesChart.tsx';
+import { ReadersChart } from './drawings/ReadersChart.tsx';
+import { SharesChart } from './drawings/SharesChart.tsx';
+import { countText, summaryOf, tableOf } from './told.ts';
+import { useHeight } from './useHeight.ts';
+import { useInView } from './useInView.ts';
+import { useLooked } from './useLooked.ts';
+import './charts.css';
+
+const all: Shown = { kind: 'all' };
+
+/** What this run measures at the playhead, drawn; beside the other run's where two stand side by side. */
+export function Charts({ session, shown = all }: { readonly session: Session; readonly shown?: Shown }): ReactNode {
+  const text = useText();
+  const runs = useRuns(session);
+  const measures = useMeasuresOf(runs.map((run) => run.session));
+  const groups = groupsOf(runs, measures).filter(({ id }) => isShown(id, shown, session.store.getState().info));
+  const looked = useLooked(runs);
+  const page = useRef<HTMLElement>(null);
+  const room = useHeight(page);
+  const low = useMedia(LOW);
+  const phone = useMedia(PHONE);
+  const fills = useMedia(FILLS) && groups.length === 1;
+  const height = fills ? Math.min(TALLEST, Math.max(LOWEST, room - AROUND)) : low ? 138 : 184;
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
+    <section
+      ref={page}
+      className="drawerpage scrolls charts"
+      data-charts={groups.length}
+      aria-label={text(runs.length > 1 ? 'drawer.compare' : 'drawer.charts')}
+      tabIndex={0}
+    >
+      {groups.map((group) => (
+        <Figure
+          key={group.id}
+          group={group}
+          height={height}
+          looked={looked}
+          heading={
+            phone && ofKind(group, 'lines').some(({ chart }) => chart.warned) ? (
+              <Worst runs={runs} measures={measures} />
+            ) : null
+          }
+        />
+      ))}
+      {shown.kind === 'one' ? null : <Tracks session={session} />}
+    </section>
+  );
+}
+
+/**
+ * Where the drawer is low, drawings are. On a phone the only one fills its page, between these heights, with so much
+ * around it (px); unless the phone is so low that everything scrolls, and the page is as high as its drawing.
+ */
+const LOW = '(min-width: 720px) and (max-width: 1359px)';
+const FILLS = '(max-width: 719px) and (min-height: 641px)';
+const [LOWEST, TALLEST] = [120, 260];
+const AROUND = 46;
+
+type FigureProps = {
+  readonly group: Group;
+  readonly height: number;
+  readonly looked: NodeId | null;
+  /** Stands in the place of the title. */
+  readonly heading: ReactNode;
+};
+
+function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
+  const text = useText();
+  const box = useRef<HTMLDivElement>(null);
+  const width = useWidth(box);
+  const inView = useInView(box);
+  const [asTable, setAsTable] = useState(false);
+  const title = text(group.title.key, group.title.args);
+  const summary = summaryOf(group, text);
+  return (
+    <figure>
+      <figcaption>
+        {heading ?? <span>{title}</span>}
+        <Aside group={group} />
+        {asTable ? null : <span className="unseen">{summary}</span>}
+        <IconButton
+          icon="table"
+          name={text('charts.table', { title })}
+          size={14}
+          aria-pressed={asTable}
+          onClick={() => setAsTable(!asTable)}
+        />
+      </figcaption>
+      <div ref={box} className="paper" style={{ minHeight: height }}>
+        {!inView ? null : asTable ? (
+          <FigureTable group={group} summary={summary} />
+        ) : (
+          <Drawing group={group} size={{ width, height }} looked={looked} />
+        )}
+      </div>
+      <Findings group={group} />
+    </figure>
+  );
+}
+
+/** What each run's lines show, in words. */
+function Findings({ group }: { readonly group: Group }): ReactNode {
+  const runs = ofKind(group, 'lines').filter(({ chart }) => chart.findings);
+  if (runs.length === 0) return null;
+  return (
+    <div className="findings">
+      {runs.map(({ letter, names, chart }) => (
+        <NamesContext key={letter} value={names}>
+          {chart.findings?.map(({ key, args }, at) => (
+            <p key={key} className={at === 0 ? 'first' : undefined}>
+              {at === 0 && letter ? `${letter} · ` : null}
+              <Text id={key} args={args ?? {}} />
+            </p>
+          ))}
+        </NamesContext>
+      ))}
+    </div>
+  );
+}
+
+type DrawingProps = { readonly group: Group; readonly size: Size; readonly looked: NodeId | null };
+
+function Drawing({ group, size, looked }: DrawingProps): ReactNode {
+  switch (group.of[0]?.chart.kind) {
+    case 'lines':
+      return <LinesChart group={group} size={size} looked={looked} />;
+    case 'percentiles':
+      return <PercentilesChart group={group} size={size} />;
+    case 'shares':
+      return <SharesChart group={group} size={size} />;
+    case 'readers':
+      return <ReadersChart group={group} size={size} />;
+    case undefined:
+      return null;
+  }
+}
+
+/**
+ * On a phone the stage has no room for warnings: the worst stands over the lines that it is about, whose name their tab
+ * has.
+ */
+function Worst({
+  runs,
+  measures,
+}: {
+  readonly runs: readonly RunOnPage[];
+  readonly measures: readonly (Measures | null)[];
+}): ReactNode {
+  const place = measures.findIndex((measured) => (measured?.warnings.length ?? 0) > 0);
+  const worst = measures[place]?.warnings[0];
+  const run = runs[place];
+  if (!worst || !run) return null;
+  return (
+    <NamesContext value={sessionNames(run.session)}>
+      <span className="worst">
+        <Icon name="warning" size={13} /> {run.letter} <Text id={worst.key} args={worst.args ?? {}} />
+      </span>
+    </NamesContext>
+  );
+}
+
+/** How many were measured, or what the strokes mean. */
+function Aside({ group }: { readonly group: Group }): ReactNode {
+  const text = useText();
+  const [one, other] = ofKind(group, 'percentiles').map(({ chart }) => chart);
+  if (one) {
+    const isOne = !other || other.count === one.count;
+    return (
+      <em className="counts">
+        {isOne
+          ? countText(one, text)
+          : text(`${one.counted}.both`, { a: formatCount(one.count), b: formatCount(other.count) })}
+      </em>
+    );
+  }
+  const marks = ofKind(group, 'lines').find(({ chart }) => chart.marks?.points.some(({ refused }) => refused))?.chart
+    .marks;
+  if (marks) return <em>{text(marks.title.key, marks.title.args)}</em>;
+  const capacity = ofKind(group, 'shares').some(({ chart }) => chart.bars.some((bar) => bar.capacity !== undefined));
+  return capacity ? (
+    <em>
+      <i className="capacitykey" />
+      {text('charts.capacity')}
+    </em>
+  ) : (
+    <em />
+  );
+}
+
+function FigureTable({ group, summary }: { readonly group: Group; readonly summary: string }): ReactNode {
+  const text = useText();
+  const { columns, rows } = tableOf(group, text);
+  return (
+    <table className="tbl wide">
+      <caption>{summary}</caption>
+      <thead>
+        <tr>
+          {columns.map((column, index) => (
+            <th key={column} scope="col" className={index > 0 ? 'n' : undefined}>
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ name, cells }) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            {cells.map((cell, index) => (
+              <td key={columns[index + 1]} className="n">
+                {cell}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

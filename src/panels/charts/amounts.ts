@@ -1,0 +1,68 @@
+import type { ChartUnit } from '../../../workers/core/model/presentation/chart.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { formatCount, formatInstant, formatNumber } from '../../base/i18n/format.ts';
+
+// Numbers and units are written the same way in both languages.
+
+const units: readonly (readonly [unit: string, size: Nanoseconds])[] = [
+  ['s', 1e9],
+  ['ms', 1e6],
+  ['µs', 1e3],
+  ['ns', 1],
+];
+
+/** A number and its unit apart, so that they can be drawn in two sizes. */
+export type Amount = { readonly number: string; readonly unit: string };
+
+/**
+ * A span of time with three digits, all of which mean something (percentiles are right to within 1 %), and always
+ * three: a number that loses its last digit when it is 0 moves while it is read.
+ */
+export function latency(time: Nanoseconds): Amount {
+  // What would be rounded to 1000 ms is 1.00 s.
+  const [unit, size] = units.find(([, candidate]) => time >= candidate * 0.9995) ?? units.at(-1)!;
+  // From 1,000 s on, three digits would be written with an exponent.
+  const digits = (time / size).toPrecision(3);
+  return { number: digits.includes('e') ? formatCount(Number(digits)) : digits, unit };
+}
+
+/** The same in one piece: `1.27 s`. */
+function formatLatency(time: Nanoseconds): string {
+  const { number, unit } = latency(time);
+  return `${number} ${unit}`;
+}
+
+/** The unit in which an axis of time that ends there is told. */
+function unitOf(end: Nanoseconds): (typeof units)[number] {
+  return units.find(([, candidate]) => end >= candidate) ?? units.at(-1)!;
+}
+
+/** A tick of an axis of time that ends there: all of its ticks are told in one unit, and the first is 0 of it. */
+export function formatTick(time: Nanoseconds, end: Nanoseconds): string {
+  const [unit, size] = unitOf(end);
+  return `${formatNumber(time / size)} ${unit}`;
+}
+
+/** The time under the playhead, in the unit of the ticks beside it: `249.5 ms`. */
+export function formatNow(time: Nanoseconds, end: Nanoseconds): string {
+  const [unit, size] = unitOf(end);
+  return unit === 's' ? formatInstant(time) : `${(time / size).toFixed(1)} ${unit}`;
+}
+
+/** What a sum of shares may lack of 1 although nothing is missing. */
+const ROUNDING = 1e-9;
+
+/** A value of a chart in its unit: `40`, `1.27 s`, `35.2/s`, `25%`. */
+export function formatAmount(value: number, unit: ChartUnit): string {
+  switch (unit) {
+    case 'time':
+      return value === 0 ? '0' : formatLatency(value);
+    case 'rate':
+      return `${formatNumber(value, 3)}/s`;
+    case 'part':
+      // 100% says that nothing is missing.
+      return `${value < 1 - ROUNDING && value >= 0.995 ? Math.floor(value * 1000) / 10 : Math.round(value * 100)}%`;
+    case 'count':
+      return Number.isInteger(value) ? formatCount(value) : formatNumber(value, 3);
+  }
+}

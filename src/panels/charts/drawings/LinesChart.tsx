@@ -1,0 +1,193 @@
+import { curveStepAfter, line as path } from 'd3';
+import type { ReactNode } from 'react';
+import type { ChartUnit } from '../../../../workers/core/model/presentation/chart.ts';
+import type { NodeId } from '../../../../workers/core/model/topology.ts';
+import { useText } from '../../../base/i18n/text.ts';
+import { formatAmount, formatTick } from '../amounts.ts';
+import { lineName, ofKind, withLetter, type Group, type RunChart } from '../groups.ts';
+import { drawnLines, highest, within, type DrawnLine, type Line } from './lines.ts';
+import { apart, periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
+import { LABEL_HEIGHT, TICK_GAP, widthOf, type Size } from '../paper.ts';
+
+/** The time at the end of the axis reaches so far beyond it (px). */
+const HALF_A_TICK = 24;
+/** In a narrower drawing the labels of marks would overlap (px). */
+const EXPLAINED_WIDTH = 560;
+
+type Props = {
+  readonly group: Group;
+  readonly size: Size;
+  /** The node that somebody looks at. */
+  readonly looked: NodeId | null;
+};
+
+/** Values over time, up to the playhead: from the start of the run, or in the period that the chart names. */
+export function LinesChart({ group, size, looked }: Props): ReactNode {
+  const text = useText();
+  const runs = ofKind(group, 'lines');
+  const unit = runs[0]?.chart.unit ?? 'count';
+  const whole = drawnLines(runs, looked);
+  const nameOf = ({ letter, line }: DrawnLine): string =>
+    withLetter(letter, lineName(line, runs.find((run) => run.letter === letter)!.names, text));
+  // Room for the longest name there is, so that the axis stays where it is when another line becomes the highest.
+  const names = Math.max(...whole.map((each) => widthOf(nameOf(each))), 0);
+  const most = Math.max(0, ...whole.map(({ line }) => highest(line)));
+  // The top tick may be longer than the highest value: 100% above 97%.
+  const ticks = Math.max(
+    ...[
+      most,
+      scaleOf(
+        whole.map(({ line }) => line),
+        unit,
+        false,
+        [1, 0],
+      ).domain()[1] ?? 0,
+    ].map((value) => widthOf(formatAmount(value, unit))),
+  );
+  const [left, right] = [
+    unit === 'time' ? 54 : Math.max(30, 12 + ticks),
+    size.width - Math.max(names + 10, HALF_A_TICK),
+  ];
+  const [top, bottom] = [16, size.height - 22];
+  const periods = runs.flatMap(({ chart }) => chart.period ?? []);
+  const x =
+    periods.length > 0 ? periodScale(periods, [left, right]) : timeScale(group.now, group.horizon, [left, right]);
+  const [from, until] = x.domain() as [number, number];
+  const now = Math.min(group.now, until);
+  const drawn = whole.map((each) => ({ ...each, line: within(each.line, from, until) }));
+  const y = scaleOf(
+    drawn.map(({ line }) => line),
+    unit,
+    periods.length > 0,
+    [bottom, top],
+  );
+  // The labels of marks need the room where the names of faint lines would stand.
+  const explained = runs.length === 1 && runs[0]?.chart.marks !== undefined && size.width >= EXPLAINED_WIDTH;
+  const labelled = drawn.filter(
+    ({ label, line, isHeavy }) => label !== null && line.points.length > 0 && (isHeavy || !explained),
+  );
+  const places = apart(
+    labelled.map(({ line }) => y(line.points.at(-1)![1]) + 4),
+    LABEL_HEIGHT,
+    bottom + 4,
+  );
+  return (
+    <svg
+      className="chart"
+      viewBox={`0 0 ${size.width} ${size.height}`}
+      width={size.width}
+      height={size.height}
+      aria-hidden="true"
+    >
+      <ValueAxis scale={y} unit={unit} left={left} right={right} />
+      {x.ticks(Math.max(2, Math.floor((right - left) / TICK_GAP))).map((tick) => (
+        <text key={tick} className="tick" x={x(tick)} y={size.height - 5}>
+          {formatTick(tick, until)}
+        </text>
+      ))}
+      {drawn.map(({ letter, line, isHeavy }) => (
+        <path
+          key={`${letter ?? ''} ${line.name}`}
+          className={`${letter === 'A' ? 'ca' : 'cb'} ${isHeavy ? 'main' : ''}`}
+          d={pathOf(line, x, y, now)}
+        />
+      ))}
+      {drawn.map(({ letter, line, isHeavy }) => {
+        const run = runs.find((each) => each.letter === letter)!;
+        return isHeavy ? (
+          <Marks key={`${letter ?? ''} ${line.name}`} run={run} name={line.name} x={x} y={y} labelled={explained} />
+        ) : null;
+      })}
+      {labelled.map((each, index) => (
+        <text
+          key={nameOf(each)}
+          className={each.isHeavy ? 'endname' : 'endname faint'}
+          x={x(now) + 5}
+          y={places[index]}
+        >
+          {each.label === 'letter' ? each.letter : nameOf(each)}
+        </text>
+      ))}
+    </svg>
+  );
+}
+
+type MarksProps = {
+  readonly run: RunChart<'lines'>;
+  readonly name: string;
+  readonly x: Scale;
+  readonly y: Scale;
+  readonly labelled: boolean;
+};
+
+/**
+ * The marks of one line. On a rising line there is room to the left of a step, and to the right of a cross below it.
+ */
+function Marks({ run: { chart, names }, name, x, y, labelled }: MarksProps): ReactNode {
+  const text = useText();
+  const [left, right] = x.range() as [number, number];
+  const marks = (chart.marks?.points ?? []).filter(
+    (mark) => mark.name === name && x(mark.time) >= left && mark.value >= y.domain()[0]!,
+  );
+  return marks.map(({ time, value, refused, text: { key, args } }) => {
+    const label = text(key, args, names);
+    const fits = labelled && widthOf(label) < (refused ? right + HALF_A_TICK - x(time) : x(time) - left);
+    return (
+      <g key={`${time} ${value} ${key}`} transform={`translate(${x(time)} ${y(value)})`}>
+        {refused ? <path className="cross" d="M-3.5-3.5l7 7m0-7l-7 7" /> : <circle className="db" r={3} />}
+        {fits ? (
+          <text className="marklabel" x={refused ? 8 : -7} y={4} textAnchor={refused ? 'start' : 'end'}>
+            {label}
+          </text>
+        ) : null}
+      </g>
+    );
+  });
+}
+
+/**
+ * A count that only rises, such as a ballot, would flatten out against an axis from 0: in a period it is drawn from its
+ * lowest value.
+ */
+function scaleOf(lines: readonly Line[], unit: ChartUnit, isPeriod: boolean, range: readonly [number, number]): Scale {
+  const most = Math.max(0, ...lines.map(highest));
+  if (!isPeriod || unit !== 'count') return valueScale(most, unit, range);
+  const least = Math.max(0, Math.min(most, ...lines.flatMap(({ points }) => points.map(([, value]) => value))) - 1);
+  const scale = valueScale(most - least, unit, range);
+  return scale.domain(scale.domain().map((end) => end + least));
+}
+
+function ValueAxis({
+  scale,
+  unit,
+  left,
+  right,
+}: {
+  readonly scale: Scale;
+  readonly unit: ChartUnit;
+  readonly left: number;
+  readonly right: number;
+}): ReactNode {
+  return scale
+    .ticks(4)
+    .filter((tick) => unit !== 'count' || Number.isInteger(tick))
+    .map((tick) => (
+      <g key={tick}>
+        <path className="axis" d={`M${left} ${scale(tick)}H${right}`} />
+        <text className="tick end" x={left - 8} y={scale(tick) + 4}>
+          {unit === 'time' ? formatTick(tick, scale.domain()[1]!) : formatAmount(tick, unit).replace('/s', '')}
+        </text>
+      </g>
+    ));
+}
+
+function pathOf({ points }: Line, x: Scale, y: Scale, now: number): string | undefined {
+  const last = points.at(-1);
+  const draw = path<readonly [number, number]>()
+    .curve(curveStepAfter)
+    .digits(1)
+    .x(([time]) => x(time))
+    .y(([, value]) => y(value));
+  // The last value holds until now.
+  return draw(last && last[0] < now ? [...points, [now, last[1]]] : points) ?? undefined;
+}

@@ -1,0 +1,106 @@
+import { scaleLinear } from 'd3';
+import type { ReactNode } from 'react';
+import { formatCount } from '../../../base/i18n/format.ts';
+import { useText } from '../../../base/i18n/text.ts';
+import { ofKind, withLetter, type ChartOf, type Group, type Letter } from '../groups.ts';
+import { widthOf, type Size } from '../paper.ts';
+
+/** A log with the names of its readers below it, and one that is so low that only their marks have room (px). */
+const ROW_MAX = 46;
+const ROW_MIN = 16;
+const BAR = 10;
+const LINE = 14;
+
+type Row = {
+  readonly letter: Letter;
+  readonly chart: ChartOf<'readers'>;
+  readonly log: ChartOf<'readers'>['logs'][number];
+};
+
+/** Each log as a bar, what the last reader has still to read outlined, and a mark where each reader goes on. */
+export function ReadersChart({ group, size }: { readonly group: Group; readonly size: Size }): ReactNode {
+  const text = useText();
+  const rows = ofKind(group, 'readers').flatMap(({ letter, chart }) =>
+    chart.logs.map((log): Row => ({ letter, chart, log })),
+  );
+  // What has no room is in the table alone.
+  const most = Math.floor(size.height / ROW_MIN);
+  const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
+  const hidden = rows.length - shown.length;
+  const pitch = Math.min(ROW_MAX, size.height / Math.max(1, shown.length + Math.sign(hidden)));
+  const nameOf = ({ letter, log }: Row): string => withLetter(letter, log.name);
+  const first = Math.min(...shown.map(({ log }) => log.start));
+  const last = Math.max(first + 1, ...shown.map(({ log }) => log.end));
+  const x = scaleLinear(
+    [first, last],
+    [Math.max(0, ...shown.map((row) => widthOf(nameOf(row)))) + 18, size.width - widthOf(formatCount(last)) - 10],
+  );
+  return (
+    <svg
+      className="chart readers"
+      viewBox={`0 0 ${size.width} ${size.height}`}
+      width={size.width}
+      height={size.height}
+      aria-hidden="true"
+    >
+      {shown.map((row, at) => (
+        <g key={nameOf(row)} transform={`translate(0 ${at * pitch})`}>
+          <text className="rowname" x={4} y={BAR + 2}>
+            {nameOf(row)}
+          </text>
+          <Log row={row} x={x} lines={Math.floor((pitch - BAR - 8) / LINE)} />
+        </g>
+      ))}
+      {hidden > 0 ? (
+        <text className="tick start" x={4} y={size.height - 5}>
+          {text('charts.more-in-table', { count: hidden })}
+        </text>
+      ) : null}
+    </svg>
+  );
+}
+
+function Log({
+  row: { chart, log },
+  x,
+  lines,
+}: {
+  readonly row: Row;
+  readonly x: (offset: number) => number;
+  /** How many lines of names have room below it. */
+  readonly lines: number;
+}): ReactNode {
+  const { start, end, read } = log;
+  const known = read
+    .flatMap((at, place) => (at === null ? [] : [{ at: Math.max(start, at), reader: chart.readers[place]! }]))
+    .toSorted((a, b) => a.at - b.at);
+  const [behind] = known;
+  const middle = (x(start) + x(end)) / 2;
+  return (
+    <>
+      <rect className="log" x={x(start)} y={2} width={x(end) - x(start)} height={BAR} rx={2} />
+      {behind && behind.at < end ? (
+        <rect className="unread" x={x(behind.at)} y={2.5} width={x(end) - x(behind.at)} height={BAR - 1} rx={2} />
+      ) : null}
+      <text className="tick start" x={x(end) + 6} y={BAR + 1}>
+        {formatCount(end)}
+      </text>
+      {known.map(({ at, reader }, place) => {
+        // Names point to the middle, where they have room; each has a line of its own.
+        const isLeft = x(at) > middle;
+        return (
+          <g key={reader}>
+            <path className="reader" d={`M${x(at)} ${BAR + 4}l4.5 7h-9z`} />
+            {place < lines ? (
+              <text
+                className={isLeft ? 'tick end' : 'tick start'}
+                x={x(at) + (isLeft ? -8 : 8)}
+                y={BAR + 12 + place * LINE}
+              >{`${reader} ${formatCount(at)}`}</text>
+            ) : null}
+          </g>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+import type { ReactNode } from 'react';
+import { useMeasuresOf } from '../measures.ts';
+import { useText } from '../../../base/i18n/text.ts';
+import type { RunOnPage } from '../../../run/state/runs.ts';
+import { formatFigure } from './FigureTable.tsx';
+
+/** So many rows fit into a low drawer. */
+const ROWS = 6;
+
+/** The figures of two runs in one table: their tracks stand too far apart to be compared by eye. */
+export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): ReactNode {
+  const text = useText();
+  const figures = useMeasuresOf(runs.map(({ session }) => session)).map(
+    (measures) =>
+      new Map(
+        (measures?.tracks ?? []).flatMap((track) =>
+          track.figures.map((figure) => [text(figure.name.key, figure.name.args), formatFigure(figure)]),
+        ),
+      ),
+  );
+  const names = [...new Set(figures.flatMap((ofRun) => [...ofRun.keys()]))];
+  const columns = Array.from({ length: Math.ceil(names.length / ROWS) }, (_column, at) =>
+    names.slice(at * ROWS, (at + 1) * ROWS),
+  );
+  return (
+    <div className="compared">
+      {columns.map((rows) => (
+        <table key={rows[0]} className="tbl wide">
+          <thead>
+            <tr>
+              <th scope="col">{text('tracks.so-far')}</th>
+              {runs.map(({ letter }) => (
+                <th key={letter} scope="col" className="n">
+                  {letter}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((name) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                {runs.map(({ letter }, at) => (
+                  <td key={letter} className="n">
+                    {figures[at]?.get(name) ?? '–'}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+    </div>
+  );
+}

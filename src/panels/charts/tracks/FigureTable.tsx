@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react';
+import type { TrackFigure } from '../../../../workers/core/model/presentation/chart.ts';
+import { formatAmount } from '../amounts.ts';
+import { formatBandwidth, formatBytes } from '../../../base/i18n/format.ts';
+import { useText } from '../../../base/i18n/text.ts';
+
+export function formatFigure({ value, unit }: TrackFigure): string {
+  return unit === 'bits' ? formatBandwidth(value) : unit === 'bytes' ? formatBytes(value) : formatAmount(value, unit);
+}
+
+/** The numbers of a drawing, by name. */
+export function FigureTable({
+  figures,
+  caption,
+}: {
+  readonly figures: readonly TrackFigure[];
+  readonly caption: string;
+}): ReactNode {
+  const text = useText();
+  return (
+    <table className="tbl wide">
+      <caption className="unseen">{caption}</caption>
+      <tbody>
+        {figures.map((figure) => (
+          <tr key={JSON.stringify(figure.name)}>
+            <th scope="row">{text(figure.name.key, figure.name.args)}</th>
+            <td className="n">{formatFigure(figure)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,178 @@
+import type { ReactNode } from 'react';
+import type { Lane, Timed } from '../../../../workers/core/model/presentation/chart.ts';
+import { formatAmount, formatTick } from '../amounts.ts';
+import { widthOf } from '../paper.ts';
+import { roundUp, valueScale, type Scale } from '../scales.ts';
+import { formatBandwidth } from '../../../base/i18n/format.ts';
+import { useText } from '../../../base/i18n/text.ts';
+
+const heights: { readonly [Kind in Lane['kind']]: number } = { values: 54, rate: 40, marks: 18, spans: 26 };
+
+/** How high a lane is drawn (px). */
+export function heightOf({ kind }: Lane): number {
+  return heights[kind];
+}
+
+type Of<Kind extends Lane['kind']> = Extract<Lane, { readonly kind: Kind }>;
+
+/** The values that a lane has in its stretch of time, from its foot to its top (px); null where it has none. */
+function scaleOf(lane: Lane, x: Scale): Scale | null {
+  if (lane.kind === 'values') {
+    const seen = lane.marks.filter(([time]) => isIn(x, time)).map(([, value]) => value);
+    return valueScale(Math.max(0, ...seen, ...(lane.levels ?? []).map(({ value }) => value)), lane.unit, [
+      heights.values - 8,
+      8,
+    ]);
+  }
+  return lane.kind === 'rate'
+    ? valueScale(Math.max(0, ...barsOf(lane, x).map(({ rate }) => rate)), 'rate', [heights.rate - 6, 10])
+    : null;
+}
+
+/** The lines behind the marks, with their values before them. */
+export function LaneAxis({ lane, x }: { readonly lane: Lane; readonly x: Scale }): ReactNode {
+  const y = scaleOf(lane, x);
+  const [left, right] = x.range() as [number, number];
+  const end = y?.domain()[1] ?? 0;
+  if (!y || (lane.kind !== 'values' && lane.kind !== 'rate')) return null;
+  const named =
+    lane.unit === 'time'
+      ? formatTick(end, end)
+      : lane.unit === 'bits'
+        ? formatBandwidth(end)
+        : formatAmount(end, lane.unit);
+  return (
+    <>
+      {[0, end / 2, end].map((tick) => (
+        <path key={tick} className="axis" d={`M${left} ${y(tick)}H${right}`} />
+      ))}
+      <text className="tick end" x={left - 6} y={y(end) + 4}>
+        {named}
+      </text>
+    </>
+  );
+}
+
+export function LaneMarks({ lane, x }: { readonly lane: Lane; readonly x: Scale }): ReactNode {
+  switch (lane.kind) {
+    case 'values':
+      return <Values lane={lane} x={x} y={scaleOf(lane, x)!} />;
+    case 'rate':
+      return <Rate lane={lane} x={x} y={scaleOf(lane, x)!} />;
+    case 'marks':
+      return <path className={`trackmarks ${lane.look}`} d={marksPath(lane, x)} />;
+    case 'spans':
+      return <Spans lane={lane} x={x} />;
+  }
+}
+
+function isIn(x: Scale, time: number): boolean {
+  return time >= x.domain()[0]! && time <= x.domain()[1]!;
+}
+
+/** Each thing once at its place: what lies on another is drawn once. */
+function placesOf(marks: readonly Timed[], x: Scale, y: (value: number) => number): ReadonlySet<string> {
+  return new Set(
+    marks
+      .filter(([time]) => isIn(x, time))
+      .map(
+        ([time, value]) => `${(Math.round(2 * x(time)) / 2).toFixed(1)} ${(Math.round(2 * y(value)) / 2).toFixed(1)}`,
+      ),
+  );
+}
+
+/** Levels may be equal, so their labels stand side by side, each so wide (px). */
+const LEVEL_WIDTH = 84;
+
+function Values({
+  lane: { marks, unit, levels = [] },
+  x,
+  y,
+}: {
+  readonly lane: Of<'values'>;
+  readonly x: Scale;
+  readonly y: Scale;
+}): ReactNode {
+  const [left, right] = x.range() as [number, number];
+  return (
+    <>
+      {levels.map(({ name, value }, at) => (
+        <g key={name} className="level">
+          <path d={`M${left} ${y(value)}H${right}`} />
+          <text x={left + 6 + at * LEVEL_WIDTH} y={y(value) - 4}>
+            {name} <tspan>{formatAmount(value, unit)}</tspan>
+          </text>
+        </g>
+      ))}
+      <path className="trackdots" d={[...placesOf(marks, x, y)].map((place) => `M${place}h0`).join('')} />
+    </>
+  );
+}
+
+/** So many bars a stretch, of a round length. */
+const BARS = 24;
+
+/** What comes in a second, in each bar of time that has something: only rates are counted so. */
+function barsOf(
+  { marks }: Of<'rate'>,
+  x: Scale,
+): readonly { readonly from: number; readonly until: number; readonly rate: number }[] {
+  const [from, until] = x.domain() as [number, number];
+  const step = roundUp((until - from) / BARS, [1, 2, 2.5, 5, 10]);
+  const sums = new Map<number, number>();
+  for (const [time, value] of marks) {
+    if (isIn(x, time)) sums.set(Math.floor(time / step), (sums.get(Math.floor(time / step)) ?? 0) + value);
+  }
+  return [...sums].map(([bar, sum]) => ({ from: bar * step, until: (bar + 1) * step, rate: (sum * 1e9) / step }));
+}
+
+function Rate({ lane, x, y }: { readonly lane: Of<'rate'>; readonly x: Scale; readonly y: Scale }): ReactNode {
+  const [left, right] = x.range() as [number, number];
+  return barsOf(lane, x).map(({ from, until, rate }) => {
+    const start = Math.max(left, x(from));
+    return (
+      <rect
+        key={from}
+        className="ratebar"
+        x={start + 1}
+        width={Math.max(1, Math.min(right, x(until)) - start - 2)}
+        y={y(rate)}
+        height={y(0) - y(rate)}
+      />
+    );
+  });
+}
+
+function marksPath({ look, marks }: Of<'marks'>, x: Scale): string {
+  const middle = heights.marks / 2;
+  const shape = { lost: `m-3-3l6 6m0-6l-6 6`, sent: `m0-3v6`, done: `m0-7v14` }[look];
+  return [
+    ...placesOf(
+      marks.map((time) => [time, 0]),
+      x,
+      () => middle,
+    ),
+  ]
+    .map((place) => `M${place}${shape}`)
+    .join('');
+}
+
+function Spans({ lane: { spans }, x }: { readonly lane: Of<'spans'>; readonly x: Scale }): ReactNode {
+  const text = useText();
+  const [left, right] = x.range() as [number, number];
+  return spans.map(({ from, until, look, text: { key, args } }) => {
+    const [start, end] = [Math.max(left, x(from)), Math.min(right, x(until ?? x.domain()[1]!))];
+    if (end <= start) return null;
+    const says = text(key, args);
+    return (
+      <g key={`${from} ${look}`} className={`trackspan ${look}`}>
+        <rect x={start} y={4} width={Math.max(1.5, end - start)} height={heights.spans - 8} rx={2} />
+        {end - start > widthOf(says) + 12 ? (
+          <text x={start + 7} y={heights.spans / 2 + 4}>
+            {says}
+          </text>
+        ) : null}
+      </g>
+    );
+  });
+}

@@ -1,0 +1,200 @@
+import { scaleLinear } from 'd3';
+import { useEffect, useRef, useState, type CSSProperties, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Track } from '../../../../workers/core/model/presentation/chart.ts';
+import { aheadBy } from '../ahead.ts';
+import { useMeasures } from '../measures.ts';
+import { Past } from '../drawings/Past.tsx';
+import type { Scale } from '../scales.ts';
+import { useStretch, type Stretch } from '../stretch.ts';
+import { TimeAxis } from '../drawings/TimeAxis.tsx';
+import { usePolicyName } from '../../controls/usePolicyName.ts';
+import { NamesContext } from '../../../base/i18n/names.ts';
+import { sessionNames } from '../../../run/state/session-names.ts';
+import { Text } from '../../../base/i18n/Text.tsx';
+import { useText } from '../../../base/i18n/text.ts';
+import { IconButton } from '../../../base/ui/IconButton.tsx';
+import { useRuns, type RunOnPage } from '../../../run/state/runs.ts';
+import type { Session } from '../../../run/state/types.ts';
+import { drawerWindow } from '../../timeline/drawer-window.ts';
+import { useWidth } from '../../timeline/useWidth.ts';
+import { Compared } from './Compared.tsx';
+import { Delays } from './Delays.tsx';
+import { FigureTable } from './FigureTable.tsx';
+import { heightOf, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
+import { bandsOf, type Band } from './bands.ts';
+import { lengthOf, zoomBy } from './length.ts';
+import './tracks.css';
+
+/** Room for the names of the lanes (px), and below which width there is none beside the drawing. */
+const [LEFT, RIGHT] = [78, 10];
+const NARROW = 500;
+/** From which width the column of the findings is wider, and what lies between it and the drawings (px). */
+const [ROOMY, GAP] = [860, 24];
+const ZOOM = 2;
+
+const useAhead = aheadBy(lengthOf);
+
+/** What happened when in each run, on one axis of time, and where the time of its packets went. */
+export function Tracks({ session }: { readonly session: Session }): ReactNode {
+  const runs = useRuns(session);
+  // The length may have been chosen elsewhere.
+  useStore(drawerWindow(session), ({ lengths }) => lengths.time);
+  const stretch = useStretch(session, lengthOf);
+  useEffect(() => {
+    const shown = drawerWindow(session);
+    shown.setState({ shown: { kind: 'time', span: { start: stretch.from, end: stretch.until } } });
+    return () => shown.setState({ shown: null });
+  }, [session, stretch.from, stretch.until]);
+  return (
+    <div className="tracks">
+      {runs.length > 1 ? <Compared runs={runs} /> : null}
+      {runs.map((run) => (
+        <RunTracks key={run.letter} run={run} stretch={stretch} />
+      ))}
+    </div>
+  );
+}
+
+function RunTracks({
+  run: { session, letter },
+  stretch,
+}: {
+  readonly run: RunOnPage;
+  readonly stretch: Stretch;
+}): ReactNode {
+  const text = useText();
+  const policy = usePolicyName(session);
+  const box = useRef<HTMLDivElement>(null);
+  const width = useWidth(box);
+  const measures = useMeasures(session);
+  const ahead = useAhead(session)?.tracks ?? [];
+  const marks = useStore(session.store, (state) => state.index?.marks) ?? [];
+  const tracks = measures?.tracks ?? [];
+  const head = width < ROOMY ? 220 : 290;
+  const x = scaleLinear(
+    [stretch.from, stretch.until],
+    [LEFT, Math.max(LEFT + 100, width - RIGHT - (width < NARROW ? 0 : head + GAP))],
+  );
+  const drawn = (track: Track): Track => ahead.find(({ id }) => id === track.id) ?? track;
+  const bands = bandsOf(tracks.map(drawn), marks);
+  return (
+    <NamesContext value={sessionNames(session)}>
+      {letter === null ? null : (
+        <h2>
+          <b>{letter}</b> {policy}
+        </h2>
+      )}
+      <div className="trackrun">
+        <div
+          ref={box}
+          className={width < NARROW ? 'tracklist narrow' : 'tracklist'}
+          style={{ '--head': `${head}px` } as CSSProperties}
+        >
+          {measures && tracks.length === 0 ? <p className="empty">{text('tracks.nothing')}</p> : null}
+          {tracks.map((track) => (
+            <TrackFigure key={track.id} track={track} drawn={drawn(track)} session={session} x={x} bands={bands} />
+          ))}
+          {tracks.length === 0 ? null : (
+            <div className="trackaxis">
+              <div className="trackzoom">
+                <IconButton icon="minus" name={text('tracks.longer')} size={14} onClick={() => zoomBy(session, ZOOM)} />
+                <IconButton
+                  icon="plus"
+                  name={text('tracks.shorter')}
+                  size={14}
+                  onClick={() => zoomBy(session, 1 / ZOOM)}
+                />
+              </div>
+              <TimeAxis x={x} width={x.range()[1]! + RIGHT} session={session} />
+            </div>
+          )}
+        </div>
+        {measures?.delays ? <Delays session={session} delays={measures.delays} /> : null}
+      </div>
+    </NamesContext>
+  );
+}
+
+/** Words beside a drawing may be so much higher than it (px). */
+const WORDS = 100;
+
+type FigureProps = {
+  readonly track: Track;
+  readonly drawn: Track;
+  readonly session: Session;
+  readonly x: Scale;
+  readonly bands: readonly Band[];
+};
+
+/**
+ * A finding with its sum, and beside it the marks from which they come. Its words are of the playhead, its drawing
+ * reaches beyond.
+ */
+function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNode {
+  const text = useText();
+  const [asTable, setAsTable] = useState(false);
+  const finding = text(track.finding.key, track.finding.args, sessionNames(session));
+  const heights = drawn.lanes.map(heightOf);
+  const height = heights.reduce((sum, each) => sum + each, 0) + 6;
+  const paper = height + WORDS;
+  const place = (at: number): string => `translate(0 ${heights.slice(0, at).reduce((sum, each) => sum + each, 3)})`;
+  return (
+    <figure className="trackfigure">
+      <figcaption>
+        <h2>{finding}</h2>
+        <IconButton
+          icon="table"
+          name={text('charts.table', { title: finding })}
+          size={14}
+          aria-pressed={asTable}
+          onClick={() => setAsTable(!asTable)}
+        />
+        {track.sums.map(({ key, args }) => (
+          <p key={key}>
+            <Text id={key} args={args ?? {}} />
+          </p>
+        ))}
+      </figcaption>
+      {asTable ? (
+        <FigureTable figures={track.figures} caption={finding} />
+      ) : (
+        <div className="trackpaper" style={{ minHeight: height }}>
+          <svg className="chart laneaxes" width={x.range()[1]! + RIGHT} height={paper} aria-hidden="true">
+            {drawn.lanes.map((lane, at) => (
+              <g key={lane.name.key} transform={place(at)}>
+                <LaneAxis lane={lane} x={x} />
+              </g>
+            ))}
+          </svg>
+          <Past session={session} x={x} width={x.range()[1]! + RIGHT} height={paper} summary={finding}>
+            {bands.map(({ from, until, isByHand }) => {
+              const start = Math.max(x.range()[0]!, x(from));
+              return (
+                <rect
+                  key={from}
+                  className={isByHand ? 'outage hand' : 'outage'}
+                  x={start}
+                  width={Math.max(0, x(until ?? x.domain()[1]!) - start)}
+                  height={paper}
+                />
+              );
+            })}
+            {drawn.lanes.map((lane, at) => (
+              <g key={lane.name.key} transform={place(at)}>
+                <LaneMarks lane={lane} x={x} />
+              </g>
+            ))}
+          </Past>
+          <ul className="lanenames" aria-hidden="true">
+            {drawn.lanes.map((lane, at) => (
+              <li key={lane.name.key} style={{ height: heights[at] }}>
+                {text(lane.name.key, lane.name.args)}
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </figure>
+  );
+}

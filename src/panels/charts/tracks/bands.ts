@@ -1,0 +1,22 @@
+/** When a run failed those who use it. */
+import type { Mark } from '../../../../workers/service/contract.ts';
+import type { Track } from '../../../../workers/core/model/presentation/chart.ts';
+
+export type Band = {
+  readonly from: number;
+  readonly until: number | null;
+  /** What was done to the run began it. */
+  readonly isByHand: boolean;
+};
+
+/** The outages of all tracks; what they share is drawn once. */
+export function bandsOf(tracks: readonly Track[], marks: readonly Mark[]): readonly Band[] {
+  const actions = new Set(marks.filter(({ kind }) => kind === 'intervention').map(({ time }) => time));
+  const bands = new Map<number, Band>();
+  for (const { from, until } of tracks.flatMap(({ outages = [] }) => outages)) {
+    const before = bands.get(from);
+    const later = before && (before.until === null || (until !== null && before.until >= until)) ? before.until : until;
+    bands.set(from, { from, until: later, isByHand: actions.has(from) });
+  }
+  return [...bands.values()];
+}

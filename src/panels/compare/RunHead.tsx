@@ -1,0 +1,58 @@
+import type { ReactNode } from 'react';
+import { Figures } from '../charts/Figures.tsx';
+import { PolicyButton } from '../controls/PolicyButton.tsx';
+import { useText } from '../../base/i18n/text.ts';
+import { kindsIn, viewOf } from '../../base/protocols/appearance.ts';
+import { useRuns } from '../../run/state/runs.ts';
+import type { Session } from '../../run/state/types.ts';
+import { Differences } from './Differences.tsx';
+import './beside.css';
+
+/** What a run is called and how it does, over its stage. */
+export function RunHead({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const runs = useRuns(session);
+  const letter = runs.find((each) => each.session === session)?.letter ?? null;
+  const other = runs.find((each) => each.session !== session)?.session;
+  const { figures = false } = session.store.getState().info;
+  return (
+    <>
+      <div className={other && isNetwork(session) ? 'runhead abreast' : 'runhead'}>
+        {letter ? (
+          <b className="letter" aria-hidden="true">
+            {letter}
+          </b>
+        ) : null}
+        <PolicyButton session={session} />
+        {other ? <Differences session={session} other={other} /> : null}
+      </div>
+      {figures ? (
+        <div className="runfigures">
+          <Figures session={session} />
+        </div>
+      ) : null}
+      {letter === 'B' && figures ? (
+        <p className="arrivals">{text(asksOnAnswers(session) ? 'beside.closed' : 'beside.same')}</p>
+      ) : null}
+    </>
+  );
+}
+
+/**
+ * Whether its nodes spread in both directions: not in lanes, and not in a chain. One that is drawn counts as such, or
+ * each node and link could turn the page around.
+ */
+function isNetwork(session: Session): boolean {
+  const { scenario } = session.store.getState().info;
+  const { nodes, links } = scenario.topology;
+  return (
+    (scenario.runs !== undefined || links.length >= nodes.length) &&
+    [...kindsIn(scenario).values()].every(({ column }) => column === undefined)
+  );
+}
+
+/** Whether clients ask again only when they are answered. */
+function asksOnAnswers(session: Session): boolean {
+  const { processes } = session.store.getState().info.scenario;
+  return processes.some(({ protocol, config }) => viewOf(protocol)?.asksOnAnswers?.(config) ?? false);
+}

@@ -1,0 +1,71 @@
+/** What two runs side by side are compared by. Pure. */
+import type { Control } from '../../../workers/core/model/presentation/control.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
+import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
+import { controlsOf, namingControl } from '../../run/settings/catalogue.ts';
+
+/** Who is told of a setting, by the key of the configuration that names them. */
+function toldOf({ at, to }: Control): string | null {
+  return to ?? at;
+}
+
+/** The settings of a protocol that are compared. The state of a server is not, whoever is told of it. */
+function comparedIn(scenario: Scenario, process: string): readonly string[] {
+  const naming = namingControl(scenario);
+  if (naming?.protocol !== process) return [];
+  return controlsOf(scenario, process).flatMap((control) =>
+    toldOf(control) === toldOf(naming.control) && !control.members ? [control.setting] : [],
+  );
+}
+
+/** Whether an action sets nothing but what is compared. */
+export function isAlone(action: Intervention, scenario: Scenario): boolean {
+  if (action.kind !== 'configure') return false;
+  if (!namingControl(scenario)) return true;
+  const compared = comparedIn(scenario, action.process);
+  return Object.keys(action.set).every((setting) => compared.includes(setting));
+}
+
+/**
+ * What is compared and differs between two runs, besides what names them.
+ * @param settings of a run, and of the other one
+ */
+export function differencesOf(scenario: Scenario, [own, other]: readonly [JsonObject, JsonObject]): readonly string[] {
+  const naming = namingControl(scenario);
+  if (!naming) return [];
+  const { protocol, control } = naming;
+  const said = new Set([
+    control.setting,
+    ...controlsOf(scenario, protocol).flatMap(({ setting, beside }) => (beside ? [setting] : [])),
+  ]);
+  return [...new Set(comparedIn(scenario, protocol))].filter(
+    (setting) => !said.has(setting) && JSON.stringify(own[setting]) !== JSON.stringify(other[setting]),
+  );
+}
+
+/**
+ * Where nothing names two runs: the parameters that both have, and in which they differ.
+ * @param values of a run's parameters, and of the other one's
+ */
+export function differingParameters(
+  { parameters }: Pick<Scenario, 'parameters'>,
+  [own, other]: readonly [JsonObject, JsonObject],
+): readonly Parameter[] {
+  return parameters.filter(({ name }) => name in other && JSON.stringify(own[name]) !== JSON.stringify(other[name]));
+}
+
+/** The parameters whose values are compared. */
+export function comparedParameters(scenario: Scenario): readonly string[] {
+  const naming = namingControl(scenario);
+  if (!naming) return scenario.parameters.map(({ name }) => name);
+  const compared = comparedIn(scenario, naming.protocol);
+  return scenario.parameters.flatMap(({ name, sets }) =>
+    sets.some(({ protocol, config }) => protocol === naming.protocol && compared.includes(config)) ? [name] : [],
+  );
+}
+
+/** The values of a scenario's parameters. */
+export function valuesOf(scenario: Pick<Scenario, 'parameters'>): JsonObject {
+  return Object.fromEntries(scenario.parameters.map(({ name, default: value }): [string, Json] => [name, value]));
+}

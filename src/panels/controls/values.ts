@@ -1,0 +1,45 @@
+import type { Json } from '../../../workers/core/util/json.ts';
+import type { Parameter } from '../../../workers/core/model/scenario.ts';
+import { misfitOf, saidWith } from '../../../workers/core/model/setting.ts';
+import type { Line } from '../../run/interventions/sentences.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
+import { readValue, showValue } from '../../run/settings/values.ts';
+
+/** The parameter for one value of its list. */
+export function singly({ list: _list, counts: _counts, ...rest }: Parameter): Parameter {
+  return rest;
+}
+
+/** A value as it stands in its field: what is shown can be typed back. */
+export function showSetting(parameter: Parameter, value: Json): string {
+  if (Array.isArray(value)) return value.map((item: Json) => showSetting(parameter, item)).join(', ');
+  return parameter.type === 'duration' && typeof value === 'number'
+    ? formatDuration(value)
+    : showValue(parameter, value);
+}
+
+/**
+ * Why a value does not fit, said with the name that stands beside its field; null where it does.
+ * @param name how the setting is called
+ */
+export function misfit(parameter: Parameter, value: Json, name: string): Line | null {
+  const wrong = misfitOf(parameter, value, name, null);
+  if (!wrong) return null;
+  // What is no value of the type stands in the field as it was typed, without quotes.
+  const typed = Array.isArray(value) ? (value as readonly Json[]).find((item) => typeof item === 'string') : value;
+  return {
+    key: wrong.key,
+    args: { ...saidWith(wrong, formatDuration), name, ...(typeof typed === 'string' && { found: typed }) },
+  };
+}
+
+/** Reads what was typed for a setting. @returns the value, or what is wrong with it */
+export function readSetting(
+  parameter: Parameter,
+  typed: string,
+  name: string,
+): { readonly value: Json } | { readonly wrong: Line } {
+  const value = readValue(parameter, typed);
+  const wrong = misfit(parameter, value, name);
+  return wrong ? { wrong } : { value };
+}

@@ -1,0 +1,44 @@
+import { useId, type ReactNode } from 'react';
+import type { DelayParts as Parts } from '../../../workers/core/model/presentation/chart.ts';
+import './delays.css';
+
+type Props = {
+  readonly delay: Parts;
+  /** What takes the whole width (ns). */
+  readonly longest: number;
+  readonly y?: number;
+  readonly height?: number;
+};
+
+/**
+ * A delay as it is drawn everywhere: hatched something waits, solid it is being transmitted, pale its last bit travels.
+ */
+export function DelayParts({
+  delay: { queueing, transmission, propagation },
+  longest,
+  y = 2,
+  height = 12,
+}: Props): ReactNode {
+  const hatch = useId();
+  const percent = (time: number): string => `${(100 * time) / longest}%`;
+  return (
+    <g className="delayparts">
+      <pattern id={hatch} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <path d="M0 0V6" />
+      </pattern>
+      <rect className="queueing" fill={`url(#${hatch})`} width={percent(queueing)} y={y} height={height} />
+      <rect className="transmission" x={percent(queueing)} width={percent(transmission)} y={y} height={height} />
+      <rect
+        className="propagation"
+        x={percent(queueing + transmission)}
+        width={percent(propagation)}
+        y={y}
+        height={height}
+      />
+    </g>
+  );
+}
+
+export function sumOf({ queueing, transmission, propagation }: Parts): number {
+  return queueing + transmission + propagation;
+}

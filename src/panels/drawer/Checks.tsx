@@ -1,0 +1,108 @@
+import { Suspense, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { brokenLine, invariantLine } from '../../run/checks/violations.ts';
+import { formatCount, formatInstant } from '../../base/i18n/format.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { Icon } from '../../base/ui/icons.tsx';
+import { part } from '../../base/ui/lazy-component.tsx';
+import type { Session } from '../../run/state/types.ts';
+import { Page } from './Page.tsx';
+
+const HuntDialog = part(
+  () => import('../../dialogs/hunt/HuntDialog.tsx'),
+  (module) => module.HuntDialog,
+);
+
+/**
+ * What must hold in this run, where that is written, and whether it has held so far. A click goes to where it did not.
+ */
+export function Checks({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const index = useStore(session.store, (state) => state.index);
+  // Whoever comes by a red chip looks for what is broken, and a drawer shows few lines.
+  const invariants = index?.invariants.toSorted((a, b) => Number(b.broken) - Number(a.broken)) ?? [];
+  const rested = index?.marks.some(({ kind }) => kind === 'settled') ?? false;
+  return (
+    <Page name={text('drawer.checks')}>
+      {invariants.length === 0 ? <p className="empty">{text('drawer.checks.none')}</p> : null}
+      <FindBug session={session} />
+      <ul className="checks">
+        {invariants.map(({ name, source, broken, atRest, lapsedAt = null }) => {
+          const line = invariantLine(name);
+          const violations = index?.violations.filter(({ invariant }) => invariant === name) ?? [];
+          const lapsed = lapsedAt !== null;
+          const state = broken
+            ? 'broken'
+            : lapsed
+              ? 'lapsed'
+              : !atRest
+                ? 'holds'
+                : rested
+                  ? 'holds-at-rest'
+                  : 'at-rest';
+          return (
+            <li key={name} className={broken ? 'bad' : undefined}>
+              <Icon name={broken ? 'close' : lapsed ? 'pause' : 'check'} size={14} />
+              <div>
+                <p>
+                  <b>
+                    <Text id={line.key} args={line.args} />
+                  </b>{' '}
+                  <span className="muted">{source}</span>
+                </p>
+                {lapsed ? (
+                  <p className="muted">{text('drawer.checks.lapsed.why', { step: formatCount(lapsedAt) })}</p>
+                ) : null}
+                {violations.slice(0, SHOWN).map((violation) => {
+                  const broke = brokenLine(violation);
+                  return (
+                    <button
+                      key={violation.event}
+                      type="button"
+                      className="inlineb"
+                      onClick={() => session.player.seekEvent(violation.event)}
+                    >
+                      <span>
+                        <span className="mono">{formatInstant(violation.time)}</span>{' '}
+                        <Text id={broke.key} args={broke.args} />
+                      </span>
+                    </button>
+                  );
+                })}
+                {violations.length > SHOWN ? (
+                  <p className="muted">
+                    {text('drawer.checks.more', { count: formatCount(violations.length - SHOWN) })}
+                  </p>
+                ) : null}
+              </div>
+              <span className="state">{text(`drawer.checks.${state}`)}</span>
+            </li>
+          );
+        })}
+      </ul>
+    </Page>
+  );
+}
+
+/** Who wants to see a check broken lets the machine look for a run that breaks it. */
+function FindBug({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const [hunting, setHunting] = useState(false);
+  return (
+    <div className="panelacts">
+      <button type="button" className="btn ghost" onClick={() => setHunting(true)}>
+        <Icon name="search" />
+        {text('app.hunt')}
+      </button>
+      {hunting ? (
+        <Suspense>
+          <HuntDialog session={session} close={() => setHunting(false)} />
+        </Suspense>
+      ) : null}
+    </div>
+  );
+}
+
+/** The first violations of an invariant say enough. */
+const SHOWN = 5;

@@ -1,0 +1,51 @@
+import { Suspense, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { bringProblems, useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { part } from '../../base/ui/lazy-component.tsx';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import { useRuns } from '../../run/state/runs.ts';
+import type { Session } from '../../run/state/types.ts';
+import { firstPage } from './pages.ts';
+
+// The first screen is shown before anybody opens the drawer.
+/** Drawings in it are made once, so their words have to be there. */
+const panels = async () => (await Promise.all([import('./DrawerPanels.tsx'), bringProblems()]))[0];
+const DesktopDrawer = part(panels, (module) => module.DesktopDrawer);
+const PhonePanel = part(panels, (module) => module.PhonePanel);
+
+/**
+ * Lists below the caption: events, packets, branches, checks, numbers. On a phone always there, with the inspector as a
+ * tab.
+ */
+export function Drawer({ session }: { readonly session: Session }): ReactNode {
+  const phone = useMedia(PHONE);
+  const open = useStore(session.store, (state) => state.drawer);
+  if (!phone && open === 'closed') return null;
+  return (
+    <Suspense fallback={<div className="drawer" />}>
+      {phone ? <PhonePanel session={session} /> : <DesktopDrawer session={session} />}
+    </Suspense>
+  );
+}
+
+/** Opens the drawer at its first page; it stands on the stage, at the lower right. */
+export function DrawerOpener({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const closed = useStore(session.store, (state) => state.drawer === 'closed');
+  const runs = useRuns(session);
+  if (!closed) return null;
+  const page = firstPage(session);
+  const name = text(page === 'charts' && runs.length > 1 ? 'drawer.compare' : `drawer.${page}`);
+  return (
+    <button
+      type="button"
+      className="opener only-desk"
+      title={`${name} (S)`}
+      onClick={() => session.store.setState({ drawer: page })}
+    >
+      {name}
+      <Icon name="up" size={14} />
+    </button>
+  );
+}

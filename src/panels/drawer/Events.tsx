@@ -1,0 +1,191 @@
+import { useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import type { Reel } from '../../../workers/service/contract.ts';
+import type { TapeEvent } from '../../../workers/core/model/event.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { describe, type Scene } from '../caption/describe.ts';
+import { sceneOf } from '../caption/scene.ts';
+import { formatCount, formatInstant } from '../../base/i18n/format.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { useFrame } from '../../run/state/useFrame.ts';
+import { currentOf, useRowWindow } from '../../base/ui/useRowWindow.ts';
+import type { Session } from '../../run/state/types.ts';
+
+/** Height of a row (px), as in drawer.css; rows outside the window are not drawn. */
+const ROW = 26;
+
+/** The events of the piece of tape that is loaded, in sentences. A click goes there; the list follows the playhead. */
+export function Events({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const frame = useFrame(session);
+  const reel = session.player.reel();
+  // Empty: all nodes, as the value of its option.
+  const [only, setOnly] = useState<NodeId>('');
+  const events = useMemo(
+    () => (reel ? reel.events.filter((event) => only === '' || event.node === only) : []),
+    [reel, only],
+  );
+  // Hundreds of nodes, and a new picture ten times a second: the choices change with the network only.
+  const topology = frame?.topology;
+  const options = useMemo(() => nodeOptions(session, topology), [session, topology]);
+  if (!reel || !frame) return <section className="drawerpage" aria-label={text('drawer.events')} />;
+  return (
+    <section className="drawerpage" aria-label={text('drawer.events')}>
+      <div className="eventbar">
+        <label>
+          {text('drawer.events.of')}
+          <select
+            value={only}
+            onChange={(event) => setOnly(event.target.value)}
+            onKeyDown={(event) => event.stopPropagation()}
+          >
+            <option value="">{text('drawer.events.all-nodes')}</option>
+            {options}
+          </select>
+        </label>
+        <span className="muted">{range(reel, text)}</span>
+        <span className="grow" />
+        <button
+          type="button"
+          className="btn ghost small"
+          disabled={reel.opening.event < 0}
+          onClick={() => session.player.seekEvent(reel.opening.event)}
+        >
+          {text('drawer.events.earlier')}
+        </button>
+        <button
+          type="button"
+          className="btn ghost small"
+          disabled={reel.nextTime === null}
+          onClick={() => session.player.seekEvent(reel.opening.event + reel.events.length + 1)}
+        >
+          {text('drawer.events.later')}
+        </button>
+      </div>
+      <EventList
+        key={`${only} ${reel.opening.event}`}
+        session={session}
+        reel={reel}
+        events={events}
+        now={frame.playhead.event}
+      />
+    </section>
+  );
+}
+
+function nodeOptions(session: Session, topology: number | undefined): ReactNode {
+  if (topology === undefined) return null;
+  const names = sessionNames(session);
+  return session.player.frame()?.nodes.map(({ spec }) => (
+    <option key={spec.id} value={spec.id}>
+      {names.long(spec.id)}
+    </option>
+  ));
+}
+
+function range(reel: Reel, text: ReturnType<typeof useText>): string {
+  const first = reel.opening.event + 1;
+  return text('drawer.events.range', {
+    first: formatCount(first),
+    last: formatCount(first + Math.max(0, reel.events.length - 1)),
+  });
+}
+
+type ListProps = {
+  readonly session: Session;
+  readonly reel: Reel;
+  readonly events: readonly TapeEvent[];
+  readonly now: number;
+};
+
+function EventList({ session, reel, events, now }: ListProps): ReactNode {
+  const text = useText();
+  const scene = useMemo(() => sceneOf(session, reel, null), [session, reel]);
+  const current = currentOf(events.length, (index) => events[index]!.event, now);
+  const { box, first, last, onScroll } = useRowWindow({ count: events.length, current, height: ROW });
+
+  // The focus follows the playhead too, once it is in the list.
+  useEffect(() => {
+    const element = box.current;
+    if (element?.contains(document.activeElement)) {
+      element.querySelector<HTMLElement>(`[data-step="${now}"]`)?.focus({ preventScroll: true });
+    }
+  }, [now, box]);
+
+  const go = (index: number): void => {
+    const event = events[Math.max(0, Math.min(events.length - 1, index))];
+    if (!event) return;
+    session.player.pause();
+    session.player.seekEvent(event.event);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const by = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10 }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    go(current + by);
+  };
+
+  if (events.length === 0) return <p className="empty">{text('drawer.events.none')}</p>;
+  // One row can be reached by Tab: the current one, or the first in view.
+  const reachable = current >= first && current < last ? current : first;
+  return (
+    <div ref={box} className="eventlist" onScroll={onScroll}>
+      <ol className="eventspace" aria-label={text('drawer.events.list')} style={{ height: events.length * ROW }}>
+        {events.slice(first, last).map((event, offset) => (
+          <EventRow
+            key={event.event}
+            event={event}
+            scene={scene}
+            position={first + offset}
+            size={events.length}
+            now={now}
+            reachable={first + offset === reachable}
+            go={() => go(first + offset)}
+            onKeyDown={onKeyDown}
+            node={event.node === null ? '' : sessionNames(session).node(event.node)}
+          />
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+type RowProps = {
+  readonly event: TapeEvent;
+  readonly scene: Scene;
+  readonly position: number;
+  readonly size: number;
+  readonly now: number;
+  readonly reachable: boolean;
+  readonly node: string;
+  readonly go: () => void;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+};
+
+function EventRow({ event, scene, position, size, now, reachable, node, go, onKeyDown }: RowProps): ReactNode {
+  const said = useMemo(() => describe(event, scene), [event, scene]);
+  const tense = event.event === now ? 'now' : event.event > now ? 'future' : '';
+  const hand = event.input.kind === 'intervention' ? 'hand' : '';
+  return (
+    <li aria-posinset={position + 1} aria-setsize={size} style={{ transform: `translateY(${position * ROW}px)` }}>
+      <button
+        type="button"
+        className={`eventrow ${tense} ${hand}`}
+        data-step={event.event}
+        aria-current={tense === 'now' ? 'step' : undefined}
+        tabIndex={reachable ? 0 : -1}
+        onClick={go}
+        onKeyDown={onKeyDown}
+      >
+        <span className="number">{formatCount(event.event)}</span>
+        <span className="time">{formatInstant(event.time)}</span>
+        <span className="who">{node}</span>
+        <span className="what">
+          <Text id={said.sentence.key} args={said.sentence.args} />
+        </span>
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,80 @@
+import { useEffect, useMemo, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { TapeIndex } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { actionText, type Line } from '../../run/interventions/sentences.ts';
+import { brokenLine } from '../../run/checks/violations.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { useFrame } from '../../run/state/useFrame.ts';
+import type { Session } from '../../run/state/types.ts';
+import { Page } from './Page.tsx';
+
+/** Something to come back to: a note that matters, what somebody did, or what broke. */
+type Item = {
+  readonly event: number;
+  readonly time: Nanoseconds;
+  readonly kind: 'note' | 'hand' | 'wrong';
+  readonly line: Line | null;
+  readonly action: string;
+};
+
+/** The story of a run so far, in its most important sentences. A click goes there. */
+export function Moments({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const index = useStore(session.store, (state) => state.index);
+  const items = useMemo(() => (index ? itemsOf(index, session) : []), [index, session]);
+  const now = useFrame(session)?.playhead.event ?? -1;
+  const current = items.findLastIndex(({ event }) => event <= now);
+  const shown = useRef<HTMLLIElement>(null);
+  // The list follows the playhead.
+  // Newer browsers answer with a promise, which is no end to an effect.
+  useEffect(() => {
+    shown.current?.scrollIntoView({ block: 'nearest' });
+  }, [current]);
+  return (
+    <Page name={text('drawer.moments')}>
+      {items.length === 0 ? <p className="empty">{text('drawer.moments.none')}</p> : null}
+      <ol className="moments">
+        {items.map(({ event, time, kind, line, action }, at) => (
+          <li key={`${kind} ${event}`} ref={at === current ? shown : null}>
+            <button
+              type="button"
+              className={event > now ? 'future' : ''}
+              aria-current={at === current ? 'step' : undefined}
+              onClick={() => session.player.seekEvent(event)}
+            >
+              <span className="time">{(time / 1e9).toFixed(3)}</span>
+              <i className={kind}>{kind === 'wrong' ? <Icon name="close" size={11} /> : null}</i>
+              <span className="what">{line ? <Text id={line.key} args={line.args} /> : action}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </Page>
+  );
+}
+
+function itemsOf({ moments, marks, violations }: TapeIndex, session: Session): readonly Item[] {
+  const names = sessionNames(session);
+  const notes = moments.map(({ event, time, node, key, args }): Item => ({
+    event,
+    time,
+    kind: 'note',
+    line: { key: `${key}.sentence`, args: { node, ...args } },
+    action: '',
+  }));
+  const actions = marks.flatMap(({ event, time, do: action }): Item[] =>
+    action ? [{ event, time, kind: 'hand', line: null, action: actionText(action, names) }] : [],
+  );
+  const broken = violations.map((violation): Item => ({
+    event: violation.event,
+    time: violation.time,
+    kind: 'wrong',
+    line: brokenLine(violation),
+    action: '',
+  }));
+  return [...notes, ...actions, ...broken].toSorted((a, b) => a.event - b.event);
+}

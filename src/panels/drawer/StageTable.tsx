@@ -1,0 +1,20 @@
+import { Suspense, type ReactNode } from 'react';
+import { part } from '../../base/ui/lazy-component.tsx';
+import type { Session } from '../../run/state/types.ts';
+
+const StageTables = part(
+  () => import('./StageTables.tsx'),
+  (module) => module.StageTables,
+);
+
+/**
+ * The stage as tables, with the same commands: for whoever does not see it, or would rather read (key T). Loaded when
+ * it is wanted.
+ */
+export function StageTable({ session }: { readonly session: Session }): ReactNode {
+  return (
+    <Suspense>
+      <StageTables session={session} />
+    </Suspense>
+  );
+}

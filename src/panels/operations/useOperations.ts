@@ -1,0 +1,21 @@
+import { useCallback, useState } from 'react';
+import { useStore } from 'zustand';
+import type { BranchId, OperationHistory, RunId } from '../../../workers/service/contract.ts';
+import type { Session } from '../../run/state/types.ts';
+import { useWhileComputed } from '../../run/state/useWhileComputed.ts';
+
+/** What the clients of the current branch did, as far as it is known; null until it has been read. */
+export function useOperations(session: Session): OperationHistory | null {
+  const { simulator, store } = session;
+  const current = useStore(store, (state) => state.branch);
+  const [told, setTold] = useState<{ readonly branch: number; readonly history: OperationHistory } | null>(null);
+  const ask = useCallback(
+    async (run: RunId, branch: BranchId) => {
+      const history = await simulator.operations(run, branch);
+      return () => setTold({ branch, history });
+    },
+    [simulator],
+  );
+  useWhileComputed(session, ask);
+  return told?.branch === current ? told.history : null;
+}

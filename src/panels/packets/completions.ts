@@ -1,0 +1,47 @@
+import type { PacketList } from '../../../workers/service/contract.ts';
+
+/** What could take the place of the word that is being typed; `name` says whose it is. */
+export type Completion = { readonly text: string; readonly name: string };
+
+type Known = Pick<PacketList, 'names' | 'values' | 'addresses'>;
+
+/** The word at the end, and the field that it is compared with, if it is a value. */
+const ending = /(?:([\w.-]+)(?:\s*(?:[=!<>]=|[<>~])\s*|\s+(?:eq|ne|gt|lt|ge|le|contains|matches)\s+))?("?[\w.-]*)$/;
+
+/** Names of fields, and behind a comparison the addresses of nodes or the kinds of messages. Case does not count. */
+export function completionsOf(
+  typed: string,
+  { names, values, addresses }: Known,
+  nameOf: (node: string) => string,
+): readonly Completion[] {
+  // Behind a text in quotes, nothing is being typed.
+  if (typed.endsWith('"') && typed.split('"').length % 2 === 1) return [];
+  const [, field, word = ''] = ending.exec(typed) ?? [];
+  const begun = word.replace('"', '').toLowerCase();
+  const fits = (text: string): boolean => text.toLowerCase().startsWith(begun);
+  const all = (): readonly Completion[] => {
+    if (field === undefined) {
+      return word === '' || word.startsWith('"')
+        ? []
+        : plain([...names.filter(fits), ...names.filter((name) => !fits(name) && name.split('.').some(fits))]);
+    }
+    if (/^ip\.(src|dst|addr)$/.test(field)) {
+      return addressesOf(addresses, nameOf).filter(({ text, name }) => fits(text) || fits(name));
+    }
+    return plain((values.find(({ name }) => name === field)?.values ?? []).filter(fits).map((value) => `"${value}"`));
+  };
+  // A word that is complete needs nothing, and Tab leaves the field.
+  return all().some(({ text }) => text === word) ? [] : all();
+}
+
+/** A captured host may be called by its address, with a port where it shares it, or have none. */
+export function addressesOf(addresses: Known['addresses'], nameOf: (node: string) => string): readonly Completion[] {
+  const found = addresses.flatMap(({ ip, node }) =>
+    (/^\d+(?:\.\d+){3}/.exec(ip || nameOf(node)) ?? []).map((text) => ({ text, name: nameOf(node) })),
+  );
+  return [...new Map(found.map((one) => [one.text, one])).values()];
+}
+
+const plain = (texts: readonly string[]): readonly Completion[] => texts.map((text) => ({ text, name: '' }));
+
+export const completed = (typed: string, { text }: Completion): string => typed.replace(/"?[\w.-]*$/, () => text);

@@ -1,0 +1,36 @@
+import type { Json } from '../../../workers/core/util/json.ts';
+import { lookUp } from '../../../workers/core/util/names.ts';
+
+/** A value in a message, with the way to it (`entries[0].term`), as it is written. */
+export type Leaf = { readonly path: string; readonly value: string };
+
+const within = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+
+/** Every value that can be written anew. What kind of message it is stays. */
+export function leavesOf(message: Json, path = ''): readonly Leaf[] {
+  if (Array.isArray(message)) return (message as readonly Json[]).flatMap((one, at) => leavesOf(one, `${path}[${at}]`));
+  if (typeof message === 'object' && message !== null) {
+    return Object.entries(message).flatMap(([name, value]) =>
+      name === 'kind' && path === '' ? [] : leavesOf(value, within(path, name)),
+    );
+  }
+  return message === null ? [] : [{ path, value: String(message) }];
+}
+
+/**
+ * The message with what was typed. What is no number where one is expected stays a text, which the protocol refuses.
+ */
+export function changedBy(message: Json, typed: { readonly [path: string]: string }, path = ''): Json {
+  if (Array.isArray(message)) {
+    return (message as readonly Json[]).map((one, at) => changedBy(one, typed, `${path}[${at}]`));
+  }
+  if (typeof message === 'object' && message !== null) {
+    return Object.fromEntries(
+      Object.entries(message).map(([name, value]) => [name, changedBy(value, typed, within(path, name))]),
+    );
+  }
+  const text = lookUp(typed, path);
+  if (text === undefined || typeof message === 'string') return text ?? message;
+  if (typeof message === 'boolean') return text === 'true' ? true : text === 'false' ? false : text;
+  return text.trim() === '' || Number.isNaN(Number(text)) ? text : Number(text);
+}

@@ -1,0 +1,46 @@
+import { useCallback, useEffect, useState } from 'react';
+import type { BranchId, PacketList, Problem, RunId } from '../../../workers/service/contract.ts';
+import type { Session } from '../../run/state/types.ts';
+import { useWhileComputed } from '../../run/state/useWhileComputed.ts';
+import { fieldsOf } from './columns.ts';
+
+type Told = { readonly list: PacketList | null; readonly problem: Problem | null };
+
+/** Each filter reads all packets: it is asked for when typing has paused so long (ms). */
+const PAUSE = 150;
+
+function useWhenPaused(typed: string): string {
+  const [settled, setSettled] = useState(typed);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(typed), PAUSE);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  return settled;
+}
+
+/**
+ * The packets that a filter shows, with rows from the one called `first`. What was typed wrong leaves the last list
+ * standing.
+ */
+export function useTraffic(session: Session, typed: string, first: number, columns: readonly string[]): Told {
+  const { simulator, store } = session;
+  const filter = useWhenPaused(typed);
+  const fields = fieldsOf(columns).join(' ');
+  const [told, setTold] = useState<Told>({ list: null, problem: null });
+  const ask = useCallback(
+    async (run: RunId, branch: BranchId) => {
+      const answer = await simulator.packets(run, branch, filter, first, fields === '' ? [] : fields.split(' '));
+      return () => {
+        if (!answer.ok) return setTold((before) => ({ ...before, problem: answer.problem }));
+        setTold({ list: answer.value, problem: null });
+        const { filter: now } = store.getState();
+        if (now?.text === filter) {
+          store.setState({ filter: { text: filter, packets: answer.value.packets && new Set(answer.value.packets) } });
+        }
+      };
+    },
+    [simulator, store, filter, first, fields],
+  );
+  useWhileComputed(session, ask);
+  return filter === typed ? told : { ...told, problem: null };
+}

@@ -1,0 +1,38 @@
+import type { Translate } from '../../base/i18n/text.ts';
+import type { Completion } from './completions.ts';
+
+const signs: { readonly [sign: string]: string } = {
+  '==': 'is',
+  '!=': 'is-not',
+  '>': 'above',
+  '<': 'below',
+  '>=': 'at-least',
+  '<=': 'at-most',
+};
+const ends: { readonly [name: string]: string } = { 'ip.src': 'from', 'ip.dst': 'to', 'ip.addr': 'either' };
+const fates: { readonly [condition: string]: string } = { 'frame.lost': 'lost', '!frame.lost': 'arrives' };
+
+function conditionOf(condition: string, addresses: readonly Completion[], text: Translate): string | null {
+  if (Object.hasOwn(fates, condition)) return text(`packets.words.${fates[condition]}`);
+  const [, name = '', sign = '', value = ''] =
+    /^(\w+\.[\w.]+)\s*([=!<>]=|[<>])\s*([\w./:-]+|"[^"]*")$/.exec(condition) ?? [];
+  if (name === '') return null;
+  if (sign === '==' && Object.hasOwn(ends, name)) {
+    return text(`packets.words.${ends[name]}`, { host: addresses.find((one) => one.text === value)?.name ?? value });
+  }
+  return text(`packets.words.${signs[sign]}`, {
+    field: name.slice(name.indexOf('.') + 1),
+    value: value.replaceAll('"', ''),
+  });
+}
+
+/**
+ * A filter in words, with nodes in the place of their addresses; null where it is more than comparisons that all have
+ * to hold.
+ */
+export function inWords(filter: string, addresses: readonly Completion[], text: Translate): string | null {
+  const conditions = filter.split(/&&|\band\b/).map((condition) => conditionOf(condition.trim(), addresses, text));
+  return conditions.includes(null)
+    ? null
+    : text('packets.words', { conditions: conditions.join(text('packets.words.and')) });
+}

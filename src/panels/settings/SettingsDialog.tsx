@@ -1,0 +1,211 @@
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Answer, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { namingControl } from '../../run/settings/catalogue.ts';
+import { loadScenarios } from '../../base/protocols/scenarios.ts';
+import { capital } from '../../base/i18n/format.ts';
+import { hasText, useText } from '../../base/i18n/text.ts';
+import { Dialog } from '../../base/ui/Dialog.tsx';
+import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
+import { limits } from '../../base/util/file-limits.ts';
+import { useRuns } from '../../run/state/runs.ts';
+import type { Session } from '../../run/state/types.ts';
+import { setByHand } from './by-hand.ts';
+import { groupsOf, meaningful, type Group, type Shown } from './groups.ts';
+import { isNamed, nameOf } from './names.ts';
+import { AsOwn, ParameterField } from './ParameterField.tsx';
+import { ParameterGroup } from './ParameterGroup.tsx';
+import { RuleSwitches } from './RuleSwitches.tsx';
+import { isSame, misfitOf, ownOf, refusedBy, requestOf, typedOf, type Refused } from './typed.ts';
+import './settings.css';
+
+/** So many settings are all shown at once. */
+const UNFOLDED_MAX = 14;
+
+type Props = {
+  readonly session: Session;
+  /** Goes to a run that is known to open. */
+  readonly open: (request: OpenRequest) => void;
+  readonly close: () => void;
+};
+
+/**
+ * The seed, the scenario's parameters and the rules of its protocols: with others, it runs anew from the start. It
+ * begins with what is set at the playhead.
+ */
+export function SettingsDialog({ session, open, close }: Props): ReactNode {
+  const text = useText();
+  const { scenario, bugs: rules = [] } = useStore(session.store, (state) => state.info);
+  const letter = useRuns(session).find((run) => run.session === session)?.letter ?? null;
+  const original = useOriginal(scenario);
+  const own = ownOf(scenario, original, letter);
+  const [off, setOff] = useState(scenario.bugs);
+  const [seed, setSeed] = useState(String(scenario.seed));
+  const [typed, setTyped] = useState(() => typedOf(scenario, setByHand(session)));
+  const [refused, refuse] = useState<Refused | null>(null);
+  const all = leadingFirst(groupsOf(scenario), scenario);
+  const id = useId();
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => show(form.current, refused && `${id}-${refused.parameter}`), [refused, id]);
+
+  const run = async (): Promise<void> => {
+    const names = new Map(
+      all.flatMap(({ shown }) =>
+        shown.map((each) => [each.parameter.name, isNamed(each) ? capital(nameOf(each, text)) : each.parameter.name]),
+      ),
+    );
+    const request = { ...requestOf(scenario, seed, typed), bugs: off };
+    const problem = misfitOf(scenario, typed, names) ?? (await tryToOpen(request, session.simulator));
+    if (problem) return refuse(problem);
+    close();
+    open(request);
+  };
+  const read = async (file: File): Promise<string | null> => {
+    const answer = await textOf(file, session.simulator);
+    refuse(answer.ok ? null : refusedBy(answer.problem));
+    return answer.ok ? answer.value : null;
+  };
+  const differs = ({ parameter }: Shown): boolean => !isSame(parameter, typed, own);
+  const groups = all.map((group) => ({
+    ...group,
+    shown: group.shown.filter((each) => differs(each) || meaningful(each, scenario, typed)),
+  }));
+  const differing = groups.flatMap(({ shown }) => shown.filter(differs));
+  const fields = (shown: readonly Shown[]): ReactNode =>
+    shown.map((each) => {
+      const { name } = each.parameter;
+      const change = (value: string): void => setTyped((before) => ({ ...before, [name]: value }));
+      return (
+        <ParameterField
+          key={name}
+          shown={each}
+          scenario={scenario}
+          id={`${id}-${name}`}
+          value={typed[name] ?? ''}
+          own={differs(each) ? (own[name] ?? '') : null}
+          change={change}
+          read={read}
+        />
+      );
+    });
+
+  return (
+    <Dialog
+      title={letter === null ? text('parameters.title') : text('parameters.title.of', { run: letter })}
+      close={close}
+    >
+      <form
+        ref={form}
+        className="settings"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void run();
+        }}
+      >
+        <SeedField id={`${id}-seed`} seed={seed} own={String(original.seed)} change={setSeed} />
+        {groups.map((group, at) =>
+          group.shown.length === 0 ? null : (
+            <ParameterGroup
+              key={group.id}
+              group={group}
+              differing={group.shown.filter(differs).length}
+              folded={at > 0 && original.parameters.length > UNFOLDED_MAX && group.id !== null}
+            >
+              {fields(group.shown)}
+            </ParameterGroup>
+          ),
+        )}
+        <RuleSwitches rules={rules} off={off} change={setOff} />
+        <div className="settingsfoot">
+          {refused ? (
+            <ProblemLine problem={hasText(refused.problem.key) ? refused.problem : { key: 'open.failed', args: {} }} />
+          ) : null}
+          <p className="muted">
+            {text(
+              letter === null
+                ? 'parameters.anew'
+                : namingControl(scenario)
+                  ? 'parameters.anew.both'
+                  : 'parameters.anew.one',
+              { run: letter ?? '' },
+            )}
+          </p>
+          <div className="dialogacts">
+            {differing.length > 1 ? (
+              <button type="button" className="btn" onClick={() => setTyped(own)}>
+                {text('parameters.own.all')}
+              </button>
+            ) : null}
+            <button type="submit" className="btn primary">
+              {text('parameters.run')}
+            </button>
+          </div>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+function SeedField({
+  id,
+  seed,
+  own,
+  change,
+}: {
+  readonly id: string;
+  readonly seed: string;
+  readonly own: string;
+  readonly change: (seed: string) => void;
+}): ReactNode {
+  const text = useText();
+  return (
+    <div className="params">
+      <div className={seed === own ? 'param' : 'param differs'}>
+        <label htmlFor={id}>{text('parameters.seed')}</label>
+        <small>{text('parameters.seed.what')}</small>
+        <input id={id} inputMode="numeric" value={seed} onChange={(event) => change(event.target.value)} />
+        {seed === own ? null : <AsOwn own={own} back={() => change(own)} />}
+      </div>
+    </div>
+  );
+}
+
+/** A scenario names first the parameter that it is about: its group stands on top, unfolded. */
+function leadingFirst(groups: readonly Group[], { parameters: [first] }: Scenario): readonly Group[] {
+  const leads = ({ shown }: Group): number => Number(shown.some(({ parameter }) => parameter === first));
+  return groups.toSorted((a, b) => leads(b) - leads(a));
+}
+
+/** The scenario as it is built in, where it is one of those; until it is known, and for others, as it was opened. */
+function useOriginal(scenario: Scenario): Scenario {
+  const [original, setOriginal] = useState<Scenario | null>(null);
+  useEffect(() => {
+    void loadScenarios().then((scenarios) => setOriginal(scenarios.find(({ id }) => id === scenario.id) ?? null));
+  }, [scenario.id]);
+  return original ?? scenario;
+}
+
+/** Brings a field into view, out of a folded group too. */
+function show(form: HTMLElement | null, id: string | null): void {
+  const field = id === null ? null : form?.ownerDocument.getElementById(id);
+  const group = field?.closest('details');
+  if (group) group.open = true;
+  field?.focus();
+}
+
+/** Refused before it is read, where it is too large. */
+async function textOf(file: File, simulator: Pick<Simulator, 'readText'>): Promise<Answer<string>> {
+  if (file.size > limits.bytes) {
+    return { ok: false, problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.bytes } } };
+  }
+  return simulator.readText(new Uint8Array(await file.arrayBuffer()));
+}
+
+/** What is open is left only for a run that opens. */
+async function tryToOpen(request: OpenRequest, simulator: Pick<Simulator, 'open' | 'close'>): Promise<Refused | null> {
+  const answer = await simulator.open(request);
+  if (!answer.ok) return refusedBy(answer.problem);
+  await simulator.close(answer.value.run);
+  return null;
+}

@@ -1,0 +1,56 @@
+/** What was set by hand while a run played: running it anew starts from there. */
+import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
+import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { controlsOf } from '../../run/settings/catalogue.ts';
+import { doneAt, named, settingsOf, USUAL } from '../../run/settings/settings.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import type { Session } from '../../run/state/types.ts';
+
+type Scope = Pick<Scenario, 'parameters' | 'processes' | 'interventions'>;
+
+/**
+ * The values of parameters that these actions have set, the latest of each. What the scenario sets itself it sets
+ * again.
+ */
+export function parametersSet(scenario: Scope, done: readonly AddressedIntervention[]): JsonObject {
+  const own = new Set(scenario.interventions.map(({ id }) => id));
+  const byHand = done.filter(({ id, do: action }) => action.kind === 'configure' && !own.has(id));
+  return Object.fromEntries(
+    scenario.parameters.flatMap(({ name, sets }) => {
+      const touched = ({ do: action }: AddressedIntervention) =>
+        action.kind === 'configure' &&
+        sets.find(({ protocol, config }) => protocol === action.process && config in action.set);
+      const set = byHand.map(touched).findLast((found) => found);
+      return set ? [[name, valueOf(scenario, byHand, set.protocol, set.config)]] : [];
+    }),
+  );
+}
+
+/**
+ * The value that actions have given a setting. Of a list in which each node has a place of its own, each was told of
+ * its own alone.
+ */
+function valueOf(scenario: Scope, actions: readonly AddressedIntervention[], protocol: string, setting: string): Json {
+  const last = actions.findLast(
+    ({ do: action }) => action.kind === 'configure' && action.process === protocol && setting in action.set,
+  )?.do;
+  const latest = last?.kind === 'configure' ? (last.set[setting] ?? null) : null;
+  const key = controlsOf(scenario, protocol).find(
+    (control) =>
+      control.setting === setting && control.each !== undefined && control.at === control.each && !control.to,
+  )?.each;
+  if (key === undefined) return latest;
+  const nodes = named(settingsOf(scenario, actions, protocol, null), key);
+  return nodes.map((node, place) => {
+    const list = settingsOf(scenario, actions, protocol, node)[setting];
+    return (Array.isArray(list) ? (list as readonly Json[])[place] : undefined) ?? USUAL;
+  });
+}
+
+/** What has been set by hand up to the playhead, by parameter. */
+export function setByHand({ store, player }: Session): JsonObject {
+  const { info, branches, branch } = store.getState();
+  const interventions = findBranch(branches, branch)?.interventions ?? [];
+  return parametersSet(info.scenario, interventions.slice(0, doneAt(interventions, player.playhead, player.reel())));
+}

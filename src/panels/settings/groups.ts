@@ -1,0 +1,56 @@
+import type { Control } from '../../../workers/core/model/presentation/control.ts';
+import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
+import { controlsOf, declared } from '../../run/settings/catalogue.ts';
+import { parameterOf } from '../../run/settings/settings.ts';
+import type { Typed } from './typed.ts';
+import { showValue } from '../../run/settings/values.ts';
+
+/** A parameter, and what is known of the setting that it is. */
+export type Shown = {
+  readonly parameter: Parameter;
+  /** The name of its setting, where the protocol has words for it: the text `setting.NAME`. */
+  readonly setting: string | null;
+  readonly control: Control | undefined;
+};
+
+/** Parameters that belong together; null: all that no protocol has put into a group. */
+export type Group = { readonly id: string | null; readonly shown: readonly Shown[] };
+
+/**
+ * The parameters of a scenario in groups, in the order in which their settings are declared; those without a group come
+ * last.
+ */
+export function groupsOf(scenario: Pick<Scenario, 'parameters'>): readonly Group[] {
+  const all = scenario.parameters.map((parameter) => shownOf(scenario, parameter));
+  const groups = new Map<string, Shown[]>();
+  for (const [protocol, settings] of declared) {
+    for (const [setting, { group }] of Object.entries(settings)) {
+      if (group === undefined) continue;
+      const shown = all.filter((each) => each.setting === setting && each.parameter.sets[0]?.protocol === protocol);
+      groups.set(group, [...(groups.get(group) ?? []), ...shown]);
+    }
+  }
+  return [
+    ...[...groups].map(([id, shown]) => ({ id, shown })),
+    { id: null, shown: all.filter(({ setting }) => setting === null) },
+  ].filter(({ shown }) => shown.length > 0);
+}
+
+export function shownOf(scenario: Pick<Scenario, 'parameters'>, parameter: Parameter): Shown {
+  const [goes] = parameter.sets;
+  const setting = goes && declared.get(goes.protocol)?.[goes.config]?.group !== undefined ? goes.config : null;
+  const control = goes && controlsOf(scenario, goes.protocol).find((each) => each.setting === goes.config);
+  return { parameter, setting, control };
+}
+
+/** Whether a setting means anything with these values of the others, as they are typed. */
+export function meaningful(
+  { parameter, control }: Shown,
+  scenario: Pick<Scenario, 'parameters'>,
+  typed: Typed,
+): boolean {
+  const when = control?.when;
+  const protocol = parameter.sets[0]?.protocol;
+  const other = when && protocol !== undefined ? parameterOf(scenario, protocol, when) : undefined;
+  return !when || !other || typed[other.name] === showValue(other, when.is);
+}

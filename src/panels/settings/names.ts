@@ -1,0 +1,45 @@
+/** What parameters and their values are called. */
+import type { Json } from '../../../workers/core/util/json.ts';
+import { showSetting } from '../controls/values.ts';
+import { hasText, type Translate } from '../../base/i18n/text.ts';
+import type { Shown } from './groups.ts';
+
+/**
+ * The text that names a parameter: that of its setting, which outside groups belongs to one protocol, that of the nodes
+ * which it counts, or its own.
+ */
+function keyOf({ parameter, setting }: Shown): string {
+  const {
+    counts,
+    name,
+    sets: [goes],
+  } = parameter;
+  if (counts) return `count.${counts.protocol}.${name}`;
+  if (!goes) return `setting.${name}`;
+  return `setting.${setting ?? `${goes.protocol}.${goes.config}`}`;
+}
+
+/** Whether it has a name in words; otherwise it is called by its identifier. */
+export function isNamed(shown: Shown): boolean {
+  return hasText(keyOf(shown));
+}
+
+/** What a parameter is called, as it stands inside a sentence. */
+export function nameOf(shown: Shown, text: Translate): string {
+  return isNamed(shown) ? text(keyOf(shown)) : shown.parameter.name;
+}
+
+/** A value as it is typed, in the words that its setting has for it. */
+export function choiceName(shown: Shown, value: string, text: Translate): string {
+  const { parameter } = shown;
+  if (parameter.type === 'boolean' && !parameter.list) {
+    return text(value === 'true' ? 'parameters.on' : 'parameters.off');
+  }
+  const key = [`${keyOf(shown)}.${value}`, `setting.${parameter.sets[0]?.config}.${value}`].find(hasText);
+  return parameter.choices && key !== undefined ? text(key) : value;
+}
+
+/** A value in words, with its unit. */
+export function valueName(shown: Shown, value: Json, text: Translate): string {
+  return choiceName(shown, showSetting(shown.parameter, value), text);
+}

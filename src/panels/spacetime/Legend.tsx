@@ -1,0 +1,44 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useText } from '../../base/i18n/text.ts';
+import { smallName } from '../../base/i18n/message-names.ts';
+import { Glyph } from '../../base/protocols/Glyph.tsx';
+import type { Session } from '../../run/state/types.ts';
+import { piecesOf } from './model/pieces.ts';
+
+/**
+ * What arrows mean: the kinds of messages that this run has had so far, requests by their names and replies by their
+ * shape. What holds for all kinds comes first, as the room may end before the list does.
+ */
+export function Legend({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const kinds = useStore(piecesOf(session).kinds);
+  // Of kinds that look alike the first is named.
+  const looks = kinds.map(({ glyph, small }) => JSON.stringify([glyph, small]));
+  const requests = kinds.filter(({ glyph }, at) => glyph.hollow !== true && looks.indexOf(looks[at]!) === at);
+  const reply = kinds.find(({ glyph }) => glyph.hollow === true);
+  return (
+    <div className="legend only-desk">
+      {reply ? (
+        <span>
+          <Glyph glyph={reply.glyph} />
+          {text('spacetime.legend.reply')}
+        </span>
+      ) : null}
+      {kinds.length === 0 ? null : (
+        <span>
+          <svg className="ig" width={14} height={14} viewBox="-7 -7 14 14" aria-hidden="true">
+            <path className="lostmark" d="M-3.5-3.5l7 7m0-7l-7 7" />
+          </svg>
+          {text('spacetime.legend.lost')}
+        </span>
+      )}
+      {requests.map(({ process, name, glyph, small }) => (
+        <span key={`${process} ${name} ${small}`}>
+          <Glyph glyph={glyph} marks={{ small }} />
+          {small ? smallName(process, name) : name}
+        </span>
+      ))}
+    </div>
+  );
+}

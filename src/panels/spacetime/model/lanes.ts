@@ -1,0 +1,72 @@
+/**
+ * Where each node's lifeline lies: those on one side of a cut stand together, with room for the crack between the
+ * sides.
+ */
+import type { AddressedIntervention } from '../../../../workers/core/model/intervention.ts';
+import type { LinkSpec, NodeId } from '../../../../workers/core/model/topology.ts';
+import { CutLinks, partsOf } from '../../../run/frames/connection.ts';
+
+export type LinkEnds = Pick<LinkSpec, 'id' | 'ends'>;
+
+/** The lifelines in their order; `parted[i]`: at some time there is a crack between the i-th and the next. */
+export type LaneOrder = { readonly nodes: readonly NodeId[]; readonly parted: readonly boolean[] };
+
+/**
+ * Orders the lifelines by the sides of every cut that the branch holds, the first cut first; within a side they stay in
+ * the order of the network. It follows from the branch alone, so that nothing changes places while one looks.
+ */
+export function orderLanes(
+  nodes: readonly NodeId[],
+  links: readonly LinkEnds[],
+  interventions: readonly AddressedIntervention[],
+): LaneOrder {
+  const cuts = new CutLinks(links);
+  const sides: (readonly number[])[] = [];
+  for (const { do: action } of interventions) {
+    if (!cuts.do(action)) continue;
+    const parts = partsOf(
+      nodes,
+      links.filter(({ id }) => cuts.joins(id)),
+    );
+    if (parts.some((part) => part > 0)) sides.push(parts);
+  }
+  const compare = (a: number, b: number): number => {
+    for (const parts of sides) if (parts[a] !== parts[b]) return parts[a]! - parts[b]!;
+    return 0;
+  };
+  const order = nodes.map((_, index) => index).sort((a, b) => compare(a, b) || a - b);
+  return {
+    nodes: order.map((index) => nodes[index]!),
+    parted: order.slice(1).map((index, before) => compare(order[before]!, index) !== 0),
+  };
+}
+
+/** A gap with a crack in it is so many times as wide as one without. */
+const PARTED = 1.45;
+
+export type PlacedLanes = {
+  /** Where each lifeline lies, in the order of the lanes (px). */
+  readonly places: readonly number[];
+  /** From the first to the last lifeline (px): more than there is room for where there are many. */
+  readonly extent: number;
+};
+
+/** Spreads lifelines over the room from `start` on, no closer than `closest` (px). */
+export function placeLanes(
+  { parted }: LaneOrder,
+  count: number,
+  start: number,
+  room: number,
+  closest: number,
+): PlacedLanes {
+  const units = parted.reduce((sum, wide) => sum + (wide ? PARTED : 1), 0);
+  const gap = units === 0 ? 0 : Math.max(closest, room / units);
+  const places: number[] = [];
+  // A single lifeline stands in the middle.
+  let place = units === 0 ? start + room / 2 : start;
+  for (let index = 0; index < count; index++) {
+    places.push(place);
+    place += gap * (parted[index] === true ? PARTED : 1);
+  }
+  return { places, extent: units * gap };
+}

@@ -1,0 +1,67 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { formatCount, formatInstant } from '../../base/i18n/format.ts';
+import { useText } from '../../base/i18n/text.ts';
+import type { Session } from '../../run/state/types.ts';
+
+/** While a run plays, nobody reads digits that change more often (ms), and each change lays out the bar anew. */
+const INTERVAL = 80;
+
+/** Where the playhead is: virtual time and step. It is written past React, since it changes all the time. */
+export function Clock({ session, goTo }: { readonly session: Session; readonly goTo: () => void }): ReactNode {
+  const text = useText();
+  const seconds = useRef<HTMLSpanElement>(null);
+  const long = useRef<HTMLSpanElement>(null);
+  const short = useRef<HTMLSpanElement>(null);
+  const events = useStore(session.store, (state) => state.index?.events ?? 0);
+  useEffect(() => {
+    let shown = NaN;
+    let written = -Infinity;
+    const write = (): void => {
+      written = performance.now();
+      const { event, time } = session.player.playhead;
+      setText(seconds.current, formatInstant(time).replace(' s', ''));
+      if (event === shown) return;
+      shown = event;
+      const places = { step: formatCount(event), last: formatCount(Math.max(0, event, events - 1)) };
+      setText(long.current, event < 0 ? text('timeline.step.start') : text('timeline.step', places));
+      setText(short.current, event < 0 ? `– / ${places.last}` : text('timeline.step.short', places));
+    };
+    write();
+    // Written with a frame, so that the page is laid out once for both.
+    const stopFrames = session.player.onFrame(() => {
+      if (!session.store.getState().playing || performance.now() - written >= INTERVAL) write();
+    });
+    // No frame follows where the run is paused or waits for the worker.
+    const stopStore = session.store.subscribe(({ playing, idle }, before) => {
+      if (playing !== before.playing || idle !== before.idle) write();
+    });
+    return () => {
+      stopFrames();
+      stopStore();
+    };
+  }, [session, text, events]);
+  return (
+    <button
+      type="button"
+      className="clock"
+      title={`${text('timeline.go-to')} (G)`}
+      aria-label={text('timeline.go-to')}
+      onClick={goTo}
+    >
+      <b>
+        <span ref={seconds} />
+        <small> s</small>
+      </b>
+      <span ref={long} className="only-desk" />
+      <span ref={short} className="only-phone" />
+    </button>
+  );
+}
+
+/** The text node is kept: with a new one the browser would match selectors anew, up to the root. */
+function setText(element: HTMLElement | null, text: string): void {
+  const written = element?.firstChild;
+  if (!written) element?.append(text);
+  else if (written.nodeValue !== text) written.nodeValue = text;
+}

@@ -1,0 +1,44 @@
+import { Suspense, useState, type ReactNode } from 'react';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { part } from '../../base/ui/lazy-component.tsx';
+import type { Session } from '../../run/state/types.ts';
+
+const ForkMenu = part(
+  () => import('./ForkMenu.tsx'),
+  (module) => module.ForkMenu,
+);
+
+type Props = { readonly session: Session; readonly open: boolean; readonly setOpen: (open: boolean) => void };
+
+/** What can be done here to what is selected, and all branches that there are. */
+export function ForkButton({ session, open, setOpen }: Props): ReactNode {
+  const text = useText();
+  const [button, setButton] = useState<HTMLButtonElement | null>(null);
+  const box = open ? button?.getBoundingClientRect() : undefined;
+  return (
+    <>
+      <button
+        ref={setButton}
+        type="button"
+        className="btn ghost branchbtn"
+        aria-haspopup="menu"
+        aria-expanded={open}
+        title={`${text('timeline.fork')} (F)`}
+        onClick={() => setOpen(true)}
+      >
+        <Icon name="fork" />
+        {text('timeline.fork')}
+      </button>
+      {open ? (
+        <Suspense>
+          <ForkMenu
+            session={session}
+            at={box ? { x: box.right - 252, y: box.top - 8 } : { x: 0, y: 0 }}
+            close={() => setOpen(false)}
+          />
+        </Suspense>
+      ) : null}
+    </>
+  );
+}

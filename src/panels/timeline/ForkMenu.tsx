@@ -1,0 +1,78 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { BranchInfo } from '../../../workers/service/contract.ts';
+import { actsOn } from '../../run/actions/actions.ts';
+import { actionText } from '../../run/interventions/sentences.ts';
+import type { Names } from '../../base/i18n/names.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { useText, type Translate } from '../../base/i18n/text.ts';
+import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
+import { findBranch } from '../../run/state/branches.ts';
+import type { Selection, Session } from '../../run/state/types.ts';
+
+type MenuProps = {
+  readonly session: Session;
+  readonly at: { readonly x: number; readonly y: number };
+  readonly close: () => void;
+};
+
+/** Actions at what is selected, and all branches. */
+export function ForkMenu({ session, at, close }: MenuProps): ReactNode {
+  const text = useText();
+  const names = sessionNames(session);
+  const branches = useStore(session.store, (state) => state.branches);
+  const branch = useStore(session.store, (state) => state.branch);
+  const {
+    selection,
+    info: { fixed },
+  } = session.store.getState();
+  const doing = (fixed ? [] : actsOn(selection, session.player.frame())).map(({ id, action }): MenuItem => ({
+    id,
+    name: `${text(`act.${id}`)}: ${nameOf(selection, names)}`,
+    hand: true,
+    act: () => void session.act(action),
+  }));
+  const nothing: readonly MenuItem[] = [
+    { id: 'nothing', name: text('timeline.fork.nothing'), disabled: true, act: () => {} },
+  ];
+  const going: readonly MenuItem[] = branches.map((info, place) => ({
+    id: `branch ${info.branch}`,
+    name: branchName(info, branches, names, text),
+    ...(place < 9 ? { shortcut: String(place + 1) } : {}),
+    checked: info.branch === branch,
+    separated: place === 0,
+    act: () => session.switchBranch(info.branch),
+  }));
+  return (
+    <Menu
+      title={text('timeline.fork')}
+      items={[...(doing.length > 0 ? doing : nothing), ...going]}
+      at={at}
+      close={close}
+    />
+  );
+}
+
+function nameOf(selection: Selection | null, names: Names): string {
+  if (!selection) return '';
+  return selection.kind === 'node'
+    ? names.node(selection.id)
+    : selection.kind === 'link'
+      ? names.link(selection.id)
+      : selection.id;
+}
+
+/** A branch by all that was done in it by hand. */
+function branchName(info: BranchInfo, branches: readonly BranchInfo[], names: Names, text: Translate): string {
+  if (info.parent === null) return text('timeline.branch.original');
+  if (info.edit?.kind === 'remove') return text('timeline.branch.removed');
+  const actions: string[] = [];
+  for (
+    let line: BranchInfo | undefined = info;
+    line?.edit && line.edit.kind !== 'remove';
+    line = line.parent === null ? undefined : findBranch(branches, line.parent)
+  ) {
+    actions.unshift(actionText(line.edit.do, names));
+  }
+  return actions.join(' · ');
+}

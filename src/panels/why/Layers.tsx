@@ -1,0 +1,225 @@
+import { scaleLinear } from 'd3';
+import { useRef, type CSSProperties, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Course, Reason } from '../../../workers/service/contract.ts';
+import { formatCount, formatDuration } from '../../base/i18n/format.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { useFrame } from '../../run/state/useFrame.ts';
+import type { Session } from '../../run/state/types.ts';
+import { useWidth } from '../timeline/useWidth.ts';
+import { layerName, layerOf, layersOf, sayingOf, useAnswer, wayIn } from './reasons.ts';
+import './layers.css';
+
+/**
+ * From one lane to the next, where the time stands, beside the drawing, and from one step to the next in a lane (px).
+ */
+const [PITCH, AXIS, LEFT, RIGHT, APART] = [30, 22, 150, 40, 22];
+/** Less room than this (px) has no word in it. */
+const WORDS_MIN = 100;
+const [BESIDE, NARROW] = [14, 560];
+/** Height of a bar that is a wait (px). */
+const WAIT = 12;
+
+const middle = (lane: number): number => lane * PITCH + PITCH / 2 + 5;
+
+/** A step where it is drawn. `room`: how far it is to the next one in its lane. */
+type Place = {
+  readonly reason: Reason;
+  readonly number: number;
+  readonly x: number;
+  readonly lane: number;
+  readonly room: number;
+};
+
+/**
+ * The protocols that stand on each other, each a lane, and the way from an effect down to its cause. What is hidden is
+ * passed over, here and in space–time.
+ */
+export function Layers({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const box = useRef<HTMLDivElement>(null);
+  const width = useWidth(box);
+  const asked = useStore(session.store, (state) => state.asked ?? null);
+  const answer = useAnswer(session, asked);
+  const hidden = useStore(session.store, (state) => state.hidden) ?? [];
+  const all = layersOf(session);
+  const shown = all.filter((layer) => !hidden.includes(layer));
+  const steps = answer ? wayIn(answer) : [];
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
+    <section className="drawerpage scrolls layers" aria-label={text('drawer.layers')} tabIndex={0}>
+      <div ref={box} className="layerlanes" style={{ height: (shown.length + 1) * PITCH + AXIS }}>
+        {shown.map((layer, lane) => (
+          <Layer key={layer} session={session} layer={layer} style={{ top: lane * PITCH }} />
+        ))}
+        <div className="layerlane" style={{ top: shown.length * PITCH }}>
+          <b>{text('why.network')}</b>
+        </div>
+        {steps.length > 0 ? (
+          <Way session={session} steps={steps} course={answer?.course ?? null} shown={shown} width={width} />
+        ) : (
+          <p>{text('why.none')}</p>
+        )}
+      </div>
+      {hidden.length === 0 ? null : (
+        <div className="hiddenlayers">
+          {all
+            .filter((layer) => hidden.includes(layer))
+            .map((layer) => (
+              <Layer key={layer} session={session} layer={layer} />
+            ))}
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** The name of a layer shows and hides it. */
+function Layer({
+  session: { store },
+  layer,
+  style,
+}: {
+  readonly session: Session;
+  readonly layer: string;
+  readonly style?: CSSProperties;
+}): ReactNode {
+  const language = useLanguage();
+  const hidden = useStore(store, (state) => state.hidden) ?? [];
+  const isShown = !hidden.includes(layer);
+  return (
+    <div className="layerlane" style={style}>
+      <button
+        type="button"
+        aria-pressed={isShown}
+        onClick={() =>
+          store.setState({ hidden: isShown ? [...hidden, layer] : hidden.filter((each) => each !== layer) })
+        }
+      >
+        <Icon name="eye" size={14} />
+        {layerName(layer, language)}
+      </button>
+    </div>
+  );
+}
+
+/** Steps at their times, the cause first; what happens in a lane at nearly the same moment stands side by side. */
+function placesOf(steps: readonly Reason[], shown: readonly string[], x: (time: number) => number): readonly Place[] {
+  const places: Place[] = [];
+  /** Where the step before stands in each lane. */
+  const ends = new Map<number, number>();
+  for (const [at, reason] of steps.entries()) {
+    const layer = layerOf(reason);
+    const lane = layer === null ? shown.length : shown.indexOf(layer);
+    if (lane < 0) continue;
+    const next = ends.get(lane) ?? Infinity;
+    const left = Math.min(x(reason.event.time), next - APART);
+    ends.set(lane, left);
+    places.unshift({ reason, number: at + 1, x: left, lane, room: next - left });
+  }
+  return places;
+}
+
+type WayProps = {
+  readonly session: Session;
+  readonly steps: readonly Reason[];
+  readonly course: Course | null;
+  readonly shown: readonly string[];
+  readonly width: number;
+};
+
+/** One line from the cause to the effect, on an axis in ms after the cause. Its numbers are those of the list. */
+function Way({ session, steps, course, shown, width }: WayProps): ReactNode {
+  const violation = useStore(session.store, (state) => state.asked?.violation);
+  const playhead = useFrame(session)?.playhead;
+  const [effect, cause] = [steps[0]!.event.time, steps.at(-1)!.event.time];
+  const x = scaleLinear(
+    [cause, Math.max(effect, cause + 1)],
+    [LEFT + BESIDE, Math.max(LEFT + 2 * BESIDE, width - RIGHT)],
+  );
+  const after = scaleLinear([0, (effect - cause) / 1e6], x.range());
+  const places = placesOf(steps, shown, x);
+  const line = places
+    .map((place, at) => (at === 0 ? `M${place.x} ${middle(place.lane)}` : `V${middle(place.lane)}H${place.x}`))
+    .join('');
+  const foot = (shown.length + 1) * PITCH;
+  return (
+    <>
+      <svg width={width} height={foot + AXIS} aria-hidden="true">
+        {after.ticks(width < NARROW ? 3 : 7).map((tick) => (
+          <g key={tick} transform={`translate(${after(tick)} 0)`}>
+            <path className="grid" d={`M0 0V${foot}`} />
+            <text y={foot + 15}>{formatCount(tick)} ms</text>
+          </g>
+        ))}
+        {playhead && playhead.time >= cause && playhead.time <= effect ? (
+          <path className="now" d={`M${x(playhead.time)} 0V${foot}`} />
+        ) : null}
+        {course ? <Bars course={course} shown={shown} cause={cause} x={x} /> : null}
+        <path className="because" d={line} />
+      </svg>
+      {places.map(({ reason, number, x: left, lane, room }, at) => {
+        const said = sayingOf(session, reason, number === 1 ? violation : undefined);
+        const words = typeof said === 'string' ? said : <Text id={said.key} args={said.args} />;
+        // The only step of a lane has all of it for its words; the line reaches it from the step before.
+        const start = places[at - 1]?.x ?? left;
+        const isBefore =
+          start - LEFT > width - left &&
+          places.every((other) => other.lane !== lane || other.number === number) &&
+          !course?.waits.some(({ process }) => process === shown[lane]);
+        const space = (isBefore ? start - LEFT : Math.min(room, width - RIGHT - left)) - BESIDE;
+        return (
+          <button
+            key={number}
+            type="button"
+            className={reason.event.input.kind === 'intervention' ? 'hand' : undefined}
+            style={{ left, top: middle(lane) }}
+            aria-current={reason.event.event === playhead?.event ? 'step' : undefined}
+            onClick={() => session.player.seekEvent(reason.event.event)}
+          >
+            <i>{formatCount(number)}</i>
+            <span
+              className={space < WORDS_MIN ? 'unseen' : undefined}
+              style={{ maxWidth: space, ...(isBefore && { left: 'auto', right: left - start + APART, top: -3 }) }}
+            >
+              {words}
+            </span>
+          </button>
+        );
+      })}
+    </>
+  );
+}
+
+type BarsProps = {
+  readonly course: Course;
+  readonly shown: readonly string[];
+  readonly cause: number;
+  readonly x: (time: number) => number;
+};
+
+/** What took time in each layer: the waits of timers, and routing until its last new route. */
+function Bars({ course: { waits, rerouted }, shown, cause, x }: BarsProps): ReactNode {
+  const text = useText();
+  const bars = waits.map(({ process, from, to }) => ({ process, from, to, look: 'wait', key: 'why.waits' }));
+  if (rerouted && rerouted.time > cause) {
+    bars.push({ process: rerouted.process, from: cause, to: rerouted.time, look: 'rerouting', key: 'why.rerouted' });
+  }
+  return bars
+    .filter(({ process }) => shown.includes(process))
+    .map(({ process, from, to, look, key }) => {
+      const [start, end, top] = [x(Math.max(from, cause)), x(to), middle(shown.indexOf(process)) - WAIT / 2];
+      return (
+        <g key={`${process}/${from}`} className={look}>
+          <rect x={start} y={top} width={Math.max(0, end - start)} height={WAIT} />
+          {end - start < WORDS_MIN ? null : (
+            <text x={look === 'wait' ? end - BESIDE : start} y={top - 3}>
+              {text(key, { time: formatDuration(to - from) })}
+            </text>
+          )}
+        </g>
+      );
+    });
+}

@@ -1,0 +1,105 @@
+import { use, useEffect, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Change, Trial } from '../../../workers/service/contract.ts';
+import type { Violation } from '../../../workers/core/model/invariant.ts';
+import { CompareContext } from '../../run/state/compare-context.ts';
+import { actionText } from '../../run/interventions/sentences.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { useText, type Translate } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { shownOf } from '../settings/groups.ts';
+import { nameOf, valueName } from '../settings/names.ts';
+import type { Session } from '../../run/state/types.ts';
+import { spokenOf } from './reasons.ts';
+
+type Props = {
+  readonly session: Session;
+  readonly loss: Violation;
+  /** The event that it goes back to. */
+  readonly cause: number | null;
+};
+
+/** What would have helped: each answer was played, and a click plays it here. */
+export function Trials({ session, loss, cause }: Props): ReactNode {
+  const text = useText();
+  const trials = useTrials(session, loss, cause);
+  const { pair, compare } = use(CompareContext);
+  const act = (change: Change): void =>
+    void (change.kind === 'without'
+      ? session.edit({ kind: 'remove', id: change.id })
+      : compare({ [change.name]: change.value }));
+  const useless = trials?.filter(({ helps }) => !helps).map(({ change }) => nameOfChange(session, change, text)) ?? [];
+  return (
+    <section className="trials" aria-busy={trials === null}>
+      <h3>{text('why.help')}</h3>
+      {trials === null ? <p>{text('why.trying')}</p> : null}
+      {trials
+        ?.filter(({ helps }) => helps)
+        .map(({ change, end }) => (
+          <button
+            key={nameOfChange(session, change, text)}
+            type="button"
+            disabled={change.kind === 'set' && pair !== null}
+            onClick={() => act(change)}
+          >
+            <Icon name="fork" size={14} />
+            <span>
+              {nameOfChange(session, change, text)}
+              <End session={session} end={end} />
+            </span>
+          </button>
+        ))}
+      {useless.length > 0 ? (
+        <details>
+          <summary>{text('why.useless', { count: useless.length })}</summary>
+          {useless.map((name) => (
+            <p key={name}>{name}</p>
+          ))}
+        </details>
+      ) : null}
+    </section>
+  );
+}
+
+/** The same in numbers, or in a sentence, as the caption would say it there. */
+function End({ session, end }: { readonly session: Session; readonly end: Trial['end'] }): ReactNode {
+  const spoken = end && spokenOf(session, { event: end });
+  const line = spoken?.why ?? spoken?.sentence;
+  return line ? (
+    <small>
+      <Text id={line.key} args={line.args} />
+    </small>
+  ) : null;
+}
+
+function nameOfChange(session: Session, change: Change, text: Translate): string {
+  const { scenario } = session.store.getState().info;
+  if (change.kind === 'without') return text('why.without', { action: actionText(change.do, sessionNames(session)) });
+  const parameter = scenario.parameters.find(({ name }) => name === change.name);
+  const shown = parameter && shownOf(scenario, parameter);
+  return shown
+    ? text('beside.value', { setting: nameOf(shown, text), value: valueName(shown, change.value, text) })
+    : change.name;
+}
+
+/** @returns null until all have been played */
+function useTrials({ simulator, store }: Session, loss: Violation, cause: number | null): readonly Trial[] | null {
+  const [told, setTold] = useState<{ readonly loss: Violation; readonly trials: readonly Trial[] } | null>(null);
+  const run = useStore(store, (state) => state.info.run);
+  const branch = useStore(store, (state) => state.branch);
+  useEffect(() => {
+    let wanted = true;
+    // A worker that died has been told of elsewhere.
+    void simulator.trials(run, branch, loss, cause).then(
+      (trials) => {
+        if (wanted && trials) setTold({ loss, trials });
+      },
+      () => undefined,
+    );
+    return () => {
+      wanted = false;
+    };
+  }, [simulator, run, branch, loss, cause]);
+  return told?.loss === loss ? told.trials : null;
+}

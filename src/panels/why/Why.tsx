@@ -1,0 +1,119 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Reason } from '../../../workers/service/contract.ts';
+import type { Violation } from '../../../workers/core/model/invariant.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { isStacked } from '../drawer/pages.ts';
+import { Text } from '../../base/i18n/Text.tsx';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { Head } from '../inspector/Head.tsx';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { useFrame } from '../../run/state/useFrame.ts';
+import type { Session } from '../../run/state/types.ts';
+import { ask } from './ask.ts';
+import { hasCause, layerName, layerOf, sayingOf, useAnswer, wayIn } from './reasons.ts';
+import { Spent } from './Spent.tsx';
+import { Trials } from './Trials.tsx';
+import './why.css';
+
+/** Why something happened: step by step from the effect to its cause. A click goes to where each was. */
+export function Why({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const asked = useStore(session.store, (state) => state.asked ?? null);
+  const answer = useAnswer(session, asked);
+  const body = useRef<HTMLDivElement>(null);
+  // The answer stands some twenty presses of Tab away from where it is asked for.
+  useEffect(() => {
+    if (!body.current?.contains(document.activeElement)) body.current?.focus({ preventScroll: true });
+  }, [asked]);
+  if (!asked) return null;
+  const { violation } = asked;
+  const first = answer ? wayIn(answer) : [];
+  return (
+    <NamesContext value={sessionNames(session)}>
+      <div ref={body} className="inspectorbody why" tabIndex={-1} aria-busy={answer === null}>
+        <Head session={session} picture={null} title={text('why.title')} subtitle={text('why.times')} />
+        {violation ? <Others session={session} violation={violation} /> : null}
+        <Steps session={session} steps={first} {...(violation && { violation })} />
+        {answer && first !== answer.happened && hasCause(answer.happened) ? (
+          <>
+            <h3>{text('why.moment')}</h3>
+            <Steps session={session} steps={answer.happened} />
+          </>
+        ) : null}
+        {answer?.course ? <Spent course={answer.course} /> : null}
+        {answer && violation ? (
+          <Trials session={session} loss={violation} cause={first.at(-1)?.event.event ?? null} />
+        ) : null}
+      </div>
+    </NamesContext>
+  );
+}
+
+/** Of several losses of one kind, the one before and the next. */
+function Others({ session, violation }: { readonly session: Session; readonly violation: Violation }): ReactNode {
+  const text = useText();
+  const losses = useStore(session.store, (state) => state.index?.losses) ?? [];
+  const own = losses.filter(({ invariant }) => invariant === violation.invariant);
+  const at = own.findIndex(
+    ({ event, args }) => event === violation.event && JSON.stringify(args) === JSON.stringify(violation.args),
+  );
+  if (at < 0 || own.length < 2) return null;
+  const go = (to: Violation | undefined): void => {
+    if (to) ask(session, to);
+  };
+  return (
+    <div className="others">
+      <span>{text('why.which', { at: formatCount(at + 1), count: formatCount(own.length) })}</span>
+      <IconButton icon="left" name={text('why.previous')} disabled={at === 0} onClick={() => go(own[at - 1])} />
+      <IconButton
+        icon="right"
+        name={text('why.next')}
+        disabled={at === own.length - 1}
+        onClick={() => go(own[at + 1])}
+      />
+    </div>
+  );
+}
+
+type StepsProps = {
+  readonly session: Session;
+  readonly steps: readonly Reason[];
+  /** What the first step says, where it is a loss. */
+  readonly violation?: Violation;
+};
+
+function Steps({ session, steps, violation }: StepsProps): ReactNode {
+  const now = useFrame(session)?.playhead.event;
+  const cause = steps.at(-1)?.event.time ?? 0;
+  const language = useLanguage();
+  const hidden = useStore(session.store, (state) => state.hidden) ?? [];
+  return (
+    <ol className="reasons">
+      {steps.map((reason, at) => {
+        const { event } = reason;
+        const layer = layerOf(reason);
+        if (at > 0 && layer !== null && hidden.includes(layer)) return null;
+        const said = sayingOf(session, reason, at === 0 ? violation : undefined);
+        return (
+          <li key={event.event} className={event.input.kind === 'intervention' ? 'hand' : undefined}>
+            <button
+              type="button"
+              aria-current={event.event === now ? 'step' : undefined}
+              onClick={() => session.player.seekEvent(event.event)}
+            >
+              <i>{at + 1}</i>
+              <span>
+                {isStacked(session) && layer !== null ? <small>{layerName(layer, language)}</small> : null}
+                {typeof said === 'string' ? said : <Text id={said.key} args={said.args} />}
+              </span>
+              <time>{formatCount(Math.round((event.time - cause) / 1e6))}</time>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,96 @@
+/** What the list of causes and the drawing of its layers share. */
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import type { BranchId, Reason, Reel, Why as Answer } from '../../../workers/service/contract.ts';
+import type { Violation } from '../../../workers/core/model/invariant.ts';
+import { describe, type Scene, type Spoken } from '../caption/describe.ts';
+import { sceneOf } from '../caption/scene.ts';
+import { brokenLine } from '../../run/checks/violations.ts';
+import { actionText, type Line } from '../../run/interventions/sentences.ts';
+import { protocolName } from '../../base/i18n/protocol-names.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { seenOf, viewOf } from '../../base/protocols/appearance.ts';
+import type { Asked, Session } from '../../run/state/types.ts';
+import type { Language } from '../../base/preferences/preferences.ts';
+
+export function layerName(protocol: string, language: Language): string {
+  return viewOf(protocol)?.title?.[language] ?? protocolName(protocol);
+}
+
+/** The protocols of a run, the highest first. */
+export function layersOf({ store }: Session): readonly string[] {
+  return [...new Set(store.getState().info.scenario.processes.map(({ protocol }) => protocol))].toReversed();
+}
+
+/** In which layer a step happened; null: in the network itself. */
+export function layerOf({ event, packet }: Reason): string | null {
+  const process = packet ? seenOf(packet.message, packet.process).process : event.process;
+  // Of what a router has passed on nobody here knows the sender.
+  return process === '' ? null : process;
+}
+
+/** The list and the drawing ask for the same. */
+const answers = new WeakMap<Asked, { readonly branch: BranchId; readonly answer: Promise<Answer> }>();
+
+/** @returns null until it is there */
+export function useAnswer({ simulator, store }: Session, asked: Asked | null): Answer | null {
+  const [told, setTold] = useState<{ readonly asked: Asked; readonly answer: Answer } | null>(null);
+  const run = useStore(store, (state) => state.info.run);
+  const branch = useStore(store, (state) => state.branch);
+  useEffect(() => {
+    if (!asked) return undefined;
+    let wanted = true;
+    const known = answers.get(asked);
+    const coming =
+      known?.branch === branch
+        ? known.answer
+        : simulator.why(run, branch, asked.event, asked.violation?.missing ?? null);
+    answers.set(asked, { branch, answer: coming });
+    // A worker that died has been told of elsewhere.
+    void coming.then(
+      (answer) => {
+        if (wanted) setTold({ asked, answer });
+      },
+      () => undefined,
+    );
+    return () => {
+      wanted = false;
+    };
+  }, [simulator, run, branch, asked]);
+  return told !== null && told.asked === asked ? told.answer : null;
+}
+
+/** Whether it leads to something that was done or lost: otherwise it only says that this happens every so often. */
+export function hasCause(steps: readonly Reason[]): boolean {
+  const kind = steps.at(-1)?.event.input.kind;
+  return kind === 'intervention' || kind === 'drop';
+}
+
+/** Why something is missing says most, unless only the moment has a cause. */
+export function wayIn({ missing, happened }: Answer): readonly Reason[] {
+  return missing.length > 0 && (hasCause(missing) || !hasCause(happened)) ? missing : happened;
+}
+
+/** @param violation what the step says, where it is a loss */
+export function sayingOf(session: Session, reason: Reason, violation?: Violation): Line | string {
+  const { input } = reason.event;
+  if (input.kind === 'intervention') return actionText(input.intervention.do, sessionNames(session));
+  return violation ? brokenLine(violation) : lineOf(session, reason);
+}
+
+function lineOf(session: Session, reason: Reason): Line {
+  return spokenOf(session, reason)?.sentence ?? { key: 'caption.before', args: {} };
+}
+
+/** What the caption says of a step. What it names is in no reel that is loaded, so it brings its packet. */
+export function spokenOf(session: Session, { event, packet }: Reason): Spoken | null {
+  const reel = session.player.reel();
+  if (!reel) return null;
+  const own: Reel = {
+    ...reel,
+    opening: { ...reel.opening, event: event.event, flights: packet ? [packet] : [] },
+    events: [],
+  };
+  const scene: Scene = sceneOf(session, own, null);
+  return describe(event, scene);
+}

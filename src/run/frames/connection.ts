@@ -1,0 +1,90 @@
+/**
+ * What is cut, and what links still hold together: one answer for islands, cracks, lifelines and the order in which
+ * nodes are read.
+ */
+import type { LinkState } from '../../../workers/core/model/event.ts';
+import type { Cut, Intervention } from '../../../workers/core/model/intervention.ts';
+import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
+
+type Ends = Pick<LinkSpec, 'ends'>;
+
+/** Where a link is cut, as a fraction from its first end, and whether only one of its directions is. */
+export function cutOf({ cut }: Pick<LinkState, 'cut'>): { readonly at: number; readonly oneWay: 0 | 1 | null } | null {
+  const [there, back] = cut;
+  if (there !== null) return { at: there, oneWay: back === null ? 0 : null };
+  return back === null ? null : { at: 1 - back, oneWay: 1 };
+}
+
+/** Whether a link still joins its ends: one that is cut in one direction does. */
+export function joins({ cut }: Pick<LinkState, 'cut'>): boolean {
+  return cut[0] === null || cut[1] === null;
+}
+
+/** Numbers the parts of a network that links hold together, in the order in which their first nodes come. */
+export function partsOf(nodes: readonly NodeId[], links: Iterable<Ends>): readonly number[] {
+  const indexOf = new Map(nodes.map((node, index) => [node, index]));
+  const root = nodes.map((_, index) => index);
+  const find = (index: number): number => {
+    let at = index;
+    while (root[at] !== at) at = root[at] = root[root[at]!]!;
+    return at;
+  };
+  for (const { ends } of links) {
+    const a = indexOf.get(ends[0]);
+    const b = indexOf.get(ends[1]);
+    if (a !== undefined && b !== undefined) root[Math.max(find(a), find(b))] = Math.min(find(a), find(b));
+  }
+  const numbers = new Map<number, number>();
+  return nodes.map((_, index) => {
+    const top = find(index);
+    const number = numbers.get(top) ?? numbers.size;
+    numbers.set(top, number);
+    return number;
+  });
+}
+
+/** Follows what is done to links, each direction by itself. */
+export class CutLinks {
+  private readonly ends: ReadonlyMap<LinkId, LinkSpec['ends']>;
+  private readonly cut = new Set<string>();
+
+  constructor(links: readonly Pick<LinkSpec, 'id' | 'ends'>[]) {
+    this.ends = new Map(links.map(({ id, ends }) => [id, ends]));
+  }
+
+  /** @returns whether the action cuts or mends anything */
+  do(action: Intervention): boolean {
+    switch (action.kind) {
+      case 'cut':
+        this.take(action);
+        return true;
+      case 'partition':
+        for (const each of action.cuts) this.take(each);
+        return true;
+      case 'restore':
+        this.mend(action.link);
+        return true;
+      case 'heal':
+        for (const link of action.links) this.mend(link);
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  /** Whether a link still joins its ends. */
+  joins(link: LinkId): boolean {
+    return !this.cut.has(`${link} 0`) || !this.cut.has(`${link} 1`);
+  }
+
+  private take({ link, from }: Cut): void {
+    for (const side of [0, 1] as const) {
+      if (from === undefined || this.ends.get(link)?.[side] === from) this.cut.add(`${link} ${side}`);
+    }
+  }
+
+  private mend(link: LinkId): void {
+    this.cut.delete(`${link} 0`);
+    this.cut.delete(`${link} 1`);
+  }
+}

@@ -1,0 +1,200 @@
+import { DRIFT_MIN, type ClockError } from '../../../workers/core/model/clock.ts';
+import type { NoteArgs } from '../../../workers/core/model/event.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Drawing } from '../../../workers/core/model/placement.ts';
+import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
+import type { LinkDirection } from '../../../workers/core/model/topology.ts';
+import { formatBandwidth, formatBytes, formatDuration, formatNumber, formatPercent } from '../../base/i18n/format.ts';
+import { protocolName } from '../../base/i18n/protocol-names.ts';
+import { hasText, translate } from '../../base/i18n/text.ts';
+import { viewOf } from '../../base/protocols/appearance.ts';
+import type { Names } from '../../base/i18n/names.ts';
+
+/** A text by its key, with what fills its slots. */
+export type Line = { readonly key: string; readonly args: NoteArgs };
+
+/** What is done at the playhead, or to what the run begins with. */
+type Action = Intervention | Drawing;
+
+/**
+ * The kind of an action, for keys of texts: a one-way cut is told apart from a whole one, crashes by what they leave of
+ * the disk, and a clock that is stopped or let run from one that is set.
+ */
+function kindOf(action: Action): string {
+  if (action.kind === 'cut' && action.from !== undefined) return 'cut-one-way';
+  if (action.kind === 'crash' && action.disk !== undefined && action.disk !== 'kept') {
+    return action.disk === 'lost' ? 'crash-lost' : 'power-failure';
+  }
+  if (action.kind === 'configure') return settingKind(action);
+  if (action.kind !== 'set-clock' || action.offset !== undefined) return action.kind;
+  return action.drift === DRIFT_MIN ? 'stop-clock' : action.drift === 0 ? 'run-clock' : action.kind;
+}
+
+/** What fills the slots of an intervention's texts. */
+function actionArgs(action: Action): NoteArgs {
+  switch (action.kind) {
+    case 'cut':
+      return { link: action.link, from: action.from ?? null };
+    case 'restore':
+    case 'remove-link':
+      return { link: action.link };
+    case 'partition':
+      return { count: action.cuts.length, links: action.cuts.map((cut) => cut.link) };
+    case 'heal':
+      return { count: action.links.length, links: action.links };
+    case 'set-link':
+      return { link: action.link, set: directionText(action.set) };
+    case 'crash':
+    case 'restart':
+    case 'remove-node':
+      return { node: action.node };
+    case 'set-clock':
+      return { node: action.node, set: clockText(action) };
+    case 'drop':
+    case 'hold':
+    case 'release':
+    case 'duplicate':
+      return { packet: action.packet };
+    case 'change':
+    case 'damage':
+      return { packet: action.packet };
+    case 'set-breakpoint':
+    case 'clear-breakpoint':
+      return { filter: action.filter };
+    case 'delay':
+      return { packet: action.packet, by: formatDuration(action.by) };
+    case 'add-node':
+      return { label: action.node.name ?? action.node.label };
+    case 'add-link':
+      return { a: action.link.ends[0], b: action.link.ends[1] };
+    case 'redraw':
+      return { count: action.changes.length };
+    case 'rename':
+      return { label: action.label };
+    case 'run':
+      return {};
+    case 'request':
+      return {
+        node: action.node,
+        process: protocolName(action.process),
+        request: viewOf(action.process)?.requestText?.(action.request) ?? JSON.stringify(action.request),
+      };
+    case 'configure':
+      return {
+        node: action.of?.node ?? action.node ?? null,
+        process: protocolName(action.process),
+        set: settingsText(action.set),
+        ...settingArgs(action),
+      };
+  }
+}
+
+/** A few words for what was done: `Cut Denver–Kansas City`. They label branches and undo. */
+export function actionLabel(action: Action): Line {
+  return { key: `action.${kindOf(action)}`, args: actionArgs(action) };
+}
+
+export function actionText(action: Action, names: Names): string {
+  const { key, args } = actionLabel(action);
+  return translate(key, args, names);
+}
+
+/** The sentence that says who did it and that later steps are recalculated. */
+export function actionSentence(action: Intervention, who: string): Line {
+  return { key: `caption.did.${kindOf(action)}`, args: { ...actionArgs(action), who } };
+}
+
+/** `offset = 200 ms, drift = 500 ppm`: as in code, so it is the same in both languages. */
+function clockText({ offset, drift }: Partial<ClockError>): string {
+  const parts = [
+    ...(offset === undefined ? [] : [`offset = ${formatDuration(offset)}`]),
+    ...(drift === undefined ? [] : [`drift = ${formatDrift(drift)}`]),
+  ];
+  return parts.join(', ');
+}
+
+/** What a clock gains on virtual time, in parts per million. */
+export function formatDrift(drift: number): string {
+  return `${formatNumber(drift)} ppm`;
+}
+
+/** How a value of a link's direction is written, with its unit. */
+export const directionFormats: { readonly [Name in keyof LinkDirection]: (value: number) => string } = {
+  cost: String,
+  latency: formatDuration,
+  jitter: formatDuration,
+  bandwidth: (value) => (value === 0 ? '∞' : formatBandwidth(value)),
+  queue: formatBytes,
+  loss: formatPercent,
+  duplication: formatPercent,
+};
+
+const directionOrder = ['cost', 'latency', 'jitter', 'bandwidth', 'queue', 'loss', 'duplication'] as const;
+
+/** `cost = 700, loss = 10%`: as in code, so it is the same in both languages. */
+function directionText(set: Partial<LinkDirection>): string {
+  return directionOrder
+    .flatMap((name) => {
+      const value = set[name];
+      return value === undefined ? [] : [`${name} = ${directionFormats[name](value)}`];
+    })
+    .join(', ');
+}
+
+type Configure = Extract<Intervention, { kind: 'configure' }>;
+
+/**
+ * One thing that has a name is set, for all or for one node; or a node is put on a list, or taken off it; anything else
+ * is told as in code.
+ */
+function settingKind({ node, set, of }: Configure): string {
+  const [setting, ...others] = Object.entries(set);
+  if (!setting || others.length > 0) return 'configure';
+  const [name, value] = setting;
+  const about = of?.node ?? node;
+  const listed = about !== undefined && Array.isArray(value) && (value as readonly Json[]).includes(about);
+  if (about !== undefined && hasText(`action.${name}.on`)) return `${name}.${listed ? 'on' : 'off'}`;
+  if (of?.place !== undefined && hasText(`setting.${name}.one`)) return 'set-of';
+  return hasText(`setting.${name}`) ? 'set' : 'configure';
+}
+
+/** What a setting is called, and its new value in words. */
+function settingArgs({ process, set, of }: Configure): NoteArgs {
+  const [setting] = Object.entries(set);
+  if (!setting) return {};
+  const [name, value] = setting;
+  if (of?.place === undefined || !Array.isArray(value)) {
+    return { setting: spoken(translate(`setting.${name}`)), value: valueText(process, name, value) };
+  }
+  return {
+    setting: translate(`setting.${name}.one`),
+    value: valueText(process, name, (value as readonly Json[])[of.place] ?? null),
+  };
+}
+
+/** The name of a setting inside a sentence: what 0 means there is said beside its field. */
+function spoken(name: string): string {
+  return name.replace(/\s*[(（][^()（）]*0(?:[:：]| 为)[^()（）]*[)）]/, '');
+}
+
+/** A value in the words that a setting has for it. */
+export function valueText(process: string, name: string, value: Json): string {
+  if (typeof value === 'boolean') return translate(value ? 'setting.on' : 'setting.off');
+  if (typeof value === 'string') {
+    return hasText(`setting.${name}.${value}`) ? translate(`setting.${name}.${value}`) : value;
+  }
+  if (typeof value === 'number') {
+    return viewOf(process)?.times?.includes(name) ? formatDuration(value) : formatNumber(value);
+  }
+  if (!Array.isArray(value)) return JSON.stringify(value);
+  const items: readonly Json[] = value;
+  return items.length === 0
+    ? translate('setting.none')
+    : items.map((item) => valueText(process, name, item)).join(', ');
+}
+
+function settingsText(set: JsonObject): string {
+  return Object.entries(set)
+    .map(([name, value]) => `${name} = ${typeof value === 'string' ? value : JSON.stringify(value)}`)
+    .join(', ');
+}

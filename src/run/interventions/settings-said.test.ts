@@ -1,0 +1,63 @@
+// What a person set is said by its name and in the unit that reads best.
+import { describe, expect, test } from 'vitest';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { JsonObject } from '../../../workers/core/util/json.ts';
+import type { Setting } from '../../../workers/core/model/setting.ts';
+import { balanceSettings } from '../../../workers/protocols/balancing/balance/settings.ts';
+import { balanceLooks } from '../../../workers/protocols/balancing/balance/view.ts';
+import { plainNames } from '../../base/i18n/names.ts';
+import { bringProblems, bringProtocols, translate } from '../../base/i18n/text.ts';
+import { actionSentence, actionText } from './sentences.ts';
+
+await Promise.all([bringProblems(), bringProtocols(['balance'])]);
+
+const set = (values: JsonObject, node?: string, place?: number): Intervention => ({
+  kind: 'configure',
+  ...(node !== undefined && { node }),
+  process: 'balance',
+  set: values,
+  ...(place !== undefined && { of: { node: `S${place + 1}`, place } }),
+});
+const said = (action: Intervention): string => {
+  const { key, args } = actionSentence(action, 'You');
+  return translate(key, args);
+};
+
+test('what is told as a time is declared as one', () => {
+  const times = Object.entries(balanceSettings).flatMap(([name, { type, live }]: [string, Setting]) =>
+    type === 'duration' && live ? [name] : [],
+  );
+  expect(balanceLooks.times?.toSorted()).toEqual(times.toSorted());
+});
+
+describe('a setting', () => {
+  test.each([
+    [
+      set({ policy: 'smooth-wrr' }, 'LB'),
+      'You set the policy to Smooth weighted round-robin (nginx). Later steps are recalculated.',
+    ],
+    [set({ weights: [5, 1, 0.5] }), 'You set the weights to 5, 1, 0.5. Later steps are recalculated.'],
+    [set({ weights: [1, 5, 1] }, 'LB', 1), 'You set the weight of S2 to 5. Later steps are recalculated.'],
+    [set({ connectionsMax: 9 }, 'LB'), 'You set the limit of requests under way to 9. Later steps are recalculated.'],
+    [
+      set({ attemptTimeout: 250_000_000 }),
+      'You set the timeout of an attempt to 250 ms. Later steps are recalculated.',
+    ],
+    [set({ sticky: true }), 'You set the sticky sessions to on. Later steps are recalculated.'],
+    [
+      { ...set({ draining: ['S2'] }, 'LB'), of: { node: 'S2' } },
+      'You drained S2: it gets no new requests. Later steps are recalculated.',
+    ],
+    [set({ failing: ['S3'] }, 'S3'), 'You made S3 answer every request with an error. Later steps are recalculated.'],
+    [set({ failing: [] }, 'S3'), 'You let S3 serve requests again. Later steps are recalculated.'],
+    [set({ rate: 200, burst: 3 }), 'You set rate = 200, burst = 3 for Balance. Later steps are recalculated.'],
+    [set({ unheardOf: 7 }), 'You set unheardOf = 7 for Balance. Later steps are recalculated.'],
+  ])('%j', (action, sentence) => {
+    expect(said(action)).toBe(sentence);
+  });
+
+  test('labels its branch and its undo', () => {
+    expect(actionText(set({ rate: 2000 }), plainNames)).toBe('Set the arrival rate of all (a second) to 2,000');
+    expect(actionText(set({ failing: ['S3'] }, 'S3'), plainNames)).toBe('Let S3 fail');
+  });
+});

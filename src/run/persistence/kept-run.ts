@@ -1,0 +1,219 @@
+/**
+ * Runs are kept as they are worked on: that of a tab in its own storage, for a reload or after a crash, and each as one
+ * of the recent runs of this machine.
+ */
+import type { Recording } from '../../../workers/service/contract.ts';
+import { firstViolations } from '../../../workers/core/model/invariant.ts';
+import { RECORDING_VERSION } from '../../../workers/core/model/recording.ts';
+import { randomId } from '../../base/util/random-id.ts';
+import type { Pair } from '../session/pair.ts';
+import type { OpenSession } from '../session/session.ts';
+import { sightOf } from '../state/view-state.ts';
+import type { Session, SessionState } from '../state/types.ts';
+import { noteFailedWrite } from './failed-writes.ts';
+import { outlined, setKey, sizeOf } from './outline.ts';
+import { askForPersistence, withRecent } from './run-list.ts';
+import { TAB_KEY } from './tab-run.ts';
+import type { KeptRun } from './types.ts';
+
+/** What is dragged is written when it has been at rest for so long (ms). */
+const DRAGGING = 300;
+
+/** Characters that browsers let a tab store. */
+const TAB_MAX = 5_000_000;
+
+const writer = randomId();
+
+/** A session as a recording. It has no digest: nobody waits for one while he works. */
+function recordingOf(session: Session, second?: Session): Recording {
+  const { info, index, branches, branch, comment: written } = session.store.getState();
+  const playhead = session.player.frame() ? session.player.playhead.event : (info.recorded?.playhead ?? -1);
+  // A comment that was put away still belongs to the run.
+  const comment = written || info.recorded?.comment;
+  // What was drawn since stands among the branches.
+  const { scenario } = branches[0]?.facts ?? info;
+  return {
+    netsplit: RECORDING_VERSION,
+    scenario,
+    seed: scenario.seed,
+    interventions: branches[0]?.interventions ?? [],
+    branches: branches.flatMap(({ parent, edit }) => (parent === null || edit === null ? [] : [{ parent, edit }])),
+    branch,
+    playhead,
+    behaviours: info.behaviours,
+    events: playhead + 1,
+    violations: firstViolations(index?.violations ?? []),
+    ...sightOf(session),
+    ...(comment && { comment }),
+    ...(second && { beside: recordingOf(second) }),
+  };
+}
+
+/** Under which id a session is kept, and whose record it goes on with. */
+const names = new WeakMap<OpenSession, { id: string; from: string | null }>();
+
+function keptOf({ source }: OpenSession): KeptRun | undefined {
+  return source.kind === 'recording' ? source.kept : undefined;
+}
+
+function nameOf(session: OpenSession): { id: string; from: string | null } {
+  const kept = keptOf(session);
+  const name = names.get(session) ?? { id: kept?.id ?? randomId(), from: kept?.writer ?? null };
+  names.set(session, name);
+  return name;
+}
+
+/** Sessions in which something was done or brought: only these are among the recent runs. */
+const touchedSessions = new WeakSet<OpenSession>();
+
+/** A failed write is said once a session; for runs that were only viewed, once a page. */
+const warned = new WeakSet<OpenSession>();
+let hasWarned = false;
+
+function warn(session: OpenSession, { viewed }: KeptRun): void {
+  if (warned.has(session) || (viewed && hasWarned)) return;
+  warned.add(session);
+  hasWarned = true;
+  for (const { store } of session.pair?.runs ?? [session]) {
+    store.setState({ problem: { key: 'app.not-kept', args: {}, save: true } });
+  }
+}
+
+async function keepRecent(session: OpenSession, run: KeptRun): Promise<void> {
+  const name = nameOf(session);
+  const at = Date.now();
+  if (!run.viewed) askForPersistence();
+  try {
+    await withRecent(async (recent) => {
+      if (await recent.keep({ ...run, id: name.id, at }, name.from)) return;
+      // Another tab has gone on with it: from here on they are two runs.
+      name.id = randomId();
+      await recent.keep({ ...run, id: name.id, at }, null);
+    });
+    noteFailedWrite(run.hash, null);
+    warned.delete(session);
+  } catch {
+    if (!run.viewed) noteFailedWrite(run.hash, at);
+    warn(session, run);
+  }
+}
+
+/** @param leaving a large scenario is worth its time then: IndexedDB may have refused it */
+function keepInTab(run: KeptRun, leaving: boolean): void {
+  const forms = leaving && sizeOf(run.recording) < TAB_MAX ? [run, outlined(run)] : [outlined(run)];
+  for (const form of forms) {
+    try {
+      // An older state must not outlive a write that fails.
+      sessionStorage.removeItem(TAB_KEY);
+      sessionStorage.setItem(TAB_KEY, JSON.stringify(form));
+      return;
+    } catch {
+      // Storage is refused or full: a reload looks among the recent runs.
+    }
+  }
+}
+
+/**
+ * Whether somebody has brought the run or its settings: then it is worth keeping before anything is done in it. A blank
+ * sheet is not.
+ */
+function isChosen({ source, store }: OpenSession): boolean {
+  if (store.getState().info.scenario.topology.nodes.length === 0) return false;
+  return (
+    source.kind === 'file' ||
+    (source.kind === 'scenario' && (typeof source.request.scenario !== 'string' || source.request.set !== undefined))
+  );
+}
+
+/** Whether a run holds something that a person drew, wrote or opened. */
+function isWork(session: OpenSession, recording: Recording): boolean {
+  const { source } = session;
+  const isBrought =
+    isChosen(session) || source.kind === 'link' || (source.kind === 'recording' && !source.kept?.viewed);
+  const isCompared = recording.beside !== undefined && recording.scenario.opening.beside === undefined;
+  const isChanged = [recording, recording.beside].some(
+    (run) => run && (run.branches.length > 0 || run.positions || run.comment),
+  );
+  return isBrought || isCompared || isChanged;
+}
+
+function runOf(first: OpenSession, second: OpenSession | undefined, hash: string): KeptRun {
+  const { recorded } = first.store.getState().info;
+  const recording = recordingOf(first, second);
+  const own = recorded === undefined || recorded.own === true;
+  return { id: nameOf(first).id, writer, hash, recording, own, viewed: !isWork(first, recording) };
+}
+
+/**
+ * Stores a file before it is shown: a reload would cut the write short, and the tab's own storage has no room for a
+ * large one.
+ */
+export async function keepOpened(session: OpenSession, pair: Pair | null): Promise<void> {
+  await keepRecent(session, runOf(session, pair?.runs[1], location.hash));
+}
+
+/** Takes up the record from which a session was opened. @returns whether it has to be written again */
+function resume(session: OpenSession): boolean {
+  const kept = keptOf(session);
+  if (!kept) return false;
+  const [key] = kept.scenarioKeys ?? [];
+  // A scenario that was migrated is no longer the one that is stored.
+  if (key !== undefined && kept.recording.netsplit === RECORDING_VERSION) setKey(recordingOf(session).scenario, key);
+  if (kept.outdated) session.store.setState({ problem: { key: 'app.outdated', args: {} } });
+  return kept.touched === true;
+}
+
+/** What still holds of the record from which a session was opened, as long as nothing is done in it. */
+function originOf(session: OpenSession): Partial<KeptRun> {
+  const kept = keptOf(session);
+  return kept ? { writer: kept.writer, outdated: kept.outdated === true } : {};
+}
+
+/** Keeps what is done in a session, and in the one beside it, as soon as it is done. @returns stops keeping. */
+export function keepRun(session: OpenSession, pair: Pair | null): () => void {
+  const { hash } = location;
+  const runs: readonly OpenSession[] = pair?.runs ?? [session];
+  const [first = session, second] = runs;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  if (resume(first) || isChosen(first)) touchedSessions.add(first);
+  const keep = (leaving: boolean): void => {
+    clearTimeout(timer);
+    timer = undefined;
+    // Until the first picture is there, nothing is known of where one stands.
+    if (!runs.every(({ player }) => player.frame())) return;
+    const run = runOf(first, second, hash);
+    const touched = touchedSessions.has(first);
+    if (touched) void keepRecent(first, run);
+    if (location.hash === hash) keepInTab(touched ? { ...run, touched } : { ...run, ...originOf(first) }, leaving);
+  };
+  const changed = (now: SessionState, before: SessionState): void => {
+    const done =
+      now.branches !== before.branches ||
+      now.branch !== before.branch ||
+      now.selection !== before.selection ||
+      (before.playing && !now.playing);
+    const doing = now.positions !== before.positions || now.comment !== before.comment;
+    if (done || doing) touchedSessions.add(first);
+    if (done) keep(false);
+    else if (doing || (now.idle && !before.idle && timer === undefined)) {
+      clearTimeout(timer);
+      timer = setTimeout(() => keep(false), DRAGGING);
+    }
+  };
+  // What somebody has brought is kept with its first picture: a write that begins when the page is left may not end.
+  const pictured = (): void => {
+    if (!runs.every(({ player }) => player.frame())) return;
+    for (const stop of waiting) stop();
+    keep(false);
+  };
+  const waiting = touchedSessions.has(first) ? runs.map(({ player }) => player.onFrame(pictured)) : [];
+  if (waiting.length > 0) pictured();
+  const stops = [...waiting, ...runs.map(({ store }) => store.subscribe(changed))];
+  const leave = (): void => keep(true);
+  window.addEventListener('pagehide', leave);
+  return () => {
+    keep(false);
+    window.removeEventListener('pagehide', leave);
+    for (const stop of stops) stop();
+  };
+}

@@ -1,0 +1,97 @@
+/** What the page kept of the last run before it kept recordings. */
+import type { BranchId, OpenRequest, Recording, RunId, Simulator } from '../../../workers/service/contract.ts';
+import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { isAlone } from '../../panels/compare/compared.ts';
+import type { RecentRun } from './types.ts';
+
+type LastRun = {
+  readonly scenario: string;
+  readonly event: number;
+  readonly interventions: readonly AddressedIntervention[];
+  /** What was done only in the run beside it, where there was one. */
+  readonly beside?: readonly AddressedIntervention[];
+};
+
+const KEY = 'netsplit.last-run';
+
+/** Of all built-in scenarios, in the version that wrote under this key. */
+const REVISION = 1;
+
+/** Gives it to be kept as a recording, once. */
+export async function takenOver(simulator: Simulator, keep: (run: RecentRun) => Promise<boolean>): Promise<void> {
+  const last = lastRun();
+  if (!last) return;
+  // What cannot be done again is not tried again either; what cannot be stored is.
+  const recording = await recordingOf(simulator, last).catch(() => null);
+  if (recording) {
+    await keep({
+      id: 'last-run',
+      writer: 'last-run',
+      at: Date.now(),
+      hash: `#/${encodeURIComponent(last.scenario)}`,
+      own: true,
+      recording,
+    });
+  }
+  localStorage.removeItem(KEY);
+}
+
+function lastRun(): LastRun | null {
+  try {
+    const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? 'null');
+    return isLastRun(kept) ? kept : null;
+  } catch {
+    // Storage is refused, or holds what is not ours.
+    return null;
+  }
+}
+
+function isLastRun(value: unknown): value is LastRun {
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    'scenario' in value &&
+    typeof value.scenario === 'string' &&
+    'event' in value &&
+    typeof value.event === 'number' &&
+    'interventions' in value &&
+    Array.isArray(value.interventions) &&
+    (!('beside' in value) || Array.isArray(value.beside))
+  );
+}
+
+/** Does again what was done. @returns null where there is no such scenario any more */
+async function recordingOf(
+  simulator: Simulator,
+  { scenario: id, event, interventions, beside: alone = [] }: LastRun,
+): Promise<Recording | null> {
+  const first = await doneAgain(simulator, { scenario: id, revision: REVISION }, interventions);
+  if (!first) return null;
+  const { beside: set, ...opening } = first.scenario.opening;
+  const common = interventions.filter(({ do: action }) => !isAlone(action, first.scenario));
+  const second =
+    set && (await doneAgain(simulator, { scenario: { ...first.scenario, opening }, set }, [...common, ...alone]));
+  const beside = second && (await simulator.export(second.run, second.branch, -1));
+  const recording = await simulator.export(first.run, first.branch, event, beside ? { beside } : {});
+  for (const opened of [first, second]) if (opened) await simulator.close(opened.run);
+  return recording;
+}
+
+type Done = { readonly run: RunId; readonly branch: BranchId; readonly scenario: Scenario };
+
+async function doneAgain(
+  simulator: Simulator,
+  request: OpenRequest,
+  actions: readonly AddressedIntervention[],
+): Promise<Done | null> {
+  const opened = await simulator.open(request);
+  if (!opened.ok) return null;
+  const { run, scenario } = opened.value;
+  let branch: BranchId = 0;
+  for (const { at, do: action } of actions) {
+    const made = await simulator.branch(run, branch, { kind: 'add', at, do: action });
+    if (made.ok) branch = made.value.branch;
+  }
+  return { run, branch, scenario };
+}

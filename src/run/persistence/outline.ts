@@ -1,0 +1,79 @@
+/**
+ * A scenario may hold a capture of 64 MB. A large one is stored once, apart from the record that changes with every
+ * step.
+ */
+import type { Recording } from '../../../workers/service/contract.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { randomId } from '../../base/util/random-id.ts';
+import type { KeptRun } from './types.ts';
+
+/** Characters of JSON up to which scenarios stay in their record. */
+const INLINE_MAX = 500_000;
+
+const sizes = new WeakMap<Scenario, number>();
+const keys = new WeakMap<Scenario, string>();
+
+export function scenariosOf({ scenario, beside }: Recording): readonly Scenario[] {
+  return beside ? [scenario, beside.scenario] : [scenario];
+}
+
+export function withScenarios(recording: Recording, [first, second]: readonly Scenario[]): Recording {
+  const { beside } = recording;
+  return {
+    ...recording,
+    ...(first && { scenario: first }),
+    ...(beside && second && { beside: { ...beside, scenario: second } }),
+  };
+}
+
+function lengthOf(scenario: Scenario): number {
+  try {
+    return JSON.stringify(scenario).length;
+  } catch {
+    // Longer than a string can be, as with a trace of many million requests.
+    return Infinity;
+  }
+}
+
+/** Characters of the scenarios as JSON. */
+export function sizeOf(recording: Recording): number {
+  let size = 0;
+  for (const scenario of scenariosOf(recording)) {
+    if (!sizes.has(scenario)) sizes.set(scenario, lengthOf(scenario));
+    size += sizes.get(scenario)!;
+  }
+  return size;
+}
+
+/** For a scenario that was read from storage: it need not be written again. */
+export function setKey(scenario: Scenario, key: string): void {
+  keys.set(scenario, key);
+}
+
+function keyOf(scenario: Scenario): string {
+  if (!keys.has(scenario)) keys.set(scenario, randomId());
+  return keys.get(scenario)!;
+}
+
+/** Enough for the gallery. Without nodes and without `runs`, an outline cannot be opened by mistake. */
+function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
+  return {
+    ...scenario,
+    topology: { nodes: [], links: [] },
+    processes: [],
+    parameters: [],
+    workload: [],
+    interventions: [],
+  };
+}
+
+/** The record of a run: the run itself, or with outlines in place of large scenarios. */
+export function outlined<Run extends KeptRun>(run: Run): Run {
+  if (sizeOf(run.recording) <= INLINE_MAX) return run;
+  const scenarios = scenariosOf(run.recording);
+  return {
+    ...run,
+    recording: withScenarios(run.recording, scenarios.map(outlineOf)),
+    scenarioKeys: scenarios.map(keyOf),
+  };
+}

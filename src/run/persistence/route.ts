@@ -1,0 +1,74 @@
+import { useSyncExternalStore } from 'react';
+import type { Story } from '../../../workers/core/model/presentation/story.ts';
+
+/**
+ * What the address names: the gallery, a built-in scenario, a run of a scenario that was shared, or a file that was
+ * opened in this browser.
+ */
+export type Route =
+  | { readonly kind: 'gallery' }
+  | { readonly kind: 'scenario'; readonly id: string; /** The story that is told in it. */ readonly story?: string }
+  /** `beside`: a link to a second run, as older links to two have it. */
+  | { readonly kind: 'link'; readonly id: string; readonly link: string; readonly beside?: string }
+  | { readonly kind: 'file' };
+
+/** What is seen by whoever comes without an address: a real network, running. */
+const FIRST_SCENARIO = 'routing-abilene';
+
+/**
+ * The address that earlier versions gave to every file. It leads to the newest file that is kept, or to the gallery.
+ */
+export const FILE_HASH = '#/file';
+
+/** The address of an opened file. It holds no file: it names what this browser keeps. */
+export function fileHash(id: string): string {
+  return `${FILE_HASH}/${encodeURIComponent(id)}`;
+}
+
+/** `#/SCENARIO?story=ID`. */
+export function storyHash({ id, scenario }: Pick<Story, 'id' | 'scenario'>): string {
+  return `${scenarioHash(scenario)}?story=${encodeURIComponent(id)}`;
+}
+
+export function scenarioHash(id: string): string {
+  return `#/${encodeURIComponent(id)}`;
+}
+
+/** Writes the scenario that is seen without an address into the address, so that it can be kept and passed on. */
+export function nameFirstRoute(): void {
+  if (location.hash === '' || location.hash === '#') history.replaceState(null, '', scenarioHash(FIRST_SCENARIO));
+}
+
+/** @param hash The address from `#` on, as it stands in the bar of the browser. */
+export function parseRoute(hash: string): Route {
+  if (hash === '' || hash === '#') return { kind: 'scenario', id: FIRST_SCENARIO };
+  if (hash === FILE_HASH || hash.startsWith(`${FILE_HASH}/`)) return { kind: 'file' };
+  const [written = '', query] = hash.replace(/^#\/?/, '').split('?', 2);
+  if (written === '' && query === undefined) return { kind: 'gallery' };
+  const id = decoded(written);
+  if (query === undefined) return { kind: 'scenario', id };
+  const asked = new URLSearchParams(query);
+  const story = asked.get('story');
+  if (story !== null) return { kind: 'scenario', id, story };
+  const second = asked.get('b');
+  return { kind: 'link', id, link: hash, ...(second !== null && { beside: `${scenarioHash(id)}?r=${second}` }) };
+}
+
+function decoded(written: string): string {
+  try {
+    return decodeURIComponent(written);
+  } catch {
+    // A damaged address is still a name, of nothing that there is.
+    return written;
+  }
+}
+
+function subscribe(changed: () => void): () => void {
+  window.addEventListener('hashchange', changed);
+  return () => window.removeEventListener('hashchange', changed);
+}
+
+/** The address from `#` on; components are drawn again when it changes. */
+export function useHash(): string {
+  return useSyncExternalStore(subscribe, () => location.hash);
+}

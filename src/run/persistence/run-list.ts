@@ -1,0 +1,52 @@
+/** The page's way to the recent runs: their code is loaded on first use, and requests are served in order. */
+import type { Simulator } from '../../../workers/service/contract.ts';
+import { bring } from '../../base/util/lazy-import.ts';
+import type * as RecentRuns from './recent-runs.ts';
+import type { KeptRun, RecentRun } from './types.ts';
+
+let last: Promise<unknown> = Promise.resolve();
+
+/** Does something with the recent runs, after all that was asked for before: who reads them finds what was written. */
+export function withRecent<Value>(work: (recent: typeof RecentRuns) => Promise<Value>): Promise<Value> {
+  const done = last.then(async () => work(await bring(() => import('./recent-runs.ts'))));
+  last = done.catch(() => {});
+  return done;
+}
+
+/** The newest first; none where the browser refuses to keep any. */
+export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
+  try {
+    return await withRecent((recent) => recent.recentRuns(simulator));
+  } catch {
+    return [];
+  }
+}
+
+/** A record as a run that can be opened; null where its scenario is not stored. */
+export async function completedRun(run: KeptRun): Promise<KeptRun | null> {
+  return run.scenarioKeys ? withRecent((recent) => recent.completed(run)).catch(() => null) : run;
+}
+
+const changes = new EventTarget();
+
+/** Tells the gallery that runs were added, renamed or deleted. */
+export function announceRuns(): void {
+  changes.dispatchEvent(new Event('change'));
+}
+
+/** @returns stops listening */
+export function onRunsChanged(listener: () => void): () => void {
+  changes.addEventListener('change', listener);
+  return () => changes.removeEventListener('change', listener);
+}
+
+let hasAsked = false;
+
+/**
+ * Asks the browser not to clear the storage when the disk runs low. Firefox asks the person, so only work is a reason.
+ */
+export function askForPersistence(): void {
+  // A page from a plain http address has no `navigator.storage`.
+  if (!hasAsked) navigator.storage?.persist?.().catch(() => {});
+  hasAsked = true;
+}

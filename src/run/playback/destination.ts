@@ -1,0 +1,99 @@
+/**
+ * Where the runs on one clock are to go. Some have stops of their own, the others go along; the last picture stays
+ * until all reels are there.
+ */
+import type { BranchId } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { Screen } from './screen.ts';
+import { passedUntil, type Stop } from './shared-clock.ts';
+import type { Playhead } from '../state/types.ts';
+
+/** Called with the worker's answer to where a time is on a tape. */
+type Ask = (question: Promise<number>, answered: (event: number) => void) => void;
+
+export type Arrival = { readonly run: Screen; readonly branch: BranchId; readonly playhead: Playhead };
+
+export class Destination {
+  private readonly stops: Map<Screen, Stop>;
+  private readonly ask: Ask;
+
+  constructor(stops: ReadonlyMap<Screen, Stop>, ask: Ask) {
+    this.stops = new Map(stops);
+    this.ask = ask;
+    for (const [run, { branch, event, time }] of stops) {
+      if (event === null && time !== null) this.locate(run, branch, time, time);
+    }
+  }
+
+  /** The event on which a run is to stand; undefined where that is not known yet, or it goes along. */
+  eventOf(run: Screen): number | undefined {
+    return this.stops.get(run)?.event ?? undefined;
+  }
+
+  /** Undefined where the run goes along. */
+  stopOf(run: Screen): Stop | undefined {
+    return this.stops.get(run);
+  }
+
+  /** @returns whether anybody is still to go somewhere */
+  leave(run: Screen): boolean {
+    this.stops.delete(run);
+    return this.stops.size > 0;
+  }
+
+  /** Where each run arrives, if all their reels are there; otherwise asks for them. */
+  reached(runs: readonly Screen[], direction: 1 | -1): readonly Arrival[] | null {
+    const times = [...this.stops].map(([run, stop]) => this.reach(run, stop, direction));
+    if (times.includes(null)) return null;
+    const time = Math.max(...times.map((at) => at ?? 0));
+    const along = runs.filter((run) => !this.stops.has(run));
+    if (along.length > 0) {
+      for (const run of along) this.goAlong(runs, run, time);
+      return this.reached(runs, direction);
+    }
+    return [...this.stops].flatMap(([run, { branch, event }]) => {
+      if (event === null) return [];
+      // After the last event of all time goes on, and nothing changes.
+      const until = run.reels.timeAfter(branch, event) ?? Infinity;
+      return [
+        {
+          run,
+          branch,
+          playhead: { event, time: Math.min(until, Math.max(run.reels.timeOf(branch, event) ?? 0, time)) },
+        },
+      ];
+    });
+  }
+
+  /** When a stop is, as soon as its reel is there; until then it is asked for. */
+  private reach(run: Screen, { branch, event, time }: Stop, direction: 1 | -1): Nanoseconds | null {
+    if (event === null) return null;
+    const { reels } = run;
+    const end = reels.end(branch);
+    const there = Math.max(-1, end === null ? event : Math.min(event, end - 1));
+    this.stops.set(run, { branch, event: there, time });
+    if (reels.get(branch, there)) return time ?? reels.timeOf(branch, there) ?? 0;
+    reels.want(branch, there, direction);
+    return null;
+  }
+
+  /** Sends a run to where it stands when the others have come to their stops at `time`. */
+  private goAlong(runs: readonly Screen[], run: Screen, time: Nanoseconds): void {
+    const [lead, stop] = [...this.stops].find(([, { event }]) => event !== null) ?? [];
+    const until =
+      lead && stop && stop.event !== null
+        ? passedUntil(runs, run, { lead, branch: stop.branch, event: stop.event, time })
+        : time;
+    this.locate(run, run.store.getState().branch, until, time);
+  }
+
+  /** Makes the last event at or before `until` the stop of a run; it is to be shown at `time`. */
+  private locate(run: Screen, branch: BranchId, until: Nanoseconds, time: Nanoseconds): void {
+    const event = until < 0 ? -1 : run.reels.locate(branch, until);
+    this.stops.set(run, { branch, event, time });
+    if (event !== null) return;
+    this.ask(run.locate(branch, until), (found) => {
+      if (this.stops.get(run)?.event === null) this.stops.set(run, { branch, event: found, time });
+    });
+  }
+}

@@ -1,0 +1,317 @@
+/** The one `requestAnimationFrame` of the page: moves the playheads of all runs on it along one clock. */
+import type { BranchId } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { Destination } from './destination.ts';
+import { timeOfPlace, type Place } from './merge.ts';
+import { nearestMarks, placeWith, standing, type Stop } from './shared-clock.ts';
+import { stepDuration, tweenAt } from './motion.ts';
+import { advance, type Played } from './playing.ts';
+import type { Screen } from './screen.ts';
+import { Steps } from './steps.ts';
+import { Turns } from './action-queue.ts';
+import type { Playhead } from '../state/types.ts';
+
+/** The animation frames of a window, or of a test. Times are on the wall (ms). */
+export type AnimationClock = {
+  now(): number;
+  request(tick: (now: number) => void): number;
+  cancel(handle: number): void;
+};
+
+export type PlaybackOptions = { readonly clock: AnimationClock; readonly reducedMotion: () => boolean };
+
+/** Playheads on their way from one place to another, both with the same times. */
+type Glide = {
+  readonly from: readonly Playhead[];
+  readonly to: readonly Playhead[];
+  readonly began: number;
+  readonly duration: number;
+};
+
+/**
+ * All its playheads stand at the same time, and pass events in the order of (time, run). Where one run stands on an
+ * event of its own, the others have passed what comes at that time before its next event. What was done by hand at one
+ * instant in several runs is shown done in all of them.
+ */
+export class Playback {
+  readonly turns = new Turns(() => this.arrived());
+  /** Told as soon as every run shows what it was told to show. */
+  private arrivals: (() => void)[] = [];
+  private readonly options: PlaybackOptions;
+  private runs: readonly Screen[];
+  /** Where the runs are to go as soon as all their reels are there. A run that is not named goes along. */
+  private target: Destination | null = null;
+  private readonly steps = new Steps({
+    runs: () => this.runs,
+    target: () => this.target,
+    stepTowards: (place, atOnce) => this.stepTowards(place, atOnce),
+    goTo: (stops) => this.goTo(stops),
+  });
+  private glide: Glide | null = null;
+  private played: Played | null = null;
+  private direction: 1 | -1 = 1;
+  /** What is to be done in the next animation frame. */
+  private readonly due = new Set<() => void>();
+  private handle: number | null = null;
+  private awaited = 0;
+  private starved = false;
+
+  constructor(options: PlaybackOptions, run: Screen) {
+    this.options = options;
+    this.runs = [run];
+  }
+
+  /** Takes a run onto the same clock, after those that are there: it goes to where they stand. */
+  join(run: Screen): void {
+    const before = this.runs;
+    this.runs = [...before, run];
+    run.store.setState({ playing: this.playing });
+    // Those that stand somewhere stay there; the one that has come goes along.
+    if (!this.target) this.goTo(new Map(before.map((other) => [other, standing(other)])));
+    else this.arrive();
+  }
+
+  leave(run: Screen): void {
+    this.runs = this.runs.filter((other) => other !== run);
+    // Where it alone was to go somewhere, the others stay where they stand.
+    if (!this.target?.leave(run)) this.target = null;
+    this.glide = null;
+    this.steps.leave(run);
+    if (this.runs.length > 0) return this.arrive();
+    if (this.handle !== null) this.options.clock.cancel(this.handle);
+    this.handle = null;
+    this.played = null;
+  }
+
+  play(): void {
+    if (this.playing) return;
+    this.finishGlide();
+    this.steps.stopSearching();
+    this.direction = 1;
+    this.played = { at: this.options.clock.now(), pace: null, rest: 0 };
+    this.tell({ playing: true });
+    this.wake();
+  }
+
+  pause(): void {
+    this.played = null;
+    this.starved = false;
+    if (this.playing) this.tell({ playing: false });
+    this.tellIdle();
+  }
+
+  /** One event of a run, forward or back; the others go along. */
+  step(run: Screen, direction: 1 | -1): void {
+    this.beginStep(direction);
+    this.steps.step(run, direction);
+  }
+
+  /** To a node's next event in one run; the others go along. */
+  stepTo(run: Screen, node: NodeId, direction: 1 | -1): void {
+    this.beginStep(direction);
+    this.steps.stepTo(run, node, direction);
+  }
+
+  /** To a later place of a run, passing what lies between in so many ms; the others go along. */
+  passTo(run: Screen, { event, time }: Playhead, duration: number): void {
+    this.beginStep(1);
+    const { branch } = run;
+    const place =
+      branch === null || this.target || event < run.playhead.event ? null : placeWith(this.runs, run, branch, event);
+    if (place) this.moveTo(place, time, duration);
+    else this.goTo(new Map([[run, { branch: run.store.getState().branch, event, time }]]));
+  }
+
+  seekTime(time: Nanoseconds): void {
+    this.goTo(new Map(this.runs.map((run) => [run, { branch: run.store.getState().branch, event: null, time }])));
+  }
+
+  /** To the next or previous mark of any run. Where several runs have one at that time, each goes to its own. */
+  seekMark(direction: 1 | -1): void {
+    const [first] = this.runs;
+    const nearest = nearestMarks(this.runs, direction, (run) => this.target?.eventOf(run) ?? run.playhead.event);
+    if (nearest.length > 0) {
+      this.goTo(
+        new Map(
+          nearest.map(({ run, mark }) => [run, { branch: run.store.getState().branch, event: mark.event, time: null }]),
+        ),
+      );
+    } else if (direction === -1 && first) {
+      this.goTo(new Map([[first, { branch: first.store.getState().branch, event: -1, time: null }]]));
+    }
+  }
+
+  /** Goes where the stops say; without a tween, and at once where all of it is loaded. */
+  goTo(stops: ReadonlyMap<Screen, Stop>): void {
+    this.glide = null;
+    this.steps.forget();
+    const target = new Destination(stops, (question, answered) => {
+      this.during(question).then(
+        (event) => {
+          if (this.target !== target) return;
+          answered(event);
+          this.arrive();
+        },
+        () => {},
+      );
+    });
+    this.target = target;
+    if (this.played) this.played = { at: this.options.clock.now(), pace: null, rest: 0 };
+    const [first] = stops;
+    if (first) this.direction = (target.eventOf(first[0]) ?? Infinity) < first[0].playhead.event ? -1 : 1;
+    this.arrive();
+  }
+
+  /** Where a run is on its way to, if anywhere. */
+  sought(run: Screen): Stop | undefined {
+    return this.target?.stopOf(run);
+  }
+
+  /** The picture counts as loading while this has not been answered. */
+  async during<Value>(work: Promise<Value>): Promise<Value> {
+    this.awaited++;
+    this.tellIdle();
+    try {
+      return await work;
+    } finally {
+      this.awaited--;
+      this.tellIdle();
+    }
+  }
+
+  /** @returns calls it off */
+  inNextFrame(work: () => void): () => void {
+    this.due.add(work);
+    this.wake();
+    return () => this.due.delete(work);
+  }
+
+  private arrived(): Promise<void> {
+    return new Promise((resolve) => {
+      this.arrivals.push(resolve);
+      this.tellArrived();
+    });
+  }
+
+  private tellArrived(): void {
+    if (this.target === null && this.runs.every((run) => run.branch !== null)) {
+      for (const tell of this.arrivals.splice(0)) tell();
+    }
+  }
+
+  /** A reel of one of the runs has come, or is known not to exist. */
+  reelsChanged(): void {
+    this.steps.goOnSearching();
+    if (this.target) return this.arrive();
+    for (const run of this.runs) if (run.branch !== null) this.show(run, run.branch, run.playhead);
+    this.tellIdle();
+  }
+
+  private show(run: Screen, branch: BranchId, playhead: Playhead): void {
+    if (run.show(branch, playhead, this.direction)) this.wake();
+  }
+
+  /** Makes sure that there is a next animation frame. */
+  private wake(): void {
+    this.handle ??= this.options.clock.request(this.tick);
+  }
+
+  private get playing(): boolean {
+    return this.runs[0]?.store.getState().playing ?? false;
+  }
+
+  private tell(state: { readonly playing: boolean } | { readonly idle: boolean }): void {
+    for (const { store } of this.runs) store.setState(state);
+  }
+
+  /** Shows the target if all its reels are there; otherwise the last picture stays. */
+  private arrive(): void {
+    const arrivals = this.target?.reached(this.runs, this.direction);
+    if (arrivals) {
+      this.target = null;
+      for (const { run, branch, playhead } of arrivals) this.show(run, branch, playhead);
+      this.steps.payOwed();
+    }
+    this.tellIdle();
+  }
+
+  private beginStep(direction: 1 | -1): void {
+    this.pause();
+    this.finishGlide();
+    this.direction = direction;
+    this.steps.stopSearching();
+  }
+
+  private stepTowards(place: Place, atOnce: boolean): void {
+    const time =
+      timeOfPlace(
+        this.runs.map((run) => run.road()),
+        place,
+      ) ?? 0;
+    this.moveTo(place, time, atOnce ? 0 : stepDuration(Math.abs(time - (this.runs[0]?.playhead.time ?? time))));
+  }
+
+  /** Goes to a place all of which is loaded, with a tween of so many ms. */
+  private moveTo(place: Place, time: Nanoseconds, duration: number): void {
+    const from = this.runs.map((run) => run.playhead);
+    const to = place.map((event) => ({ event, time }));
+    if (duration === 0 || this.options.reducedMotion()) this.showAll(to);
+    else {
+      this.glide = { from, to, began: this.options.clock.now(), duration };
+      this.wake();
+    }
+    this.tellIdle();
+  }
+
+  private showAll(playheads: readonly Playhead[]): void {
+    this.runs.forEach((run, at) => {
+      const playhead = playheads[at];
+      if (run.branch !== null && playhead) this.show(run, run.branch, playhead);
+    });
+  }
+
+  private finishGlide(): void {
+    const { glide } = this;
+    this.glide = null;
+    if (glide) this.showAll(glide.to);
+  }
+
+  private readonly tick = (now: number): void => {
+    this.handle = null;
+    // Taken first: what is asked for meanwhile waits for the frame after this one.
+    const due = [...this.due];
+    if (this.played && !this.target) this.playOn(this.played, now);
+    if (this.glide) this.moveGlide(this.glide, now);
+    for (const run of this.runs) run.draw();
+    for (const work of due) if (this.due.delete(work)) work();
+    this.tellIdle();
+    if (this.played || this.glide) this.wake();
+  };
+
+  private moveGlide({ from, to, began, duration }: Glide, now: number): void {
+    const playheads = this.runs.map((run, at) => {
+      const here = run.playhead;
+      return tweenAt({ from: from[at] ?? here, to: to[at] ?? here, began, duration }, now, (time) =>
+        run.reels.locate(run.branch ?? 0, time),
+      );
+    });
+    if (playheads.every(({ done }) => done)) this.glide = null;
+    this.showAll(playheads.map(({ playhead }) => playhead));
+  }
+
+  private playOn(played: Played, now: number): void {
+    const advanced = advance(this.runs, played, now, this.options.reducedMotion());
+    if (!advanced) return;
+    this.showAll(advanced.playheads);
+    this.starved = advanced.halt === 'starved';
+    if (advanced.halt === 'stopped') this.pause();
+  }
+
+  private tellIdle(): void {
+    this.tellArrived();
+    const still = this.target === null && this.awaited === 0 && !this.starved && (this.playing || this.glide === null);
+    const idle = still && this.runs.every((run) => run.isSettled(this.playing));
+    if (this.runs.some(({ store }) => store.getState().idle !== idle)) this.tell({ idle });
+  }
+}

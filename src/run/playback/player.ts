@@ -1,0 +1,91 @@
+/** One run's controls: what a person does to its playhead goes to the playback, which moves all runs on its clock. */
+import type { BranchId, Reel } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { Playback, type PlaybackOptions } from './playback.ts';
+import { Screen, type ScreenOptions } from './screen.ts';
+import type { Frame, Player, Playhead } from '../state/types.ts';
+
+export class TapePlayer implements Player {
+  readonly screen: Screen;
+  private shared: Playback;
+
+  constructor({ clock, reducedMotion, ...options }: ScreenOptions & PlaybackOptions) {
+    this.screen = new Screen(options);
+    this.shared = new Playback({ clock, reducedMotion }, this.screen);
+  }
+
+  /** Runs that stand side by side have one. */
+  get playback(): Playback {
+    return this.shared;
+  }
+
+  /** Takes another run onto the same clock: it goes to where this one stands. */
+  join(other: TapePlayer): void {
+    other.shared.leave(other.screen);
+    other.shared = this.shared;
+    this.shared.join(other.screen);
+  }
+
+  get playhead(): Playhead {
+    return this.screen.playhead;
+  }
+
+  frame(): Frame | null {
+    return this.screen.frame();
+  }
+
+  reel(): Reel | null {
+    return this.screen.reel();
+  }
+
+  onFrame(draw: (frame: Frame) => void): () => void {
+    return this.screen.onFrame(draw);
+  }
+
+  inNextFrame(work: () => void): () => void {
+    return this.shared.inNextFrame(work);
+  }
+
+  play(): void {
+    this.shared.play();
+  }
+
+  pause(): void {
+    this.shared.pause();
+  }
+
+  step(direction: 1 | -1, node?: NodeId): void {
+    if (node === undefined) this.shared.step(this.screen, direction);
+    else this.shared.stepTo(this.screen, node, direction);
+  }
+
+  seekTime(time: Nanoseconds): void {
+    this.shared.seekTime(Math.max(0, time));
+  }
+
+  seekEvent(event: number, time?: Nanoseconds): void {
+    this.goTo(this.screen.store.getState().branch, event, time ?? null);
+  }
+
+  passTo(event: number, time: Nanoseconds, duration: number): void {
+    this.shared.passTo(this.screen, { event, time }, duration);
+  }
+
+  seekMark(direction: 1 | -1): void {
+    this.shared.seekMark(direction);
+  }
+
+  /**
+   * Goes to an event, or to the last one at or before a time, of a branch; without a tween, and at once where it is
+   * loaded.
+   */
+  goTo(branch: BranchId, event: number | null, time: Nanoseconds | null): void {
+    this.shared.goTo(new Map([[this.screen, { branch, event, time }]]));
+  }
+
+  dispose(): void {
+    this.shared.leave(this.screen);
+    this.screen.dispose();
+  }
+}

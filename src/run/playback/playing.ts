@@ -1,0 +1,55 @@
+/** How far runs on one clock come while they play. */
+import { MergedRoad, nextAfter, type Place } from './merge.ts';
+import { paced, type Pace } from './pace.ts';
+import type { Screen } from './screen.ts';
+import type { Playhead } from '../state/types.ts';
+
+/** While playing: when the last picture was, and what is left of a count that has been begun. */
+export type Played = { at: number } & Pace;
+
+/**
+ * Where they are afterwards. `starved`: the next reel of one run is not there yet, and the clock stands until it is.
+ */
+export type Advance = { readonly playheads: readonly Playhead[]; readonly halt: 'starved' | 'stopped' | null };
+
+/** A picture that took longer than this (ms) is not caught up with: a tab comes back where it was left. */
+const LONGEST_FRAME = 100;
+
+/**
+ * Plays on until `now` (ms).
+ * @param still whether motion is to be reduced
+ * @returns null while a run shows nothing yet
+ */
+export function advance(runs: readonly Screen[], played: Played, now: number, still: boolean): Advance | null {
+  const [first] = runs;
+  if (!first || runs.some((run) => run.branch === null)) return null;
+  const elapsed = Math.min(LONGEST_FRAME, Math.max(0, now - played.at));
+  played.at = now;
+  const road = new MergedRoad(
+    runs.map((run) => run.road()),
+    runs.map((run) => run.playhead.event),
+  );
+  const { playhead, halt } = paced(road, { event: 0, time: first.playhead.time }, played, {
+    speed: first.store.getState().speed,
+    still,
+    elapsed,
+  });
+  const place = road.placeAt(playhead.event);
+  const playheads = place.map((event) => ({ event, time: playhead.time }));
+  if (halt === null) return { playheads, halt };
+  return { playheads, halt: halt === 'edge' && waits(runs, place) ? 'starved' : 'stopped' };
+}
+
+/** Has the reel of the next event fetched. @returns whether there is such an event */
+function waits(runs: readonly Screen[], place: Place): boolean {
+  const next = nextAfter(
+    runs.map((run) => run.road()),
+    place,
+  );
+  const run = next && runs[next.tape];
+  if (!run || run.branch === null) return false;
+  const event = (place[next.tape] ?? -1) + 1;
+  if (run.reels.isBeyondEnd(run.branch, event)) return false;
+  run.reels.want(run.branch, event, 1);
+  return true;
+}

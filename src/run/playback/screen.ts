@@ -1,0 +1,123 @@
+/** What is shown of one run: the reel and the picture under its playhead. A playback moves it. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { BranchId, Reel } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { frameAt } from '../frames/frame.ts';
+import type { Reels } from '../frames/chunk-cache.ts';
+import type { Road } from './travel.ts';
+import type { Frame, Playhead, SessionState } from '../state/types.ts';
+
+export type ScreenOptions = {
+  readonly store: StoreApi<SessionState>;
+  readonly reels: Reels;
+  /** The worker's answer to which event is the last at or before a time. */
+  readonly locate: (branch: BranchId, time: Nanoseconds) => Promise<number>;
+};
+
+type Shown = { readonly branch: BranchId; readonly playhead: Playhead; readonly reel: Reel };
+
+export class Screen {
+  readonly store: StoreApi<SessionState>;
+  readonly reels: Reels;
+  readonly locate: ScreenOptions['locate'];
+  private readonly listeners = new Set<(frame: Frame) => void>();
+  private shown: Shown | null = null;
+  private picture: Frame | null = null;
+  private drawn: Frame | null = null;
+  /** Whether the reel under the playhead is the one that was asked for: with what the watched node shows. */
+  private fresh = true;
+
+  constructor({ store, reels, locate }: ScreenOptions) {
+    this.store = store;
+    this.reels = reels;
+    this.locate = locate;
+  }
+
+  get playhead(): Playhead {
+    return this.shown?.playhead ?? { event: -1, time: 0 };
+  }
+
+  /** The branch under the playhead: until its first reel has come, still the one before. */
+  get branch(): BranchId | null {
+    return this.shown?.branch ?? null;
+  }
+
+  frame(): Frame | null {
+    if (this.shown) this.picture ??= frameAt(this.shown.reel, this.shown.playhead);
+    return this.picture;
+  }
+
+  reel(): Reel | null {
+    return this.shown?.reel ?? null;
+  }
+
+  onFrame(draw: (frame: Frame) => void): () => void {
+    this.listeners.add(draw);
+    return () => this.listeners.delete(draw);
+  }
+
+  /** Nobody draws any more. */
+  dispose(): void {
+    this.listeners.clear();
+  }
+
+  /** Keeps neither the reel nor the picture: nobody asks for them any more. */
+  forget(): void {
+    this.shown = null;
+    this.picture = null;
+    this.drawn = null;
+    this.reels.forget();
+  }
+
+  /** Whether what was asked for is there, and, where nothing moves by itself, has been drawn. */
+  isSettled(moving: boolean): boolean {
+    // Whoever waits for the end of a step or a seek waits until it is seen; while playing there is always a next
+    // picture.
+    return this.shown !== null && this.fresh && (moving || (this.picture !== null && this.picture === this.drawn));
+  }
+
+  /**
+   * Shows the picture at a playhead, if its reel is there, and has what follows fetched.
+   * @returns whether it is another picture
+   */
+  show(branch: BranchId, playhead: Playhead, direction: 1 | -1): boolean {
+    const reel = this.reels.get(branch, playhead.event);
+    if (!reel) return false;
+    const before = this.shown;
+    const same =
+      before?.reel === reel && before.playhead.event === playhead.event && before.playhead.time === playhead.time;
+    if (!same) {
+      this.shown = { branch, playhead, reel };
+      this.picture = null;
+    }
+    this.fresh = this.reels.want(branch, playhead.event, direction);
+    return !same;
+  }
+
+  /** Tells who draws, if the picture is another one than last time. */
+  draw(): void {
+    const frame = this.frame();
+    if (!frame || frame === this.drawn) return;
+    this.drawn = frame;
+    for (const draw of this.listeners) draw(frame);
+  }
+
+  /** What is loaded of the tape under the playhead. */
+  road(branch = this.branch ?? 0): Road {
+    const { reels } = this;
+    return {
+      timeOf: (event) => reels.timeOf(branch, event),
+      timeAfter: (event) => reels.timeAfter(branch, event),
+      stopsAt: (event) => this.stopsAt(event),
+    };
+  }
+
+  /** Playing stops on the first violation of each invariant. */
+  private stopsAt(event: number): boolean {
+    const violations = this.store.getState().index?.violations ?? [];
+    return violations.some(
+      (violation, at) =>
+        violation.event === event && violations.findIndex((other) => other.invariant === violation.invariant) === at,
+    );
+  }
+}

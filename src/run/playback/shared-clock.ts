@@ -1,0 +1,65 @@
+/** Where several runs on one clock stand when one of them stands somewhere. */
+import type { BranchId, Mark } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { Place } from './merge.ts';
+import type { Screen } from './screen.ts';
+
+/** Where a playhead is to go: an event of null is still being located, a time of null is its event's. */
+export type Stop = { readonly branch: BranchId; readonly event: number | null; readonly time: Nanoseconds | null };
+
+/** Where a run stands, to stay there. */
+export function standing(run: Screen): Stop {
+  return { branch: run.branch ?? run.store.getState().branch, ...run.playhead };
+}
+
+/** A run that stands on an event of its own, and when. */
+type Lead = { readonly lead: Screen; readonly branch: BranchId; readonly event: number; readonly time: Nanoseconds };
+
+/**
+ * Up to which time a run has passed its events while another one stands on one of its own: what comes at that time
+ * before the lead's next event, in the order of (time, run).
+ */
+export function passedUntil(runs: readonly Screen[], run: Screen, { lead, branch, event, time }: Lead): Nanoseconds {
+  // Before everything are all of them before everything.
+  if (event === -1 && time === 0) return -1;
+  const isBefore = runs.indexOf(run) < runs.indexOf(lead);
+  return isBefore || lead.reels.timeAfter(branch, event) !== time ? time : time - 1;
+}
+
+/** The place of all runs when one of them stands on an event; null where that is not loaded. */
+export function placeWith(runs: readonly Screen[], lead: Screen, branch: BranchId, event: number): Place | null {
+  const time = lead.reels.timeOf(branch, event);
+  if (time === null) return null;
+  const place: number[] = [];
+  for (const run of runs) {
+    if (run.branch === null) return null;
+    const until = passedUntil(runs, run, { lead, branch, event, time });
+    const at = run === lead ? event : until < 0 ? -1 : run.reels.locate(run.branch, until);
+    if (at === null || !run.reels.get(run.branch, at)) return null;
+    place.push(at);
+  }
+  return place;
+}
+
+/**
+ * The next or previous marks of the timeline, seen from where the runs stand: of each run that has one at that time.
+ */
+export function nearestMarks(
+  runs: readonly Screen[],
+  direction: 1 | -1,
+  eventOf: (run: Screen) => number,
+): readonly { readonly run: Screen; readonly mark: Mark }[] {
+  const marks = runs.flatMap((run) => {
+    const here = eventOf(run);
+    const { time } = run.playhead;
+    const all = (run.store.getState().index?.marks ?? []).toSorted((a, b) => a.event - b.event);
+    const mark =
+      direction === 1
+        ? all.find(({ event }) => event > here)
+        : all.findLast((each) => each.event < here || (each.event === here && each.time < time));
+    return mark ? [{ run, mark }] : [];
+  });
+  const times = marks.map(({ mark }) => mark.time);
+  const nearest = direction === 1 ? Math.min(...times) : Math.max(...times);
+  return marks.filter(({ mark }) => mark.time === nearest);
+}

@@ -1,0 +1,21 @@
+import { Suspense, useEffect, useState, type ReactNode } from 'react';
+import { part } from '../../base/ui/lazy-component.tsx';
+import type { ProgressProps } from './ProgressBar.tsx';
+
+const ProgressBar = part(
+  () => import('./ProgressBar.tsx'),
+  (module) => module.ProgressBar,
+);
+
+/** Work that takes longer than this (ms) is shown. */
+const SLOW = 500;
+
+/** Mounted for as long as some work takes. Short work shows nothing. */
+export function Progress(props: ProgressProps): ReactNode {
+  const [slow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), SLOW);
+    return () => clearTimeout(timer);
+  }, []);
+  return <Suspense>{slow ? <ProgressBar {...props} /> : null}</Suspense>;
+}

@@ -1,0 +1,55 @@
+import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
+import type { Progress, Simulator, Task } from '../../../workers/service/contract.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import { useText } from '../../base/i18n/text.ts';
+
+/** The worker is asked for its progress so often (ms). */
+const INTERVAL = 200;
+
+export type ProgressProps = {
+  readonly simulator: Pick<Simulator, 'progress'>;
+  readonly task: Task;
+  readonly stop: () => void;
+};
+
+/** How far the worker has come, and a way to stop it. */
+export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode {
+  const text = useText();
+  const [progress, setProgress] = useState<Progress | null>(null);
+  const [stopping, setStopping] = useState(false);
+  const stopAgain = useEffectEvent(stop);
+  useEffect(() => {
+    let wanted = true;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const ask = async (): Promise<void> => {
+      // A worker that died has been told of elsewhere.
+      const answer = await simulator.progress(task).catch(() => null);
+      if (!wanted) return;
+      setProgress(answer);
+      // The work may be several requests in a row, such as one for each of two runs.
+      if (stopping && answer) stopAgain();
+      timer = setTimeout(() => void ask(), INTERVAL);
+    };
+    void ask();
+    return () => {
+      wanted = false;
+      clearTimeout(timer);
+    };
+  }, [simulator, task, stopping]);
+  const press = (): void => {
+    setStopping(true);
+    stop();
+  };
+  const name = text(stopping ? 'app.task.stopping' : `app.task.${task}`);
+  return (
+    <div className="progress">
+      <p>
+        {progress && !stopping ? text('app.task.at', { task: name, step: formatCount(progress.event) }) : `${name}…`}
+      </p>
+      <progress value={progress?.fraction} aria-label={name} />
+      <button type="button" className="btn primary" onClick={press}>
+        {text('app.task.stop')}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+import type { Problem } from '../../../workers/service/contract.ts';
+import type { Json } from '../../../workers/core/util/json.ts';
+import { download } from '../../base/ui/download.ts';
+import { besidesOf, sharedEvent } from '../state/view-state.ts';
+import type { RunOnPage } from '../state/runs.ts';
+import type { Session } from '../state/types.ts';
+
+/**
+ * Gives the run on the page, or both, as a file: every branch, and how one has it before one's eyes.
+ * @returns why nothing was saved; null where it was
+ */
+export async function saveRecording(runs: readonly RunOnPage[], comment = ''): Promise<Problem | null> {
+  const [first, second] = runs.map((run) => run.session);
+  if (!first) return null;
+  const { info, branch } = first.store.getState();
+  const recording = await first.simulator.export(
+    info.run,
+    branch,
+    sharedEvent(first),
+    await besidesOf(first, second, comment),
+  );
+  return saveJson(first, recording, `${recording.scenario.id}.recording.json`);
+}
+
+/**
+ * Gives what the run is made of as a file: the network as it stands, what runs on it, and what was done in this branch.
+ * @returns why nothing was saved; null where it was
+ */
+export function saveScenario(session: Session): Promise<Problem | null> {
+  const {
+    info: { scenario },
+    branches,
+    branch,
+    positions,
+  } = session.store.getState();
+  const moved = new Map(Object.entries(positions));
+  const nodes = scenario.topology.nodes.map((node) => {
+    const [x, y] = moved.get(node.id) ?? [];
+    return x === undefined || y === undefined || node.position ? node : { ...node, drawn: { x, y } };
+  });
+  const interventions = branches.find((info) => info.branch === branch)?.interventions ?? scenario.interventions;
+  const $schema = new URL('schema/scenario.schema.json', location.href).href;
+  return saveJson(
+    session,
+    { $schema, ...scenario, topology: { ...scenario.topology, nodes }, interventions },
+    `${scenario.id}.scenario.json`,
+  );
+}
+
+async function saveJson({ simulator }: Session, document: Json, name: string): Promise<Problem | null> {
+  const file = await simulator.save(document);
+  if (!file.ok) return file.problem;
+  download(new Blob([file.value], { type: 'application/json' }), name);
+  return null;
+}

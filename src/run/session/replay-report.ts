@@ -1,0 +1,29 @@
+import type { Recorded } from '../../../workers/service/contract.ts';
+import type { Session } from '../state/types.ts';
+
+/**
+ * Says so where a recording plays otherwise than it did, or may: at once what has changed, and when the run has been
+ * computed to its end, what has become of its violations.
+ */
+export async function reportChanges(
+  { simulator, store }: Session,
+  recorded: Recorded,
+  isClosed: () => boolean,
+): Promise<void> {
+  const { branch, events, digest, changed, violations = [] } = recorded;
+  const { run } = store.getState().info;
+  const isSameTape =
+    digest === undefined ? changed.length === 0 : digest === (await simulator.digest(run, branch, events));
+  if (isClosed() || (isSameTape && violations.length === 0)) return;
+  const cause =
+    changed.length > 0
+      ? { key: 'share.changed', args: { protocols: changed.join(', ') } }
+      : { key: 'share.other', args: {} };
+  if (!isSameTape) store.setState({ problem: cause });
+  const findings = await simulator.findings(run, isSameTape);
+  if (isClosed() || findings.length === 0) return;
+  if (!isSameTape) store.setState({ problem: { ...cause, findings } });
+  else if (findings.some(({ key }) => key === 'replay.gone')) {
+    store.setState({ problem: { key: 'share.checks-changed', args: {}, findings } });
+  }
+}

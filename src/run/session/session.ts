@@ -1,0 +1,420 @@
+/** Everything of one run on the page: what is open, where the playhead is, what was done to it. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type {
+  Answer,
+  BranchEdit,
+  BranchId,
+  BranchInfo,
+  Recorded,
+  Reel,
+  ReelRequest,
+  ReelSlot,
+  RunInfo,
+  Simulator,
+  Task,
+} from '../../../workers/service/contract.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { senderOf } from '../../../workers/core/model/packet.ts';
+import type { StoryAt } from '../../../workers/core/model/presentation/story.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import { factsOf, findBranch, isDrawn } from '../state/branches.ts';
+import type { SimulatorClient } from '../worker/client.ts';
+import { RunHistory } from './history.ts';
+import { IndexWatch } from '../state/index-watch.ts';
+import type { AnimationClock } from '../playback/playback.ts';
+import { TapePlayer } from '../playback/player.ts';
+import { Reels } from '../frames/chunk-cache.ts';
+import type { ScreenOptions } from '../playback/screen.ts';
+import { openRun, type Source } from '../state/source.ts';
+import type { Stop } from '../playback/shared-clock.ts';
+import type { Selection, Session, SessionState } from '../state/types.ts';
+
+export type SessionOptions = {
+  readonly clock?: AnimationClock;
+  readonly reducedMotion?: () => boolean;
+  readonly drawer?: SessionState['drawer'];
+  /** It is put where it belongs by whoever opens it, instead of playing from its opening. */
+  readonly waits?: boolean;
+  /** Brings what the protocols of a scenario say, before anything of their run is shown. */
+  readonly bring?: (scenario: Scenario) => Promise<void>;
+};
+
+/** Events a reel, and reels that are kept: fewer in a large network, where each picture and each event is larger. */
+function reelSize(nodes: number): { readonly length: number; readonly keep: number } {
+  return { length: 1_024, keep: nodes <= 100 ? 6 : 2 };
+}
+
+const windowClock: AnimationClock = {
+  now: () => performance.now(),
+  request: (tick) => requestAnimationFrame(tick),
+  cancel: (handle) => cancelAnimationFrame(handle),
+};
+
+let still: MediaQueryList | undefined;
+
+function prefersStill(): boolean {
+  still ??= matchMedia('(prefers-reduced-motion: reduce)');
+  return still.matches;
+}
+
+/** Opens a run, goes to its opening and lets it play. */
+export async function createSession(
+  client: SimulatorClient,
+  source: Source,
+  options: SessionOptions = {},
+): Promise<Answer<OpenSession>> {
+  const opened = await openRun(client.simulator, source);
+  if (opened.ok) return { ok: true, value: new OpenSession(client, source, opened.value, options) };
+  if (source.kind === 'recording' && source.instead) {
+    const original = await createSession(client, source.instead, options);
+    if (original.ok) {
+      original.value.store.setState({ problem: { key: 'app.kept-unreadable', args: {}, because: opened.problem } });
+    }
+    return original;
+  }
+  if (source.kind !== 'link') return opened;
+  const instead: Source = { kind: 'scenario', request: { scenario: source.scenario } };
+  const scenario = await openRun(client.simulator, instead);
+  // Where there is no such scenario either, what is wrong with the link is the more useful thing to know.
+  if (!scenario.ok) return opened;
+  const session = new OpenSession(client, instead, scenario.value, options);
+  session.store.setState({ problem: { key: 'share.unreadable', args: {}, because: opened.problem } });
+  return { ok: true, value: session };
+}
+
+/** What was opened stands with the first branch: another one may be a run of something else. */
+function withFacts({ run: _run, branches: [first, ...others], recorded: _recorded, ...facts }: RunInfo): BranchInfo[] {
+  return first ? [{ ...first, facts }, ...others] : [];
+}
+
+/** The story that is told in a run: as it was left, or from its beginning. */
+function storyOf(source: Source, recorded: Recorded | undefined): StoryAt | null {
+  if (recorded) return recorded.story ?? null;
+  return source.kind === 'scenario' && source.story !== undefined ? { id: source.story, step: -1, told: [] } : null;
+}
+
+/** What a run leaves to the pair of which it is one (`pair.ts`), so that it is done to both. */
+export interface Together {
+  readonly runs: readonly OpenSession[];
+  act(run: OpenSession, action: Intervention): Promise<void>;
+  edit(run: OpenSession, edit: BranchEdit): Promise<void>;
+  undo(): void;
+  redo(): void;
+  switchBranch(run: OpenSession, branch: BranchId): void;
+  end(closing: OpenSession): void;
+}
+
+let sessions = 0;
+
+export class OpenSession implements Session {
+  readonly simulator: Simulator;
+  readonly store: StoreApi<SessionState>;
+  readonly player: TapePlayer;
+  readonly history: RunHistory;
+  readonly reelLength: number;
+  readonly client: SimulatorClient;
+  readonly options: SessionOptions;
+  readonly source: Source;
+  /** Which of all that were opened on this page it is. */
+  readonly number = ++sessions;
+  /** The two runs of which it is one, where another stands beside it. */
+  pair: Together | null = null;
+  closed = false;
+  private readonly reels: Reels;
+  private readonly unsubscribe: readonly (() => void)[];
+  private readonly index: IndexWatch;
+
+  constructor(client: SimulatorClient, source: Source, info: RunInfo, options: SessionOptions) {
+    const { clock = windowClock, reducedMotion = prefersStill, drawer = 'closed', waits = false } = options;
+    this.client = client;
+    this.options = options;
+    this.source = source;
+    this.simulator = client.simulator;
+    const { opening, topology } = info.scenario;
+    const recorded = info.recorded && {
+      ...info.recorded,
+      ...(source.kind === 'recording' && source.own && { own: true }),
+    };
+    const story = storyOf(source, recorded);
+    const opened: Selection | null =
+      opening.select === undefined || story ? null : { kind: 'node', id: opening.select };
+    const branches = withFacts(info);
+    const current = recorded?.branch ?? branches[0]?.branch ?? 0;
+    this.store = createStore<SessionState>(() => ({
+      info: { ...info, ...factsOf(branches, current), ...(recorded && { recorded }) },
+      branches,
+      branch: current,
+      undone: recorded?.undone ?? [],
+      index: null,
+      playing: false,
+      speed: recorded?.speed ?? opening.speed,
+      selection: null,
+      positions: recorded?.positions ?? {},
+      comment: recorded?.comment ?? '',
+      story,
+      hover: null,
+      tool: 'select',
+      drawer,
+      idle: false,
+      problem: null,
+      stoppedAt: null,
+    }));
+    const size = reelSize(topology.nodes.length);
+    this.reelLength = size.length;
+    this.reels = new Reels({
+      run: info.run,
+      ask: (request, slot) => this.askReel(request, slot),
+      ...size,
+      changed: () => this.player.playback.reelsChanged(),
+    });
+    const locate: ScreenOptions['locate'] = (branch, time) => this.simulator.locate(this.run, branch, time);
+    this.player = new TapePlayer({ clock, store: this.store, reels: this.reels, locate, reducedMotion });
+    this.history = new RunHistory({
+      simulator: this.simulator,
+      screen: this.player.screen,
+      load: (branch, event) => this.reels.load(branch, event),
+      bring: options.bring,
+    });
+    this.index = new IndexWatch(this.simulator, this.store);
+    this.unsubscribe = [
+      client.onDeath(() => this.stop()),
+      this.store.subscribe((now, before) => this.stateChanged(now, before)),
+    ];
+    this.reels.setWatch(this.watched(this.store.getState()));
+    this.select(recorded?.selection === undefined ? opened : recorded.selection);
+    if (recorded) this.standWhereRecorded(recorded);
+    else if (!waits && !story) this.playFromOpening(info.scenario);
+    this.index.poll();
+  }
+
+  private playFromOpening({ runs, opening: { time, paused = false } }: Scenario): void {
+    // What somebody draws is there before anything happens in it.
+    if (runs && paused) return this.player.seekEvent(-1);
+    // A run that begins at its beginning: all of Dijkstra's events are at one instant, and the first is wanted.
+    if (time === 0) this.player.seekEvent(0);
+    else this.player.seekTime(time);
+    if (!paused) this.player.play();
+  }
+
+  /** A recording shows what its maker looked at. */
+  private standWhereRecorded(recorded: Recorded): void {
+    this.player.goTo(recorded.branch, recorded.playhead, recorded.time ?? null);
+    const report = async (): Promise<void> => {
+      const { reportChanges } = await insist(() => import('./replay-report.ts'));
+      await reportChanges(this, recorded, () => this.closed);
+    };
+    // The death of the worker is reported by `onDeath`.
+    this.whenComputed(recorded.branch, recorded.playhead, () => void report().catch(() => {}));
+  }
+
+  /**
+   * Waits until a branch has been computed as far as the reel of an event, or to its end: after Stop, nothing shall
+   * compute it unasked.
+   */
+  private whenComputed(branch: BranchId, event: number, work: () => void): void {
+    const unsubscribe = this.store.subscribe(({ index }) => {
+      if (index?.branch !== branch || (index.events + this.reelLength <= event && !index.ended)) return;
+      unsubscribe();
+      work();
+    });
+  }
+
+  act(intervention: Intervention): Promise<void> {
+    return this.inTurn(async () =>
+      this.pair ? this.pair.act(this, intervention) : this.go(await this.record(intervention)),
+    );
+  }
+
+  /** Makes the branch in which something is done, in this run alone. @returns where to go on */
+  async record(intervention: Intervention): Promise<Stop | null> {
+    const anew = await this.restartFor(intervention);
+    return anew ? this.history.edit(anew) : this.history.act(intervention);
+  }
+
+  /** Only on a sheet can a run begin again with other nodes: what that needs is loaded there. */
+  private async restartFor(intervention: Intervention): Promise<BranchEdit | null> {
+    const { scenario } = this.store.getState().info;
+    const frame = this.player.frame();
+    if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(intervention)) return null;
+    // Two runs have one clock: where one has to begin again, both do.
+    const processes = this.runs.flatMap((run) => run.state.info.scenario.processes);
+    return (await insist(() => import('../actions/newcomers.ts'))).restartWith(
+      intervention,
+      { ...scenario, processes },
+      frame,
+    );
+  }
+
+  edit(edit: BranchEdit): Promise<void> {
+    return this.inTurn(async () => (this.pair ? this.pair.edit(this, edit) : this.go(await this.history.edit(edit))));
+  }
+
+  undo(): void {
+    this.player.playback.turns.now(() => (this.pair ? this.pair.undo() : this.go(this.history.undo())));
+  }
+
+  redo(): void {
+    this.player.playback.turns.now(() => (this.pair ? this.pair.redo() : this.go(this.history.redo())));
+  }
+
+  switchBranch(branch: BranchId): void {
+    this.player.playback.turns.now(() =>
+      this.pair ? this.pair.switchBranch(this, branch) : this.go(this.history.switchTo(branch)),
+    );
+  }
+
+  async stay(): Promise<void> {
+    const { stay } = await insist(() => import('./stay.ts'));
+    if (!this.closed) await this.survive(stay(this.runs));
+  }
+
+  async waitFor<Value>(task: Task, work: (signal: AbortSignal) => Promise<Value>): Promise<Value> {
+    const { runs } = this;
+    const controller = new AbortController();
+    const stop = (): void => {
+      controller.abort();
+      this.simulator.stop(task).catch(() => {});
+    };
+    const awaited = { task, stop };
+    for (const { store } of runs) store.setState({ awaited });
+    try {
+      return await work(controller.signal);
+    } finally {
+      for (const { store } of runs) if (store.getState().awaited === awaited) store.setState({ awaited: null });
+    }
+  }
+
+  select(selection: Selection | null): void {
+    this.store.setState({ selection, asked: null });
+  }
+
+  async readReel(branch: BranchId, number: number, slot: ReelSlot = 'window'): Promise<Reel | null> {
+    const first = number * this.reelLength;
+    return (
+      this.reels.get(branch, first) ??
+      this.askReel({ run: this.run, branch, first, length: this.reelLength, watch: null }, slot)
+    );
+  }
+
+  async restartWorker(): Promise<void> {
+    for (const run of this.runs) await run.startAgain();
+  }
+
+  /** Opens this run again in the worker that there is now. */
+  async startAgain(): Promise<void> {
+    await this.survive(this.player.playback.during(this.reopen()));
+  }
+
+  close(): void {
+    this.pair?.end(this);
+    this.closed = true;
+    this.history.close();
+    this.index.close();
+    for (const stop of this.unsubscribe) stop();
+    this.player.dispose();
+    // A browser keeps single elements long after they are gone, and with them the session that their handlers know: it
+    // holds no reels then. Whoever closes a page still writes down where it stood, so that is later. Nobody is left to
+    // be told that the worker died while saying goodbye.
+    const forget = (): void => this.player.screen.forget();
+    this.simulator.close(this.run).then(forget, forget);
+  }
+
+  /**
+   * A closed run is asked for nothing more: the worker has forgotten it, and an answer to `locate` may still be on its
+   * way here.
+   */
+  private askReel(request: ReelRequest, slot: ReelSlot): Promise<Reel | null> {
+    return this.closed ? new Promise(() => {}) : this.simulator.reel(request, slot);
+  }
+
+  private inTurn(work: () => Promise<void>): Promise<void> {
+    const { playback } = this.player;
+    // What still waits for its turn when a run is closed is not done any more.
+    return this.survive(playback.during(playback.turns.take(async () => (this.closed ? undefined : work()))));
+  }
+
+  /** This run, and the one beside it. */
+  private get runs(): readonly OpenSession[] {
+    return this.pair?.runs ?? [this];
+  }
+
+  private get state(): SessionState {
+    return this.store.getState();
+  }
+
+  private get run(): string {
+    return this.state.info.run;
+  }
+
+  private go(stop: Stop | null): void {
+    if (stop) this.player.goTo(stop.branch, stop.event, stop.time);
+  }
+
+  /** The same run in a new worker: the branches are numbered as they are made, so they get the numbers they had. */
+  private async reopen(): Promise<void> {
+    await this.client.restart();
+    const { branches, branch, stoppedAt } = this.state;
+    const opened = await openRun(this.simulator, this.source);
+    if (!opened.ok) {
+      this.store.setState({ problem: opened.problem });
+      return;
+    }
+    const info = opened.value;
+    const made: BranchInfo[] = withFacts(info);
+    for (const { parent, edit, branch: number } of branches) {
+      if (parent === null || edit === null || findBranch(made, number)) continue;
+      const answer = await this.simulator.branch(info.run, parent, edit);
+      if (answer.ok) made.push(answer.value);
+    }
+    this.reels.reopen(info.run);
+    this.store.setState({
+      info: { ...info, ...factsOf(made, branch) },
+      branches: made,
+      stoppedAt: null,
+      problem: null,
+    });
+    this.player.goTo(branch, stoppedAt ?? this.player.playhead.event, null);
+    this.index.poll();
+  }
+
+  /** The worker's death is told once, by `onDeath`; whatever waited for an answer ends here. */
+  private async survive(work: Promise<void>): Promise<void> {
+    try {
+      await work;
+    } catch (error) {
+      if (this.state.stoppedAt === null) throw error;
+    }
+  }
+
+  private stop(): void {
+    this.index.rest();
+    this.player.pause();
+    this.store.setState({ stoppedAt: Math.max(0, this.player.playhead.event) });
+  }
+
+  private stateChanged(now: SessionState, before: SessionState): void {
+    if (now.selection !== before.selection || now.story?.id !== before.story?.id) {
+      this.reels.setWatch(this.watched(now));
+      this.player.playback.reelsChanged();
+    }
+    if (now.branch !== before.branch) this.store.setState({ index: null, interrupted: null });
+    if (now.branch !== before.branch || (now.playing && !before.playing)) this.index.poll();
+    else if (before.idle && !now.idle) this.index.pollLater();
+  }
+
+  /**
+   * Whose panels are shown: those of the node that is looked at, or of the sender of a packet where that plays a role.
+   * A story opens no inspector, but the stage shows what the scenario's own node sees.
+   */
+  private watched({ selection, story, info }: SessionState): NodeId | null {
+    if (selection?.kind === 'node') return selection.id;
+    if (story && selection?.kind !== 'packet') return info.scenario.opening.select ?? null;
+    if (selection?.kind !== 'packet') return null;
+    const nodes = this.player.frame()?.nodes ?? [];
+    const sender = senderOf(selection.id, (id) => nodes.some(({ spec }) => spec.id === id));
+    const at = nodes.find(({ spec }) => spec.id === sender);
+    return at?.processes.some(({ view }) => view.role !== undefined) ? sender : null;
+  }
+}

@@ -1,0 +1,65 @@
+import type { Control } from '../../../workers/core/model/presentation/control.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { Settings } from '../../../workers/core/model/setting.ts';
+import { parameterOf } from './settings.ts';
+
+const modules = import.meta.glob<{ readonly [name: string]: Settings | true }>('/workers/protocols/**/controls.ts', {
+  eager: true,
+});
+
+const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
+
+/** The settings of each protocol that the page has names for, by the name of its folder, which is its own. */
+export const declared: ReadonlyMap<string, Settings> = new Map(
+  Object.entries(modules).flatMap(([path, module]) =>
+    Object.values(module)
+      .filter((one) => one !== true)
+      .map((settings) => [protocolOf(path), settings]),
+  ),
+);
+
+/** Protocols whose fields are labelled by their identifiers as well as by their names in words. */
+export const knownByIdentifiers: ReadonlySet<string> = new Set(
+  Object.keys(modules)
+    .filter((path) => modules[path]!['knownByIdentifiers'])
+    .map(protocolOf),
+);
+
+const controls: ReadonlyMap<string, readonly Control[]> = new Map(
+  [...declared].map(([protocol, settings]) => [protocol, controlsIn(settings)]),
+);
+
+/** What a protocol lets a person change while it runs. What each of several nodes has stands with that node as well. */
+function controlsIn(settings: Settings): readonly Control[] {
+  return Object.entries(settings).flatMap(([setting, { live }]): Control[] => {
+    if (!live) return [];
+    const { at, each } = live;
+    return [
+      { setting, ...live },
+      ...(each !== undefined && at !== null && at !== each ? [{ setting, ...live, at: each, to: at }] : []),
+    ];
+  });
+}
+
+/** The controls of a protocol that a scenario offers. */
+export function controlsOf(scenario: Pick<Scenario, 'parameters'>, protocol: string): readonly Control[] {
+  return controls.get(protocol)?.filter((control) => control.members || parameterOf(scenario, protocol, control)) ?? [];
+}
+
+/**
+ * The control that names a run above its stage: of those that can, the one that the scenario lists first. What is
+ * compared is what its nodes are told.
+ */
+export function namingControl(
+  scenario: Pick<Scenario, 'processes' | 'parameters'>,
+): { readonly protocol: string; readonly control: Control } | null {
+  for (const { protocol } of scenario.processes) {
+    const place = (control: Control): number =>
+      scenario.parameters.findIndex(({ sets }) => sets.some(({ config }) => config === control.setting));
+    const [control] = controlsOf(scenario, protocol)
+      .filter(({ groups }) => groups)
+      .toSorted((a, b) => place(a) - place(b));
+    if (control) return { protocol, control };
+  }
+  return null;
+}

@@ -1,0 +1,21 @@
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { translate } from '../../base/i18n/text.ts';
+import { controlsOf } from './catalogue.ts';
+
+/** Something that a node offers to be, and what is done to make it that. */
+export type Offer = { readonly id: string; readonly name: string; readonly action: Intervention };
+
+/** What a node of this run can be made by a press, such as the one where paths start. */
+export function offersAt(scenario: Scenario, node: NodeId): readonly Offer[] {
+  return [...new Set(scenario.processes.map(({ protocol }) => protocol))].flatMap((process) =>
+    controlsOf(scenario, process)
+      .filter(({ here }) => here)
+      .map(({ setting }) => ({
+        id: setting,
+        name: translate(`setting.${setting}.here`),
+        action: { kind: 'configure', process, set: { [setting]: node } },
+      })),
+  );
+}

@@ -1,0 +1,62 @@
+import type { Json } from '../../../workers/core/util/json.ts';
+import type { Parameter } from '../../../workers/core/model/scenario.ts';
+import { parseDuration, writeDuration } from '../../../workers/core/model/time.ts';
+import type { Traced } from '../../../workers/core/model/trace.ts';
+
+/** A value as it stands in its field: what is shown can be typed back. */
+export function showValue(parameter: Parameter, value: Json): string {
+  if (Array.isArray(value)) {
+    return parameter.type === 'trace'
+      ? showTrace(value as readonly Traced[])
+      : value.map((item: Json) => showOne(parameter, item)).join(', ');
+  }
+  return showOne(parameter, value);
+}
+
+/** Times; a table where it says more of a request. */
+function showTrace(trace: readonly Traced[]): string {
+  if (trace.every((request) => typeof request === 'number')) return trace.map(writeDuration).join(', ');
+  const rows = trace.map((request) =>
+    typeof request === 'number'
+      ? [writeDuration(request), '', '']
+      : [writeDuration(request.time), request.key ?? '', request.work === undefined ? '' : writeDuration(request.work)],
+  );
+  return [['time', 'key', 'work'], ...rows].map((row) => row.map(quoted).join(',')).join('\n');
+}
+
+/** A field of a table, in quotes where it must be (RFC 4180). */
+function quoted(field: string): string {
+  return /[",;\n\t#]|^\s|\s$/.test(field) ? `"${field.replaceAll('"', '""')}"` : field;
+}
+
+function showOne({ type }: Parameter, value: Json): string {
+  if (type === 'duration' && typeof value === 'number') return writeDuration(value);
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
+}
+
+/** Reads what was typed; what is no value of the type stays text, and the simulator says what it expected. */
+export function readValue(parameter: Parameter, typed: string): Json {
+  if (parameter.list && typed.trim() === '') return [];
+  return parameter.list
+    ? typed.split(',').map((item) => readOne(parameter, item.trim()))
+    : readOne(parameter, typed.trim());
+}
+
+function readOne({ type }: Parameter, typed: string): Json {
+  switch (type) {
+    case 'integer':
+    case 'number': {
+      // The page itself writes 125,000.
+      const plain = /^[1-9]\d{0,2}(,\d{3})+$/.test(typed) ? typed.replaceAll(',', '') : typed;
+      return plain !== '' && Number.isFinite(Number(plain)) ? Number(plain) : typed;
+    }
+    case 'boolean':
+      return typed === 'true' ? true : typed === 'false' ? false : typed;
+    case 'duration':
+      return parseDuration(typed) ?? typed;
+    case 'text':
+    case 'node':
+    case 'trace':
+      return typed;
+  }
+}

@@ -1,0 +1,214 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type {
+  BranchEdit,
+  BranchId,
+  BranchInfo,
+  LinkFrame,
+  NodeFrame,
+  PacketInFlight,
+  Problem,
+  Reel,
+  ReelSlot,
+  RunInfo,
+  Selection,
+  Sight,
+  Simulator,
+  TapeIndex,
+  Task,
+} from '../../../workers/service/contract.ts';
+import type { TapeEvent } from '../../../workers/core/model/event.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Violation } from '../../../workers/core/model/invariant.ts';
+import type { DropReason, PacketId } from '../../../workers/core/model/packet.ts';
+import type { StoryAt } from '../../../workers/core/model/presentation/story.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
+import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
+
+/** Where the person is looking: after `event` (−1: before the first), at `time`, which is before the next event's. */
+export type Playhead = { readonly event: number; readonly time: Nanoseconds };
+
+/** A packet that was lost a moment ago, and tears in two where it was. `age` is virtual time since then (ns). */
+export type TornPacket = {
+  readonly packet: PacketId;
+  readonly process: string;
+  readonly message: PacketInFlight['message'];
+  readonly link: LinkId;
+  /** The hop's sender: the position counts from it. */
+  readonly from: NodeId;
+  readonly position: number;
+  readonly reason: DropReason;
+  readonly age: Nanoseconds;
+};
+
+export type NodeAt = NodeFrame;
+export type LinkAt = LinkFrame;
+
+/** The picture at a playhead: a pure function of (reel, playhead). Arrays are in the order of the network. */
+export type Frame = {
+  readonly playhead: Playhead;
+  /**
+   * Changes when the set of nodes or links does: only then the drawing joins anew. Same number, same set (within a
+   * reel).
+   */
+  readonly topology: number;
+  readonly nodes: readonly NodeAt[];
+  readonly links: readonly LinkAt[];
+  /**
+   * The same list from one event to the next. Where each stands follows from its flight and the time (`positionAt`).
+   */
+  readonly flights: readonly PacketInFlight[];
+  readonly torn: readonly TornPacket[];
+  /** The event under the playhead; null before the first. */
+  readonly current: TapeEvent | null;
+  /** What the watched node shows, per process. */
+  readonly panels: readonly { readonly node: NodeId; readonly process: string; readonly panels: readonly Panel[] }[];
+};
+
+export type { Selection } from '../../../workers/service/contract.ts';
+
+/**
+ * A line that is being drawn through the network: the links it crosses so far, and the nodes on both of its sides, as
+ * far as that can be told.
+ */
+export type Stroke = {
+  readonly links: readonly LinkId[];
+  readonly sides: readonly [readonly NodeId[], readonly NodeId[]] | null;
+};
+
+/** An event, and what a statement says of it that was false there. */
+export type Asked = { readonly event: number; readonly violation?: Violation };
+
+export type Tool = 'select' | 'scissors' | 'add';
+
+/** Virtual seconds a second, 0.001 to 100; 'even' gives every event the same time. */
+export type Speed = number | 'even';
+
+/** The few facts about one run that React components share. The moving playhead is not among them. */
+export type SessionState = {
+  readonly info: RunInfo;
+  readonly branches: readonly BranchInfo[];
+  readonly branch: BranchId;
+  /** Branches that were undone, the latest last: what redo goes back to. */
+  readonly undone?: readonly BranchId[];
+  readonly index: TapeIndex | null;
+  readonly playing: boolean;
+  readonly speed: Speed;
+  readonly selection: Selection | null;
+  /** Where nodes were put by hand. */
+  readonly positions: NonNullable<Sight['positions']>;
+  /** What whoever shared the run says of it; empty when it has been read. */
+  readonly comment?: string;
+  /** Somebody asks why this happened, or why this was lost. */
+  readonly asked?: Asked | null;
+  /** Protocols whose messages are not drawn, and which are passed over where causes are told. */
+  readonly hidden?: readonly string[];
+  /** What the pointer or the focus is on. */
+  readonly hover: Selection | null;
+  /** Links that something would cut, shown beforehand. */
+  readonly previewed?: readonly LinkId[];
+  readonly tool: Tool;
+  readonly stroke?: Stroke | null;
+  readonly drawer:
+    | 'closed'
+    | 'search'
+    | 'activity'
+    | 'streams'
+    | 'charts'
+    | 'logs'
+    | 'moments'
+    | 'layers'
+    | 'spacetime'
+    | 'operations'
+    | 'events'
+    | 'branches'
+    | 'checks'
+    | 'metrics'
+    | 'packets';
+  /** The story that is told in this run. */
+  readonly story?: StoryAt | null;
+  /** A display filter, and the packets that match it; null while that is not known. */
+  readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
+  /** Somebody wants to read again what the scenario says of itself. */
+  readonly reading?: boolean;
+  /** Nothing is being loaded for the picture under the playhead. */
+  readonly idle: boolean;
+  /** Long work besides the picture that somebody waits for, such as a file. */
+  readonly awaited?: { readonly task: Task; readonly stop: () => void } | null;
+  /** Computing was stopped at this event, before the place that was sought; `resume` goes on to there. */
+  readonly interrupted?: { readonly event: number; readonly resume: () => void } | null;
+  /** One sentence that the user should read; null when there is none. */
+  readonly problem:
+    | (Problem & {
+        /** Said after it: what it comes from. */
+        readonly because?: Problem;
+        /** Said after it: what has become of a recording. */
+        readonly findings?: readonly Problem[];
+        /** The run can be saved as a file instead. */
+        readonly save?: boolean;
+      })
+    | null;
+  /** The worker died at this event; the stage stays, and the run can be restarted from there. */
+  readonly stoppedAt: number | null;
+};
+
+/** The one clock of the page: moves playheads, and tells who draws. */
+export interface Player {
+  readonly playhead: Playhead;
+  /**
+   * The picture under the playhead; null until the first reel has come. The same object until the playhead or reel
+   * changes.
+   */
+  frame(): Frame | null;
+  reel(): Reel | null;
+  /** Called at most once an animation frame, when the picture changed. @returns unsubscribes. */
+  onFrame(draw: (frame: Frame) => void): () => void;
+  /**
+   * Has something done once, in the next animation frame, whether that brings another picture or not.
+   * @returns calls it off.
+   */
+  inNextFrame(work: () => void): () => void;
+  play(): void;
+  pause(): void;
+  /** One event forward or back; immediate when it is in a loaded reel. With `node`, to that node's next event. */
+  step(direction: 1 | -1, node?: NodeId): void;
+  seekTime(time: Nanoseconds): void;
+  /** @param time after the event and before the next; the event's own where none is given */
+  seekEvent(event: number, time?: Nanoseconds): void;
+  /**
+   * To a later event, so that what lies between is seen to pass within `duration` (ms); where that is not loaded, at
+   * once.
+   */
+  passTo(event: number, time: Nanoseconds, duration: number): void;
+  /** To the next or previous mark of the timeline. */
+  seekMark(direction: 1 | -1): void;
+}
+
+/** Everything of one run on the page. Two can stand side by side. */
+export interface Session {
+  readonly simulator: Simulator;
+  readonly store: StoreApi<SessionState>;
+  readonly player: Player;
+  /** Events a reel: all reels begin at multiples of it. */
+  readonly reelLength: number;
+  /**
+   * The reel of this number (0 begins with the first event), for a drawing of more than the playhead needs, or for a
+   * search. One at a time: a newer request for the same calls the older one off. @returns null when it was called off,
+   * or lies beyond the end.
+   */
+  readReel(branch: BranchId, number: number, slot?: ReelSlot): Promise<Reel | null>;
+  /** Does something to the run at the playhead: makes a branch and goes on in it. */
+  act(intervention: Intervention): Promise<void>;
+  edit(edit: BranchEdit): Promise<void>;
+  /** To the parent branch, and back. The playhead goes to the step it touches. */
+  undo(): void;
+  redo(): void;
+  switchBranch(branch: BranchId): void;
+  /** Ends a long computation of what was sought, and stays at the last event that it has come to. */
+  stay(): Promise<void>;
+  /** Does long work while the page shows its progress. Stop ends the worker's task, and aborts the signal. */
+  waitFor<Value>(task: Task, work: (signal: AbortSignal) => Promise<Value>): Promise<Value>;
+  select(selection: Selection | null): void;
+  restartWorker(): Promise<void>;
+  close(): void;
+}

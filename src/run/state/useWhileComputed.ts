@@ -1,0 +1,38 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { BranchId, RunId } from '../../../workers/service/contract.ts';
+import type { Session } from './types.ts';
+
+/** While a run is still computed, it is asked again this often (ms). */
+const INTERVAL = 1000;
+
+/**
+ * Asks something of the current branch, and again when more of it is computed.
+ * @param ask answers with what to do if the answer is still wanted; must stay the same function while the question does
+ */
+export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: BranchId) => Promise<() => void>): void {
+  const run = useStore(store, (state) => state.info.run);
+  const branch = useStore(store, (state) => state.branch);
+  useEffect(() => {
+    let wanted = true;
+    let known = -1;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const look = async (): Promise<void> => {
+      const index = store.getState().index;
+      const events = index?.branch === branch ? index.events : -1;
+      if (events !== known) {
+        // A worker that died has been told of elsewhere.
+        const take = await ask(run, branch).catch(() => null);
+        if (!wanted) return;
+        known = events;
+        take?.();
+      }
+      timer = setTimeout(() => void look(), INTERVAL);
+    };
+    void look();
+    return () => {
+      wanted = false;
+      clearTimeout(timer);
+    };
+  }, [store, run, branch, ask]);
+}

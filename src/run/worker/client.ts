@@ -1,0 +1,238 @@
+/**
+ * The page's end of the worker. Calls into a dead worker would hang for ever, so every call is raced against its death.
+ */
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { releaseProxy, transfer, wrap, type Remote } from 'comlink';
+import {
+  CONTRACT_VERSION,
+  type Alive,
+  type Answer,
+  type BranchInfo,
+  type Counterexample,
+  type Explored,
+  type FileSummary,
+  type HuntOutcome,
+  type PacketList,
+  type Recording,
+  type Reel,
+  type ReelPart,
+  type ReelRequest,
+  type ReelSlot,
+  type RunInfo,
+  type Simulator,
+} from '../../../workers/service/contract.ts';
+
+/** What a call is answered with when the worker has died. */
+export class WorkerDied extends Error {
+  override readonly name = 'WorkerDied';
+}
+
+export interface SimulatorClient {
+  /** The same object through restarts. */
+  readonly simulator: Simulator;
+  /** Told once for every worker that dies. @returns unsubscribes. */
+  onDeath(listener: (reason: WorkerDied) => void): () => void;
+  /** Starts a new worker if the old one is dead. @returns when it has answered the handshake. */
+  restart(): Promise<void>;
+  close(): void;
+}
+
+/** One worker, from its start to its death. */
+class Connection {
+  private readonly worker: Worker;
+  private readonly remote: Remote<Simulator>;
+  private readonly onDeath: (reason: WorkerDied) => void;
+  /**
+   * Whoever waits for an answer. Not a race with one promise of its death: that would keep every answer for as long as
+   * it lives.
+   */
+  private readonly waiting = new Set<(reason: WorkerDied) => void>();
+  dead: WorkerDied | null = null;
+
+  constructor(worker: Worker, onDeath: (reason: WorkerDied) => void) {
+    this.worker = worker;
+    this.onDeath = onDeath;
+    this.remote = wrap<Simulator>(worker);
+    worker.addEventListener('error', (event) => {
+      this.die(new WorkerDied(event.message || 'The worker stopped'));
+    });
+    worker.addEventListener('messageerror', () => {
+      this.die(new WorkerDied('The worker sent what cannot be read'));
+    });
+    worker.addEventListener('message', ({ data }: MessageEvent<Partial<Alive> | null>) => {
+      if (data?.lock !== undefined) {
+        void navigator.locks.request(data.lock, () => this.die(new WorkerDied('The worker ended')));
+      }
+    });
+  }
+
+  private die(reason: WorkerDied): void {
+    if (this.dead) return;
+    this.dead = reason;
+    this.worker.terminate();
+    for (const reject of this.waiting) reject(reason);
+    this.waiting.clear();
+    this.onDeath(reason);
+  }
+
+  /** A worker that throws has a broken run behind it: it is not asked again. */
+  async call<Value>(ask: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> {
+    if (this.dead) throw this.dead;
+    let giveUp: (reason: WorkerDied) => void = () => {};
+    try {
+      return await new Promise<Value>((resolve, reject) => {
+        giveUp = reject;
+        this.waiting.add(giveUp);
+        ask(this.remote).then(resolve, reject);
+      });
+    } catch (error) {
+      const reason =
+        error instanceof WorkerDied ? error : new WorkerDied(error instanceof Error ? error.message : String(error));
+      this.die(reason);
+      throw reason;
+    } finally {
+      this.waiting.delete(giveUp);
+    }
+  }
+
+  async greet(): Promise<void> {
+    const { version } = await this.call((remote) => remote.hello(CONTRACT_VERSION));
+    if (version === CONTRACT_VERSION) return;
+    // An old page from a cache with a new worker, or the other way round.
+    this.die(new WorkerDied(`Page and worker are of different versions (${CONTRACT_VERSION}, ${version})`));
+    throw this.dead ?? new WorkerDied('');
+  }
+
+  close(): void {
+    this.dead ??= new WorkerDied('The worker was closed');
+    this.remote[releaseProxy]();
+    this.worker.terminate();
+  }
+}
+
+/** A reel, put together from the parts in which it comes. */
+async function gather(remote: Remote<Simulator>, request: ReelRequest, slot: ReelSlot): Promise<Reel | null> {
+  const { port1, port2 } = new MessageChannel();
+  const parts = partsFrom(port1);
+  try {
+    const reel = await remote.reel(request, slot, transfer(port2, [port2]));
+    return reel && joined(reel, await parts);
+  } finally {
+    port1.close();
+  }
+}
+
+function partsFrom(port: MessagePort): Promise<readonly ReelPart[]> {
+  const parts: ReelPart[] = [];
+  return new Promise((resolve) => {
+    port.addEventListener('message', ({ data }: MessageEvent<ReelPart | null>) => {
+      if (data) parts.push(data);
+      else resolve(parts);
+    });
+    port.start();
+  });
+}
+
+function joined(reel: Reel, parts: readonly ReelPart[]): Reel {
+  const { opening } = reel;
+  return {
+    ...reel,
+    opening: {
+      ...opening,
+      nodes: [...opening.nodes, ...parts.flatMap((part) => part.nodes)],
+      links: [...opening.links, ...parts.flatMap((part) => part.links)],
+      flights: [...opening.flights, ...parts.flatMap((part) => part.flights)],
+    },
+    events: [...reel.events, ...parts.flatMap((part) => part.events)],
+    panels: [...reel.panels, ...parts.flatMap((part) => part.panels)],
+  };
+}
+
+/** Starts a worker with `start` and shakes hands with it. */
+export function connect(start: () => Worker): SimulatorClient {
+  const listeners = new Set<(reason: WorkerDied) => void>();
+  const open = (): Connection => new Connection(start(), (reason) => listeners.forEach((listener) => listener(reason)));
+  let connection = open();
+  let greeting = connection.greet();
+  greeting.catch(() => {});
+
+  const ask = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
+    await greeting;
+    return connection.call(question);
+  };
+
+  // What follows from a late answer may still ask about a run that has been closed. The worker would throw, and be
+  // given up with all other runs.
+  const closed = new Set<string>();
+  const askOf = <Value>(run: string, question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> =>
+    closed.has(run) ? new Promise(() => {}) : ask(question);
+  const askToOpen = async (
+    question: (remote: Remote<Simulator>) => Promise<Answer<RunInfo>>,
+  ): Promise<Answer<RunInfo>> => {
+    const answer = await ask(question);
+    // A new worker uses the names of the old one again.
+    if (answer.ok) closed.delete(answer.value.run);
+    return answer;
+  };
+
+  return {
+    simulator: {
+      hello: (version) => ask((remote) => remote.hello(version)),
+      open: (request) => askToOpen((remote) => remote.open(request)),
+      offers: () => ask((remote) => remote.offers()),
+      readText: (bytes) => ask<Answer<string>>((remote) => remote.readText(bytes)),
+      summarize: (name, bytes) => ask<Answer<FileSummary>>((remote) => remote.summarize(name, bytes)),
+      openFile: (request) => askToOpen((remote) => remote.openFile(request)),
+      reel: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
+      locate: (run, branch, time) => askOf(run, (remote) => remote.locate(run, branch, time)),
+      interrupt: (run) => askOf(run, (remote) => remote.interrupt(run)),
+      progress: (task) => ask((remote) => remote.progress(task)),
+      stop: (task) => ask((remote) => remote.stop(task)),
+      branch: (run, parent, edit) => askOf<Answer<BranchInfo>>(run, (remote) => remote.branch(run, parent, edit)),
+      index: (run, branch) => askOf(run, (remote) => remote.index(run, branch)),
+      computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),
+      inspect: (run, branch, event, node, process) =>
+        askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
+      measure: (run, branch, event, where) => askOf(run, (remote) => remote.measure(run, branch, event, where)),
+      detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
+      why: (run, branch, event, missing) => askOf(run, (remote) => remote.why(run, branch, event, missing)),
+      trials: (run, branch, loss, cause) => askOf(run, (remote) => remote.trials(run, branch, loss, cause)),
+      operations: (run, branch) => askOf(run, (remote) => remote.operations(run, branch)),
+      packets: (run, branch, filter, first, fields) =>
+        askOf<Answer<PacketList>>(run, (remote) => remote.packets(run, branch, filter, first, fields)),
+      packet: (run, branch, packet, event) => askOf(run, (remote) => remote.packet(run, branch, packet, event)),
+      simulate: (run) => askOf<Answer<Scenario>>(run, (remote) => remote.simulate(run)),
+      capture: (run, branch, form) => askOf(run, (remote) => remote.capture(run, branch, form)),
+      digest: (run, branch, events) => askOf(run, (remote) => remote.digest(run, branch, events)),
+      findings: (run, isSameTape) => askOf(run, (remote) => remote.findings(run, isSameTape)),
+      export: (run, branch, playhead, besides) => askOf(run, (remote) => remote.export(run, branch, playhead, besides)),
+      share: (run, branch, playhead, besides) => askOf(run, (remote) => remote.share(run, branch, playhead, besides)),
+      openLink: (link) => askToOpen((remote) => remote.openLink(link)),
+      openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
+      readRecording: (recording) => ask<Answer<Recording>>((remote) => remote.readRecording(recording)),
+      save: (document) => ask<Answer<Uint8Array<ArrayBuffer>>>((remote) => remote.save(document)),
+      hunt: (request, seeds) => ask<Answer<readonly HuntOutcome[]>>((remote) => remote.hunt(request, seeds)),
+      counterexample: (request, seed, small) =>
+        ask<Answer<Counterexample | null>>((remote) => remote.counterexample(request, seed, small)),
+      explore: (request, states) => ask<Answer<Explored>>((remote) => remote.explore(request, states)),
+      exploredWay: () => ask((remote) => remote.exploredWay()),
+      close(run) {
+        closed.add(run);
+        return ask((remote) => remote.close(run));
+      },
+    },
+    onDeath(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    async restart() {
+      if (connection.dead) {
+        connection = open();
+        greeting = connection.greet();
+        greeting.catch(() => {});
+      }
+      await greeting;
+    },
+    close: () => connection.close(),
+  };
+}

@@ -1,0 +1,204 @@
+import { use, useEffect, useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Offer } from '../../../workers/service/contract.ts';
+import type { InEachLanguage } from '../../../workers/core/model/presentation/language.ts';
+import type { Runs } from '../../../workers/core/model/scenario.ts';
+import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
+import { CompareContext } from '../../run/state/compare-context.ts';
+import { OpenMenuContext } from '../../base/ui/open-menu.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import type { Session } from '../../run/state/types.ts';
+import { changesBetween, networkOf } from './network.ts';
+import { Popover } from './Popover.tsx';
+import './draw.css';
+
+/** What runs on the sheet, and the one place where that is chosen. */
+export function RunsButton({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const { scenario } = useStore(session.store, (state) => state.info);
+  const offers = useOffers(session);
+  const [open, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const {
+    runs,
+    topology: { nodes },
+  } = scenario;
+  const now = offers.find(({ what }) => what === runs?.what) ?? (runs ? offers[0] : undefined);
+  const first = nodes.find(({ id }) => id === runs?.first) ?? nodes[0];
+  const whole = now?.roles[language].includes('{first}') ?? false;
+  return (
+    <>
+      <button
+        ref={button}
+        type="button"
+        className="runsbutton"
+        aria-haspopup="dialog"
+        aria-expanded={open}
+        onClick={() => setOpen(!open)}
+      >
+        <span className="only-desk">{text('draw.runs')}</span>
+        <b>{now ? now.title[language] : text('draw.runs.own')}</b>
+        {now && whole && first ? (
+          <span className="roles">
+            {now.roles[language].startsWith('{') ? '· ' : ''}
+            <Roles offer={now} language={language} nodes={nodes} first={first} />
+          </span>
+        ) : null}
+        <Icon name="down" size={14} />
+      </button>
+      {open ? (
+        <Popover name={text('draw.runs.choose')} anchor={button} close={() => setOpen(false)}>
+          <Choices session={session} offers={offers} now={now} close={() => setOpen(false)} />
+        </Popover>
+      ) : null}
+    </>
+  );
+}
+
+/** What can run on any network, as the worker has it. */
+function useOffers({ simulator }: Session): readonly Offer[] {
+  const [offers, setOffers] = useState<readonly Offer[]>([]);
+  useEffect(() => {
+    let left = false;
+    // A worker that died has been told of.
+    simulator.offers().then(
+      (found) => left || setOffers(found),
+      () => {},
+    );
+    return () => {
+      left = true;
+    };
+  }, [simulator]);
+  return offers;
+}
+
+type ChoicesProps = {
+  readonly session: Session;
+  readonly offers: readonly Offer[];
+  readonly now: Offer | undefined;
+  readonly close: () => void;
+};
+
+function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const { pair, compare } = use(CompareContext);
+  const { scenario } = useStore(session.store, (state) => state.info);
+  const open = use(OpenMenuContext);
+  const frame = session.player.frame();
+  const nodes = frame ? frame.nodes.map(({ spec }) => spec) : scenario.topology.nodes;
+  const first = nodes.find(({ id }) => id === scenario.runs?.first) ?? nodes[0];
+  const runsOf = ({ what }: Offer, node = scenario.runs?.first): Runs => ({
+    what,
+    ...(node !== undefined && { first: node }),
+  });
+  const choose = (offer: Offer, node?: NodeId): void => {
+    // What was added while it ran is part of the network that the next one finds.
+    const changes = frame ? changesBetween(scenario.topology, networkOf(frame)) : [];
+    void session.edit({ kind: 'draw', do: { kind: 'run', runs: runsOf(offer, node), changes } });
+  };
+  const closing = (act: () => void) => (): void => {
+    close();
+    act();
+  };
+  return (
+    <ul className="choices">
+      {offers.map((offer, at) => (
+        <li
+          key={offer.what}
+          className={`${offer === now ? 'now' : ''} ${offers[at - 1]?.family === offer.family ? '' : 'family'}`}
+        >
+          <button type="button" aria-pressed={offer === now} onClick={closing(() => choose(offer))}>
+            {offer === now ? <Icon name="check" size={14} /> : null}
+            <b>{offer.title[language]}</b>
+            {offer === now && first && offer.roles[language].includes('{first}') ? null : (
+              <span>
+                {nodes.length < offer.least ? (
+                  text('draw.runs.least', { count: offer.least })
+                ) : first ? (
+                  <Roles offer={offer} language={language} nodes={nodes} first={first} />
+                ) : null}
+              </span>
+            )}
+          </button>
+          {offer === now && first && offer.roles[language].includes('{first}') ? (
+            <span className="roles">
+              <Roles
+                offer={offer}
+                language={language}
+                nodes={nodes}
+                first={first}
+                choose={(node) => choose(offer, node)}
+              />
+            </span>
+          ) : null}
+          {pair || offer === now || !now ? null : (
+            <button
+              type="button"
+              className="beside"
+              title={text('draw.runs.beside', { title: offer.title[language] })}
+              aria-label={text('draw.runs.beside', { title: offer.title[language] })}
+              onClick={closing(() => void compare({}, runsOf(offer)))}
+            >
+              <Icon name="beside" size={16} />
+            </button>
+          )}
+        </li>
+      ))}
+      {now && scenario.parameters.length > 0 ? (
+        <li className="family">
+          <button type="button" onClick={closing(() => open('settings'))}>
+            <Icon name="pen" size={14} />
+            {text('draw.runs.settings', { title: now.title[language] })}
+          </button>
+        </li>
+      ) : null}
+    </ul>
+  );
+}
+
+type RolesProps = {
+  readonly offer: Offer;
+  readonly language: keyof InEachLanguage;
+  readonly nodes: readonly NodeSpec[];
+  readonly first: NodeSpec;
+  /** Where another one can have the first part. */
+  readonly choose?: (node: NodeId) => void;
+};
+
+/** Which part the nodes take: names are bold, and the first one can be chosen. */
+function Roles({ offer, language, nodes, first, choose }: RolesProps): ReactNode {
+  const text = useText();
+  const others = nodes.filter((node) => node !== first);
+  return offer.roles[language].split(/(\{\w+\})/).map((piece) => {
+    switch (piece) {
+      case '{first}':
+        return choose ? (
+          <select
+            key={piece}
+            aria-label={text('draw.runs.first')}
+            value={first.id}
+            onChange={(event) => choose(event.target.value)}
+          >
+            {nodes.map(({ id, label }) => (
+              <option key={id} value={id}>
+                {label}
+              </option>
+            ))}
+          </select>
+        ) : (
+          <b key={piece}>{first.label}</b>
+        );
+      case '{second}':
+        return others[0]?.label ?? '–';
+      case '{count}':
+        return String(nodes.length);
+      case '{others}':
+        return String(others.length);
+      default:
+        return piece;
+    }
+  });
+}

@@ -1,0 +1,228 @@
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Topology } from '../../../workers/core/model/topology.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { Tabs } from '../../base/ui/Tabs.tsx';
+import { useFrame } from '../../run/state/useFrame.ts';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import type { Session } from '../../run/state/types.ts';
+import { sheetOf } from '../layout/positions.ts';
+import { listOf, readList } from './list.ts';
+import { changesBetween, networkOf, planned, renamedIn } from './network.ts';
+import { placesFor } from './places.ts';
+import { Popover } from './Popover.tsx';
+import { shaped, shapes, type Shape } from './shapes.ts';
+import './draw.css';
+
+type Props = { readonly session: Session; /** Shows all of the sheet. */ readonly fit: () => void };
+
+/** Whole networks at once: by their shape, or as a list. */
+export function ShapesButton(props: Props): ReactNode {
+  const text = useText();
+  const [open, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  return (
+    <>
+      <button
+        ref={button}
+        type="button"
+        className="shapesbutton"
+        aria-haspopup="dialog"
+        aria-expanded={open}
+        aria-label={text('draw.shapes')}
+        title={text('draw.shapes')}
+        onClick={() => setOpen(!open)}
+      >
+        <Icon name="network" />
+        <span className="only-desk">{text('draw.shapes')}</span>
+      </button>
+      {open ? (
+        <Popover name={text('draw.shapes')} anchor={button} close={() => setOpen(false)}>
+          <Panels {...props} />
+        </Popover>
+      ) : null}
+    </>
+  );
+}
+
+/** One below the other; on a phone there is room for one of them. */
+function Panels(props: Props): ReactNode {
+  const text = useText();
+  const phone = useMedia(PHONE);
+  const [selected, select] = useState<'shapes' | 'list'>('shapes');
+  if (!phone) {
+    return (
+      <>
+        <Shapes {...props} />
+        <List {...props} />
+      </>
+    );
+  }
+  const tabs = [
+    { id: 'shapes', name: text('draw.tab.shapes') },
+    { id: 'list', name: text('draw.tab.list') },
+  ] as const;
+  return (
+    <Tabs label={text('draw.shapes')} tabs={tabs} selected={selected} select={select} className="drawtabs">
+      {selected === 'shapes' ? <Shapes {...props} /> : <List {...props} />}
+    </Tabs>
+  );
+}
+
+/** The most that a shape may have: beyond it nobody draws. */
+const COUNT_MAX = 200;
+
+function Shapes({ session, fit }: Props): ReactNode {
+  const text = useText();
+  const [count, setCount] = useState(6);
+  const id = useId();
+  const put = async (shape: Shape): Promise<void> => {
+    const after = shaped(shape, count);
+    if (await redraw(session, after)) fit();
+  };
+  const clamp = (value: number): number => Math.min(COUNT_MAX, Math.max(2, Math.round(value) || 2));
+  return (
+    <section className="shapes">
+      <p className="startwith">
+        <label htmlFor={id}>{text('draw.shapes.count')}</label>
+        <button type="button" aria-label={text('draw.shapes.fewer')} onClick={() => setCount(clamp(count - 1))}>
+          <Icon name="minus" />
+        </button>
+        <input
+          id={id}
+          inputMode="numeric"
+          value={count}
+          onChange={(event) => setCount(Number(event.target.value.replace(/\D/g, '')))}
+          onBlur={() => setCount(clamp(count))}
+        />
+        <button type="button" aria-label={text('draw.shapes.more')} onClick={() => setCount(clamp(count + 1))}>
+          <Icon name="plus" />
+        </button>
+        <span>{text('draw.shapes.nodes')}</span>
+      </p>
+      <div className="shapegrid">
+        {(Object.keys(shapes) as Shape[]).map((shape) => (
+          <button key={shape} type="button" onClick={() => void put(shape)}>
+            <ShapePicture shape={shape} />
+            {text(`draw.shape.${shape}`)}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+/** Puts another network on the sheet in one step. @returns whether anything has changed */
+async function redraw(session: Session, after: Topology): Promise<boolean> {
+  const frame = session.player.frame();
+  const changes = changesBetween(frame ? networkOf(frame) : { nodes: [], links: [] }, after);
+  if (changes.length === 0) return false;
+  const sheet = sheetOf(session);
+  for (const { id, drawn } of after.nodes) if (drawn) sheet.put(id, drawn);
+  await session.act({ kind: 'redraw', changes });
+  return true;
+}
+
+const pictures = new Map<Shape, string>();
+
+/** The shape itself, small. Those that are drawn by lot have one picture for as long as the page is open. */
+function ShapePicture({ shape }: { readonly shape: Shape }): ReactNode {
+  const path = pictures.get(shape) ?? pictureOf(shaped(shape, shape === 'fat-tree' ? 20 : shape === 'tree' ? 7 : 6));
+  pictures.set(shape, path);
+  return (
+    <svg width="56" height="36" viewBox="-4 -4 64 44" aria-hidden="true">
+      <path d={path} />
+    </svg>
+  );
+}
+
+function pictureOf({ nodes, links }: Topology): string {
+  const places = nodes.map(({ drawn }) => drawn ?? { x: 0, y: 0 });
+  const span = (values: readonly number[]): readonly [number, number] => [
+    Math.min(...values),
+    Math.max(...values) - Math.min(...values) || 1,
+  ];
+  const [[left, width], [top, height]] = [span(places.map(({ x }) => x)), span(places.map(({ y }) => y))];
+  const scale = Math.min(56 / width, 36 / height);
+  const at = new Map(
+    nodes.map(({ id }, index) => [
+      id,
+      `${((places[index]!.x - left - width / 2) * scale + 28).toFixed(1)} ${((places[index]!.y - top - height / 2) * scale + 18).toFixed(1)}`,
+    ]),
+  );
+  // A line without length is a dot where its ends are round.
+  return (
+    links.map(({ ends: [a, b] }) => `M${at.get(a)}L${at.get(b)}`).join('') +
+    [...at.values()].map((place) => `M${place}m-2.5-2.5h5v5h-5z`).join('')
+  );
+}
+
+/** The links as text: whatever is changed there or on the sheet is changed in both. */
+function List({ session, fit }: Props): ReactNode {
+  const text = useText();
+  const id = useId();
+  const frame = useFrame(session);
+  useStore(session.store, (state) => state.branch);
+  const network = frame ? networkOf(frame) : { nodes: [], links: [] };
+  const drawn = listOf(network);
+  const [typed, setTyped] = useState<string | null>(null);
+  const read = typed === null ? null : readList(typed);
+  const wrong = read && 'why' in read ? read : null;
+  const area = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => {
+    // What was typed has become the network: from here on the sheet writes.
+    if (typed !== null && document.activeElement !== area.current) setTyped(null);
+  }, [drawn, typed]);
+  const take = async (value: string): Promise<void> => {
+    const plan = readList(value);
+    if ('why' in plan) return;
+    const name = renamedIn(network, plan);
+    if (name) await session.edit({ kind: 'draw', do: { kind: 'rename', ...name } });
+    const now = session.player.frame();
+    const before = now ? networkOf(now) : network;
+    const after = planned(before, plan);
+    const changes = changesBetween(before, after);
+    if (changes.length === 0) return;
+    const { places, anew } = await placesFor(before, after, sheetOf(session).positions);
+    for (const [node, place] of places) sheetOf(session).put(node, place);
+    await session.act({ kind: 'redraw', changes });
+    if (anew) fit();
+  };
+  return (
+    <section className="list">
+      <p>
+        <label htmlFor={id}>{text('draw.list')}</label> <small>{text('draw.list.how')}</small>
+      </p>
+      <textarea
+        ref={area}
+        id={id}
+        rows={7}
+        spellCheck={false}
+        value={typed ?? drawn}
+        aria-invalid={wrong !== null}
+        onChange={(event) => {
+          const { value } = event.target;
+          const { inputType } = event.nativeEvent as InputEvent;
+          setTyped(value);
+          // A line that is done, or a whole list; what is still being typed waits.
+          if (inputType === 'insertFromPaste' || inputType === 'insertLineBreak' || inputType === 'insertFromDrop') {
+            void take(value);
+          }
+        }}
+        onBlur={() => {
+          if (typed !== null) void take(typed).then(() => setTyped(null));
+        }}
+      />
+      {wrong ? (
+        <p className="wrong" role="alert">
+          {text(`draw.list.${wrong.why}`, { line: wrong.line })}
+        </p>
+      ) : (
+        <p>
+          <small>{text('draw.list.one')}</small>
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,106 @@
+/** A network as a list of its links, one a line, or as a matrix of costs. Pure. */
+import type { Topology } from '../../../workers/core/model/topology.ts';
+import type { Plan } from './network.ts';
+
+/** What cannot be read, and in which line. */
+export type Unread = { readonly line: number; readonly why: 'cost' | 'words' | 'row' };
+
+/**
+ * `Home Café 4`; what costs otherwise on the way back has a second number, and a node without links a line of its own.
+ */
+export function listOf({ nodes, links }: Topology): string {
+  const labels = new Map(nodes.map(({ id, label }) => [id, written(label)]));
+  const linked = new Set(links.flatMap(({ ends }) => ends));
+  return [
+    ...links.map(({ ends: [a, b], directions: [there, back] }) =>
+      [labels.get(a), labels.get(b), there.cost, ...(back.cost === there.cost ? [] : [back.cost])].join(' '),
+    ),
+    ...nodes.flatMap(({ id }) => (linked.has(id) ? [] : [labels.get(id)])),
+  ].join('\n');
+}
+
+/** A name of several words, or one that looks like a cost, stands in quotes. */
+function written(label: string): string {
+  return /[\s,;"]/.test(label) || label === '' || isCost(label) ? `"${label.replaceAll('"', '”')}"` : label;
+}
+
+type Word = { readonly text: string; readonly quoted: boolean };
+
+function wordsOf(line: string): readonly Word[] {
+  return [...line.matchAll(/"([^"]*)"|[^\s,;"]+/g)].map(([text, quoted]) =>
+    quoted === undefined ? { text, quoted: false } : { text: quoted, quoted: true },
+  );
+}
+
+function isCost(text: string): boolean {
+  return /^\d+(\.\d+)?$/.test(text);
+}
+
+/** @returns the network that is written there, or the first line that cannot be read */
+export function readList(text: string): Plan | Unread {
+  const lines = text
+    .normalize('NFC')
+    .split('\n')
+    .map((line, at) => ({ line: at + 1, words: wordsOf(line) }))
+    .filter(({ words }) => words.length > 0);
+  return isMatrix(lines.map(({ words }) => words)) ? readMatrix(lines) : readLinks(lines);
+}
+
+type Line = { readonly line: number; readonly words: readonly Word[] };
+
+function readLinks(lines: readonly Line[]): Plan | Unread {
+  const nodes = new Set<string>();
+  const links: Plan['links'][number][] = [];
+  for (const { line, words } of lines) {
+    const [a, b, there, back, more] = words;
+    if (!a || more) return { line, why: 'words' };
+    nodes.add(a.text);
+    if (!b) continue;
+    nodes.add(b.text);
+    if ([there, back].some((cost) => cost && !isCost(cost.text))) return { line, why: 'cost' };
+    const cost = Number(there?.text ?? 1);
+    links.push({ ends: [a.text, b.text], costs: [cost, Number(back?.text ?? cost)] });
+  }
+  return { nodes: [...nodes], links };
+}
+
+/** Signs for "no link". */
+const NONE = /^(0+(\.0+)?|-|–|—|\.|x|inf|infinity|∞)$/i;
+
+/** As many rows as columns, of nothing but costs; names may stand above and beside them. */
+function isMatrix(rows: readonly (readonly Word[])[]): boolean {
+  const isEntry = ({ text }: Word): boolean => isCost(text) || NONE.test(text);
+  const [first, second] = rows;
+  if (!first || !second) return false;
+  const header = !first.every(isEntry);
+  const body = header ? rows.slice(1) : rows;
+  // Links between numbered nodes look like a small matrix, but for its diagonal.
+  if (second.length <= 4 && !body.every((row, at) => NONE.test(row.at(at - body.length)?.text ?? ''))) return false;
+  return (
+    body.length >= 2 &&
+    body.every((row) => row.slice(-body.length).length === body.length && row.slice(-body.length).every(isEntry)) &&
+    (header ? first.length >= body.length : true) &&
+    second.length <= body.length + 1
+  );
+}
+
+function readMatrix(lines: readonly Line[]): Plan | Unread {
+  const header = lines[0]!.words.every(({ text }) => isCost(text) || NONE.test(text)) ? null : lines[0]!;
+  const body = header ? lines.slice(1) : lines;
+  const size = body.length;
+  const wrong = body.find(({ words }) => words.length !== size && words.length !== size + 1);
+  if (wrong) return { line: wrong.line, why: 'row' };
+  const nodes = body.map(({ words }, at) =>
+    words.length > size ? words[0]!.text : (header?.words.slice(-size)[at]?.text ?? `n${at + 1}`),
+  );
+  const costs = body.map(({ words }) => words.slice(-size).map(({ text }) => (NONE.test(text) ? null : Number(text))));
+  const links = nodes.flatMap((a, from) =>
+    nodes.slice(from + 1).flatMap((b, offset): Plan['links'] => {
+      const to = from + 1 + offset;
+      const [there, back] = [costs[from]![to] ?? null, costs[to]![from] ?? null];
+      const cost = there ?? back;
+      return cost === null ? [] : [{ ends: [a, b], costs: [cost, back ?? cost] }];
+    }),
+  );
+  return { nodes, links };
+}

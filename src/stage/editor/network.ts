@@ -1,0 +1,105 @@
+/** A network as somebody writes it down, and how the one on the sheet becomes it. Pure. */
+import {
+  DEFAULT_DETECTION,
+  defaultDirection,
+  type LinkSpec,
+  type NodeId,
+  type NodeSpec,
+  type Topology,
+} from '../../../workers/core/model/topology.ts';
+import type { NetworkChange } from '../../../workers/core/model/intervention.ts';
+import { freshLink, freshNode } from '../../run/actions/fresh.ts';
+import type { Frame } from '../../run/state/types.ts';
+
+/** Nodes by their names, links by the names of their ends, with what each way costs. */
+export type Plan = {
+  readonly nodes: readonly string[];
+  readonly links: readonly { readonly ends: readonly [string, string]; readonly costs: readonly [number, number] }[];
+};
+
+/** The network as it stands in a picture. What is cut is not gone. */
+export function networkOf({ nodes, links }: Pick<Frame, 'nodes' | 'links'>): Topology {
+  return {
+    nodes: nodes.map(({ spec }) => spec),
+    links: links.map(({ spec, state: { directions } }) => ({ ...spec, directions })),
+  };
+}
+
+/** What makes one network of another: what goes, what comes, what is set. */
+export function changesBetween(before: Topology, after: Topology): readonly NetworkChange[] {
+  const [nodes, links] = [
+    new Map(after.nodes.map((node) => [node.id, node])),
+    new Map(after.links.map((link) => [link.id, link])),
+  ];
+  const [known, joined] = [
+    new Set(before.nodes.map(({ id }) => id)),
+    new Map(before.links.map((link) => [link.id, link])),
+  ];
+  const stays = ({ id, ends }: LinkSpec): boolean => links.has(id) && ends.every((end) => nodes.has(end));
+  return [
+    ...before.links.flatMap((link): NetworkChange[] =>
+      stays(link) || !link.ends.every((end) => nodes.has(end)) ? [] : [{ kind: 'remove-link', link: link.id }],
+    ),
+    ...before.nodes.flatMap(({ id }): NetworkChange[] => (nodes.has(id) ? [] : [{ kind: 'remove-node', node: id }])),
+    ...after.nodes.flatMap((node): NetworkChange[] => (known.has(node.id) ? [] : [{ kind: 'add-node', node }])),
+    ...after.links.flatMap((link): NetworkChange[] => {
+      const old = joined.get(link.id);
+      if (!old) return [{ kind: 'add-link', link }];
+      const [there, back] = link.directions;
+      if (JSON.stringify(old.directions) === JSON.stringify(link.directions)) return [];
+      if (JSON.stringify(there) === JSON.stringify(back)) return [{ kind: 'set-link', link: link.id, set: there }];
+      return link.ends.map((from, at) => ({ kind: 'set-link', link: link.id, from, set: link.directions[at]! }));
+    }),
+  ];
+}
+
+/** A plan on top of a network: whoever keeps his name stays who he is, and so does a link between the same two. */
+export function planned({ nodes, links }: Topology, plan: Plan): Topology {
+  const byLabel = new Map(nodes.map((node) => [node.label, node]));
+  const taken = new Set(nodes.map(({ id }) => id));
+  const named = plan.nodes.map((label): NodeSpec => {
+    const known = byLabel.get(label);
+    if (known) return known;
+    const { id } = freshNode((candidate) => taken.has(candidate));
+    taken.add(id);
+    return { id, label };
+  });
+  const idOf = new Map(named.map(({ id, label }) => [label, id]));
+  const left = [...links];
+  const names = new Set(links.map(({ id }) => id));
+  return {
+    nodes: named,
+    links: plan.links.map(({ ends: [a, b], costs }): LinkSpec => {
+      const [from, to] = [idOf.get(a) ?? a, idOf.get(b) ?? b];
+      const at = left.findIndex(
+        ({ ends }) => (ends[0] === from && ends[1] === to) || (ends[0] === to && ends[1] === from),
+      );
+      const [old] = at < 0 ? [] : left.splice(at, 1);
+      if (!old) {
+        const link = freshLink((id) => names.has(id), from, to, [
+          { ...defaultDirection, cost: costs[0] },
+          { ...defaultDirection, cost: costs[1] },
+        ]);
+        names.add(link.id);
+        return { ...link, detection: DEFAULT_DETECTION };
+      }
+      const [there, back] = old.ends[0] === from ? costs : [costs[1], costs[0]];
+      return {
+        ...old,
+        directions: [
+          { ...old.directions[0], cost: there },
+          { ...old.directions[1], cost: back },
+        ],
+      };
+    }),
+  };
+}
+
+/** The one node that has another name now, where that is all that became of the nodes. */
+export function renamedIn({ nodes }: Topology, plan: Plan): { readonly node: NodeId; readonly label: string } | null {
+  if (nodes.length !== plan.nodes.length) return null;
+  const gone = nodes.filter(({ label }) => !plan.nodes.includes(label));
+  const come = plan.nodes.filter((label) => !nodes.some((node) => node.label === label));
+  const [node, label] = [gone[0], come[0]];
+  return gone.length === 1 && node && label !== undefined ? { node: node.id, label } : null;
+}

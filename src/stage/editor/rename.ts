@@ -1,0 +1,31 @@
+import type { BranchEdit } from '../../../workers/service/contract.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import type { SessionState } from '../../run/state/types.ts';
+
+/**
+ * Gives a node another name, at all times. One that came while the run played has its name from there.
+ * @returns null where there is no such node
+ */
+export function renaming(
+  { info, branches, branch }: Pick<SessionState, 'info' | 'branches' | 'branch'>,
+  node: NodeId,
+  label: string,
+): BranchEdit | null {
+  if (info.scenario.topology.nodes.some(({ id }) => id === node)) {
+    return { kind: 'draw', do: { kind: 'rename', node, label } };
+  }
+  for (const { id, do: action } of findBranch(branches, branch)?.interventions ?? []) {
+    if (action.kind === 'add-node' && action.node.id === node) {
+      return { kind: 'replace', id, do: { ...action, node: { ...action.node, label } } };
+    }
+    if (action.kind !== 'redraw') continue;
+    const changes = action.changes.map((change) =>
+      change.kind === 'add-node' && change.node.id === node ? { ...change, node: { ...change.node, label } } : change,
+    );
+    if (JSON.stringify(changes) !== JSON.stringify(action.changes)) {
+      return { kind: 'replace', id, do: { ...action, changes } };
+    }
+  }
+  return null;
+}

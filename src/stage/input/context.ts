@@ -1,0 +1,57 @@
+import type { Frame, Selection, Session, Tool } from '../../run/state/types.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { PacketId } from '../../../workers/core/model/packet.ts';
+import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
+import type { Camera } from '../paint/camera.ts';
+import type { Point } from '../layout/geometry.ts';
+import type { Looks } from '../scene/appearance.ts';
+import type { Overlay } from '../paint/overlay.ts';
+import type { PacketLayer } from '../paint/packets.ts';
+import type { NodeMark, Scene } from '../scene/scene.ts';
+
+/** What gestures and keys may use of the stage. */
+export type StageContext = {
+  readonly session: Session;
+  readonly root: HTMLElement;
+  /** Aborted when the stage is taken down. A listener that outlived it would keep the whole run in memory. */
+  readonly closed: AbortSignal;
+  readonly camera: Camera;
+  readonly looks: Looks;
+  readonly packets: PacketLayer;
+  readonly over: Overlay;
+  readonly scene: () => Scene;
+  readonly frame: () => Frame | null;
+  readonly tool: () => Tool;
+  /** Does something to the run. Links in `opening` crack before one's eyes. */
+  readonly act: (intervention: Intervention, opening?: readonly LinkId[]) => void;
+  /** Shows a node that is dragged at a place of the layout, above the others. */
+  readonly carryNode: (node: NodeMark, home: Point) => void;
+  /** Puts a node down at a place of the layout, and has the session keep it. */
+  readonly moveNode: (node: NodeMark, home: Point) => void;
+  /** Heals what one action has cut, by the key of its group. */
+  readonly heal: (group: string) => void;
+  /** Adds a node at a place of the stage (px). */
+  readonly addNode: (at: Point) => void;
+  readonly addLink: (from: NodeId, to: NodeId) => void;
+  /** Opens the field for a node's name or a link's cost. */
+  readonly write: (target: Selection) => void;
+  /** Links a node to the one that is chosen next. */
+  readonly join: (from: NodeId) => void;
+  /** A packet that is held by the pointer is drawn there. */
+  readonly hold: (held: { readonly packet: PacketId; readonly at: Point } | null) => void;
+  /** Gives the keyboard to a node, link or packet. */
+  readonly focusOn: (target: Selection) => void;
+  readonly focus: () => Selection | null;
+  readonly fit: () => void;
+  readonly fitTo: (nodes: readonly NodeMark[]) => void;
+  /** Opens the menu of something, at a place of the stage (px). */
+  readonly openMenu: (target: Selection | null, at: Point) => void;
+};
+
+/** A gesture that has begun. */
+export type Gesture = {
+  move(at: Point): void;
+  /** @param moved whether the pointer went farther than a click does. */
+  end(at: Point, moved: boolean): void;
+  cancel(): void;
+};

@@ -1,0 +1,49 @@
+/** Drawing on the stage: nodes and links are added, and their names and costs written. */
+import type { Selection } from '../../run/state/types.ts';
+import type { LinkId } from '../../../workers/core/model/topology.ts';
+import { freshLink, freshNode } from '../../run/actions/fresh.ts';
+import type { Coming } from './name-field.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import type { StageContext } from './context.ts';
+import type { Sheet } from '../layout/positions.ts';
+
+/** @param stage the context of which they are a part */
+export function editsOf(
+  sheet: Sheet,
+  stage: () => StageContext,
+): Pick<StageContext, 'addNode' | 'addLink' | 'write' | 'join'> {
+  /** Links that were drawn, whether they are in the picture yet or not. */
+  const joined = new Set<LinkId>();
+
+  /** @param coming what has just been drawn, and is written before it is there */
+  function write(target: Selection, coming?: Coming): void {
+    void insist(() => import('./name-field.ts')).then(({ openField }) => {
+      if (!stage().closed.aborted) openField(stage(), target, coming);
+    });
+  }
+
+  return {
+    addNode(at) {
+      const { session, camera, scene } = stage();
+      // Whoever draws fast is ahead of the picture: a place is taken at once.
+      const node = freshNode((id) => scene().node(id) !== undefined || sheet.positions.has(id));
+      sheet.put(node.id, camera.unproject(at));
+      camera.stay();
+      write({ kind: 'node', id: node.id }, { at, value: node.label, there: session.act({ kind: 'add-node', node }) });
+    },
+    addLink(from, to) {
+      const { session, scene } = stage();
+      const [a, b] = [scene().node(from), scene().node(to)];
+      if (!a || !b) return;
+      const link = freshLink((id) => scene().link(id) !== undefined || joined.has(id), from, to);
+      joined.add(link.id);
+      const at = { x: (a.box.x + b.box.x) / 2, y: (a.box.y + b.box.y) / 2 };
+      write(
+        { kind: 'link', id: link.id },
+        { at, value: String(link.directions[0].cost), there: session.act({ kind: 'add-link', link }) },
+      );
+    },
+    write,
+    join: (from) => void insist(() => import('./link-by-keys.ts')).then(({ beginLink }) => beginLink(stage(), from)),
+  };
+}

@@ -1,0 +1,75 @@
+/** The keys that move the focus: Tab from node to node, ↓ and ↑ through a node's links and the packets on them. */
+import type { Selection } from '../../run/state/types.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { StageContext } from './context.ts';
+import { readingOrder, walkFrom } from './focus-order.ts';
+
+/** @returns what takes a key, and says whether the focus has gone on within the stage. */
+export function walkerOf(
+  context: StageContext,
+  signal: AbortSignal,
+): (event: KeyboardEvent, focus: Selection) => boolean {
+  const { root } = context;
+  /** The node whose links and packets ↑ and ↓ walk. */
+  let anchor: NodeId | null = null;
+  /** Tab has gone past the first or last node: the next walk begins at the end at which it comes in. */
+  let walkedOut = false;
+
+  root.addEventListener(
+    'focusin',
+    ({ target, relatedTarget }) => {
+      const frame = context.frame();
+      if (!walkedOut || !frame || !(target instanceof Element) || !target.matches('[data-node]')) return;
+      walkedOut = false;
+      if (!target.matches('[tabindex="0"]:focus-visible') || !(relatedTarget instanceof Node)) return;
+      const backward = root.compareDocumentPosition(relatedTarget) & Node.DOCUMENT_POSITION_FOLLOWING;
+      const end = readingOrder(context.scene(), frame).at(backward ? -1 : 0);
+      if (end) context.focusOn({ kind: 'node', id: end.spec.id });
+    },
+    { signal },
+  );
+
+  return ({ key, shiftKey }, focus) => {
+    if (focus.kind === 'node') anchor = focus.id;
+    if (key === 'Tab') {
+      const stays = toNextNode(context, anchorOf(context, focus, anchor), shiftKey ? -1 : 1);
+      walkedOut = !stays;
+      return stays;
+    }
+    if (key !== 'ArrowDown' && key !== 'ArrowUp') return false;
+    anchor = anchorOf(context, focus, anchor);
+    return walk(context, anchor, focus, key === 'ArrowDown' ? 1 : -1);
+  };
+}
+
+function anchorOf(context: StageContext, focus: Selection, anchor: NodeId | null): NodeId {
+  if (focus.kind === 'node') return focus.id;
+  if (focus.kind === 'link') {
+    const ends = context.scene().link(focus.id)?.spec.ends;
+    if (ends) return anchor !== null && ends.includes(anchor) ? anchor : ends[0];
+  }
+  const flight = context.frame()?.flights.find((each) => each.packet === focus.id)?.flight;
+  return anchor ?? flight?.from ?? context.scene().nodes[0]?.spec.id ?? '';
+}
+
+/** To the next node in reading order; beyond the last one, out of the stage. */
+function toNextNode(context: StageContext, from: NodeId, direction: 1 | -1): boolean {
+  const frame = context.frame();
+  if (!frame) return false;
+  const order = readingOrder(context.scene(), frame);
+  const at = order.findIndex((node) => node.spec.id === from);
+  const next = order[at + direction];
+  if (at < 0 || !next) return false;
+  context.focusOn({ kind: 'node', id: next.spec.id });
+  return true;
+}
+
+function walk(context: StageContext, anchor: NodeId, focus: Selection, direction: 1 | -1): boolean {
+  const frame = context.frame();
+  if (!frame) return false;
+  const path = walkFrom(anchor, context.scene(), frame);
+  const at = path.findIndex((each) => each.kind === focus.kind && each.id === focus.id);
+  const next = path[Math.max(0, at + direction)];
+  if (next) context.focusOn(next);
+  return true;
+}

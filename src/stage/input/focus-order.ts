@@ -1,0 +1,47 @@
+import type { Frame, Selection } from '../../run/state/types.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { joins, partsOf } from '../../run/frames/connection.ts';
+import type { NodeMark, Scene } from '../scene/scene.ts';
+
+/**
+ * The order in which nodes are read: island by island, each clockwise from the left around its middle; in lanes column
+ * by column.
+ */
+export function readingOrder(scene: Scene, frame: Frame): readonly NodeMark[] {
+  const nodes = scene.nodes.map(({ spec }) => spec.id);
+  const parts = partsOf(
+    nodes,
+    frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
+  );
+  const order: NodeMark[] = [];
+  for (const part of new Set(parts)) {
+    const island = scene.nodes.filter((_node, at) => parts[at] === part);
+    order.push(...(scene.lanes ? inColumns(island) : clockwise(island)));
+  }
+  return order;
+}
+
+function inColumns(nodes: readonly NodeMark[]): readonly NodeMark[] {
+  return nodes.toSorted((a, b) => (a.kind.column ?? -1) - (b.kind.column ?? -1) || a.home.y - b.home.y);
+}
+
+function clockwise(nodes: readonly NodeMark[]): readonly NodeMark[] {
+  const x = nodes.reduce((sum, node) => sum + node.home.x, 0) / nodes.length;
+  const y = nodes.reduce((sum, node) => sum + node.home.y, 0) / nodes.length;
+  const turn = ({ home }: NodeMark): number => Math.atan2(home.y - y, home.x - x);
+  return nodes.toSorted((a, b) => turn(a) - turn(b));
+}
+
+/** A node, then each of its links with the packets on it: what ↓ and ↑ walk. */
+export function walkFrom(node: NodeId, scene: Scene, frame: Frame): readonly Selection[] {
+  const links = scene.node(node)?.links ?? [];
+  return [
+    { kind: 'node', id: node },
+    ...links.flatMap((link): Selection[] => [
+      { kind: 'link', id: link.spec.id },
+      ...frame.flights
+        .filter(({ flight }) => flight.link === link.spec.id)
+        .map((flight): Selection => ({ kind: 'packet', id: flight.packet })),
+    ]),
+  ];
+}

@@ -1,0 +1,95 @@
+import type { Selection } from '../../run/state/types.ts';
+import type { StageContext } from './context.ts';
+import { Press } from './press.ts';
+import { isControl, isFinger, placeOf, selectionOf, under } from './hit-test.ts';
+
+/** Mouse, pen and finger on the stage. @returns removes the listeners. */
+export function mountGestures(context: StageContext): () => void {
+  const listening = new AbortController();
+  const press = new Press(context);
+  listenToPresses(context.root, press, listening.signal);
+  listenToPointing(context, press, listening.signal);
+  context.camera.panWhere((event) => {
+    if (isControl(event.target) || press.holds) return false;
+    return event instanceof MouseEvent ? event.button === 0 && !event.ctrlKey && !event.shiftKey : true;
+  });
+  return () => {
+    press.cancel();
+    listening.abort();
+  };
+}
+
+function listenToPresses(root: HTMLElement, press: Press, signal: AbortSignal): void {
+  root.addEventListener('pointerdown', (event) => press.down(event), { signal });
+  // Moves of a pointer that holds something end here, before React looks twice at each of them for handlers that it
+  // does not have.
+  window.addEventListener('mousemove', (event) => press.holds && event.stopPropagation(), { signal, capture: true });
+  window.addEventListener('pointermove', (event) => press.move(event), { signal, capture: true });
+  root.addEventListener('pointerup', (event) => press.up(event), { signal });
+  root.addEventListener('pointercancel', () => press.cancel(), { signal });
+  root.addEventListener('dblclick', (event) => press.doubleClick(event), { signal });
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key !== 'Escape' || !press.isDown) return;
+      event.preventDefault();
+      event.stopPropagation();
+      press.cancel();
+    },
+    { signal, capture: true },
+  );
+}
+
+/** What means something without holding it: hovering, asking for its menu, and the click of assistive technology. */
+function listenToPointing(context: StageContext, press: Press, signal: AbortSignal): void {
+  const { root } = context;
+  root.addEventListener(
+    'pointermove',
+    (event) => {
+      if (!press.isDown) {
+        hover(
+          context,
+          isControl(event.target)
+            ? null
+            : selectionOf(under(context, event.target, placeOf(context, event), isFinger(event))),
+        );
+      }
+    },
+    { signal },
+  );
+  root.addEventListener('pointerleave', () => hover(context, null), { signal });
+
+  root.addEventListener(
+    'contextmenu',
+    (event) => {
+      if (isControl(event.target)) return;
+      event.preventDefault();
+      // A finger that is held is timed by `Press`.
+      if (isFinger(event)) return;
+      press.cancel();
+      // A keyboard's menu key points at nothing: it means what has the focus.
+      const focused = event.button === 2 || event.ctrlKey ? null : context.focus();
+      const at = placeOf(context, event);
+      context.openMenu(focused ?? selectionOf(under(context, event.target, at, false)), at);
+    },
+    { signal },
+  );
+
+  // Assistive technology presses buttons without a pointer.
+  root.addEventListener(
+    'click',
+    (event) => {
+      if (event.detail !== 0 || isControl(event.target)) return;
+      const thing = selectionOf(under(context, event.target, { x: -1000, y: -1000 }, false));
+      if (thing) context.session.select(thing);
+    },
+    { signal },
+  );
+}
+
+function hover(context: StageContext, thing: Selection | null): void {
+  const { store } = context.session;
+  const before = store.getState().hover;
+  if (before?.kind === thing?.kind && before?.id === thing?.id) return;
+  store.setState({ hover: thing });
+}

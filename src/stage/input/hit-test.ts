@@ -1,0 +1,88 @@
+import type { Selection } from '../../run/state/types.ts';
+import type { PacketId } from '../../../workers/core/model/packet.ts';
+import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
+import type { StageContext } from './context.ts';
+import { distance, type Point } from '../layout/geometry.ts';
+import type { NodeMark } from '../scene/scene.ts';
+
+/** How near to a packet's middle one must point, with a mouse and with a finger (px). */
+const PACKET_REACH = 14;
+const FINGER_REACH = 22;
+
+/**
+ * What is under the pointer. A rim is a node's edge, from which a link is drawn; a crack through the sheet goes by the
+ * key of its cuts.
+ */
+export type Under =
+  | { readonly kind: 'crack'; readonly key: string }
+  | { readonly kind: 'node' | 'rim'; readonly id: NodeId }
+  | { readonly kind: 'link'; readonly id: LinkId }
+  | { readonly kind: 'packet'; readonly id: PacketId }
+  | null;
+
+/** Whether what was pressed is a control above the drawing. */
+export function isControl(target: EventTarget | null): boolean {
+  return (
+    target instanceof Element &&
+    target.closest('input, .cutpill, .chips, .tools, .mapkey, .opener, [popover], dialog') !== null
+  );
+}
+
+export function isFinger(event: Event): boolean {
+  return event instanceof PointerEvent && event.pointerType === 'touch';
+}
+
+/** Where on the stage a pointer is (px). */
+export function placeOf({ root }: StageContext, event: MouseEvent): Point {
+  const frame = root.getBoundingClientRect();
+  return { x: event.clientX - frame.left, y: event.clientY - frame.top };
+}
+
+/** The thing of the drawing at a place, seen with the event's own target. */
+export function under(context: StageContext, target: EventTarget | null, at: Point, coarse: boolean): Under {
+  const element = target instanceof Element ? target : null;
+  const button = element?.closest<HTMLElement>('.packetbtn');
+  if (button?.dataset['packet'] !== undefined) return { kind: 'packet', id: button.dataset['packet'] };
+  // The scissors mean the link, whatever passes on it just now.
+  const line = lineUnder(element);
+  if (line && context.tool() === 'scissors') return line;
+  const node = element?.closest<SVGGElement>('[data-node]');
+  const onRim = element?.classList.contains('rim') ?? false;
+  // A packet on its way wins over the link under it, but a node wins over a packet that is about to arrive.
+  const packet = node && !onRim ? null : context.packets.at(at, coarse ? FINGER_REACH : PACKET_REACH);
+  if (packet) return { kind: 'packet', id: packet.packet };
+  if (node) return { kind: onRim && !coarse ? 'rim' : 'node', id: node.dataset['node'] ?? '' };
+  return line ?? (coarse ? nodeNear(context, at) : null);
+}
+
+/** The node whose outline, or a little beyond, holds a point. */
+export function nodeAt(context: StageContext, { x, y }: Point, but?: NodeId): NodeMark | undefined {
+  return context
+    .scene()
+    .nodes.find(
+      ({ spec, box }) =>
+        spec.id !== but && Math.abs(box.x - x) <= box.halfWidth + 10 && Math.abs(box.y - y) <= box.halfHeight + 10,
+    );
+}
+
+/** However small a node is drawn, a finger finds it. */
+function nodeNear(context: StageContext, at: Point): Under {
+  const [near] = context
+    .scene()
+    .nodes.filter(({ box }) => distance(box, at) <= FINGER_REACH)
+    .sort((a, b) => distance(a.box, at) - distance(b.box, at));
+  return near ? { kind: 'node', id: near.spec.id } : null;
+}
+
+function lineUnder(element: Element | null): Under {
+  const crack = element?.closest<SVGGElement>('[data-crack]')?.dataset['crack'];
+  if (crack !== undefined) return { kind: 'crack', key: crack };
+  const link = element?.closest<SVGGElement>('[data-link]')?.dataset['link'];
+  return link === undefined ? null : { kind: 'link', id: link };
+}
+
+/** What a press on something selects. */
+export function selectionOf(thing: Under): Selection | null {
+  if (!thing || thing.kind === 'crack') return null;
+  return { kind: thing.kind === 'rim' ? 'node' : thing.kind, id: thing.id };
+}

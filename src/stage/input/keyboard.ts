@@ -1,0 +1,158 @@
+import type { Selection, Tool } from '../../run/state/types.ts';
+import { actByKey, actsOn } from '../../run/actions/actions.ts';
+import { keepsKeys } from '../../base/ui/keys.ts';
+import { preferences } from '../../base/preferences/preferences.ts';
+import { carrierOf, type Carrier } from './move-by-keys.ts';
+import type { StageContext } from './context.ts';
+import type { Point } from '../layout/geometry.ts';
+import { walkerOf } from './focus-keys.ts';
+
+const ZOOM_STEP = 1.4;
+
+const toolKeys: ReadonlyMap<string, Tool> = new Map([
+  ['v', 'select'],
+  ['c', 'scissors'],
+  ['n', 'add'],
+]);
+
+/** The keys of the stage. @returns removes the listeners. */
+export function mountKeyboard(context: StageContext): () => void {
+  const { root } = context;
+  const listening = new AbortController();
+  const { signal } = listening;
+  const carrier = carrierOf(context);
+  const walk = walkerOf(context, signal);
+
+  root.addEventListener(
+    'keydown',
+    offered((event) => {
+      if (carrier.press(event)) return true;
+      const focus = context.focus();
+      return (
+        focus !== null &&
+        (walk(event, focus) || draw(context, carrier, event, focus) || enterOrLeave(context, event, focus, signal))
+      );
+    }),
+    { signal },
+  );
+  document.addEventListener(
+    'keydown',
+    offered((event) => preferences.getState().singleKeys && (view(context, event) || action(context, event))),
+    { signal },
+  );
+  root.addEventListener('focusout', () => carrier.putDown(false), { signal });
+  return () => listening.abort();
+}
+
+/** A listener that offers `take` each plain key that nobody else has a claim to. What it takes goes no further. */
+function offered(take: (event: KeyboardEvent) => boolean): (event: KeyboardEvent) => void {
+  return (event) => {
+    if (
+      event.defaultPrevented ||
+      event.metaKey ||
+      event.ctrlKey ||
+      event.altKey ||
+      keepsKeys(event.target) ||
+      !take(event)
+    ) {
+      return;
+    }
+    event.preventDefault();
+    event.stopPropagation();
+  };
+}
+
+/** Enter goes one step inward, Esc one outward. */
+function enterOrLeave(context: StageContext, { key }: KeyboardEvent, focus: Selection, signal: AbortSignal): boolean {
+  // Space plays, wherever the focus is on the stage; only without single keys it presses, as Enter does.
+  if (key === 'Enter' || (key === ' ' && !preferences.getState().singleKeys)) inspect(context, focus, signal);
+  else if (key !== 'Escape') return false;
+  else if (!stepOut(context)) context.over.exit.focus();
+  return true;
+}
+
+/**
+ * Selects something. If it is selected already, the keyboard goes to the inspector, past all that lies between, and Esc
+ * brings it back.
+ */
+function inspect(context: StageContext, from: Selection, signal: AbortSignal): void {
+  const { selection } = context.session.store.getState();
+  if (selection?.kind !== from.kind || selection.id !== from.id) return context.session.select(from);
+  const inspector = document.querySelector<HTMLElement>('.inspectorbody');
+  inspector?.focus();
+  inspector?.addEventListener(
+    'keydown',
+    function back(event) {
+      if (event.key !== 'Escape' || keepsKeys(event.target)) return;
+      event.preventDefault();
+      inspector.removeEventListener('keydown', back);
+      context.focusOn(from);
+    },
+    { signal },
+  );
+}
+
+/** Keys that draw: F2 writes a name or a cost, L begins a link, M picks a node up. */
+function draw(context: StageContext, carrier: Carrier, { key, shiftKey }: KeyboardEvent, focus: Selection): boolean {
+  const letter = preferences.getState().singleKeys ? key.toLowerCase() : null;
+  // After its cost was written a link has the keyboard: the next one begins where it ended.
+  const from =
+    focus.kind === 'node' ? focus.id : focus.kind === 'link' ? context.scene().link(focus.id)?.spec.ends[1] : undefined;
+  if (key === 'F2' && focus.kind !== 'packet') context.write(focus);
+  else if (letter === 'l' && !shiftKey && from !== undefined) context.join(from);
+  else return letter === 'm' && focus.kind === 'node' && carrier.pickUp(focus.id);
+  return true;
+}
+
+/** One step outward: from a tool to none, from a selection to none. @returns whether there was one to take. */
+function stepOut({ session }: StageContext): boolean {
+  const { tool, selection } = session.store.getState();
+  if (tool !== 'select') session.store.setState({ tool: 'select' });
+  else if (selection) session.select(null);
+  else return false;
+  return true;
+}
+
+/** Keys that only look. */
+function view(context: StageContext, event: KeyboardEvent): boolean {
+  const key = event.key.toLowerCase();
+  const tool = event.shiftKey ? undefined : toolKeys.get(key);
+  // Whoever has the tool already, and no pointer, asks for a node.
+  if (tool === 'add' && context.tool() === 'add') context.addNode(freePlace(context));
+  else if (tool) context.session.store.setState({ tool });
+  else if (key === '0') context.fit();
+  else if (key === 'z' && event.shiftKey) context.camera.zoomBy(1 / ZOOM_STEP);
+  else if (key === 'z') zoomTo(context);
+  else return key === 'escape' && stepOut(context);
+  return true;
+}
+
+/** Where a node has the most room, among places on an oval: no link between two of them runs through a third. */
+function freePlace({ root, scene }: StageContext): Point {
+  const { clientWidth: width, clientHeight: height } = root;
+  const places = Array.from({ length: 24 }, (_, at) => (at * Math.PI) / 12).map((angle) => ({
+    x: width * (0.5 - 0.3 * Math.cos(angle)),
+    y: height * (0.48 - 0.27 * Math.sin(angle)),
+  }));
+  const room = ({ x, y }: Point): number =>
+    Math.min(width, ...scene().nodes.map(({ box }) => Math.hypot(box.x - x, box.y - y)));
+  return places.reduce((best, place) => (room(place) > room(best) + 1 ? place : best));
+}
+
+/** Nearer to what is focused or selected; without either, to the middle. */
+function zoomTo(context: StageContext): void {
+  const target = context.focus() ?? context.session.store.getState().selection;
+  const node = target?.kind === 'node' ? context.scene().node(target.id) : undefined;
+  if (!node) {
+    context.camera.zoomBy(ZOOM_STEP);
+    return;
+  }
+  context.fitTo([node, ...node.links.flatMap((link) => link.ends)]);
+}
+
+/** Keys that change the run: what has the focus is meant, otherwise what is selected. */
+function action(context: StageContext, event: KeyboardEvent): boolean {
+  const act = actByKey(actsOn(context.focus() ?? context.session.store.getState().selection, context.frame()), event);
+  if (act) context.act(act.action, act.cuts);
+  return act !== undefined;
+}

@@ -1,0 +1,76 @@
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { translate } from '../../base/i18n/text.ts';
+import type { StageContext } from './context.ts';
+import { isControl, under } from './hit-test.ts';
+import { readingOrder } from './focus-order.ts';
+
+/** A link without a drag: from this node to the one that is pressed next, or has the keyboard when Enter is. */
+export function beginLink(context: StageContext, from: NodeId): void {
+  const { root, over } = context;
+  const listening = new AbortController();
+  const options = { signal: listening.signal, capture: true };
+  const start = context.scene().node(from);
+  if (!start || context.closed.aborted) return;
+  context.closed.addEventListener('abort', () => listening.abort(), { signal: listening.signal });
+  over.tip(
+    { x: start.box.x, y: start.box.y + start.box.halfHeight },
+    translate('stage.join', { node: start.spec.label }),
+    translate('stage.join.how'),
+  );
+  const end = (to: NodeId | null): void => {
+    listening.abort();
+    over.tip(null);
+    if (to !== null && to !== from) context.addLink(from, to);
+  };
+  const mine = (event: Event): void => {
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  root.addEventListener(
+    'pointerdown',
+    (event) => {
+      if (!isControl(event.target)) mine(event);
+    },
+    options,
+  );
+  root.addEventListener(
+    'pointerup',
+    (event) => {
+      if (isControl(event.target)) return;
+      mine(event);
+      const frame = root.getBoundingClientRect();
+      const thing = under(
+        context,
+        document.elementFromPoint(event.clientX, event.clientY),
+        { x: event.clientX - frame.left, y: event.clientY - frame.top },
+        true,
+      );
+      end(thing?.kind === 'node' ? thing.id : null);
+    },
+    options,
+  );
+  root.addEventListener(
+    'keydown',
+    (event) => {
+      const frame = context.frame();
+      if (event.key !== 'Tab' || !frame) return;
+      // Until the link has its other end, Tab goes round the nodes instead of leaving the stage.
+      mine(event);
+      const order = readingOrder(context.scene(), frame);
+      const at = order.findIndex(({ spec }) => spec.id === context.focus()?.id);
+      const next = order.at((at + (event.shiftKey ? -1 : 1)) % order.length);
+      if (next) context.focusOn({ kind: 'node', id: next.spec.id });
+    },
+    options,
+  );
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key !== 'Enter' && event.key !== 'Escape') return;
+      mine(event);
+      const focus = context.focus();
+      end(event.key === 'Enter' && focus?.kind === 'node' ? focus.id : null);
+    },
+    options,
+  );
+}

@@ -1,0 +1,105 @@
+import type { Session } from '../../run/state/types.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { LinkId } from '../../../workers/core/model/topology.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import type { Arrangement } from '../arrangement.ts';
+import type { Camera } from '../paint/camera.ts';
+import { healAction } from '../scene/cuts.ts';
+import type { StageContext } from './context.ts';
+import { editsOf } from './edits.ts';
+import type { Focus } from './focus.ts';
+import type { Point } from '../layout/geometry.ts';
+import type { StageMenu } from './menu.ts';
+import type { Picture } from '../picture.ts';
+import type { Sheet } from '../layout/positions.ts';
+import type { NodeMark } from '../scene/scene.ts';
+
+export type ContextParts = {
+  readonly session: Session;
+  readonly root: HTMLElement;
+  readonly closed: AbortSignal;
+  readonly sheet: Sheet;
+  readonly camera: Camera;
+  readonly picture: Picture;
+  readonly arrangement: Arrangement;
+  readonly focus: Focus;
+  readonly redraw: () => void;
+  /** Opens a menu at a place of the window (px). */
+  readonly openMenu: (menu: StageMenu, at: Point) => void;
+};
+
+/** Ties what a person does on a stage to its session and to what is drawn. */
+export function contextOf({
+  session,
+  root,
+  closed,
+  sheet,
+  camera,
+  picture,
+  arrangement,
+  focus,
+  redraw,
+  openMenu,
+}: ContextParts): StageContext {
+  const { store, player } = session;
+
+  function act(intervention: Intervention, opening: readonly LinkId[] = []): void {
+    for (const link of opening) picture.opening.add(link);
+    void session.act(intervention);
+  }
+
+  function showAt(node: NodeMark, home: Point): void {
+    arrangement.move(node, home);
+    // While it plays, the next picture comes at once.
+    if (!store.getState().playing) redraw();
+  }
+
+  const context: StageContext = {
+    session,
+    root,
+    closed,
+    camera,
+    act,
+    ...editsOf(sheet, () => context),
+    looks: picture.looks,
+    packets: picture.packets,
+    over: picture.over,
+    scene: () => arrangement.scene,
+    frame: () => player.frame(),
+    tool: () => store.getState().tool,
+    carryNode(node, home) {
+      picture.lift(node, arrangement.scene);
+      showAt(node, home);
+    },
+    moveNode(node, home) {
+      picture.lift(null, arrangement.scene);
+      showAt(node, home);
+      sheet.put(node.spec.id, home);
+    },
+    heal(key) {
+      const split = picture.splits.list.find(({ group }) => group.key === key);
+      const action = split && healAction(split.group);
+      if (action) act(action);
+    },
+    hold(held) {
+      picture.held = held;
+      redraw();
+    },
+    focusOn: (target) => focus.give(target),
+    focus: () => focus.target,
+    fit: () => arrangement.fit(),
+    fitTo: (nodes) => arrangement.fitTo(nodes),
+    openMenu(target, at) {
+      // Opened by a key, the pointer is anywhere: the menu opens at what it is about.
+      const { width, height } = arrangement.size;
+      const inside = at.x > 0 && at.y > 0 && at.x < width && at.y < height;
+      void insist(() => import('./menu.ts')).then(({ menuOf, middleOf }) => {
+        const place = target && !inside ? middleOf(context, target) : at;
+        const menu = closed.aborted ? null : menuOf(context, target, place);
+        const box = root.getBoundingClientRect();
+        if (menu) openMenu(menu, { x: place.x + box.left, y: place.y + box.top });
+      });
+    },
+  };
+  return context;
+}

@@ -1,0 +1,159 @@
+import type { Selection } from '../../run/state/types.ts';
+import type { LinkId } from '../../../workers/core/model/topology.ts';
+import { actsOn, actsOnLink, actsOnNode, type Act } from '../../run/actions/actions.ts';
+import { offersAt } from '../../run/settings/offered-changes.ts';
+import type { MenuItem } from '../../base/ui/Menu.tsx';
+import { messageName } from '../../base/protocols/appearance.ts';
+import { translate } from '../../base/i18n/text.ts';
+import type { StageContext } from './context.ts';
+import { cutPosition } from '../scene/cuts.ts';
+import { nearestOn, pointAt, type Point } from '../layout/geometry.ts';
+import { endsOf } from '../scene/link-appearance.ts';
+
+/** What can be done to something. Each item knows which links it would cut, so that this can be shown beforehand. */
+export type StageMenu = {
+  readonly title: string;
+  readonly items: readonly MenuItem[];
+  readonly previews: ReadonlyMap<string, readonly LinkId[]>;
+};
+
+type Verb = MenuItem & { readonly cuts?: readonly LinkId[] };
+
+/** The menu of something, opened at a place of the stage (px). */
+export function menuOf(context: StageContext, target: Selection | null, at: Point): StageMenu | null {
+  const { fixed } = context.session.store.getState().info;
+  const verbs = verbsOf(context, target, at).filter(({ hand }) => !(fixed && hand));
+  if (verbs.length === 0) return null;
+  return {
+    title: titleOf(context, target),
+    items: verbs,
+    previews: new Map(verbs.flatMap(({ id, cuts }) => (cuts ? [[id, cuts]] : []))),
+  };
+}
+
+function verbsOf(context: StageContext, target: Selection | null, at: Point): readonly Verb[] {
+  switch (target?.kind) {
+    case 'node':
+      return nodeVerbs(context, target.id);
+    case 'link':
+      return linkVerbs(context, target.id, at);
+    case 'packet':
+      return packetVerbs(context, target.id);
+    default:
+      return [
+        { id: 'add', name: translate('stage.menu.add-node'), icon: 'plus', hand: true, act: () => context.addNode(at) },
+        { id: 'fit', name: translate('stage.menu.fit'), icon: 'fit', shortcut: '0', separated: true, act: context.fit },
+      ];
+  }
+}
+
+function titleOf(context: StageContext, target: Selection | null): string {
+  switch (target?.kind) {
+    case 'node':
+      return context.scene().node(target.id)?.spec.label ?? target.id;
+    case 'link': {
+      const link = context.scene().link(target.id);
+      return link ? endsOf(link) : target.id;
+    }
+    case 'packet': {
+      const flight = context.frame()?.flights.find((each) => each.packet === target.id);
+      return flight ? messageName(flight.message, flight.process) : target.id;
+    }
+    default:
+      return translate('stage.network');
+  }
+}
+
+function inspect(context: StageContext, target: Selection): Verb {
+  return {
+    id: 'inspect',
+    name: translate('stage.menu.inspect'),
+    icon: 'eye',
+    shortcut: '↵',
+    separated: true,
+    act: () => context.session.select(target),
+  };
+}
+
+/** Opens the field for its name or its cost. */
+function writing(context: StageContext, target: Selection): Verb {
+  return {
+    id: 'write',
+    name: translate(target.kind === 'node' ? 'stage.menu.rename' : 'stage.menu.cost'),
+    icon: 'pen',
+    shortcut: 'F2',
+    hand: true,
+    act: () => context.write(target),
+  };
+}
+
+/** The link that a drag from its rim draws. */
+function joining(context: StageContext, node: string): Verb {
+  return {
+    id: 'join',
+    name: translate('stage.menu.join'),
+    icon: 'link',
+    shortcut: 'L',
+    hand: true,
+    act: () => context.join(node),
+  };
+}
+
+/** An act as an item of the menu. */
+function verbOf(context: StageContext, { id, icon, shortcut, action, cuts }: Act): Verb {
+  return {
+    id,
+    name: translate(`act.${id}`),
+    icon,
+    ...(shortcut !== undefined && { shortcut }),
+    hand: true,
+    ...(cuts && { cuts }),
+    act: () => context.act(action, cuts),
+  };
+}
+
+function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
+  const at = context.looks.nodeAt(node);
+  const offers = offersAt(context.session.store.getState().info.scenario, node).map(({ id, name, action }): Verb => ({
+    id,
+    name,
+    icon: 'right',
+    hand: true,
+    act: () => context.act(action),
+  }));
+  return [
+    ...offers,
+    ...(at ? actsOnNode(at, context.frame()) : []).map((act) => verbOf(context, act)),
+    writing(context, { kind: 'node', id: node }),
+    joining(context, node),
+    inspect(context, { kind: 'node', id: node }),
+  ];
+}
+
+function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[] {
+  const mark = context.scene().link(id);
+  const link = context.looks.linkAt(id);
+  if (!mark || !link) return [];
+  const { fraction } = nearestOn(mark.curve, at);
+  // The end that is nearer can no longer send; the other one still can.
+  const from = mark.spec.ends[fraction <= 0.5 ? 0 : 1];
+  return [
+    ...actsOnLink(link, { position: cutPosition(fraction), from }).map((act) => verbOf(context, act)),
+    writing(context, { kind: 'link', id }),
+    inspect(context, { kind: 'link', id }),
+  ];
+}
+
+function packetVerbs(context: StageContext, id: string): readonly Verb[] {
+  const target = { kind: 'packet', id } as const;
+  return [...actsOn(target, context.frame()).map((act) => verbOf(context, act)), inspect(context, target)];
+}
+
+/** Where a menu opens that nobody pointed at: at the middle of what it is about. */
+export function middleOf(context: StageContext, target: Selection): Point {
+  const node = target.kind === 'node' ? context.scene().node(target.id) : undefined;
+  if (node) return node.box;
+  const link = target.kind === 'link' ? context.scene().link(target.id) : undefined;
+  if (link) return pointAt(link.curve, 0.5);
+  return context.packets.placeOf(target.id) ?? { x: context.root.clientWidth / 2, y: context.root.clientHeight / 2 };
+}

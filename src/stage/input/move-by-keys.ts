@@ -1,0 +1,65 @@
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { translate } from '../../base/i18n/text.ts';
+import type { StageContext } from './context.ts';
+import type { Point } from '../layout/geometry.ts';
+import type { NodeMark } from '../scene/scene.ts';
+
+/** How far an arrow key nudges a node that is carried (px). */
+const NUDGE = 8;
+const NUDGE_FAR = 32;
+
+const arrows: ReadonlyMap<string, Point> = new Map([
+  ['ArrowLeft', { x: -1, y: 0 }],
+  ['ArrowRight', { x: 1, y: 0 }],
+  ['ArrowUp', { x: 0, y: -1 }],
+  ['ArrowDown', { x: 0, y: 1 }],
+]);
+
+/** Moves a node by the arrow keys. */
+export type Carrier = {
+  /** @returns whether there is such a node. */
+  pickUp(id: NodeId): boolean;
+  /** @returns whether a node is carried, and the key has moved it or put it down. */
+  press(event: KeyboardEvent): boolean;
+  /** @param back whether it returns to where it was picked up */
+  putDown(back: boolean): void;
+};
+
+export function carrierOf(context: StageContext): Carrier {
+  let carried: { readonly id: NodeId; readonly home: Point } | null = null;
+  const explain = ({ box }: NodeMark): void =>
+    context.over.tip({ x: box.x, y: box.y + box.halfHeight }, translate('stage.carry'));
+
+  function putDown(back: boolean): void {
+    const node = carried && context.scene().node(carried.id);
+    if (node && carried && back) context.moveNode(node, carried.home);
+    carried = null;
+    context.over.tip(null);
+  }
+
+  return {
+    putDown,
+    pickUp(id) {
+      const node = context.scene().node(id);
+      if (!node) return false;
+      carried = { id, home: node.home };
+      explain(node);
+      return true;
+    },
+    press({ key, shiftKey }) {
+      const node = carried && context.scene().node(carried.id);
+      if (!node) return false;
+      const arrow = arrows.get(key);
+      if (arrow) {
+        const far = shiftKey ? NUDGE_FAR : NUDGE;
+        context.moveNode(
+          node,
+          context.camera.unproject({ x: node.box.x + arrow.x * far, y: node.box.y + arrow.y * far }),
+        );
+        explain(node);
+      } else if (key === 'Enter' || key === 'Escape') putDown(key === 'Escape');
+      else return false;
+      return true;
+    },
+  };
+}

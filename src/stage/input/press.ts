@@ -1,0 +1,126 @@
+/** A pointer from going down to coming up: a click, a drag, a long press, or the second of two. */
+import { begin } from './begin-gesture.ts';
+import type { Gesture, StageContext } from './context.ts';
+import { distance, type Point } from '../layout/geometry.ts';
+import { isControl, isFinger, placeOf, selectionOf, under, type Under } from './hit-test.ts';
+
+/** Moved less than this, a press was a click (px). */
+const CLICK_SLOP = 4;
+/** A finger held still this long opens the menu (ms). */
+const LONG_PRESS = 450;
+
+/** Two taps within this time, so near to each other, are a double one (ms, px). */
+const DOUBLE_TAP = 350;
+const TAP_SLOP = 24;
+
+export class Press {
+  readonly #context: StageContext;
+  #gesture: {
+    readonly pointer: number;
+    readonly start: Point;
+    readonly does: Gesture;
+    readonly holds: boolean;
+    moved: boolean;
+  } | null = null;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The last tap of a finger. */
+  #tapped: { readonly at: Point; readonly time: number } | null = null;
+  /** What the last two presses were on. */
+  #pressed: readonly [Under, Under] = [null, null];
+  /** When a finger was put down last. */
+  #touched = -Infinity;
+
+  constructor(context: StageContext) {
+    this.#context = context;
+  }
+
+  get isDown(): boolean {
+    return this.#gesture !== null;
+  }
+
+  /** The pointer is down on something, or with a tool: the camera has no part in it. */
+  get holds(): boolean {
+    return this.#gesture?.holds ?? false;
+  }
+
+  down(event: PointerEvent): void {
+    const context = this.#context;
+    const finger = isFinger(event);
+    if (finger) this.#touched = performance.now();
+    if (this.#gesture && event.pointerId !== this.#gesture.pointer) this.cancel();
+    if (event.button !== 0 || !event.isPrimary || isControl(event.target)) return;
+    const at = placeOf(context, event);
+    const thing = under(context, event.target, at, finger);
+    this.#pressed = [this.#pressed[1], thing];
+    const does = begin(context, thing, at, { shift: event.shiftKey, finger });
+    // What is pressed keeps the pointer even when it runs ahead of the drawing; an empty sheet leaves it to the camera.
+    const holds = thing !== null || context.tool() !== 'select' || event.shiftKey;
+    this.#gesture = { pointer: event.pointerId, start: at, does, holds, moved: false };
+    if (finger) this.#timer = setTimeout(() => this.#long(thing, at), LONG_PRESS);
+    if (holds) context.root.setPointerCapture(event.pointerId);
+  }
+
+  move(event: PointerEvent): void {
+    const gesture = this.#gesture;
+    if (event.pointerId !== gesture?.pointer) return;
+    if (gesture.holds) event.stopPropagation();
+    const at = placeOf(this.#context, event);
+    if (!gesture.moved && distance(at, gesture.start) < CLICK_SLOP) return;
+    gesture.moved = true;
+    clearTimeout(this.#timer);
+    gesture.does.move(at);
+  }
+
+  up(event: PointerEvent): void {
+    if (event.pointerId !== this.#gesture?.pointer) return;
+    clearTimeout(this.#timer);
+    const { does, moved } = this.#gesture;
+    this.#gesture = null;
+    const at = placeOf(this.#context, event);
+    const tapped = this.#tapped;
+    if (
+      isFinger(event) &&
+      !moved &&
+      tapped &&
+      event.timeStamp - tapped.time < DOUBLE_TAP &&
+      distance(at, tapped.at) < TAP_SLOP
+    ) {
+      this.#tapped = null;
+      does.cancel();
+      this.#twice(event);
+      return;
+    }
+    if (isFinger(event)) this.#tapped = moved ? null : { at, time: event.timeStamp };
+    does.end(at, moved);
+  }
+
+  doubleClick(event: MouseEvent): void {
+    // Only some browsers tell of a double tap: those that do tell of it a second time.
+    if (performance.now() - this.#touched > 2 * LONG_PRESS) this.#twice(event);
+  }
+
+  cancel(): void {
+    clearTimeout(this.#timer);
+    this.#gesture?.does.cancel();
+    this.#gesture = null;
+  }
+
+  #long(thing: Under, at: Point): void {
+    if (!this.#gesture || this.#gesture.moved) return;
+    this.cancel();
+    navigator.vibrate?.(10);
+    this.#context.openMenu(selectionOf(thing), at);
+  }
+
+  /** A second click or tap at the same place: on the sheet it makes a node, elsewhere it writes. */
+  #twice(event: MouseEvent): void {
+    const context = this.#context;
+    // What is pressed has the pointer: the stage is told of the second click, whatever lies there.
+    const target = document.elementFromPoint(event.clientX, event.clientY);
+    if (isControl(target) || context.tool() !== 'select') return;
+    // The first click opens the inspector, which moves the network from under the second.
+    const thing = selectionOf(this.#pressed[0]);
+    if (thing) context.write(thing);
+    else context.addNode(placeOf(context, event));
+  }
+}

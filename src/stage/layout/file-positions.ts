@@ -1,0 +1,17 @@
+import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
+import { MAP_HEIGHT, MAP_WIDTH, PLACED_SHARE } from './geographic.ts';
+import type { Point } from './geometry.ts';
+
+/**
+ * Where the file of a network draws its nodes, fitted to the sheet; null where too few have a place, or all have the
+ * same.
+ */
+export function drawingOf(nodes: readonly NodeSpec[]): Map<NodeId, Point> | null {
+  const points = nodes.flatMap(({ id, drawn }) => (drawn ? [{ id, ...drawn }] : []));
+  if (points.length === 0 || points.length < nodes.length * PLACED_SHARE) return null;
+  const [left, top] = [Math.min(...points.map(({ x }) => x)), Math.min(...points.map(({ y }) => y))];
+  const [width, height] = [Math.max(...points.map(({ x }) => x)) - left, Math.max(...points.map(({ y }) => y)) - top];
+  const scale = Math.min(MAP_WIDTH / width, MAP_HEIGHT / height);
+  if (!Number.isFinite(scale) || scale === 0) return null;
+  return new Map(points.map(({ id, x, y }) => [id, { x: (x - left) * scale, y: (y - top) * scale }]));
+}

@@ -1,0 +1,104 @@
+/**
+ * What nodes have from each other: an arrow from whoever told the news, and around a node how many of the others doubt
+ * it or hold it for gone.
+ */
+import { select } from 'd3';
+import type { NodeId } from '../../../../workers/core/model/topology.ts';
+import type { Hearsay } from '../../../../workers/core/model/presentation/view.ts';
+import { rimPoint } from '../../layout/geometry.ts';
+import type { DrawnLayer } from '../../paint/lazy-layer.ts';
+import type { Scene } from '../../scene/scene.ts';
+import './gossip.css';
+
+/** Between a node's outline and the ring around it, and from an arrow's head to the node that it points at (px). */
+const GAP = 5;
+const HEAD = 7;
+/** Radius of a ring that stands at a corner (px). */
+const CORNER = 7;
+
+type Told = { readonly node: NodeId; readonly path: string };
+type Ring = {
+  readonly key: string;
+  readonly look: 'doubted' | 'gone';
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+  readonly part: number;
+};
+
+type Holder = { readonly node: NodeId; readonly hearsay: Hearsay };
+
+/** How many parts of a hundred of the others say this of a node. */
+export function partsOf(holders: readonly Holder[], look: 'doubted' | 'gone'): ReadonlyMap<NodeId, number> {
+  const counts = new Map<NodeId, number>();
+  for (const { hearsay } of holders) for (const node of hearsay[look]) counts.set(node, (counts.get(node) ?? 0) + 1);
+  const of = (node: NodeId): number => holders.length - (holders.some((holder) => holder.node === node) ? 1 : 0);
+  return new Map([...counts].map(([node, count]) => [node, (100 * count) / Math.max(1, of(node))]));
+}
+
+function arrowOf(scene: Scene, from: NodeId, to: NodeId): string | null {
+  const [teller, hearer] = [scene.node(from), scene.node(to)];
+  if (!teller || !hearer) return null;
+  const start = rimPoint(teller.box, hearer.box, teller.round);
+  const end = rimPoint(hearer.box, teller.box, hearer.round);
+  const length = Math.hypot(end.x - start.x, end.y - start.y);
+  if (length < HEAD) return null;
+  const [x, y] = [(end.x - start.x) / length, (end.y - start.y) / length];
+  const corner = (side: 1 | -1): string =>
+    `${(end.x - HEAD * x - side * HEAD * 0.5 * y).toFixed(1)} ${(end.y - HEAD * y + side * HEAD * 0.5 * x).toFixed(1)}`;
+  return `M${start.x.toFixed(1)} ${start.y.toFixed(1)}L${end.x.toFixed(1)} ${end.y.toFixed(1)}M${corner(1)}L${end.x.toFixed(1)} ${end.y.toFixed(1)}L${corner(-1)}`;
+}
+
+function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
+  return (['doubted', 'gone'] as const).flatMap((look) =>
+    [...partsOf(holders, look)].flatMap(([node, part]) => {
+      const mark = scene.node(node);
+      if (!mark) return [];
+      const { x, y, halfWidth, halfHeight } = mark.box;
+      // Around a box there is no room for a ring: a small one stands at its corner.
+      const place = mark.round
+        ? { x, y, radius: halfWidth + GAP }
+        : { x: x + halfWidth, y: y - halfHeight, radius: CORNER };
+      return [{ key: `${look} ${node}`, look, ...place, part }];
+    }),
+  );
+}
+
+/** Draws it over the links. */
+export function mountHearsay(svg: SVGSVGElement): DrawnLayer {
+  const group = select(svg).append('g').attr('class', 'hearsay').attr('aria-hidden', 'true');
+  const arrows = group.append('g');
+  const rings = group.append('g');
+  let written = '';
+  return {
+    draw(scene, frame) {
+      const holders = frame.nodes.flatMap(({ spec, up, processes }) =>
+        processes.flatMap(({ view: { hearsay } }): readonly Holder[] =>
+          up && hearsay ? [{ node: spec.id, hearsay }] : [],
+        ),
+      );
+      const told = holders.flatMap(({ node, hearsay: { from } }): readonly Told[] => {
+        const path = from === null ? null : arrowOf(scene, from, node);
+        return path === null ? [] : [{ node, path }];
+      });
+      const around = ringsOf(scene, holders);
+      const next = JSON.stringify([told, around]);
+      if (next === written) return;
+      written = next;
+      arrows
+        .selectAll<SVGPathElement, Told>('path')
+        .data(told, ({ node }) => node)
+        .join('path')
+        .attr('d', ({ path }) => path);
+      rings
+        .selectAll<SVGCircleElement, Ring>('circle')
+        .data(around, ({ key }) => key)
+        .join('circle')
+        .attr('class', ({ look }) => look)
+        .attr('pathLength', 100)
+        .attr('stroke-dasharray', ({ part }) => `${part} ${100 - part}`)
+        .attr('transform', ({ x, y }) => `translate(${x} ${y}) rotate(-90)`)
+        .attr('r', ({ radius }) => radius);
+    },
+  };
+}

@@ -1,0 +1,91 @@
+import { select, type Selection } from 'd3-selection';
+import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/view.ts';
+import { textWidth } from '../../layout/geometry.ts';
+import type { NodeMark, Scene } from '../../scene/scene.ts';
+import { lengthText } from './said.ts';
+import type { FaceSize } from './sizes.ts';
+
+type Face = {
+  readonly node: NodeMark;
+  readonly distance: string;
+  /** The one that was replaced just now. */
+  readonly was: string;
+  readonly className: string;
+};
+
+/**
+ * Writes each node's label and distance into its box; a distance that was replaced just now stands struck out beside
+ * the new one.
+ */
+export function drawFaces(
+  layer: Selection<SVGGElement, unknown, null, undefined>,
+  scene: Scene,
+  search: Search,
+  size: FaceSize | null,
+): void {
+  const faces = size ? search.nodes.flatMap((searched) => faceOf(searched, scene, search)) : [];
+  layer
+    .selectAll<SVGGElement, Face>('g')
+    .data(faces, ({ node }) => node.spec.id)
+    .join('g')
+    .attr('class', ({ className }) => className)
+    .attr('transform', ({ node: { box } }) => `translate(${box.x.toFixed(1)} ${box.y.toFixed(1)})`)
+    .each(function draw(face) {
+      if (size) drawFace(this, face, size);
+    });
+}
+
+function faceOf({ node, distance, standing }: SearchedNode, scene: Scene, { tried }: Search): Face[] {
+  const mark = scene.node(node);
+  if (!mark) return [];
+  const changed = tried?.outcome === 'taken' && tried.to === node;
+  const was = changed && tried.known !== null ? lengthText(tried.known) : '';
+  return [{ node: mark, distance: lengthText(distance), was, className: `face ${standing}${changed ? ' now' : ''}` }];
+}
+
+function drawFace(element: SVGGElement, { node, distance, was }: Face, { letters, halfWidth: usual }: FaceSize): void {
+  const group = select(element);
+  group.selectChildren().remove();
+  const { halfWidth, halfHeight } = node.box;
+  const gap = letters / 3;
+  const numbers = textWidth(distance, letters, true) + (was ? textWidth(was, letters) + gap : 0);
+  // The box is as wide as usual, or as its numbers need.
+  const right = Math.max(usual, numbers + 2 * gap);
+  const left = 2 * halfWidth - usual;
+  const half = (left + right) / 2;
+  const baseline = letters * 0.35;
+  if (half > halfWidth) {
+    group
+      .append('rect')
+      .attr('class', 'box')
+      .attr('x', -half)
+      .attr('y', -halfHeight)
+      .attr('width', 2 * half)
+      .attr('height', 2 * halfHeight)
+      .attr('rx', halfHeight * 0.4);
+  }
+  const bar = left - half;
+  group
+    .append('path')
+    .attr('class', 'bar')
+    .attr('d', `M${bar} ${-halfHeight * 0.6}V${halfHeight * 0.6}`);
+  const write = (className: string, x: number, text: string): void =>
+    void group
+      .append('text')
+      .attr('class', className)
+      .attr('x', x)
+      .attr('y', baseline)
+      .style('font-size', `${letters}px`)
+      .text(text);
+  write('label', (bar - half) / 2, node.spec.label);
+  const middle = (bar + half) / 2;
+  if (!was) return write('distance', middle, distance);
+  const wasWidth = textWidth(was, letters);
+  const wasAt = middle - (numbers - wasWidth) / 2;
+  write('was', wasAt, was);
+  group
+    .append('path')
+    .attr('class', 'strike')
+    .attr('d', `M${wasAt - wasWidth * 0.8} ${baseline * 0.6}L${wasAt + wasWidth * 0.8} ${-baseline * 0.6}`);
+  write('distance', middle + (numbers - textWidth(distance, letters, true)) / 2, distance);
+}

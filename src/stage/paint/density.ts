@@ -1,0 +1,149 @@
+/** Packets too many to tell apart: each link is as broad as it is busy, in the hue that most of its packets have. */
+import { select } from 'd3';
+import type { PacketInFlight } from '../../../workers/service/contract.ts';
+import type { MessageGlyph } from '../../../workers/core/model/presentation/appearance.ts';
+import type { LinkId } from '../../../workers/core/model/topology.ts';
+import { glyphOf } from '../../base/protocols/appearance.ts';
+import type { Colours } from './colours.ts';
+import { freezerOf } from './canvas-snapshot.ts';
+import { lineOf, traceCurve, type Curve } from '../layout/geometry.ts';
+import type { Scene } from '../scene/scene.ts';
+
+/** The traffic of one link; its width in px. */
+export type Band = {
+  readonly link: LinkId;
+  readonly curve: Curve;
+  readonly hue: MessageGlyph['hue'];
+  readonly width: number;
+};
+
+type Carried = Pick<PacketInFlight, 'message' | 'process'> & { readonly flight: { readonly link: LinkId } };
+
+export type Density = {
+  /**
+   * Takes up the traffic of a frame. @returns whether the canvas shows it already
+   * @param lifted links that are being dragged
+   * @param alone nothing else is to be painted
+   */
+  rests(
+    flights: readonly Carried[],
+    scene: Scene,
+    colours: Colours,
+    lifted: ReadonlySet<LinkId>,
+    alone: boolean,
+  ): boolean;
+  paint(context: CanvasRenderingContext2D, colours: Colours): void;
+  /** The canvas shows something else from now on. */
+  leave(): void;
+};
+
+const ALPHA = 0.6;
+
+/** @param moving the layer of links that are being dragged */
+export function mountDensity(canvas: HTMLCanvasElement, moving: SVGSVGElement): Density {
+  const freezer = freezerOf(canvas);
+  const drawMoving = mountMovingBands(moving);
+  let bands: readonly Band[] = [];
+  /** In which colours the canvas shows these bands and nothing else. */
+  let shown: Colours | null = null;
+  return {
+    rests(flights, scene, colours, lifted, alone) {
+      const all = bandsOf(flights, scene);
+      drawMoving(
+        all.filter(({ link }) => lifted.has(link)),
+        colours.hues,
+      );
+      const next = all.filter(({ link }) => !lifted.has(link));
+      const same = alone && shown === colours && areAlike(bands, next);
+      bands = next;
+      shown = alone ? colours : null;
+      if (same) freezer.rests();
+      else freezer.thaw();
+      return same;
+    },
+    paint: (context, colours) => paintBands(context, bands, colours),
+    leave() {
+      drawMoving([], {});
+      shown = null;
+      freezer.thaw();
+    },
+  };
+}
+
+/** One for each link that carries anything, in the order of the scene. */
+export function bandsOf(flights: readonly Carried[], scene: Pick<Scene, 'links'>): readonly Band[] {
+  const busy = new Map<LinkId, { hue: Band['hue']; lead: number; count: number }>();
+  for (const { flight, message, process } of flights) {
+    const { hue } = glyphOf(message, process);
+    const votes = busy.get(flight.link);
+    if (!votes) busy.set(flight.link, { hue, lead: 1, count: 1 });
+    else {
+      // The majority vote of Boyer and Moore: no table of hues for each link in each frame.
+      if (votes.lead === 0) votes.hue = hue;
+      votes.lead += votes.hue === hue ? 1 : -1;
+      votes.count += 1;
+    }
+  }
+  const bands: Band[] = [];
+  for (const { spec, curve } of scene.links) {
+    const votes = busy.get(spec.id);
+    if (votes) {
+      bands.push({ link: spec.id, curve, hue: votes.hue, width: Math.min(9, 1.5 + 1.5 * Math.log2(votes.count + 1)) });
+    }
+  }
+  return bands;
+}
+
+/** Whether both give the same picture. */
+export function areAlike(some: readonly Band[], others: readonly Band[]): boolean {
+  return (
+    some.length === others.length &&
+    some.every(
+      ({ curve, hue, width }, at) =>
+        curve === others[at]?.curve && hue === others[at].hue && width === others[at].width,
+    )
+  );
+}
+
+function paintBands(context: CanvasRenderingContext2D, bands: readonly Band[], colours: Colours): void {
+  context.globalAlpha = ALPHA;
+  context.lineCap = 'butt';
+  // One stroke a link: a single path of a thousand broad lines that cross each other takes seconds to fill.
+  for (const { curve, hue, width } of bands) {
+    context.strokeStyle = colours.hues[hue];
+    context.lineWidth = width;
+    context.beginPath();
+    traceCurve(context, curve);
+    context.stroke();
+  }
+  context.globalAlpha = 1;
+}
+
+/**
+ * Draws the bands of links that are being dragged into their layer, so that the canvas with all others can stay as it
+ * is.
+ */
+function mountMovingBands(layer: SVGSVGElement): (bands: readonly Band[], hues: Partial<Colours['hues']>) => void {
+  const group = select(layer).append('g').attr('fill', 'none').attr('stroke-opacity', ALPHA);
+  let drawn: { readonly bands: readonly Band[]; readonly looks: string } = { bands: [], looks: '' };
+  let lines: readonly (SVGElement | null)[] = [];
+  return (bands, hues) => {
+    if (areAlike(bands, drawn.bands)) return;
+    const looks = bands.map(({ curve, hue, width }) => `${curve.straight} ${hues[hue]} ${width}`).join();
+    if (looks !== drawn.looks) {
+      group.selectChildren().remove();
+      lines = bands.map(({ curve, hue, width }) =>
+        group
+          .append<SVGElement>(lineOf(curve).tag)
+          .attr('stroke', hues[hue] ?? null)
+          .attr('stroke-width', width)
+          .node(),
+      );
+    }
+    drawn = { bands, looks };
+    bands.forEach(({ curve }, at) => {
+      const { attribute, value } = lineOf(curve);
+      lines[at]?.setAttribute(attribute, value);
+    });
+  };
+}

@@ -1,0 +1,81 @@
+import type { Box } from '../layout/geometry.ts';
+import type { Detail } from '../layout/detail.ts';
+
+/** Width and height of the stage (px). */
+export type Size = { readonly width: number; readonly height: number };
+
+export type Layers = {
+  /** Holds all layers: moved as a whole while the camera is on its way. */
+  readonly all: HTMLElement;
+  readonly land: SVGPathElement;
+  readonly links: SVGSVGElement;
+  readonly nodes: SVGSVGElement;
+  /** Of links and nodes, what moves just now: above the others of its kind. */
+  readonly moving: { readonly links: SVGSVGElement; readonly nodes: SVGSVGElement };
+  readonly packets: HTMLCanvasElement;
+};
+
+const SVG = 'http://www.w3.org/2000/svg';
+
+/** Browsers draw nothing that is further than this from what can be seen (px). */
+const FAR = 10_000;
+
+/** Land, links, nodes, packets: stacked, so that what moves does not paint what stands still. */
+export function buildLayers(root: HTMLElement): Layers {
+  const all = document.createElement('div');
+  all.className = 'sheetlayers';
+  root.append(all);
+  const svg = (className: string): SVGSVGElement => {
+    const element = document.createElementNS(SVG, 'svg');
+    element.setAttribute('class', `scene ${className}`);
+    all.append(element);
+    return element;
+  };
+  const land = document.createElementNS(SVG, 'path');
+  land.setAttribute('class', 'land');
+  const lands = svg('lands');
+  lands.setAttribute('aria-hidden', 'true');
+  lands.append(land);
+  const links = svg('links');
+  const movingLinks = svg('links');
+  const nodes = svg('nodes');
+  const movingNodes = svg('nodes');
+  for (const layer of [links, nodes]) layer.append(ground());
+  const packets = document.createElement('canvas');
+  packets.className = 'packets';
+  packets.setAttribute('aria-hidden', 'true');
+  all.append(packets);
+  return { all, land, links, nodes, moving: { links: movingLinks, nodes: movingNodes }, packets };
+}
+
+/**
+ * An area without a colour, under all marks. Chromium adds up, mark by mark, where a finger or the wheel must not
+ * scroll the page: with thousands that takes seconds a picture, unless all of them lie in an area that comes first.
+ */
+function ground(): SVGRectElement {
+  const rect = document.createElementNS(SVG, 'rect');
+  for (const [name, value] of Object.entries({ x: -FAR, y: -FAR, width: 2 * FAR, height: 2 * FAR })) {
+    rect.setAttribute(name, String(value));
+  }
+  rect.setAttribute('fill', 'none');
+  return rect;
+}
+
+/** The lower left corner of a stage, as far as its key reaches. */
+export function cornerOf(key: Size, { height }: Size): Box {
+  return { x: key.width / 2, y: height - key.height / 2, halfWidth: key.width / 2, halfHeight: key.height / 2 };
+}
+
+/** Where chips and tools lie over the stage: words keep clear of them. */
+export function coveredBy({ width }: Size, detail: Detail): readonly Box[] {
+  if (detail === 'full') {
+    return [
+      { x: 160, y: 24, halfWidth: 160, halfHeight: 20 },
+      { x: width - 90, y: 28, halfWidth: 90, halfHeight: 24 },
+    ];
+  }
+  return [
+    { x: 75, y: 24, halfWidth: 75, halfHeight: 18 },
+    { x: width - 56, y: 30, halfWidth: 56, halfHeight: 24 },
+  ];
+}

@@ -1,0 +1,40 @@
+import type { View } from '../../../workers/core/model/presentation/view.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import type { Frame } from '../../run/state/types.ts';
+import type { Scene } from '../scene/scene.ts';
+
+export type DrawnLayer = { draw(scene: Scene, frame: Frame): void };
+
+/** A layer in which only some protocols have something: loaded with the first node that has. */
+export class LateLayer {
+  /** Whether any node has had something in it. */
+  wanted = false;
+  private nodes: Frame['nodes'] = [];
+  private layer: DrawnLayer | null = null;
+  private readonly holds: (view: View) => boolean;
+  private readonly load: () => Promise<DrawnLayer>;
+  private readonly redraw: () => void;
+
+  constructor(holds: (view: View) => boolean, load: () => Promise<DrawnLayer>, redraw: () => void) {
+    this.holds = holds;
+    this.load = load;
+    this.redraw = redraw;
+  }
+
+  draw(scene: Scene, frame: Frame): void {
+    this.layer?.draw(scene, frame);
+    const before = this.nodes;
+    this.nodes = frame.nodes;
+    if (
+      this.wanted ||
+      !frame.nodes.some((node, at) => node !== before[at] && node.processes.some(({ view }) => this.holds(view)))
+    ) {
+      return;
+    }
+    this.wanted = true;
+    void insist(this.load).then((layer) => {
+      this.layer = layer;
+      this.redraw();
+    });
+  }
+}

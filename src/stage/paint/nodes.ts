@@ -1,0 +1,320 @@
+import { select } from 'd3';
+import { ownTime, type Clock } from '../../../workers/core/model/clock.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { RoleLook } from '../../../workers/core/model/presentation/appearance.ts';
+import type { Ring } from '../../../workers/core/model/presentation/view.ts';
+import { labelsAll, type Detail } from '../layout/detail.ts';
+import { textWidth, type Box } from '../layout/geometry.ts';
+import type { Beside } from './labels.ts';
+import { Portions } from './portions.ts';
+import { drawBlock, moveRing, type Block, type Moving } from '../scene/roles.ts';
+import { RIM, type NodeMark, type Scene } from '../scene/scene.ts';
+
+/** How a node looks just now. */
+export type NodeLook = {
+  readonly className: string;
+  /** Its accessible name. */
+  readonly name: string;
+  readonly selected: boolean;
+  readonly focused: boolean;
+  /** Written under the label, inside the outline. */
+  readonly badge: string;
+  /** Written beside the node; null where there is no room for words. */
+  readonly beside: {
+    readonly text: string;
+    readonly value: string;
+    readonly block: Block | null;
+    readonly place: Beside;
+  } | null;
+  readonly role: RoleLook['look'] | null;
+  /** A timer that runs out around it, and the clock by which it runs where that is not virtual time. */
+  readonly ring: Ring | null;
+  readonly clock: Clock | null;
+};
+
+type Written = {
+  readonly look: NodeLook;
+  readonly box: Box;
+  readonly detail: Detail;
+  readonly body: string;
+  readonly moving: Moving | null;
+};
+
+/** The layer of the nodes. */
+export type NodeLayer = {
+  /** Draws the first `count` nodes of the scene; called again when the set of nodes changes. */
+  join(scene: Scene, count: number): void;
+  /**
+   * @param worded those that have words beside them
+   * @param touched the only marks that can look otherwise than before; null: all
+   * @param until when the time for what the camera has moved is up
+   */
+  draw(
+    scene: Scene,
+    lookOf: (node: NodeMark) => NodeLook,
+    time: Nanoseconds,
+    worded: Iterable<NodeId>,
+    touched: ReadonlySet<string> | null,
+    until: number,
+  ): void;
+  readonly marks: Portions<NodeMark>;
+  element(index: number): SVGGElement | undefined;
+};
+
+/** @param above lies over the nodes: where only some of them have words, these stand there */
+export function mountNodes(svg: SVGSVGElement, above: SVGSVGElement): NodeLayer {
+  const marks = new Portions<NodeMark>(select(svg).append('g').node()!, ({ spec }) =>
+    select(document.createElementNS(svg.namespaceURI, 'g') as SVGGElement)
+      .attr('role', 'button')
+      .attr('tabindex', -1)
+      .attr('data-node', spec.id)
+      .node()!,
+  );
+  const words = select(above).append('g').attr('aria-hidden', 'true');
+  const written = new WeakMap<SVGGElement, Written>();
+  const said = new WeakMap<SVGGElement, NodeLook['beside']>();
+  let hadWords = false;
+
+  return {
+    join(scene, count) {
+      marks.join(scene.nodes.slice(0, count), scene);
+    },
+    draw(scene, lookOf, time, worded, touched, until) {
+      const spoken = labelsAll(scene.detail)
+        ? []
+        : [...worded].flatMap((id) => {
+            const node = scene.node(id);
+            const beside = node && lookOf(node).beside;
+            return beside ? [{ node, beside }] : [];
+          });
+      marks.draw(scene, touched, until, (element, node) => {
+        const look = lookOf(node);
+        const before = written.get(element);
+        const same = before?.look === look && before.box === node.box && before.detail === scene.detail;
+        const now = same ? before : write(element, node, scene.detail, look, before);
+        if (!same) written.set(element, now);
+        if (look.ring && now.moving) {
+          moveRing(
+            now.moving,
+            look.ring,
+            ringRadius(node),
+            look.beside?.block?.says ?? '',
+            look.clock ? ownTime(look.clock, time) : time,
+          );
+        }
+      });
+      if (spoken.length === 0 && !hadWords) return;
+      hadWords = spoken.length > 0;
+      words
+        .selectAll<SVGGElement, (typeof spoken)[number]>('g')
+        .data(spoken, ({ node }) => node.spec.id)
+        .join('g')
+        .each(function drawAnew({ node, beside }) {
+          // Even the same value, written again, has the browser lay out the layer anew.
+          const place = `translate(${node.box.x.toFixed(1)} ${node.box.y.toFixed(1)})`;
+          if (this.getAttribute('transform') !== place) this.setAttribute('transform', place);
+          if (said.get(this) === beside) return;
+          said.set(this, beside);
+          select(this).selectChildren().remove();
+          drawWords(this, 'lbl halo', beside);
+        });
+    },
+    marks,
+    element: (index) => marks.element(index),
+  };
+}
+
+/** Writes what is different from what was written before. */
+function write(
+  element: SVGGElement,
+  node: NodeMark,
+  detail: Detail,
+  look: NodeLook,
+  before: Written | undefined,
+): Written {
+  const { box } = node;
+  if (look.className !== before?.look.className) element.setAttribute('class', look.className);
+  if (look.name !== before?.look.name) element.setAttribute('aria-label', look.name);
+  const { beside } = look;
+  const besideKey = beside
+    ? `${beside.text}|${beside.value}|${beside.place.dx},${beside.place.dy}|${blockKey(beside.block)}`
+    : '';
+  const body = `${node.spec.label}|${detail}|${node.outline}|${box.halfWidth}|${box.halfHeight}|${look.selected}|${look.focused}|${look.badge}|${look.role}|${look.ring !== null}|${besideKey}`;
+  const same = body === before?.body;
+  if (!same) drawBody(element, node, detail, look);
+  if (!same || before.box !== box) put(element, box);
+  if (same) return { look, box, detail, body, moving: before.moving };
+  const moving = look.ring && {
+    arc: element.querySelector<SVGPathElement>('.timer'),
+    says: element.querySelector<SVGTextElement>('.says'),
+    written: '',
+  };
+  return { look, box, detail, body, moving };
+}
+
+/**
+ * A mere dot is placed by its centre: the browser goes through every element with a transform in each frame in which
+ * anything is painted.
+ */
+function put(element: SVGGElement, box: Box): void {
+  const [x, y] = [box.x.toFixed(1), box.y.toFixed(1)];
+  const dot = element.childElementCount === 1 ? element.querySelector('circle') : null;
+  if (!dot) return element.setAttribute('transform', `translate(${x} ${y})`);
+  element.removeAttribute('transform');
+  dot.setAttribute('cx', x);
+  dot.setAttribute('cy', y);
+}
+
+function blockKey(block: Block | null): string {
+  if (!block) return '';
+  const { strip, says } = block;
+  return strip ? `${says}|${strip.length}|${strip.committed}|${strip.terms.join()}` : says;
+}
+
+/** The ring lies between the disc and the links. */
+function ringRadius({ disc }: NodeMark): number {
+  return disc + (disc > 24 ? 6 : 4.5);
+}
+
+function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, look: NodeLook): void {
+  const { halfWidth, halfHeight } = node.box;
+  const { disc } = node;
+  const group = select(element);
+  group.selectChildren().remove();
+  // A disc has room around it for a ring.
+  const roomy = node.round && disc < halfWidth;
+  if (roomy) group.append('circle').attr('class', 'ground').attr('r', halfWidth);
+  const outlined = (className: string, grow: number, radius: number): void => {
+    if (node.outline === 'diamond') {
+      group
+        .append('path')
+        .attr('class', className)
+        .attr('d', diamond(halfWidth + grow * 1.4));
+    } else if (node.round) {
+      group
+        .append('circle')
+        .attr('class', className)
+        .attr('r', halfWidth + grow);
+    } else {
+      group
+        .append('rect')
+        .attr('class', className)
+        .attr('x', -halfWidth - grow)
+        .attr('y', -halfHeight - grow)
+        .attr('width', 2 * (halfWidth + grow))
+        .attr('height', 2 * (halfHeight + grow))
+        .attr('rx', radius);
+    }
+  };
+  if (detail !== 'dot') outlined('rim', RIM / 2, 10);
+  if (look.selected) outlined('selr', roomy ? 1 : detail === 'full' ? 5 : 4, detail === 'full' ? 12 : 8);
+  if (look.focused) {
+    group
+      .append('path')
+      .attr('class', 'brackets')
+      .attr('d', brackets(halfWidth + 9, halfHeight + 9));
+  }
+  if (roomy) drawAround(element, look, ringRadius(node));
+  outlined(node.round ? 'disc' : 'box', node.round ? disc - halfWidth : 0, detail === 'full' ? 8 : 5);
+  if (node.inside) drawInside(element, node, look.badge);
+  if (look.beside && labelsAll(detail)) drawWords(element, detail === 'full' ? 'city halo' : 'lbl halo', look.beside);
+}
+
+function diamond(radius: number): string {
+  return `M0 ${-radius}L${radius} 0 0 ${radius} ${-radius} 0z`;
+}
+
+/** Discs from these radii on have room for larger letters, and for a second line (px). */
+const LARGE = 30;
+const MIDDLE = 20;
+/** Longer labels are written small where the disc is. */
+const LETTERS = 3;
+
+/** In a box the label stands at its beginning; from this height on in normal letters (px). */
+const BOX_LABEL = { beside: 11, besideNarrow: 7, wide: 70, high: 20, low: 11.5 };
+
+function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark, badge: string): void {
+  const group = select(element);
+  if (outline === 'frame') {
+    group
+      .append('text')
+      .attr('class', 'code2')
+      .attr('x', Math.min(12 - box.halfWidth, Math.max(2 - box.halfWidth, -textWidth(spec.label, 13, true) / 2)))
+      .attr('y', Math.min(4.5, 19 - box.halfHeight))
+      .text(spec.label);
+    return;
+  }
+  if (outline === 'box') {
+    const beside = 2 * box.halfWidth >= BOX_LABEL.wide ? BOX_LABEL.beside : BOX_LABEL.besideNarrow;
+    const height = 2 * box.halfHeight;
+    const size = height >= BOX_LABEL.high ? '' : height >= BOX_LABEL.low ? 'little' : 'tiny';
+    group
+      .append('text')
+      .attr('class', `code2 ${size}`)
+      .attr('x', beside - box.halfWidth)
+      .attr('y', size === 'tiny' ? 3.6 : 4.5)
+      .text(spec.label);
+    return;
+  }
+  const size = disc >= LARGE ? 'large' : disc >= MIDDLE && spec.label.length <= LETTERS ? 'middle' : 'little';
+  const twoLines = badge !== '' && disc >= MIDDLE;
+  group
+    .append('text')
+    .attr('class', outline === 'tag' ? 'code' : `nid ${size}`)
+    .attr('y', twoLines ? 1 : 4.5)
+    .text(spec.label);
+  if (twoLines) {
+    group
+      .append('text')
+      .attr('class', 'nterm')
+      .attr('y', disc >= LARGE ? 16 : 13)
+      .text(badge);
+  }
+}
+
+/** A timer that runs out, or the halo of who leads. */
+function drawAround(element: SVGGElement, { role, ring }: NodeLook, radius: number): void {
+  const group = select(element);
+  if (ring) {
+    group.append('circle').attr('class', 'timer-rail').attr('r', radius);
+    group.append('path').attr('class', 'timer');
+  } else if (role === 'solid') group.append('circle').attr('class', 'halo-ring').attr('r', radius);
+}
+
+function drawWords(
+  element: SVGGElement,
+  className: string,
+  { text, value, block, place }: NonNullable<NodeLook['beside']>,
+): void {
+  if (block) {
+    drawBlock(element, text, block, place);
+    return;
+  }
+  const label = select(element)
+    .append('text')
+    .attr('class', className)
+    .attr('x', place.dx)
+    .attr('y', place.dy)
+    .attr('text-anchor', place.anchor)
+    .text(text);
+  if (value) {
+    label
+      .append('tspan')
+      .attr('class', 'dst')
+      .attr('dx', text ? 2 : null)
+      .text(text ? ` ${value}` : value);
+  }
+}
+
+/** Corners of a frame about (0, 0): focus, as selection is a ring. */
+export function brackets(halfWidth: number, halfHeight: number): string {
+  const leg = Math.min(9, halfWidth * 0.6, halfHeight * 0.6);
+  const [x, y] = [halfWidth, halfHeight];
+  return [
+    `M${-x} ${-y + leg}V${-y}H${-x + leg}`,
+    `M${x - leg} ${-y}H${x}V${-y + leg}`,
+    `M${x} ${y - leg}V${y}H${x - leg}`,
+    `M${-x + leg} ${y}H${-x}V${y - leg}`,
+  ].join('');
+}

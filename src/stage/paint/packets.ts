@@ -1,0 +1,353 @@
+import type { Frame, TornPacket } from '../../run/state/types.ts';
+import { TORN_FOR } from '../../run/frames/flights.ts';
+import { insist } from '../../base/util/lazy-import.ts';
+import { glyphOf, marksOf } from '../../base/protocols/appearance.ts';
+import { isHeld, isWaiting, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
+import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
+import type { View } from '../../../workers/core/model/presentation/view.ts';
+import { drawBar, drawBatch, keyOf, type Batch } from './batches.ts';
+import type { Colours } from './colours.ts';
+import type { Density } from './density.ts';
+import { GLYPHS_MAX } from '../layout/detail.ts';
+import { angleAt, distance, nearestOn, pointAt, straightCurve, type Point } from '../layout/geometry.ts';
+import { carriedOf, outline } from './glyphs.ts';
+import { isRedundant } from '../scene/version-spread.ts';
+import type { LinkMark, Scene } from '../scene/scene.ts';
+
+/** Where a packet was drawn, for whoever points at it; with its last bit, where it is a bar. */
+export type PacketPlace = { readonly packet: PacketId; readonly x: number; readonly y: number; readonly tail?: Point };
+
+export type PacketLayer = {
+  resize(width: number, height: number): void;
+  draw(frame: Frame, scene: Scene, colours: Colours, options: PacketOptions): void;
+  /** The packet nearest to a point, if one is within `reach` px of it. */
+  at(point: Point, reach: number): PacketPlace | null;
+  placeOf(packet: PacketId): PacketPlace | null;
+};
+
+/** Beyond so many torn packets at once, they are not drawn one by one in halves. */
+const TORN_MAX = 80;
+export type PacketOptions = {
+  readonly selected: PacketId | null;
+  /** Nothing travels: a thin line tells where each packet comes from (reduced motion). */
+  readonly still: boolean;
+  /** What is shown of a node's process: whether a message tells it anything new is seen from it. */
+  readonly viewOf: (node: NodeId, process: string) => View | undefined;
+  /** Held by the pointer, wherever its link is. */
+  readonly held: { readonly packet: PacketId; readonly at: Point } | null;
+  /** Links that are being dragged. */
+  readonly lifted: ReadonlySet<LinkId>;
+  /** Those that a filter shows: all others are dimmed. Without one, null. */
+  readonly matching: ReadonlySet<PacketId> | null;
+};
+
+/** How much is taken from packets that a filter leaves out. */
+const DIMMED_BY = 0.72;
+
+/** A packet longer than this on its link is drawn as a bar (px). */
+const BAR_MIN = 2;
+
+/** @param moving the layer of links that are being dragged */
+export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, redraw: () => void): PacketLayer {
+  // Kept in plain memory: a few hundred small shapes are drawn there at once, while a graphics card emulated in
+  // software takes a hundred times as long.
+  const context = canvas.getContext('2d', { willReadFrequently: true });
+  let places: PacketPlace[] = [];
+  let size = { width: 0, height: 0, ratio: 1 };
+  let blank = true;
+  let density: Density | null = null;
+  let loading: Promise<void> | undefined;
+  const loadDensity = async (): Promise<void> => {
+    density = (await insist(() => import('./density.ts'))).mountDensity(canvas, moving);
+    redraw();
+  };
+
+  return {
+    resize(width, height) {
+      const ratio = Math.min(2, window.devicePixelRatio || 1);
+      size = { width, height, ratio };
+      density?.leave();
+      canvas.width = Math.round(width * ratio);
+      canvas.height = Math.round(height * ratio);
+    },
+    draw(frame, scene, colours, options) {
+      places = [];
+      const dense = frame.flights.length > GLYPHS_MAX;
+      const alone = frame.torn.length === 0 && !options.held;
+      const wasBlank = blank;
+      blank = alone && frame.flights.length === 0;
+      if (dense) loading ??= loadDensity();
+      else density?.leave();
+      // The browser copies a canvas that was touched, even one that shows the same afterwards.
+      if (
+        !context ||
+        (blank && wasBlank) ||
+        (dense && density?.rests(frame.flights, scene, colours, options.lifted, alone))
+      ) {
+        return;
+      }
+      context.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
+      context.clearRect(0, 0, size.width, size.height);
+      if (dense) density?.paint(context, colours);
+      else places = drawFiltered(context, frame, scene, colours, options);
+      drawTorn(context, frame.torn, scene, colours);
+      if (options.held) drawHeld(context, options.held.at, scene.glyphRadius * 1.6, colours.cut);
+      const chosen = options.selected === null ? undefined : places.find((place) => place.packet === options.selected);
+      if (chosen) drawRing(context, chosen, scene.glyphRadius * 1.9, colours.ink);
+    },
+    at: (point, reach) => nearestPlace(places, point, reach),
+    placeOf: (packet) => places.find((place) => place.packet === packet) ?? null,
+  };
+}
+
+/** Packets that a filter leaves out are drawn first, and then paled. */
+function drawFiltered(
+  context: CanvasRenderingContext2D,
+  frame: Frame,
+  scene: Scene,
+  colours: Colours,
+  options: PacketOptions,
+): PacketPlace[] {
+  const { matching } = options;
+  if (!matching) return drawGlyphs(context, frame, scene, colours, options);
+  const [shown, others] = [true, false].map((wanted) => ({
+    ...frame,
+    flights: frame.flights.filter(({ packet }) => matching.has(packet) === wanted),
+  }));
+  const behind = drawGlyphs(context, others!, scene, colours, options);
+  context.save();
+  context.setTransform(1, 0, 0, 1, 0, 0);
+  context.globalCompositeOperation = 'destination-out';
+  context.globalAlpha = DIMMED_BY;
+  context.fillRect(0, 0, context.canvas.width, context.canvas.height);
+  context.restore();
+  return [...behind, ...drawGlyphs(context, shown!, scene, colours, options)];
+}
+
+/** The place nearest to a point within reach. */
+export function nearestPlace(places: readonly PacketPlace[], point: Point, reach: number): PacketPlace | null {
+  let found: PacketPlace | null = null;
+  let least = reach;
+  for (const place of places) {
+    const away = place.tail ? nearestOn(straightCurve(place, place.tail), point).distance : distance(place, point);
+    if (away <= least) {
+      least = away;
+      found = place;
+    }
+  }
+  return found;
+}
+
+/**
+ * A fraction of a hop as a fraction of its link's curve: from rim to rim, so that no glyph lies on a node, and no
+ * farther than those who wait at its end.
+ */
+function onCurve(link: LinkMark, from: NodeId, fraction: number, radius: number): number {
+  const { curve, line } = link;
+  const inset = Math.min(0.2, radius / (Math.abs(curve.to.x - curve.from.x) + Math.abs(curve.to.y - curve.from.y) + 1));
+  const along = inset + (1 - 2 * inset) * fraction;
+  if (link.spec.ends[0] !== from) return 1 - along;
+  return line && line.at !== from ? along * line.until : along;
+}
+
+/** Where a packet is that has come so far on its hop. */
+export function placeOfHop(link: LinkMark, from: NodeId, fraction: number, radius: number): Point {
+  return placeOn(link, from, onCurve(link, from, fraction, radius));
+}
+
+/** Points of which the way along a bent link is made. */
+const WAY_STEPS = 40;
+
+/** The way along a link from one part of a hop to another, ending where the packet is drawn. */
+function wayOf(
+  link: LinkMark,
+  from: NodeId,
+  start: number,
+  end: number,
+  radius: number,
+  last: Point,
+): readonly Point[] {
+  const steps = link.curve.straight ? 1 : WAY_STEPS;
+  return [
+    ...Array.from({ length: steps }, (_, at) => placeOfHop(link, from, start + ((end - start) * at) / steps, radius)),
+    last,
+  ];
+}
+
+/** Where a packet is on its link: what comes from those who wait passes above them. */
+function placeOn(link: LinkMark, from: NodeId, along: number): Point {
+  const { x, y } = pointAt(link.curve, along);
+  const { line } = link;
+  return line?.at === from ? { x, y: y - line.above * Math.min(1, along / line.until) } : { x, y };
+}
+
+function drawGlyphs(
+  context: CanvasRenderingContext2D,
+  frame: Frame,
+  scene: Scene,
+  colours: Colours,
+  { still, held, viewOf }: PacketOptions,
+): PacketPlace[] {
+  const radius = scene.glyphRadius;
+  const { time } = frame.playhead;
+  const places: PacketPlace[] = [];
+  const batches = new Map<string, Batch>();
+  const waitingAt = new Map<string, number>();
+  const heldAt: Point[] = [];
+  for (const flight of frame.flights) {
+    const link = scene.link(flight.flight.link);
+    if (!link) continue;
+    const { from, to } = flight.flight;
+    const look = glyphOf(flight.message, flight.process);
+    const marks = marksOf(flight.message, flight.process);
+    const copy = isCopy(flight.packet);
+    const redundant = isRedundant(carriedOf(flight.process, flight.message), viewOf(to, flight.process));
+    const [come, waiting] = [positionAt(flight.flight, time), isWaiting(flight.flight, time)];
+    const head = onCurve(link, from, come.head, radius);
+    let { x, y } = placeOn(link, from, head);
+    const reversed = link.spec.ends[0] !== from;
+    const angle = angleAt(link.curve, head) + (reversed ? Math.PI : 0);
+    if (waiting) {
+      // In line for the transmitter: one behind the other, beside the link's beginning.
+      const line = `${flight.flight.link} ${from}`;
+      const before = waitingAt.get(line) ?? 0;
+      waitingAt.set(line, before + 1);
+      const aside = asideInLine(before, radius, scene, from);
+      x += Math.cos(angle + Math.PI / 2) * aside;
+      y += Math.sin(angle + Math.PI / 2) * aside;
+    }
+    if (held?.packet === flight.packet) ({ x, y } = held.at);
+    const start = reversed ? link.curve.to : link.curve.from;
+    const tail = placeOfHop(link, from, come.tail, radius);
+    const length = waiting || held?.packet === flight.packet ? 0 : distance({ x, y }, tail);
+    if (length > BAR_MIN) {
+      drawBar(context, wayOf(link, from, come.tail, come.head, radius, { x, y }), colours.hues[look.hue], radius);
+    }
+    const key = keyOf(look, marks, redundant, copy);
+    let batch = batches.get(key);
+    if (!batch) {
+      batch = { look, marks, redundant, copy, spots: [] };
+      batches.set(key, batch);
+    }
+    const comet = waiting || still ? 0 : Math.min(radius * 3.5, distance({ x, y }, start));
+    batch.spots.push({
+      x,
+      y,
+      angle,
+      comet,
+      way: still ? [start, ...wayOf(link, from, 0, come.head, radius, { x, y }).slice(1)] : null,
+    });
+    places.push(drawnAt(flight.packet, { x, y }, tail, length));
+    if (isHeld(flight.flight, time)) heldAt.push({ x, y });
+  }
+  for (const batch of batches.values()) drawBatch(context, batch, colours, radius);
+  for (const place of heldAt) drawHeld(context, place, radius * 1.6, colours.cut);
+  return places;
+}
+
+/** More packets than these in a line for a transmitter lie on each other. */
+const IN_LINE = 7;
+
+/**
+ * How far from its link a packet stands that has so many before it; in lanes no farther than its node reaches, for
+ * there the next one is near (px).
+ */
+function asideInLine(before: number, radius: number, scene: Scene, from: NodeId): number {
+  const place = (radius + 2) * Math.min(before + 1, IN_LINE);
+  const box = scene.lanes && scene.node(from)?.box;
+  return box ? Math.min(place, Math.max(radius, box.halfHeight - radius)) : place;
+}
+
+function drawnAt(packet: PacketId, { x, y }: Point, tail: Point, length: number): PacketPlace {
+  return length > BAR_MIN ? { packet, x, y, tail } : { packet, x, y };
+}
+
+/** Whether a packet is the copy of another one: its name then ends in two numbers. */
+export function isCopy(packet: PacketId): boolean {
+  return /\.\d+\.\d+$/.test(packet);
+}
+
+/** The two halves of a torn glyph: what is kept of it, how it is moved and turned. */
+const halves = [
+  {
+    edge: [
+      [-3, -3],
+      [0.4, -3],
+      [-0.08, -0.15],
+      [0.1, -0.02],
+      [0.03, 0.2],
+      [-0.4, 3],
+      [-3, 3],
+    ],
+    x: -0.24,
+    y: -0.12,
+    turn: -0.12,
+  },
+  {
+    edge: [
+      [3, -3],
+      [0.4, -3],
+      [-0.08, -0.15],
+      [0.1, -0.02],
+      [0.03, 0.2],
+      [-0.4, 3],
+      [3, 3],
+    ],
+    x: 0.24,
+    y: 0.14,
+    turn: 0.14,
+  },
+] as const;
+
+function drawTorn(
+  context: CanvasRenderingContext2D,
+  torn: readonly TornPacket[],
+  scene: Scene,
+  colours: Colours,
+): void {
+  const radius = scene.glyphRadius;
+  for (const packet of torn.slice(0, TORN_MAX)) {
+    const link = scene.link(packet.link);
+    if (!link || packet.age > TORN_FOR) continue;
+    const { x, y } = placeOfHop(link, packet.from, packet.position, radius);
+    const look = glyphOf(packet.message, packet.process);
+    const gone = packet.age / TORN_FOR;
+    for (const half of halves) {
+      context.save();
+      context.globalAlpha = 0.9 * (1 - gone);
+      context.translate(x + half.x * radius * (1 + gone * 2), y + half.y * radius * (1 + gone * 2));
+      context.rotate(half.turn * (1 + gone));
+      context.beginPath();
+      half.edge.forEach(([px, py], at) =>
+        at === 0 ? context.moveTo(px * radius, py * radius) : context.lineTo(px * radius, py * radius),
+      );
+      context.clip();
+      context.beginPath();
+      outline(context, look.shape, 0, 0, radius, 0);
+      context.fillStyle = colours.hues[look.hue];
+      context.strokeStyle = colours.hues[look.hue];
+      context.lineWidth = 1.75;
+      if (look.hollow) context.stroke();
+      else context.fill();
+      context.restore();
+    }
+  }
+}
+
+/** An arc in the colour of your hand, around what it holds. */
+function drawHeld(context: CanvasRenderingContext2D, { x, y }: Point, radius: number, cut: string): void {
+  context.strokeStyle = cut;
+  context.lineWidth = 1.75;
+  context.lineCap = 'round';
+  context.beginPath();
+  context.arc(x, y, radius, -Math.PI / 2, Math.PI * 0.9);
+  context.stroke();
+}
+
+function drawRing(context: CanvasRenderingContext2D, { x, y }: Point, radius: number, ink: string): void {
+  context.strokeStyle = ink;
+  context.lineWidth = 1.75;
+  context.beginPath();
+  context.arc(x, y, radius, 0, 2 * Math.PI);
+  context.stroke();
+}

@@ -1,0 +1,112 @@
+import { select, zoomIdentity, type ZoomTransform } from 'd3';
+import type { Scene } from '../scene/scene.ts';
+
+/** Marks in a group: drawing them anew takes a few ms. */
+const SIZE = 250;
+
+type Portion<Mark> = {
+  readonly group: SVGGElement;
+  elements: SVGGElement[];
+  marks: readonly Mark[];
+  /** Where the camera stood when they were drawn. */
+  camera: ZoomTransform;
+};
+
+/**
+ * The marks of a layer, in groups. Where the camera has moved, thousands of marks are not drawn anew at once: a group
+ * that waits for its turn is moved as a whole meanwhile, so that everything stands where it belongs all the time.
+ */
+export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
+  private readonly layer: SVGGElement;
+  private readonly create: (mark: Mark) => SVGGElement;
+  private readonly list: Portion<Mark>[] = [];
+  private readonly places = new Map<string, number>();
+  private camera = zoomIdentity;
+  private drawMark: (element: SVGGElement, mark: Mark) => void = () => {};
+
+  constructor(layer: SVGGElement, create: (mark: Mark) => SVGGElement) {
+    this.layer = layer;
+    this.create = create;
+  }
+
+  /** Makes elements for these marks, and keeps those that are there. */
+  join(marks: readonly Mark[], { camera }: Scene): void {
+    const count = Math.max(1, Math.ceil(marks.length / SIZE));
+    while (this.list.length < count) {
+      this.list.push({ group: select(this.layer).append('g').node()!, elements: [], marks: [], camera });
+    }
+    for (const { group } of this.list.splice(count)) group.remove();
+    this.list.forEach((portion, at) => {
+      const own = marks.slice(at * SIZE, (at + 1) * SIZE);
+      if (own.length === portion.marks.length && own.every((mark, index) => mark === portion.marks[index])) return;
+      portion.marks = own;
+      own.forEach(({ spec }, index) => this.places.set(spec.id, at * SIZE + index));
+      portion.elements = select(portion.group)
+        .selectChildren<SVGGElement, Mark>()
+        .data(own, (mark) => mark.spec.id)
+        .join((enter) => enter.append(this.create))
+        .nodes();
+    });
+  }
+
+  /**
+   * Draws each mark; those that the camera has moved until the time is up, and at least one group of them.
+   * @param touched the only marks that can look otherwise than before, by their ids; null: all of them
+   * @param until on the clock of `performance.now`
+   */
+  draw(
+    { camera }: Scene,
+    touched: ReadonlySet<string> | null,
+    until: number,
+    draw: (element: SVGGElement, mark: Mark) => void,
+  ): void {
+    this.camera = camera;
+    this.drawMark = draw;
+    if (touched) for (const id of touched) this.drawOne(id);
+    else for (const portion of this.list) if (portion.camera === camera) this.drawPortion(portion);
+    this.catchUp(until);
+    for (const portion of this.list) {
+      if (portion.camera !== camera) portion.group.setAttribute('transform', fromTo(portion.camera, camera));
+    }
+  }
+
+  /** Draws more of what waits since the last time, in the same way. */
+  catchUp(until: number): void {
+    for (const portion of this.list) {
+      if (portion.camera === this.camera) continue;
+      this.drawPortion(portion);
+      portion.group.removeAttribute('transform');
+      portion.camera = this.camera;
+      if (performance.now() > until) return;
+    }
+  }
+
+  /** Whether some marks wait to be drawn anew. */
+  get late(): boolean {
+    return this.list.some(({ camera }) => camera !== this.camera);
+  }
+
+  private drawOne(id: string): void {
+    const at = this.places.get(id) ?? -1;
+    const portion = this.list[Math.floor(at / SIZE)];
+    const [element, mark] = [this.element(at), portion?.marks[at % SIZE]];
+    if (element && mark && portion?.camera === this.camera) this.drawMark(element, mark);
+  }
+
+  private drawPortion({ elements, marks }: Portion<Mark>): void {
+    elements.forEach((element, at) => {
+      const mark = marks[at];
+      if (mark) this.drawMark(element, mark);
+    });
+  }
+
+  element(index: number): SVGGElement | undefined {
+    return this.list[Math.floor(index / SIZE)]?.elements[index % SIZE];
+  }
+}
+
+/** Moves what one camera has placed to where another one sees it. */
+function fromTo(from: ZoomTransform, to: ZoomTransform): string {
+  const scale = to.k / from.k;
+  return `translate(${to.x - scale * from.x} ${to.y - scale * from.y}) scale(${scale})`;
+}

@@ -1,0 +1,118 @@
+/**
+ * Outlines around those who have answered somebody, or who belong together: two majorities, or two areas, overlap where
+ * they share a member.
+ */
+import { polygonArea, polygonHull, select } from 'd3';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { translate } from '../../base/i18n/text.ts';
+import type { Frame } from '../../run/state/types.ts';
+import type { Point } from '../layout/geometry.ts';
+import type { DrawnLayer } from './lazy-layer.ts';
+
+/** Between the outline and the discs that it surrounds (px): that of a quorum passes between a disc and its words. */
+const MARGIN = { group: 18, quorum: 6 };
+/** Between the outline and its name (px). */
+const NAME_GAP = 6;
+/** Chips lie over the stage down to here: a name there stands so much lower, inside its outline (px). */
+const CHIPS = 50;
+const INSIDE = 24;
+
+/** `name`: what is written beside the outline. */
+type Quorum = { readonly of: string; readonly members: readonly NodeId[]; readonly name?: string };
+
+/** Who has been answered, and by whom; one answer makes no set. */
+function quorumsIn(frame: Frame): readonly Quorum[] {
+  return frame.nodes.flatMap(({ spec, up, processes }) =>
+    processes.flatMap(({ view: { quorum = [] } }) =>
+      up && quorum.length > 1 ? [{ of: spec.id, members: quorum }] : [],
+    ),
+  );
+}
+
+/** Groups by their names, each with its nodes, whether they are up or not. */
+function groupsIn(frame: Frame): readonly Quorum[] {
+  const members = new Map<string, NodeId[]>();
+  for (const { spec, processes } of frame.nodes) {
+    for (const { view } of processes) {
+      for (const { key, args } of view.groups ?? []) {
+        const name = translate(key, args);
+        members.set(name, [...(members.get(name) ?? []), spec.id]);
+      }
+    }
+  }
+  return [...members].map(([name, nodes]) => ({ of: name, members: nodes, name }));
+}
+
+/** Where the name of a group stands: above its topmost node, the left one of several. */
+function nameAt(places: readonly Point[], distance: number): Point {
+  const top = places.reduce((best, place) =>
+    place.y < best.y || (place.y === best.y && place.x < best.x) ? place : best,
+  );
+  const above = top.y - distance - NAME_GAP;
+  return { x: top.x, y: above < CHIPS ? above + INSIDE : above };
+}
+
+/** A closed line at this distance around some places: straight beside them, round at the corners. */
+export function outlineAround(places: readonly Point[], distance: number): string {
+  const points = places.map(({ x, y }): [number, number] => [x, y]);
+  const hull = polygonHull(points) ?? points;
+  const corners = polygonArea(hull) > 0 ? hull.toReversed() : hull;
+  const sides = corners.map((from, at) => {
+    const to = corners[(at + 1) % corners.length]!;
+    const length = Math.hypot(to[0] - from[0], to[1] - from[1]) || 1;
+    const [x, y] = [((to[1] - from[1]) / length) * distance, (-(to[0] - from[0]) / length) * distance];
+    return [from[0] + x, from[1] + y, to[0] + x, to[1] + y].map((value) => value.toFixed(1)) as [
+      string,
+      string,
+      string,
+      string,
+    ];
+  });
+  const round = `A${distance} ${distance} 0 0 1`;
+  return (
+    sides
+      .map(
+        ([fromX, fromY, toX, toY], at) =>
+          `${at === 0 ? `M${fromX} ${fromY}` : `${round} ${fromX} ${fromY}`}L${toX} ${toY}`,
+      )
+      .join('') + `${round} ${sides[0]![0]} ${sides[0]![1]}z`
+  );
+}
+
+/** Draws them under the links. */
+export function mountQuorums(svg: SVGSVGElement): DrawnLayer {
+  const group = select(svg).insert('g', 'g').attr('aria-hidden', 'true');
+  let written = '';
+  return {
+    draw(scene, frame) {
+      const shapes = [...quorumsIn(frame), ...groupsIn(frame)].flatMap(({ of, members, name }) => {
+        const marks = members.flatMap((member) => scene.node(member) ?? []);
+        if (marks.length < 2) return [];
+        const distance =
+          Math.max(...marks.map(({ box }) => box.halfWidth)) + (name === undefined ? MARGIN.quorum : MARGIN.group);
+        const places = marks.map(({ box }) => box);
+        return [{ of, path: outlineAround(places, distance), name: name ?? '', at: nameAt(places, distance) }];
+      });
+      const next = JSON.stringify(shapes);
+      if (next === written) return;
+      written = next;
+      group
+        .selectAll<SVGPathElement, (typeof shapes)[number]>('path')
+        .data(shapes, ({ of }) => of)
+        .join('path')
+        .attr('class', (_shape, at) => (at % 2 === 0 ? 'quorum' : 'quorum other'))
+        .attr('d', ({ path }) => path);
+      group
+        .selectAll<SVGTextElement, (typeof shapes)[number]>('text')
+        .data(
+          shapes.filter(({ name }) => name !== ''),
+          ({ of }) => of,
+        )
+        .join('text')
+        .attr('class', 'quorumname')
+        .attr('x', ({ at }) => at.x)
+        .attr('y', ({ at }) => at.y)
+        .text(({ name }) => name);
+    },
+  };
+}

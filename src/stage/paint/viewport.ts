@@ -1,0 +1,68 @@
+import type { Arrangement } from '../arrangement.ts';
+import { mountCamera, type Camera } from './camera.ts';
+import { BOXED_MAX } from '../layout/detail.ts';
+import type { PacketLayer } from './packets.ts';
+import type { Painter } from './painter.ts';
+
+export type Viewport = {
+  readonly camera: Camera;
+  /** Takes up the size of the stage, if it is another. */
+  readonly resize: () => void;
+  readonly stop: () => void;
+};
+
+/** Keeps what is drawn in step with the camera and with the size of the stage. */
+export function mountViewport(
+  root: HTMLElement,
+  arrangement: Arrangement,
+  packets: PacketLayer,
+  painter: Painter,
+): Viewport {
+  let resizing = false;
+  let later: ReturnType<typeof setTimeout> | undefined;
+  const placeAnew = (): void => {
+    // All that a new size brings is drawn once.
+    if (resizing) return;
+    arrangement.place();
+    painter.redraw();
+  };
+  const camera = mountCamera(root, {
+    moving() {
+      painter.wait();
+      arrangement.followCamera();
+    },
+    moved: placeAnew,
+  });
+
+  function resize(): void {
+    const { clientWidth: width, clientHeight: height } = root;
+    const before = arrangement.size;
+    if (width === 0 || height === 0 || (width === before.width && height === before.height)) return;
+    const [wasFitted, showedAll] = [camera.fitted, arrangement.showsAll];
+    arrangement.size = { width, height };
+    resizing = true;
+    packets.resize(width, height);
+    camera.resize(width, height);
+    if (wasFitted || (showedAll && !arrangement.showsAll)) arrangement.fit();
+    resizing = false;
+    placeAnew();
+  }
+
+  const sizes = new ResizeObserver(() => {
+    clearTimeout(later);
+    // To put a thousand marks elsewhere is a task of its own; the browser finishes the picture that it is making
+    // before.
+    if (arrangement.scene.nodes.length > BOXED_MAX) later = setTimeout(resize);
+    else resize();
+  });
+  sizes.observe(root);
+  return {
+    camera,
+    resize,
+    stop() {
+      clearTimeout(later);
+      sizes.disconnect();
+      camera.destroy();
+    },
+  };
+}

@@ -1,0 +1,105 @@
+import type { NodeAt } from '../../run/state/types.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { capital } from '../../base/i18n/format.ts';
+import { currentLanguage, translate } from '../../base/i18n/text.ts';
+import type { SearchView } from '../overlays/search/kit.ts';
+import type { Detail } from '../layout/detail.ts';
+import type { Looks } from './appearance.ts';
+import { roleOf, roleText, type Block } from './roles.ts';
+import { saysOf } from './node-status.ts';
+import type { NodeMark } from './scene.ts';
+
+/** Letters that fit into the discs of a column, where these are not many. */
+const SHORT_LABEL = 4;
+/** Smaller discs stand so close that there is no room for labels between them (px). */
+const CROWDED = 11;
+/** On a small stage a node says so much beside its label (letters). */
+const SHORT_BADGE = 5;
+
+/** What a node's words are, before it is known where there is room for them. */
+export type NodeWords = { readonly text: string; readonly value: string; readonly block: Block | null };
+
+/** Finds what is written beside nodes. */
+export class Words {
+  private readonly looks: Looks;
+  private readonly blocks = new Map<NodeId, { readonly at: NodeAt; readonly key: string; readonly block: Block }>();
+
+  constructor(looks: Looks) {
+    this.looks = looks;
+  }
+
+  /** The words beside a node, if any are to be seen. */
+  of(node: NodeMark, detail: Detail): NodeWords | null {
+    const { id } = node.spec;
+    const at = this.looks.nodeAt(id);
+    if (at && node.inside && node.outline === 'disc') return this.ofRole(at, detail);
+    const { search, attention } = this.looks;
+    if (attention.lanes) return this.inLane(node, at, detail);
+    return search?.costSize ? onFace(id, search) : this.plain(node, detail);
+  }
+
+  /** Its name, and how far it is or what it says of itself. */
+  private plain(node: NodeMark, detail: Detail): NodeWords | null {
+    const { id, label, name } = node.spec;
+    const distance = this.looks.search?.distance(id) ?? this.looks.distanceTo(id);
+    const badge = node.outline === 'disc' ? undefined : this.looks.badgeOf(id);
+    const value = String(distance ?? badge ?? '');
+    const text = node.inside ? (name === undefined || name === label ? '' : name) : label;
+    const isShort = distance === undefined && value.length <= SHORT_BADGE;
+    // Beside a label, the 0 of the root would read as a part of it.
+    const shown = detail === 'compact' && !isShort && (distance === 0 || !this.looks.isLookedAt(id)) ? '' : value;
+    return text || shown ? { text, value: shown, block: null } : null;
+  }
+
+  /**
+   * In lanes what waits at a box is written there; of others what they say, and a label without room inside: a short
+   * one where it is looked at, as others of its length fit.
+   */
+  private inLane(node: NodeMark, at: NodeAt | undefined, detail: Detail): NodeWords | null {
+    const { id, label } = node.spec;
+    const text =
+      node.inside || (label.length <= SHORT_LABEL && node.disc < CROWDED && !this.looks.isLookedAt(id)) ? '' : label;
+    // Who has queues has them beside it, with what is said of them.
+    const hasQueues = node.outline === 'frame' || at?.processes.some(({ view }) => view.queues !== undefined);
+    // On a small stage the lines to their tickets tell enough of those who only wait.
+    const isTold =
+      detail !== 'full' &&
+      !roleOf(at) &&
+      !this.looks.isLookedAt(id) &&
+      at?.processes.some(({ view }) => view.ticket !== undefined);
+    const value =
+      at?.up && node.outline !== 'box' && !hasQueues && !isTold
+        ? saysOf(at, this.looks.names) || (this.looks.badgeOf(id) ?? '')
+        : '';
+    return text || value ? { text, value, block: null } : null;
+  }
+
+  /** A role, with the log and a few words below it; on a small stage only a role that stands out. */
+  private ofRole(at: NodeAt, detail: Detail): NodeWords | null {
+    if (!at.up) return { text: capital(translate('stage.node.crashed')), value: '', block: null };
+    const role = roleOf(at);
+    if (!role) return null;
+    const text = capital(roleText(role.name));
+    if (detail === 'full') return { text, value: '', block: this.blockOf(at) };
+    return role.look.look === 'open' ? null : { text, value: '', block: null };
+  }
+
+  /** The same object until something in it changes. */
+  private blockOf(at: NodeAt): Block {
+    const { id } = at.spec;
+    const weak = this.looks.isPowerless(id);
+    const key = `${weak} ${currentLanguage()}`;
+    const last = this.blocks.get(id);
+    if (last?.at === at && last.key === key) return last.block;
+    const strip = at.processes.findLast(({ view }) => view.strip !== undefined)?.view.strip ?? null;
+    const block: Block = { strip, says: weak ? translate('stage.node.powerless') : saysOf(at, this.looks.names) };
+    this.blocks.set(id, { at, key, block });
+    return block;
+  }
+}
+
+/** A node that has its distance written in it. */
+function onFace(id: NodeId, search: SearchView): NodeWords | null {
+  const text = search.tag(id);
+  return text ? { text, value: '', block: null } : null;
+}

@@ -1,0 +1,205 @@
+import type { Frame, LinkAt, NodeAt, Selection } from '../../run/state/types.ts';
+import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
+import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
+import { currentLanguage } from '../../base/i18n/text.ts';
+import { cutOf } from '../../run/frames/connection.ts';
+import { ById } from './by-id.ts';
+import { labelsIn } from './node-status.ts';
+import { islandsOf, powerless, type Islands } from './islands.ts';
+import type { LaneView } from '../lanes/kit.ts';
+import type { SearchView } from '../overlays/search/kit.ts';
+
+/** What somebody looks at, beyond what the run says. */
+export type Attention = {
+  readonly selection: Selection | null;
+  readonly hover: Selection | null;
+  /** What has the keyboard. */
+  readonly focus: Selection | null;
+  /** Links that the thing being pointed at would cut. */
+  readonly preview: ReadonlySet<LinkId>;
+  /** The nodes that what is broken just now is about; null where nothing is. */
+  readonly culprits: ReadonlySet<NodeId> | null;
+  /** What happens on the lanes; null where there are none. */
+  readonly lanes: LaneView | null;
+  /** The search that is drawn over the network; null where there is none. */
+  readonly search: SearchView | null;
+  /** Whether what the current event changed wears an outline (reduced motion). */
+  readonly outlineChanged: boolean;
+};
+
+type Tree = Extract<Panel, { kind: 'tree' }>;
+
+/** The shortest-path tree that the watched node shows, if it shows one. */
+function treeOf(panels: Frame['panels']): Tree | null {
+  for (const { panels: list } of panels) for (const panel of list) if (panel.kind === 'tree') return panel;
+  return null;
+}
+
+const noPanels: Frame['panels'] = [];
+const nobody: Attention = {
+  selection: null,
+  hover: null,
+  focus: null,
+  preview: new Set(),
+  culprits: null,
+  lanes: null,
+  search: null,
+  outlineChanged: false,
+};
+
+/** What the run says and what somebody looks at, found by id: all looks of nodes and links follow from it. */
+export class Looks {
+  attention: Attention = nobody;
+  /** Goes up when anything has changed that the looks of all nodes depend on: then each is looked at again. */
+  epoch = 0;
+  /** Nodes of which the run says something else, until they are drawn. */
+  readonly changed = new Set<NodeId>();
+  readonly names = labelsIn((id) => this.nodeAt(id));
+  private shared: readonly unknown[] = [];
+  private frame: Frame | null = null;
+  private tree: {
+    readonly panels: Frame['panels'];
+    readonly links: ReadonlySet<LinkId>;
+    readonly distances: ReadonlyMap<NodeId, number>;
+    readonly root: NodeId | null;
+  } | null = null;
+  private readonly nodes = new ById<NodeAt>();
+  private readonly links = new ById<LinkAt>();
+  private cuts: ReadonlyMap<NodeId, number> = new Map();
+  private standing: {
+    readonly nodes: Frame['nodes'];
+    readonly links: Frame['links'];
+    readonly islands: Islands | null;
+    readonly powerless: readonly NodeId[];
+  } | null = null;
+
+  update(frame: Frame, attention: Attention): void {
+    if (this.frame?.links !== frame.links) this.cuts = countCuts(frame.links);
+    this.frame = frame;
+    this.attention = attention;
+    const { selection } = attention;
+    const shared = [currentLanguage(), attention.search?.search];
+    if (shared.some((part, at) => part !== this.shared[at])) this.epoch += 1;
+    this.shared = shared;
+    for (const { spec } of this.nodes.update(frame.nodes)) this.changed.add(spec.id);
+    this.links.update(frame.links);
+    if (this.standing?.nodes !== frame.nodes || this.standing.links !== frame.links) {
+      const islands = islandsOf(frame.nodes, frame.links);
+      this.standing = {
+        nodes: frame.nodes,
+        links: frame.links,
+        islands,
+        powerless: powerless(frame.nodes, frame.links),
+      };
+    }
+    // What is shown of a packet's sender is no choice of that node.
+    const panels = selection?.kind === 'packet' ? noPanels : frame.panels;
+    if (this.tree?.panels !== panels) {
+      // A search that is drawn over the whole network tells more than a tree.
+      const tree = attention.search ? null : treeOf(panels);
+      this.tree = {
+        panels,
+        links: new Set(tree?.links),
+        distances: new Map(tree?.settled.map(({ node, distance }) => [node, distance])),
+        root: tree?.root ?? null,
+      };
+    }
+  }
+
+  get selectedNode(): NodeId | null {
+    return this.attention.selection?.kind === 'node' ? this.attention.selection.id : null;
+  }
+
+  get root(): NodeId | null {
+    return this.tree?.root ?? null;
+  }
+
+  /** How the voters of a cluster lie apart; null where nobody votes. */
+  get islands(): Islands | null {
+    return this.standing?.islands ?? null;
+  }
+
+  /** Whether anything is cut, or parts of a cluster cannot reach each other. */
+  get apart(): boolean {
+    return this.cuts.size > 0 || (this.islands?.list.length ?? 0) > 1;
+  }
+
+  nodeAt(id: NodeId): NodeAt | undefined {
+    return this.nodes.get(id);
+  }
+
+  linkAt(id: LinkId): LinkAt | undefined {
+    return this.links.get(id);
+  }
+
+  /** How many links of a node are cut. */
+  cutsAt(id: NodeId): number {
+    return this.cuts.get(id) ?? 0;
+  }
+
+  /** How far a node is from the root of the tree that is drawn. */
+  distanceTo(id: NodeId): number | undefined {
+    return this.tree?.distances.get(id);
+  }
+
+  /** Whether a node is among so few of its cluster that they can decide nothing. */
+  isPowerless(id: NodeId): boolean {
+    return this.standing?.powerless.includes(id) ?? false;
+  }
+
+  /** Whether the current event changed something at a node and this is to be outlined. */
+  isChanged(id: NodeId): boolean {
+    return this.attention.outlineChanged && this.frame?.current?.node === id;
+  }
+
+  onTree(link: LinkId): boolean {
+    return this.tree?.links.has(link) ?? false;
+  }
+
+  /** A shortest path leads over it, as far as is known. */
+  isOnWay(link: LinkId): boolean {
+    return this.onTree(link) || ['shortest', 'best'].includes(this.search?.classOfLink(link) ?? '');
+  }
+
+  /** The search that is drawn over the network. */
+  get search(): SearchView | null {
+    return this.attention.search;
+  }
+
+  /** Who looks at a node or link, and how. */
+  attentionTo(
+    kind: 'node' | 'link',
+    id: string,
+  ): { readonly selected: boolean; readonly focused: boolean; readonly lit: boolean } {
+    const { selection, focus, hover } = this.attention;
+    return { selected: isOf(selection, kind, id), focused: isOf(focus, kind, id), lit: isOf(hover, kind, id) };
+  }
+
+  /** The ids of what is selected, pointed at or has the keyboard. */
+  get lookedAt(): readonly string[] {
+    const { selection, focus, hover } = this.attention;
+    return [selection, hover, focus].flatMap((each) => (each ? [each.id] : []));
+  }
+
+  isLookedAt(id: NodeId): boolean {
+    const { selection, focus, hover } = this.attention;
+    return isOf(selection, 'node', id) || isOf(hover, 'node', id) || isOf(focus, 'node', id);
+  }
+
+  badgeOf(id: NodeId): string | undefined {
+    return this.nodeAt(id)?.processes.findLast(({ view }) => view.badge !== undefined)?.view.badge;
+  }
+}
+
+function countCuts(links: readonly LinkAt[]): ReadonlyMap<NodeId, number> {
+  const counts = new Map<NodeId, number>();
+  for (const { spec, state } of links) {
+    if (!cutOf(state)) continue;
+    for (const end of new Set(spec.ends)) counts.set(end, (counts.get(end) ?? 0) + 1);
+  }
+  return counts;
+}
+
+function isOf(selection: Selection | null, kind: Selection['kind'], id: string): boolean {
+  return selection?.kind === kind && selection.id === id;
+}

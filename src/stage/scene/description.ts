@@ -1,0 +1,53 @@
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { LaneView } from '../lanes/kit.ts';
+
+/** What the words around the drawing need to know of it. */
+export type StageDescription = {
+  /** Whether anything spreads through the network by versions. */
+  readonly spreads: boolean;
+  /** The root of the tree that is drawn heavy. */
+  readonly root: NodeId | null;
+  readonly empty: boolean;
+  /** Whether a majority of some nodes decides. */
+  readonly cluster: boolean;
+  /** Whether a search is drawn step by step. */
+  readonly searches: boolean;
+  /** Whether nodes tell of each other. */
+  readonly hears: boolean;
+  /** What is to be seen on lanes; null where there are none. */
+  readonly lanes: LanesDescription | null;
+};
+
+export type LanesDescription = {
+  /** Somebody waits in a line, or may. */
+  readonly waits: boolean;
+  /** Somebody chooses among several lanes. */
+  readonly chooses: boolean;
+  /** A balancer has looked at servers that it did not take. */
+  readonly looksAround: boolean;
+  /** Somebody watches a ticket. */
+  readonly watches: boolean;
+};
+
+/** Tells what is drawn whenever that has changed. What was once to be seen on the lanes stays explained. */
+export function describer(
+  described: (description: StageDescription) => void,
+): (seen: Omit<StageDescription, 'lanes'>, lanes: LaneView | null) => void {
+  let last = '';
+  let chooses = false;
+  let looksAround = false;
+  let watches = false;
+  return (seen, lanes) => {
+    chooses ||= lanes?.chooses ?? false;
+    looksAround ||= lanes?.looksAround ?? false;
+    watches ||= lanes?.watches ?? false;
+    const description: StageDescription = {
+      ...seen,
+      lanes: lanes && { waits: lanes.waits, chooses, looksAround, watches },
+    };
+    const next = JSON.stringify(description);
+    if (next === last) return;
+    last = next;
+    described(description);
+  };
+}

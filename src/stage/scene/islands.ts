@@ -1,0 +1,181 @@
+import type { LinkAt, NodeAt } from '../../run/state/types.ts';
+import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
+import type { View } from '../../../workers/core/model/presentation/view.ts';
+import { kindOfNode, leads, termOf } from '../../base/protocols/appearance.ts';
+import { CutLinks, joins, partsOf } from '../../run/frames/connection.ts';
+
+/** Voters that can reach each other. */
+export type Island = {
+  /** In the order of the network. */
+  readonly voters: readonly NodeId[];
+  /** How many of them are running. */
+  readonly up: number;
+  readonly majority: boolean;
+};
+
+/** Groups of voters, of each of which a majority has to agree: one, or two while the voters are being replaced. */
+export type Voters = readonly (readonly NodeId[])[];
+
+/** How the voters of a cluster lie apart. */
+export type Islands = {
+  /** How many decide together. */
+  readonly voters: number;
+  /** So many of them make a majority: ⌊n / 2⌋ + 1, of the larger group where there are two. */
+  readonly majority: number;
+  /** In the order of their first voters; those in which nobody runs are left out. */
+  readonly list: readonly Island[];
+  readonly of: ReadonlyMap<NodeId, Island>;
+};
+
+/** The network as far as islands depend on it. */
+type Ground = {
+  readonly nodes: readonly NodeId[];
+  /** Whether something that is sent to this node goes on from it, or may begin and end there. */
+  readonly carries: (node: NodeId) => boolean;
+  readonly up: (node: NodeId) => boolean;
+  readonly whole: readonly LinkSpec[];
+  readonly voters: Voters;
+};
+
+/**
+ * The islands of a picture; null where no majority decides.
+ * @param voters those whose majority decides: where nothing is said, as the node has them that is furthest ahead
+ */
+export function islandsOf(
+  nodes: readonly NodeAt[],
+  links: readonly LinkAt[],
+  voters = votersOf(nodes),
+): Islands | null {
+  if (new Set(voters.flat()).size < 2) return null;
+  const at = new Map(nodes.map((node) => [node.spec.id, node]));
+  return islandsOn({
+    nodes: nodes.map(({ spec }) => spec.id),
+    carries: carriesIn(at),
+    up: (node) => at.get(node)?.up ?? false,
+    whole: links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
+    voters,
+  });
+}
+
+/** Nothing passes through an end, such as a client, from one server to another. */
+function carriesIn(at: ReadonlyMap<NodeId, NodeAt>): (id: NodeId) => boolean {
+  return (id) => {
+    const node = at.get(id);
+    return node === undefined || !kindOfNode(node.processes).end;
+  };
+}
+
+/** Who decides, as the node says that is furthest ahead. */
+function votersOf(nodes: readonly NodeAt[]): Voters {
+  let voters: Voters = [];
+  let furthest = -Infinity;
+  for (const { processes } of nodes) {
+    for (const shown of processes) {
+      const { view } = shown;
+      const term = termOf(shown) ?? 0;
+      if (!view.voters || term <= furthest) continue;
+      furthest = term;
+      voters = votersIn(view);
+    }
+  }
+  return voters;
+}
+
+function votersIn({ voters = [], votersOld }: View): Voters {
+  return votersOld ? [voters, votersOld] : [voters];
+}
+
+/** A majority is ⌊n / 2⌋ + 1, in each group by itself. */
+function haveMajority(running: readonly NodeId[], voters: Voters): boolean {
+  return voters.every((group) => group.filter((node) => running.includes(node)).length > Math.floor(group.length / 2));
+}
+
+function islandsOn({ nodes, carries, up, whole, voters }: Ground): Islands {
+  const deciding = new Set(voters.flat());
+  const passing = nodes.filter((node) => up(node) && carries(node));
+  const parts = partsOf(passing, whole);
+  const partOf = new Map(passing.map((node, at) => [node, parts[at]!]));
+  // A machine that is down passes nothing on, and lies with whoever could reach it.
+  const reach = (down: NodeId): number => {
+    const beside = whole.flatMap(({ ends: [a, b] }) => partOf.get(a === down ? b : b === down ? a : '') ?? []);
+    return Math.min(...beside);
+  };
+  const groups = new Map<number, NodeId[]>();
+  for (const node of nodes) {
+    if (!deciding.has(node) || !carries(node)) continue;
+    const part = partOf.get(node) ?? reach(node);
+    groups.set(part, [...(groups.get(part) ?? []), node]);
+  }
+  const list = [...groups.values()].flatMap((voting): Island[] => {
+    const running = voting.filter(up);
+    return running.length === 0
+      ? []
+      : [{ voters: voting, up: running.length, majority: haveMajority(running, voters) }];
+  });
+  const place = new Map(nodes.map((node, index) => [node, index]));
+  list.sort((a, b) => (place.get(a.voters[0] ?? '') ?? 0) - (place.get(b.voters[0] ?? '') ?? 0));
+  const majority = Math.floor(Math.max(...voters.map((group) => group.length)) / 2) + 1;
+  return {
+    voters: deciding.size,
+    majority,
+    list,
+    of: new Map(list.flatMap((island) => island.voters.map((node) => [node, island] as const))),
+  };
+}
+
+/** Nodes that lead without a majority in reach, of the voters that they know themselves. */
+export function powerless(nodes: readonly NodeAt[], links: readonly LinkAt[]): readonly NodeId[] {
+  return nodes
+    .filter((node) => {
+      const voters = node.up ? votersKnownTo(node) : null;
+      const islands = voters && islandsOf(nodes, links, voters);
+      return islands?.of.get(node.spec.id)?.majority === false;
+    })
+    .map(({ spec }) => spec.id);
+}
+
+/** Whose majority a leader needs, as far as it knows; null where the node leads nobody. */
+function votersKnownTo({ processes }: NodeAt): Voters | null {
+  const view = processes.find(leads)?.view;
+  return view?.voters ? votersIn(view) : null;
+}
+
+/**
+ * Since when a node has had no majority in reach: what was done to the network up to now is gone through again.
+ * @returns the time of the action that took it; null where none of them did.
+ */
+export function withoutMajoritySince(
+  node: NodeId,
+  nodes: readonly NodeAt[],
+  links: readonly LinkAt[],
+  done: readonly AddressedIntervention[],
+  now: Nanoseconds,
+): Nanoseconds | null {
+  const at = new Map(nodes.map((each) => [each.spec.id, each]));
+  const leader = at.get(node);
+  const voters = (leader && votersKnownTo(leader)) ?? votersOf(nodes);
+  const cuts = new CutLinks(links.map(({ spec }) => spec));
+  const down = new Set<NodeId>();
+  let since: Nanoseconds | null = null;
+  for (const {
+    at: { time },
+    do: action,
+  } of done) {
+    if (time > now) break;
+    if (action.kind === 'crash') down.add(action.node);
+    else if (action.kind === 'restart') down.delete(action.node);
+    else if (!cuts.do(action)) continue;
+    const islands = islandsOn({
+      nodes: nodes.map(({ spec }) => spec.id),
+      carries: carriesIn(at),
+      up: (id) => !down.has(id),
+      whole: links.filter(({ spec }) => cuts.joins(spec.id)).map(({ spec }) => spec),
+      voters,
+    });
+    if (islands.of.get(node)?.majority ?? false) since = null;
+    else since ??= time;
+  }
+  return since;
+}

@@ -1,0 +1,121 @@
+import type { LinkState } from '../../../workers/core/model/event.ts';
+import type { LinkId } from '../../../workers/core/model/topology.ts';
+import { isolated } from '../../base/i18n/isolate.ts';
+import { currentLanguage, translate } from '../../base/i18n/text.ts';
+import { classes } from './classes.ts';
+import { cutOf } from '../../run/frames/connection.ts';
+import type { LaneRole } from '../lanes/choices.ts';
+import type { LinkLook } from '../paint/links.ts';
+import type { Looks } from './appearance.ts';
+import type { LinkMark } from './scene.ts';
+
+/** What a link's look follows from. */
+type LinkFacts = {
+  readonly state: LinkState | undefined;
+  readonly selected: boolean;
+  readonly focused: boolean;
+  readonly lit: boolean;
+  readonly preview: boolean;
+  readonly tree: boolean;
+  /** It leads to a client. */
+  readonly faint: boolean;
+  readonly lane: LaneRole | null;
+  readonly search: string;
+  readonly language: string;
+};
+
+function sameFacts(a: LinkFacts, b: LinkFacts): boolean {
+  for (const name in a) if (a[name as keyof LinkFacts] !== b[name as keyof LinkFacts]) return false;
+  return true;
+}
+
+/** Finds how links look, besides their places. What has not changed is the same object as before. */
+export class LinkLooks {
+  private readonly looks: Looks;
+  private readonly known = new Map<
+    LinkId,
+    { readonly key: string; readonly look: LinkLook; readonly link: LinkMark; readonly facts: LinkFacts }
+  >();
+
+  constructor(looks: Looks) {
+    this.looks = looks;
+  }
+
+  of(link: LinkMark, opening: (id: LinkId) => boolean): LinkLook {
+    const { id } = link.spec;
+    const last = this.known.get(id);
+    const facts = this.factsOf(link);
+    if (last?.link === link && sameFacts(last.facts, facts)) return last.look;
+    const { state, lane, search, ...flags } = facts;
+    const cut = state ? cutOf(state) : null;
+    const costs = state?.directions.map((direction) => direction.cost) ?? [];
+    const lossy = state?.directions.some((direction) => direction.loss > 0) ?? false;
+    const key = JSON.stringify([endsOf(link), cut, costs, lossy, lane, search, flags]);
+    const look: LinkLook =
+      last?.key === key
+        ? last.look
+        : {
+            className: classes('ln', lane ?? '', search, {
+              tree: facts.tree,
+              lossy,
+              faint: facts.faint,
+              lit: facts.lit,
+              preview: facts.preview,
+              cut: cut !== null,
+              sel: facts.selected,
+            }),
+            name: [nameOfLink(link, cut, costs), ...(lane ? [translate(`stage.lane.${lane}`)] : [])].join(
+              translate('stage.separator'),
+            ),
+            cut: cut?.at ?? null,
+            oneWay: cut?.oneWay ?? null,
+            selected: facts.selected,
+            focused: facts.focused,
+            opening: cut !== null && opening(id),
+          };
+    this.known.set(id, { key, look, link, facts });
+    return look;
+  }
+
+  private factsOf(link: LinkMark): LinkFacts {
+    const {
+      spec: { id },
+      ends,
+    } = link;
+    const { looks } = this;
+    return {
+      state: looks.linkAt(id)?.state,
+      ...looks.attentionTo('link', id),
+      preview: looks.attention.preview.has(id),
+      tree: looks.search ? false : looks.onTree(id),
+      search: looks.search?.classOfLink(id) ?? '',
+      // What clients say and hear is not what holds a cluster together.
+      faint:
+        ends.some(({ kind }) => kind.end) &&
+        (looks.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc')),
+      lane: looks.attention.lanes?.roleOf(link) ?? null,
+      language: currentLanguage(),
+    };
+  }
+}
+
+/** The short names of both ends: `DNVR–KSCY`. */
+export function endsOf(link: LinkMark): string {
+  return link.ends.map((end) => isolated(end.spec.label)).join('–');
+}
+
+function nameOfLink(link: LinkMark, cut: ReturnType<typeof cutOf>, costs: readonly number[]): string {
+  const ends = endsOf(link);
+  if (cut && cut.oneWay !== null) {
+    const [from, to] = cut.oneWay === 0 ? link.ends : [link.ends[1], link.ends[0]];
+    return translate('stage.link.one-way', { ends, from: from.spec.label, to: to.spec.label });
+  }
+  if (cut) return translate('stage.link.cut', { ends });
+  if (costs.every((cost) => cost === 1)) return translate('stage.link.up', { ends });
+  return translate('stage.link.up.cost', { ends, cost: costText(costs) });
+}
+
+/** `639`, or `639 / 700` where the directions differ. */
+export function costText(costs: readonly number[]): string {
+  return new Set(costs).size === 1 ? String(costs[0]) : costs.join(' / ');
+}

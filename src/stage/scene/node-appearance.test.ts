@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import type { SearchView } from '../overlays/search/kit.ts';
+import { Looks } from './appearance.ts';
+import { News } from './version-spread.ts';
+import { NodeLooks } from './node-appearance.ts';
+import { Scene } from './scene.ts';
+import { frameOf, node, nodeKnowing } from '../testing/network.ts';
+
+/** A search that has just found a shorter path to every node. */
+function searchAt(distance: number): SearchView {
+  return {
+    search: { nodes: [], ways: [], tried: null },
+    costSize: null,
+    resize() {},
+    draw() {},
+    sizeOf: () => null,
+    classOfNode: () => 'searched queued now',
+    said: () => `distance ${distance}`,
+    tag: () => '',
+    distance: () => String(distance),
+    sumOf: () => null,
+    classOfLink: () => '',
+  };
+}
+
+test('a node is named by its new distance, also after a jump between two steps at which it looks the same', () => {
+  const [mark] = new Scene([node('w')], [], new Map()).nodes;
+  const looks = new Looks();
+  const nodeLooks = new NodeLooks(looks, new News());
+  const nameAt = (distance: number): string => {
+    looks.update(frameOf([nodeKnowing('w', [])], []), { ...looks.attention, search: searchAt(distance) });
+    return nodeLooks.of(mark!, null, undefined).name;
+  };
+  expect(nameAt(5)).toContain('distance 5');
+  expect(nameAt(4)).toContain('distance 4');
+});

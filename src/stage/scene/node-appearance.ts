@@ -1,0 +1,257 @@
+import type { NodeAt } from '../../run/state/types.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { NodeKind, RoleLook } from '../../../workers/core/model/presentation/appearance.ts';
+import type { Ring } from '../../../workers/core/model/presentation/view.ts';
+import { currentLanguage, translate } from '../../base/i18n/text.ts';
+import { classes } from './classes.ts';
+import { termNameOf, termOf } from '../../base/protocols/appearance.ts';
+import type { Beside } from '../paint/labels.ts';
+import type { Looks } from './appearance.ts';
+import type { News } from './version-spread.ts';
+import type { NodeLook } from '../paint/nodes.ts';
+import { roleOf, roleText, type Block } from './roles.ts';
+import { saysOf } from './node-status.ts';
+import type { NodeMark } from './scene.ts';
+import type { NodeWords } from './accessible-names.ts';
+
+/** What one node's look depends on, besides what all depend on (`epoch`). */
+type NodeInputs = {
+  readonly at: NodeAt | undefined;
+  readonly fresh: boolean;
+  readonly node: NodeMark;
+  readonly place: Beside | undefined;
+  readonly text: string | undefined;
+  readonly value: string | undefined;
+  readonly block: Block | null;
+  readonly kind: NodeKind;
+  readonly outline: NodeMark['outline'];
+  /** Why it gets nothing. */
+  readonly out: string;
+  readonly selected: boolean;
+  readonly focused: boolean;
+  readonly lit: boolean;
+  readonly culprit: boolean;
+  readonly changed: boolean;
+  readonly cuts: number;
+  readonly distance: number | undefined;
+  readonly epoch: number;
+};
+
+type NodeFacts = {
+  /** The key of what it is called. */
+  readonly kind: string;
+  readonly outline: NodeMark['outline'];
+  readonly selected: boolean;
+  readonly focused: boolean;
+  readonly lit: boolean;
+  readonly changed: boolean;
+  readonly down: boolean;
+  readonly fresh: boolean;
+  readonly culprit: boolean;
+  readonly role: string;
+  readonly look: RoleLook | null;
+  readonly term: string | null;
+  readonly says: string;
+  readonly line: string;
+  readonly out: string;
+  /** Its standing in a search: as class names, and in words. */
+  readonly search: string;
+  readonly searched: string;
+  readonly badge: string;
+  readonly links: number;
+  readonly cuts: number;
+};
+
+function sameInputs(a: NodeInputs, b: NodeInputs): boolean {
+  for (const name in a) if (a[name as keyof NodeInputs] !== b[name as keyof NodeInputs]) return false;
+  return true;
+}
+
+/** Finds how nodes look, besides their places. What has not changed is the same object as before. */
+export class NodeLooks {
+  private readonly looks: Looks;
+  private readonly news: News;
+  private readonly known = new Map<
+    NodeId,
+    { readonly key: string; readonly look: NodeLook; readonly seen: NodeInputs }
+  >();
+
+  constructor(looks: Looks, news: News) {
+    this.looks = looks;
+    this.news = news;
+  }
+
+  of(node: NodeMark, words: NodeWords | null, place: Beside | undefined): NodeLook {
+    const { id } = node.spec;
+    const seen = this.inputsOf(node, words, place);
+    const { at } = seen;
+    const last = this.known.get(id);
+    if (last && sameInputs(last.seen, seen)) return last.look;
+    const facts = this.factsOf(node, seen);
+    const beside = words && place ? { ...words, place } : null;
+    const ring = at ? ringOf(at) : null;
+    const clock = at?.clock ?? null;
+    const key = JSON.stringify([
+      node.spec.label,
+      facts,
+      beside,
+      ring,
+      clock,
+      this.looks.distanceTo(id),
+      currentLanguage(),
+    ]);
+    const look: NodeLook =
+      last?.key === key
+        ? last.look
+        : {
+            className: classOf(facts),
+            name: this.nameOf(node, facts),
+            selected: facts.selected,
+            focused: facts.focused,
+            badge: facts.badge,
+            beside,
+            role: facts.look?.look ?? null,
+            ring,
+            clock,
+          };
+    this.known.set(id, { key, look, seen });
+    return look;
+  }
+
+  private inputsOf(node: NodeMark, words: NodeWords | null, place: Beside | undefined): NodeInputs {
+    const { id } = node.spec;
+    const at = this.looks.nodeAt(id);
+    const out = this.looks.attention.lanes?.outText(id) ?? '';
+    return {
+      at,
+      node,
+      place,
+      out,
+      fresh: at?.up === true && this.news.isFresh(id),
+      text: words?.text,
+      value: words?.value,
+      block: words?.block ?? null,
+      kind: node.kind,
+      outline: node.outline,
+      ...this.looks.attentionTo('node', id),
+      culprit: this.looks.attention.culprits?.has(id) ?? false,
+      changed: this.looks.isChanged(id),
+      cuts: this.looks.cutsAt(id),
+      distance: this.looks.distanceTo(id),
+      epoch: this.looks.epoch,
+    };
+  }
+
+  private factsOf(
+    node: NodeMark,
+    { at, fresh, out, selected, focused, lit, culprit, changed, cuts }: NodeInputs,
+  ): NodeFacts {
+    const { id } = node.spec;
+    const role = roleOf(at);
+    return {
+      kind: node.kind.name,
+      outline: node.outline,
+      selected,
+      focused,
+      lit,
+      culprit,
+      changed,
+      fresh,
+      search: this.looks.search?.classOfNode(id) ?? '',
+      searched: this.looks.search?.said(id) ?? '',
+      down: at?.up === false,
+      role: role?.name ?? '',
+      look: role?.look ?? null,
+      term: at ? termOfNode(at) : null,
+      says: at ? saysOf(at, this.looks.names) : '',
+      line: at?.up ? lineText(at) : '',
+      out,
+      badge: node.outline === 'disc' ? (this.looks.badgeOf(id) ?? '') : '',
+      links: node.links.length,
+      cuts,
+    };
+  }
+
+  private nameOf(node: NodeMark, facts: NodeFacts): string {
+    const { id, label, name } = node.spec;
+    const distance = this.looks.distanceTo(id);
+    return [
+      label,
+      facts.down ? translate('stage.node.crashed') : roleName(facts),
+      name === label ? '' : (name ?? ''),
+      facts.line,
+      facts.out,
+      facts.searched,
+      facts.term ?? facts.badge,
+      facts.says,
+      distance === undefined ? '' : translate('stage.node.distance', { distance }),
+      facts.fresh ? translate('stage.node.fresh') : '',
+      translate('stage.node.links', { count: facts.links }),
+      facts.cuts === 0 ? '' : translate('stage.node.cut', { count: facts.cuts }),
+    ]
+      .filter((part) => part !== '')
+      .join(translate('stage.separator'));
+  }
+}
+
+/** What a node does, in the words of its protocol where the page has them. */
+function roleName({ role, kind }: NodeFacts): string {
+  return role === '' ? translate(kind) : roleText(role).toLowerCase();
+}
+
+/** The class names of an outline, here and in small pictures of nodes. */
+export function classOfOutline(outline: NodeKind['outline']): string {
+  return outline === 'tag'
+    ? 'tag'
+    : outline === 'frame'
+      ? 'node boxed framed'
+      : outline === 'box'
+        ? 'node boxed'
+        : outline === 'diamond'
+          ? 'node diamond'
+          : 'node';
+}
+
+function classOf({ outline, look, search, fresh, culprit, down, lit, changed, selected }: NodeFacts): string {
+  return classes('mark', classOfOutline(outline), look ? `role-${look.look} k-${look.hue}` : '', search, {
+    fresh,
+    culprit,
+    crashed: down,
+    lit,
+    changed,
+    sel: selected,
+  });
+}
+
+function ringOf({ up, processes }: NodeAt): Ring | null {
+  return up ? (processes.findLast(({ view }) => view.ring !== undefined)?.view.ring ?? null) : null;
+}
+
+function termOfNode({ processes }: NodeAt): string | null {
+  const found = processes.findLast((shown) => termOf(shown) !== undefined);
+  return found ? translate(termNameOf(found), { term: termOf(found) ?? 0 }) : null;
+}
+
+/** How many wait at a server, and what it is at. */
+function lineText({ processes }: NodeAt): string {
+  const queues = processes.findLast(({ view }) => view.queues !== undefined)?.view.queues;
+  if (queues) {
+    return queues
+      .map(({ name, length, look, says }) =>
+        translate('stage.node.queue', {
+          name: look && says ? `${name} ${translate(says.key, says.args ?? {})}` : name,
+          count: length,
+        }),
+      )
+      .join(translate('stage.separator'));
+  }
+  const line = processes.findLast(({ view }) => view.line !== undefined)?.view.line;
+  if (!line) return '';
+  const waiting = translate('stage.node.waiting', { count: line.length });
+  const serving = translate('stage.node.serving', { count: line.serving.length });
+  return [
+    waiting,
+    serving,
+    ...(line.rate === null ? [] : [translate('stage.node.rate', { rate: Math.round(line.rate) })]),
+  ].join(translate('stage.separator'));
+}

@@ -1,9 +1,0 @@
-import type { RefObject } from 'react';
-import { useMeasured } from '../kit/useMeasured.ts';
-
-const widthOf = (box: HTMLElement): number => Math.round(box.getBoundingClientRect().width);
-
-/** The width of an element in px, kept up to date. */
-export function useWidth(element: RefObject<HTMLElement | null>): number {
-  return useMeasured(element, widthOf, 600);
-}

@@ -1,0 +1,120 @@
+/**
+ * The way from an effect to its cause. An event names the one that set it off; what that does not say is why something
+ * did *not* happen. A timer expires because nothing came that would have ended the wait, and that did not come because
+ * it was lost.
+ */
+import { joinNames } from '../../core/util/names.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import type { Missing } from '../../core/model/invariant.ts';
+import type { Facts, Loss } from './facts.ts';
+
+/** A way is never longer: a timer may go back to another for ever. */
+const STEPS_MAX = 400;
+
+/** The event for which this one happened; null where it came by itself, by chance or by a hand. */
+function reasonOf(facts: Facts, event: number): number | null {
+  const loss = lossAt(facts, event);
+  if (loss) return facts.sourceOf(loss);
+  const cause = facts.causeOf(event);
+  const action = facts.actionOf(event);
+  if (action.kind !== 'timer' || cause === null) return cause;
+  return missedSince(facts, cause, event, action.node)?.event ?? cause;
+}
+
+function lossAt({ losses }: Facts, event: number): Loss | undefined {
+  return losses[firstLoss(losses, event)]?.event === event ? losses[firstLoss(losses, event)] : undefined;
+}
+
+/** Place of the first loss at or after an event: they are in order. */
+function firstLoss(losses: readonly Loss[], event: number): number {
+  let [low, high] = [0, losses.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (losses[middle]!.event < event) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/**
+ * What was lost while somebody waited: first of what he had sent himself and what came of that, then of what was meant
+ * for him.
+ */
+function missedSince(facts: Facts, since: number, until: number, node: NodeId | null): Loss | undefined {
+  const lost = facts.losses.slice(firstLoss(facts.losses, since), firstLoss(facts.losses, until));
+  return lost.find(({ event }) => facts.follows(event, since)) ?? lost.find(({ to }) => to === node);
+}
+
+/**
+ * The events from an effect back to its cause, the effect first. What happens every so often, such as the next request
+ * of a client, needs no other reason. A message that was carried here in a second packet came so late because the first
+ * one was lost.
+ */
+export function wayBack(facts: Facts, event: number): readonly number[] {
+  const way = [event];
+  const timers = new Map<string, number>();
+  let first = firstCopy(facts, event);
+  for (let at = reasonOf(facts, event); way.length < STEPS_MAX; at = reasonOf(facts, at)) {
+    if (first && (at === null || at <= first.event)) {
+      at = first.event;
+      first = undefined;
+    }
+    if (at === null) break;
+    const { kind, name, node, process } = facts.actionOf(at);
+    const timer = kind === 'timer' && !first ? joinNames([node, process, name].map(String)) : null;
+    const known = timer === null ? undefined : timers.get(timer);
+    if (known !== undefined) return way.slice(0, known);
+    if (timer !== null) timers.set(timer, way.length + 1);
+    way.push(at);
+    first ??= firstCopy(facts, at);
+  }
+  return way;
+}
+
+/** The packet in which a message should have come, where that was lost. */
+function firstCopy(facts: Facts, event: number): Loss | undefined {
+  const { since, node } = facts.actionOf(event);
+  if (since === null) return undefined;
+  return facts.losses
+    .slice(firstLoss(facts.losses, since), firstLoss(facts.losses, event))
+    .find((loss) => loss.to === node && facts.follows(loss.event, since));
+}
+
+/** Why what began at `from` has not come to a node: the packet that had it was lost, or came too late. */
+export function wayOfMissing(facts: Facts, at: number, { node, from }: Missing): readonly number[] {
+  const later = facts.losses.slice(firstLoss(facts.losses, from));
+  const lost =
+    later.find(({ event, to }) => to === node && facts.follows(event, from)) ??
+    later.findLast(({ event, to }) => to === node && event < at);
+  if (lost) return [at, ...wayBack(facts, lost.event)];
+  for (let event = from + 1; event < facts.events; event++) {
+    const action = facts.actionOf(event);
+    if (action.kind === 'receive' && action.node === node && facts.follows(event, from)) return [at, event, from];
+  }
+  return [at, from];
+}
+
+/** Steps that are told. */
+const TOLD_MAX = 8;
+/** An event of which less is said is passed over. */
+const WEIGHT_MIN = 40;
+
+/** The steps of a way that tell it: both ends, and of what one program did in a row the weightiest. */
+export function worthTelling(facts: Facts, way: readonly number[]): readonly number[] {
+  const steps = way
+    .map((event, at) => ({ event, ...facts.actionOf(event), isEnd: at === 0 }))
+    .filter(({ weight, isEnd }) => isEnd || weight >= WEIGHT_MIN);
+  const told: (typeof steps)[number][] = [];
+  for (const step of steps) {
+    const last = told.at(-1);
+    const isSame = last !== undefined && step.node !== null && last.node === step.node && last.process === step.process;
+    if (isSame && (last.isEnd || last.weight >= step.weight)) continue;
+    if (isSame) told.pop();
+    told.push(step);
+  }
+  const light = told
+    .slice(1, -1)
+    .toSorted((a, b) => a.weight - b.weight)
+    .slice(0, Math.max(0, told.length - TOLD_MAX));
+  return told.filter((step) => !light.includes(step)).map(({ event }) => event);
+}

@@ -1,0 +1,153 @@
+/** What is kept of a tape so that one can go back on it from effect to cause. */
+import type { Effect, TapeEvent } from '../../core/model/event.ts';
+import type { DropReason, PacketId } from '../../core/model/packet.ts';
+import type { LinkId, NodeId } from '../../core/model/topology.ts';
+
+/** A packet that did not arrive. */
+export type Loss = {
+  readonly event: number;
+  readonly packet: PacketId;
+  readonly reason: DropReason;
+  readonly to: NodeId;
+  readonly link: LinkId | null;
+};
+
+/**
+ * An event in short. `name` is that of its timer; `weight`: how much is said of it (0 to 100); `since`: where a message
+ * was sent that another protocol has carried here.
+ */
+type Action = {
+  readonly kind: TapeEvent['input']['kind'];
+  readonly name: string;
+  readonly node: NodeId | null;
+  readonly process: string | null;
+  readonly weight: number;
+  readonly since: number | null;
+};
+
+const nothing: Action = { kind: 'start', name: '', node: null, process: null, weight: 0, since: null };
+
+/** Some hundred bytes an event, whatever it says. */
+export class Facts {
+  readonly #causes: number[] = [];
+  readonly #actions: Action[] = [];
+  readonly losses: Loss[] = [];
+  /** Where links were cut and nodes went down, in the order of the tape. */
+  readonly #cuts: { readonly event: number; readonly link: LinkId }[] = [];
+  readonly #crashes: { readonly event: number; readonly node: NodeId }[] = [];
+  readonly #routes: { readonly event: number; readonly node: NodeId }[] = [];
+  readonly #interventions = new Map<string, number>();
+  readonly #by = new Map<number, string>();
+  /** Messages that another protocol carries, and where they were sent. */
+  readonly #carried = new Map<string, number>();
+  /** Of notes, by their keys. */
+  readonly #weights: ReadonlyMap<string, number>;
+
+  constructor(weights: ReadonlyMap<string, number>) {
+    this.#weights = weights;
+  }
+
+  get events(): number {
+    return this.#causes.length;
+  }
+
+  add(event: TapeEvent): void {
+    const { event: number, cause, node, process, by, input, effects } = event;
+    this.#causes.push(cause ?? -1);
+    const said = effects.map((effect) => (effect.kind === 'note' ? (this.#weights.get(effect.key) ?? 0) : 0));
+    const weight = input.kind === 'intervention' || input.kind === 'drop' ? 100 : Math.max(0, ...said);
+    this.#actions.push({
+      kind: input.kind,
+      name: input.kind === 'timer' ? input.timer : '',
+      node,
+      process,
+      weight,
+      since: this.#sentAt(event),
+    });
+    if (by !== undefined) this.#by.set(number, by);
+    if (input.kind === 'intervention') this.#interventions.set(input.intervention.id, number);
+    if (input.kind === 'drop') {
+      this.losses.push({
+        event: number,
+        packet: input.packet,
+        reason: input.reason,
+        to: input.to,
+        link: input.link ?? null,
+      });
+    }
+    for (const effect of effects) this.#note(effect, number, node);
+  }
+
+  /** Where a message was sent that has been carried here. */
+  #sentAt({ input }: TapeEvent): number | null {
+    if (input.kind !== 'receive' || input.link !== null) return null;
+    const sent = this.#carried.get(input.packet) ?? null;
+    this.#carried.delete(input.packet);
+    return sent;
+  }
+
+  /** What an effect may be the reason for. */
+  #note(effect: Effect, event: number, node: NodeId | null): void {
+    switch (effect.kind) {
+      case 'send':
+        if (effect.flight === null && effect.link === null) this.#carried.set(effect.packet, event);
+        break;
+      case 'link':
+        if (effect.state.cut.some((place) => place !== null)) this.#cuts.push({ event, link: effect.link });
+        break;
+      case 'removed-link':
+        this.#cuts.push({ event, link: effect.link });
+        break;
+      case 'node':
+        if (!effect.up) this.#crashes.push({ event, node: effect.node });
+        break;
+      case 'routes':
+        if (effect.changed > 0 && node !== null) this.#routes.push({ event, node });
+        break;
+      default:
+    }
+  }
+
+  causeOf(event: number): number | null {
+    const cause = this.#causes[event] ?? -1;
+    return cause < 0 ? null : cause;
+  }
+
+  actionOf(event: number): Action {
+    return this.#actions[event] ?? nothing;
+  }
+
+  /** Whether an event follows from another, over whatever came between. */
+  follows(event: number, from: number): boolean {
+    // A cause is always earlier than what it brings about.
+    let at: number | null = event;
+    while (at !== null && at > from) at = this.causeOf(at);
+    return at === from;
+  }
+
+  /**
+   * What made a packet end before its destination: a cut, a crash, a router without a way; null where that was chance.
+   */
+  sourceOf({ event, reason, to, link }: Loss): number | null {
+    const by = this.#by.get(event);
+    if (by !== undefined) return this.#interventions.get(by) ?? null;
+    switch (reason) {
+      case 'cut':
+        return this.#cuts.findLast((cut) => cut.event < event && cut.link === link)?.event ?? null;
+      case 'receiver-down':
+        return (
+          this.#crashes.findLast((crash) => crash.event < event && crash.node === (this.actionOf(event).node ?? to))
+            ?.event ?? null
+        );
+      case 'no-route':
+        return (
+          this.#routes.findLast((routes) => routes.event < event && routes.node === this.actionOf(event).node)?.event ??
+          null
+        );
+      case 'connection':
+        return this.causeOf(event);
+      default:
+        return null;
+    }
+  }
+}

@@ -1,0 +1,115 @@
+/** Reads a tape and answers why something on it happened. */
+import type { Course, PacketInFlight, Reason, Why } from '../../core/contract/types.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { Missing } from '../../core/model/invariant.ts';
+import type { PacketId } from '../../core/model/packet.ts';
+import { courseOf } from './latency-breakdown.ts';
+import { Facts } from './facts.ts';
+import { wayBack, wayOfMissing, worthTelling } from './causal-chain.ts';
+
+/** Events between two pauses. */
+const PAUSE_EVENTS = 64;
+/** What is missed at an event may come so much later (events). */
+const AHEAD = 2000;
+/** An operation during which more events happen is not followed through all of them. */
+const COURSE_MAX = 50_000;
+
+export class CausesReader {
+  readonly #tape: Tape;
+  readonly #kernel: Kernel;
+  readonly #facts: Facts;
+
+  constructor(tape: Tape) {
+    this.#tape = tape;
+    const { setup } = tape;
+    this.#facts = new Facts(
+      new Map(
+        setup.registry.flatMap(({ view: { notes } }) =>
+          Object.keys(notes)
+            .sort()
+            .map((key) => [key, notes[key]!.weight] as const),
+        ),
+      ),
+    );
+    // Nothing is judged on the way: the tape itself does that.
+    this.#kernel = new Kernel({ ...setup, folds: 'none' });
+  }
+
+  *why(event: number, missing: Missing | null): Steps<Why> {
+    const end = Math.min(this.#tape.events, event + 1 + (missing ? AHEAD : 0));
+    while (this.#facts.events < end) {
+      const next = this.#kernel.step();
+      if (!next) break;
+      this.#facts.add(next);
+      if (next.event % PAUSE_EVENTS === 0) yield;
+    }
+    const back = wayBack(this.#facts, event);
+    // Only what has arrived where it was missed has a duration to account for.
+    const isLate =
+      missing !== null && missing.node === this.#facts.actionOf(event).node && this.#facts.follows(event, missing.from);
+    return {
+      missing: missing ? yield* this.#told(wayOfMissing(this.#facts, event, missing)) : [],
+      happened: yield* this.#told(back),
+      course: isLate ? yield* this.#course(missing.from, event, back) : null,
+    };
+  }
+
+  *#course(from: number, to: number, way: readonly number[]): Steps<Course | null> {
+    if (to - from > COURSE_MAX) return null;
+    const kernel = yield* this.#tape.kernelAt(from);
+    if (!kernel) return null;
+    const events: TapeEvent[] = [];
+    while (events.length <= to - from) {
+      const next = kernel.step();
+      if (!next) return null;
+      events.push(next);
+      if (next.event % PAUSE_EVENTS === 0) yield;
+    }
+    return courseOf(
+      events,
+      way.filter((event) => event >= from),
+    );
+  }
+
+  *#told(way: readonly number[]): Steps<readonly Reason[]> {
+    const reasons: Reason[] = [];
+    const told = worthTelling(this.#facts, way);
+    for (const [at, number] of told.entries()) {
+      const event = yield* this.#eventAt(number);
+      const via = way.slice(way.indexOf(number) + 1, way.indexOf(told[at + 1] ?? number));
+      if (event) reasons.push({ ...(yield* this.#reason(event)), via });
+    }
+    return reasons;
+  }
+
+  *#eventAt(number: number): Steps<TapeEvent | null> {
+    const kernel = yield* this.#tape.kernelAt(number);
+    return kernel?.step() ?? null;
+  }
+
+  *#reason(event: TapeEvent): Steps<Reason> {
+    if (event.input.kind !== 'drop' || event.cause === null) return { event };
+    const sent = yield* this.#eventAt(event.cause);
+    const packet = sent && packetOf(sent, event.input.packet);
+    return packet ? { event, packet } : { event };
+  }
+}
+
+function packetOf({ event, process, effects }: TapeEvent, wanted: PacketId): PacketInFlight | null {
+  for (const effect of effects) {
+    if ((effect.kind !== 'send' && effect.kind !== 'flight') || effect.packet !== wanted || !effect.flight) continue;
+    const { packet, to, bytes, message, flight } = effect;
+    return {
+      packet,
+      process: effect.kind === 'flight' ? effect.process : (process ?? ''),
+      to,
+      bytes,
+      message,
+      flight,
+      sent: event,
+    };
+  }
+  return null;
+}

@@ -1,0 +1,148 @@
+/** What would have helped: the same run is played with one thing changed, and only what happens there is told. */
+import type { Change, Trial } from '../../core/contract/types.ts';
+import { applySettings } from '../../io/scenarios/settings.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Steps, Tape } from '../../core/tape/tape.ts';
+import { copyWorld } from '../../core/kernel/world.ts';
+import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
+import type { Violation } from '../../core/model/invariant.ts';
+import type { Json } from '../../core/util/json.ts';
+import type { Parameter } from '../../core/model/scenario.ts';
+import { SECOND } from '../../core/model/time.ts';
+
+/** Events between two pauses. */
+const PAUSE_EVENTS = 16;
+/** A trial ends with the scenario, or so long after the loss: what only puts it off does not help. */
+const LONGER = SECOND;
+/** Numbers are tried so many times smaller and larger. */
+const FACTOR = 4;
+
+/**
+ * How an operation is found again in another run: by its process, its note, and what both its beginning and its end are
+ * called by.
+ */
+type Operation = { readonly node: string; readonly process: string; readonly key: string; readonly args: NoteArgs };
+
+/**
+ * @param cause the event to which the loss goes back; where that was done to the network, the run is played without it
+ */
+export function* trialsOf(tape: Tape, loss: Violation, cause: number | null): Steps<readonly Trial[]> {
+  const operation = yield* operationOf(tape, loss);
+  const trials: Trial[] = [];
+  const done = cause === null ? null : yield* eventAt(tape, cause);
+  if (done?.input.kind === 'intervention') {
+    const { id, do: action } = done.input.intervention;
+    const kernel = yield* tape.kernelAt(done.event);
+    const interventions = tape.setup.interventions.filter((intervention) => intervention.id !== id);
+    if (kernel) {
+      trials.push(
+        yield* tried(
+          tape,
+          { kind: 'without', id, do: action },
+          new Kernel({ ...tape.setup, interventions }, copyWorld(kernel.world)),
+          loss,
+          operation,
+        ),
+      );
+    }
+  }
+  for (const parameter of tape.setup.scenario.parameters) {
+    // What a statement measures by is no remedy.
+    if (parameter.name in loss.args) continue;
+    for (const value of otherValues(parameter)) {
+      const kernel = kernelWith(tape, parameter.name, value);
+      if (kernel) {
+        trials.push(yield* tried(tape, { kind: 'set', name: parameter.name, value }, kernel, loss, operation));
+      }
+    }
+  }
+  return trials;
+}
+
+/** The values that are tried instead of the one that a parameter has. */
+function otherValues({
+  type,
+  list,
+  choices,
+  counts,
+  places,
+  default: now,
+  minimum = 0,
+  maximum = Infinity,
+}: Parameter): readonly Json[] {
+  if (list || counts || places) return [];
+  if (choices) return choices.filter((value) => value !== now);
+  if (type === 'boolean') return [now !== true];
+  if (typeof now !== 'number' || now === 0) return [];
+  return [Math.floor(now / FACTOR), now * FACTOR].filter(
+    (value) => value >= minimum && value <= maximum && value !== now,
+  );
+}
+
+/** Null where this value does not go with the others. */
+function kernelWith({ setup }: Tape, name: string, value: Json): Kernel | null {
+  try {
+    return new Kernel({
+      ...setup,
+      scenario: applySettings(setup.scenario, { set: { [name]: value } }, setup.registry),
+    });
+  } catch {
+    return null;
+  }
+}
+
+/** It helps if nothing is lost like that, nor in a way that the run did not know before. */
+function* tried(
+  tape: Tape,
+  change: Change,
+  kernel: Kernel,
+  loss: Violation,
+  operation: Operation | null,
+): Steps<Trial> {
+  const { world } = kernel;
+  const [losses, violations] = [world.losses.length, world.violations.length];
+  const known = new Set(
+    tape.head.world.losses.map(({ invariant }) => invariant).filter((invariant) => invariant !== loss.invariant),
+  );
+  const until = Math.max(tape.setup.scenario.horizon, loss.time + LONGER);
+  let end: TapeEvent | null = null;
+  for (let event = kernel.step(until); event; event = kernel.step(until)) {
+    if (!end && operation && isEnd(event, operation)) end = event;
+    if (event.event % PAUSE_EVENTS === 0) yield;
+  }
+  const helps =
+    !kernel.halt &&
+    world.violations.length === violations &&
+    world.losses.slice(losses).every(({ invariant }) => known.has(invariant));
+  return { change, helps, end };
+}
+
+function isEnd({ node, process, effects }: TapeEvent, { node: of, process: name, key, args }: Operation): boolean {
+  return (
+    node === of &&
+    process === name &&
+    effects.some((effect) => effect.kind === 'note' && effect.key === key && isNamed(effect.args, args))
+  );
+}
+
+function isNamed(args: NoteArgs, by: NoteArgs): boolean {
+  return Object.entries(by).every(([slot, value]) => args[slot] === value);
+}
+
+function* operationOf(tape: Tape, { event, args, missing }: Violation): Steps<Operation | null> {
+  const began = missing && (yield* eventAt(tape, missing.from));
+  const ended = yield* eventAt(tape, event);
+  if (!began || !ended || ended.node === null || ended.process === null) return null;
+  const named = Object.fromEntries(
+    Object.entries(args).filter(([slot, value]) =>
+      began.effects.some((effect) => effect.kind === 'note' && effect.args[slot] === value),
+    ),
+  );
+  const note = ended.effects.find((effect) => effect.kind === 'note' && isNamed(effect.args, named));
+  return note?.kind === 'note' ? { node: ended.node, process: ended.process, key: note.key, args: named } : null;
+}
+
+function* eventAt(tape: Tape, number: number): Steps<TapeEvent | null> {
+  const kernel = yield* tape.kernelAt(number);
+  return kernel?.step() ?? null;
+}

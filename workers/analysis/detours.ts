@@ -1,0 +1,72 @@
+/**
+ * Where data would go if a link were cut. Nobody computes that but the protocols themselves: the run goes on in a
+ * branch of its own, without anything that is still to be done to it, until it has come to rest; then the forwarding
+ * tables tell.
+ */
+import type { Detours } from '../core/contract/types.ts';
+import { seedKey } from '../core/kernel/draws.ts';
+import { Kernel } from '../core/kernel/kernel.ts';
+import { wayOf } from '../core/kernel/network.ts';
+import type { Steps, Tape } from '../core/tape/tape.ts';
+import { copyWorld, findNode, type World } from '../core/kernel/world.ts';
+import type { DataStream } from '../core/model/presentation/chart.ts';
+import type { Intervention } from '../core/model/intervention.ts';
+import type { LinkId } from '../core/model/topology.ts';
+
+/** A run that has not come to rest after so many events is given up: some policies never settle. */
+const EVENTS_MAX = 300_000;
+const PAUSE_EVENTS = 16;
+
+/** A share of all data that is worth telling. */
+const PART_MIN = 0.005;
+
+/** The world as it will be at rest, if nothing but this is done to it. */
+function* restOf({ setup }: Tape, world: World, action: Intervention | null): Steps<World | null> {
+  const done = setup.interventions.slice(0, world.intervention);
+  const interventions = action
+    ? [...done, { id: 'detours', at: { time: world.time, done: world.done, order: done.length }, do: action }]
+    : done;
+  const kernel = new Kernel({ ...setup, interventions, folds: 'none' }, copyWorld(world));
+  for (let count = 1; !kernel.settled || kernel.world.intervention < interventions.length; count++) {
+    if (!kernel.step() && !kernel.settled) return null;
+    if (count > EVENTS_MAX) return null;
+    if (count % PAUSE_EVENTS === 0) yield;
+  }
+  return kernel.world;
+}
+
+/** What each link carries of all data, and how much of that does not arrive. */
+function carried(
+  world: World,
+  seed: number,
+  streams: readonly DataStream[],
+): { readonly links: ReadonlyMap<LinkId, number>; readonly stranded: number } {
+  const links = new Map<LinkId, number>();
+  let stranded = 0;
+  for (const { from, to, part } of streams) {
+    const way = wayOf(world, seedKey(seed), { source: findNode(world, from), destination: findNode(world, to) });
+    if (!way) stranded += part;
+    for (const link of way ?? []) links.set(link, (links.get(link) ?? 0) + part);
+  }
+  return { links, stranded };
+}
+
+export function* detoursOf(tape: Tape, event: number, link: LinkId): Steps<Detours | null> {
+  const kernel = yield* tape.kernelAt(event + 1);
+  if (!kernel) return null;
+  const { world, folds, look } = kernel;
+  const streams = folds.chartReading(world, look).streams ?? [];
+  tape.leave(world);
+  if (streams.length === 0) return null;
+  const whole = yield* restOf(tape, world, null);
+  const cut = whole && (yield* restOf(tape, world, { kind: 'cut', link }));
+  if (!cut) return null;
+  const [before, after] = [whole, cut].map((rested) => carried(rested, tape.setup.seed, streams)) as [
+    ReturnType<typeof carried>,
+    ReturnType<typeof carried>,
+  ];
+  const gains = [...after.links]
+    .map(([id, part]) => ({ link: id, more: part - (before.links.get(id) ?? 0) }))
+    .filter(({ more }) => more >= PART_MIN);
+  return { gains: gains.toSorted((a, b) => b.more - a.more), stranded: Math.max(0, after.stranded - before.stranded) };
+}

@@ -1,0 +1,44 @@
+/**
+ * Everything that occurs while exploring, each once, with a number: what a process can be, and what can be under way. A
+ * state of the whole system is then a short row of numbers, and a handler is called once for each pair of a process and
+ * an input.
+ */
+import type { Json } from '../../core/util/json.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+
+/** All that one process is: `state` is null while its node is down. */
+export type Figure = {
+  readonly process: number;
+  readonly state: Json;
+  readonly disk: Json | undefined;
+  readonly timers: readonly string[];
+};
+
+/** Something that is still to come to a process: a message, or a request of the scenario. */
+export type Pending =
+  | { readonly kind: 'receive'; readonly process: number; readonly from: NodeId; readonly message: Json }
+  | { readonly kind: 'request'; readonly process: number; readonly request: Json };
+
+/** Gives equal values the same number. */
+export class Catalogue<Value extends object> {
+  readonly #numbers = new Map<string, number>();
+  readonly #values: Value[] = [];
+
+  numberOf(value: Value): number {
+    const text = JSON.stringify(value);
+    const known = this.#numbers.get(text);
+    if (known !== undefined) return known;
+    const number = this.#values.length;
+    this.#numbers.set(text, number);
+    this.#values.push(value);
+    return number;
+  }
+
+  at(number: number): Value {
+    return this.#values[number]!;
+  }
+
+  get size(): number {
+    return this.#values.length;
+  }
+}

@@ -1,0 +1,280 @@
+/**
+ * Visits every state that a small system can reach, whatever order its messages, timeouts and faults come in, breadth
+ * first: the first state that breaks a rule is the nearest one.
+ */
+import type { Look } from '../../core/model/invariant.ts';
+import type { Json } from '../../core/util/json.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Allowance, Scenario } from '../../core/model/scenario.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { protocolsOf } from '../../core/kernel/folds.ts';
+import { Rows } from './rows.ts';
+import { System, type Outcome } from './system.ts';
+
+/** One thing that happens, in words that stand by themselves. */
+export type Step =
+  | {
+      readonly kind: 'receive' | 'lose' | 'duplicate';
+      readonly process: string;
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly message: Json;
+    }
+  | { readonly kind: 'request'; readonly process: string; readonly node: NodeId; readonly request: Json }
+  | { readonly kind: 'elapse'; readonly process: string; readonly node: NodeId; readonly timer: string }
+  | { readonly kind: 'crash' | 'recover'; readonly node: NodeId };
+
+export type Broken = {
+  readonly invariant: string;
+  readonly depth: number;
+  readonly args: NoteArgs;
+  readonly steps: readonly Step[];
+};
+
+export type Exploration = {
+  /** Different states that were reached. */
+  readonly states: number;
+  /** Steps from one state to another, or to itself by another way. */
+  readonly transitions: number;
+  readonly depth: number;
+  /** Whether there is nothing more to reach. */
+  readonly complete: boolean;
+  /** The shortest way to break each statement. */
+  readonly violations: readonly Broken[];
+  /** How many statements each state is judged by. */
+  readonly checks: number;
+  /**
+   * The invariants that are judged in every state, and those judged where nothing can happen any more. Those that need
+   * a run's past are in neither.
+   */
+  readonly always: readonly string[];
+  readonly eventually: readonly string[];
+  /** States in which nothing can happen any more. */
+  readonly ends: number;
+  /** Everything that a process can say of itself, by the key of its note, and after how many steps at the earliest. */
+  readonly first: { readonly [note: string]: number };
+};
+
+/**
+ * Where a state's numbers begin: first the faults so far, then the figure of each process, then what is under way,
+ * ascending.
+ */
+const FAULTS = 3;
+const faultKinds = ['losses', 'duplicates', 'crashes'] as const;
+
+/** A step is only spelt out where a way is told. */
+type Visit = (step: () => Step, numbers: readonly number[], notes: readonly string[]) => void;
+
+type Statement = { readonly name: string; readonly wrong: (look: Look) => NoteArgs | null };
+
+export class Explorer {
+  readonly #system: System;
+  readonly #allowance: Allowance;
+  readonly #always: readonly Statement[];
+  /** What must hold where nothing can happen any more. */
+  readonly #atRest: readonly Statement[];
+  readonly #states = new Rows();
+  /** From which state each one was reached first; the step is found again by going on from there. */
+  readonly #parents: number[] = [];
+  readonly #depths: number[] = [];
+  readonly #broken = new Map<string, Broken>();
+  readonly #first = new Map<string, number>();
+  #ends = 0;
+  #next = 0;
+  #transitions = 0;
+
+  constructor(scenario: Scenario, registry: Registry, allowance: Allowance) {
+    this.#system = new System(scenario, registry);
+    this.#allowance = allowance;
+    const invariants = protocolsOf(scenario, registry).flatMap((entry) => entry.invariants);
+    this.#always = invariants.flatMap((each) =>
+      each.wrong ? [{ name: each.name, wrong: (look) => each.wrong!(look) }] : [],
+    );
+    this.#atRest = invariants.flatMap((each) =>
+      each.settled ? [{ name: each.name, wrong: (look) => each.settled!(look, undefined) }] : [],
+    );
+    this.#reach(this.#beginning(scenario), -1);
+  }
+
+  #beginning({ workload }: Scenario): readonly number[] {
+    const system = this.#system;
+    const started = system.members.map((_member, process) => system.start(process, undefined, 'boot'));
+    const requests = workload.flatMap(({ node, process, request }) => {
+      const receiver = system.processOf(node, process);
+      return receiver < 0 ? [] : [system.pending.numberOf({ kind: 'request', process: receiver, request })];
+    });
+    return [
+      0,
+      0,
+      0,
+      ...started.map(({ figure }) => figure),
+      ...[...requests, ...started.flatMap(({ sent }) => sent)].sort((a, b) => a - b),
+    ];
+  }
+
+  /**
+   * Goes on until so many states are known, or all that are at most so many steps away, or so many statements are
+   * broken.
+   */
+  explore({
+    states,
+    depth,
+    violations = Infinity,
+  }: {
+    readonly states: number;
+    readonly depth: number;
+    readonly violations?: number;
+  }): Exploration {
+    while (
+      this.#next < this.#states.size &&
+      this.#states.size < states &&
+      this.#depths[this.#next]! < depth &&
+      this.#broken.size < violations
+    ) {
+      this.#leave(this.#next++);
+    }
+    return {
+      states: this.#states.size,
+      transitions: this.#transitions,
+      depth: this.#depths.at(-1)!,
+      complete: this.#next === this.#states.size,
+      checks: this.#always.length + this.#atRest.length,
+      always: this.#always.map(({ name }) => name),
+      eventually: this.#atRest.map(({ name }) => name),
+      ends: this.#ends,
+      violations: [...this.#broken.values()],
+      first: Object.fromEntries([...this.#first].sort(([, a], [, b]) => a - b)),
+    };
+  }
+
+  /** Everything that can happen in this state. */
+  #leave(from: number): void {
+    const before = this.#transitions;
+    const depth = this.#depths[from]! + 1;
+    const numbers = this.#states.at(from);
+    this.#expand(numbers, (_step, after, notes) => {
+      this.#transitions++;
+      for (const note of notes) if (!this.#first.has(note)) this.#first.set(note, depth);
+      this.#reach(after, from);
+    });
+    if (this.#transitions > before) return;
+    this.#ends++;
+    this.#judge(this.#atRest, numbers, from);
+  }
+
+  #reach(numbers: readonly number[], from: number): void {
+    const state = this.#states.size;
+    if (!this.#states.add(numbers)) return;
+    this.#parents.push(from);
+    this.#depths.push(from < 0 ? 0 : this.#depths[from]! + 1);
+    this.#judge(this.#always, numbers, state);
+  }
+
+  #judge(statements: readonly Statement[], numbers: readonly number[], state: number): void {
+    if (statements.length === 0) return;
+    const look = this.#system.look(numbers.slice(FAULTS));
+    for (const { name, wrong } of statements) {
+      const args = this.#broken.has(name) ? null : wrong(look);
+      if (args) {
+        this.#broken.set(name, { invariant: name, depth: this.#depths[state]!, args, steps: this.#wayTo(state) });
+      }
+    }
+  }
+
+  /** The steps from the beginning to a state. */
+  #wayTo(state: number): readonly Step[] {
+    const steps: Step[] = [];
+    for (let at = state; this.#parents[at]! >= 0; at = this.#parents[at]!) {
+      const found: Step[] = [];
+      this.#expand(this.#states.at(this.#parents[at]!), (step, numbers) => {
+        if (found.length === 0 && this.#states.is(at, numbers)) found.push(step());
+      });
+      steps.unshift(...found);
+    }
+    return steps;
+  }
+
+  /** Everything that can happen next. */
+  #expand(numbers: readonly number[], visit: Visit): void {
+    const { members } = this.#system;
+    const under = FAULTS + members.length;
+    for (let at = under; at < numbers.length; at++) {
+      if (numbers[at] !== numbers[at - 1] || at === under) this.#arrive(numbers, at, visit);
+    }
+    for (let process = 0; process < members.length; process++) this.#elapse(numbers, process, visit);
+    if (this.#allowance.crashes > 0) this.#fail(numbers, visit);
+  }
+
+  /** What is under way at this place arrives, is lost, or comes twice. */
+  #arrive(numbers: readonly number[], at: number, visit: Visit): void {
+    const system = this.#system;
+    const pending = numbers[at]!;
+    const { process, kind } = system.pending.at(pending);
+    const outcome = system.happen(process, numbers[FAULTS + process]!, pending);
+    // What may come any number of times stays where it is.
+    const stays = this.#allowance.duplicates === 'any' && kind === 'receive';
+    const without = stays ? numbers : numbers.toSpliced(at, 1);
+    if (outcome) visit(() => system.stepOf(pending, 'receive'), this.#after(without, process, outcome), outcome.notes);
+    if (kind === 'request' || stays) return;
+    const lost = this.#withFault(without, 0);
+    if (lost) visit(() => system.stepOf(pending, 'lose'), lost, []);
+    const twice = this.#withFault(numbers.toSpliced(at, 0, pending), 1);
+    if (twice) visit(() => system.stepOf(pending, 'duplicate'), twice, []);
+  }
+
+  #elapse(numbers: readonly number[], process: number, visit: Visit): void {
+    const figure = numbers[FAULTS + process]!;
+    const { node, name } = this.#system.members[process]!;
+    for (const timer of this.#system.figures.at(figure).timers) {
+      const outcome = this.#system.elapse(process, figure, timer);
+      if (outcome) {
+        visit(
+          () => ({ kind: 'elapse', process: name, node, timer }),
+          this.#after(numbers, process, outcome),
+          outcome.notes,
+        );
+      }
+    }
+  }
+
+  /** A node goes down with its process, or comes back with what its disk holds. */
+  #fail(numbers: readonly number[], visit: Visit): void {
+    for (const [process, { node }] of this.#system.members.entries()) {
+      const { state, disk } = this.#system.figures.at(numbers[FAULTS + process]!);
+      if (state === null) {
+        const back = this.#system.start(process, disk, 'restart');
+        visit(() => ({ kind: 'recover', node }), this.#after(numbers, process, back), back.notes);
+        continue;
+      }
+      const down = this.#withFault(numbers, 2);
+      if (down) {
+        visit(
+          () => ({ kind: 'crash', node }),
+          down.with(FAULTS + process, this.#system.figures.numberOf({ process, state: null, disk, timers: [] })),
+          [],
+        );
+      }
+    }
+  }
+
+  /** One fault more; null where no more of its kind are allowed. */
+  #withFault(numbers: readonly number[], kind: number): readonly number[] | null {
+    const count = numbers[kind]! + 1;
+    const most = this.#allowance[faultKinds[kind]!];
+    return most === 'any' || count > most ? null : numbers.with(kind, count);
+  }
+
+  #after(numbers: readonly number[], process: number, { figure, sent }: Outcome): readonly number[] {
+    const changed = numbers.slice();
+    changed[FAULTS + process] = figure;
+    const under = FAULTS + this.#system.members.length;
+    for (const pending of sent) {
+      if (this.#allowance.duplicates === 'any' && changed.includes(pending, under)) continue;
+      let at = changed.length;
+      for (; at > under && changed[at - 1]! > pending; at--) changed[at] = changed[at - 1]!;
+      changed[at] = pending;
+    }
+    return changed;
+  }
+}

@@ -1,0 +1,145 @@
+/** The system that is explored: its processes, what can happen to each, and what comes of it. */
+import { protocolsOf } from '../../core/kernel/folds.ts';
+import type { Look } from '../../core/model/invariant.ts';
+import type { Json } from '../../core/util/json.ts';
+import type { AnyProtocol, Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { defaultsOf } from '../../core/model/setting.ts';
+import { emptyTable } from '../../core/util/table.ts';
+import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
+import { Catalogue, type Figure, type Pending } from './catalogue.ts';
+import type { Step } from './explore.ts';
+import { ExploringSelf } from './self.ts';
+
+/** What a process becomes and what it sends, as numbers of the catalogues, and the keys of its notes. */
+export type Outcome = { readonly figure: number; readonly sent: readonly number[]; readonly notes: readonly string[] };
+
+export type Member = {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly protocol: AnyProtocol;
+  readonly config: Json;
+  readonly self: ExploringSelf;
+};
+
+type Handler = (member: Member, state: Json) => Json | undefined;
+
+export class System {
+  readonly members: readonly Member[];
+  readonly figures = new Catalogue<Figure>();
+  readonly pending = new Catalogue<Pending>();
+  /** What comes of each input, by the figure that gets it. */
+  readonly #known: Map<number | string, Outcome | null>[] = [];
+  readonly nodes: readonly NodeId[];
+  readonly links: readonly LinkSpec[];
+
+  constructor(scenario: Scenario, registry: Registry) {
+    const bugs = new Set(scenario.bugs);
+    const nodes = scenario.topology.nodes.map(({ id }) => id);
+    this.nodes = nodes;
+    this.links = scenario.topology.links;
+    const entries = new Map(protocolsOf(scenario, registry).map((entry) => [entry.protocol.name, entry]));
+    const runs = scenario.processes.flatMap((spec) =>
+      nodes.filter((node) => spec.nodes === 'all' || spec.nodes.includes(node)).map((node) => ({ spec, node })),
+    );
+    this.members = runs.map(({ spec, node }) => {
+      const { protocol, settings } = entries.get(spec.protocol)!;
+      const config: Json = { ...defaultsOf(settings), ...spec.config };
+      const peers = runs.filter((other) => other.spec.protocol === spec.protocol).map((other) => other.node);
+      return {
+        node,
+        name: spec.protocol,
+        protocol,
+        config,
+        self: new ExploringSelf(node, config, peers, scenario.topology, bugs),
+      };
+    });
+  }
+
+  processOf(node: NodeId, name: string): number {
+    return this.members.findIndex((member) => member.node === node && member.name === name);
+  }
+
+  /** Starts a process, for the first time or with what its disk holds. */
+  start(process: number, disk: Json | undefined, reason: 'boot' | 'restart'): Outcome {
+    const { protocol, config, self } = this.members[process]!;
+    self.begin([], disk);
+    const state = protocol.start(self, config, disk, reason);
+    return this.#collect(process, state);
+  }
+
+  /** @returns null where nothing comes of it: then it might as well still be under way */
+  happen(process: number, figure: number, pending: number): Outcome | null {
+    return this.#outcomeOf(process, figure, pending, ({ protocol, self }, state) => {
+      const input = this.pending.at(pending);
+      return input.kind === 'request'
+        ? protocol.request?.(self, state, input.request)
+        : protocol.receive(self, state, input.from, input.message, null);
+    });
+  }
+
+  /** A timer elapses. @returns null where nothing comes of it */
+  elapse(process: number, figure: number, timer: string): Outcome | null {
+    return this.#outcomeOf(process, figure, timer, ({ protocol, self }, state) => {
+      self.clearTimer(timer);
+      return protocol.expire?.(self, state, timer);
+    });
+  }
+
+  /** Handlers are pure, so each pair of a figure and an input is asked once. */
+  #outcomeOf(process: number, figure: number, input: number | string, handler: Handler): Outcome | null {
+    const known = (this.#known[figure] ??= new Map());
+    const before = known.get(input);
+    if (before !== undefined) return before;
+    const { state, disk, timers } = this.figures.at(figure);
+    let outcome: Outcome | null = null;
+    if (state !== null) {
+      const member = this.members[process]!;
+      member.self.begin(timers, disk);
+      outcome = this.#collect(process, handler(member, state) ?? state);
+      if (outcome.figure === figure && outcome.sent.length === 0) outcome = null;
+    }
+    known.set(input, outcome);
+    return outcome;
+  }
+
+  /** What the process has become, and what it has sent. */
+  #collect(process: number, state: Json): Outcome {
+    const { self, name } = this.members[process]!;
+    const figure = this.figures.numberOf({ process, state, disk: self.disk, timers: [...self.timers].sort() });
+    const sent = self.sent.flatMap(({ to, message }) => {
+      const receiver = this.processOf(to, name);
+      return receiver < 0
+        ? []
+        : [this.pending.numberOf({ kind: 'receive', process: receiver, from: self.id, message })];
+    });
+    return { figure, sent, notes: self.notes };
+  }
+
+  /** What happens to something that is under way, spelt out. */
+  stepOf(pending: number, kind: 'receive' | 'lose' | 'duplicate'): Step {
+    const input = this.pending.at(pending);
+    const { node, name } = this.members[input.process]!;
+    if (input.kind === 'request') return { kind: 'request', process: name, node, request: input.request };
+    return { kind, process: name, from: input.from, to: node, message: input.message };
+  }
+
+  /** The world as a check may see it. */
+  look(figures: readonly number[]): Look {
+    const { members } = this;
+    const processOf = (node: NodeId, name: string): number => this.processOf(node, name);
+    const stateOf = (process: number): Json | undefined =>
+      process < 0 ? undefined : (this.figures.at(figures[process]!).state ?? undefined);
+    return {
+      time: 0,
+      nodes: this.nodes,
+      links: this.links,
+      traffic: [],
+      isUp: (node) => members.some((member, process) => member.node === node && stateOf(process) !== undefined),
+      carries: () => true,
+      state: (node, name) => stateOf(processOf(node, name)),
+      config: (node, name) => members[processOf(node, name)]?.config,
+      routes: () => emptyTable(),
+    };
+  }
+}

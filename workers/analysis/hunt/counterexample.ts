@@ -1,0 +1,62 @@
+/** A failure as a recording: it opens at the violation. */
+import type { Recording } from '../../core/contract/types.ts';
+import { Digest } from '../../core/tape/digest.ts';
+import { behavioursOf } from '../../core/kernel/folds.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import { compareAddresses, type AddressedIntervention } from '../../core/model/intervention.ts';
+import { firstViolations, type ViolationPlace } from '../../core/model/invariant.ts';
+import { RECORDING_VERSION } from '../../core/model/recording.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import { huntSeed, type Hunt } from './hunt.ts';
+import { shrink } from './shrink.ts';
+
+/**
+ * Runs a seed again and records how it fails; the tape ends at the violation.
+ * @param small whether to make it small first
+ * @returns the recording, and when the check breaks; null when the seed does not fail
+ */
+export function counterexample(
+  hunt: Hunt,
+  seed: number,
+  small: boolean,
+): { readonly recording: Recording; readonly time: Nanoseconds } | null {
+  const trial = huntSeed(hunt, seed);
+  if (trial.outcome.result !== 'violation') return null;
+  if (small) {
+    const shrunk = shrink(hunt, trial);
+    return { recording: recorded(hunt, seed, shrunk.interventions, shrunk), time: shrunk.time };
+  }
+  const all = [...hunt.scenario.interventions, ...trial.faults.flat()].sort((a, b) => compareAddresses(a.at, b.at));
+  return { recording: recorded(hunt, seed, all, trial.outcome), time: trial.outcome.time };
+}
+
+/** A run up to a violation, as a recording that stands there. */
+export function recorded(
+  { scenario, registry }: Hunt,
+  seed: number,
+  interventions: readonly AddressedIntervention[],
+  violation: ViolationPlace,
+): Recording {
+  const { event } = violation;
+  const kernel = new Kernel({ scenario, seed, registry, interventions, folds: 'none' });
+  const digest = new Digest();
+  while (kernel.world.event <= event) {
+    const next = kernel.step();
+    if (!next) break;
+    digest.add(next);
+  }
+  const behaviours = behavioursOf(scenario, registry);
+  return {
+    netsplit: RECORDING_VERSION,
+    scenario: { ...scenario, seed },
+    seed,
+    interventions,
+    branches: [],
+    branch: 0,
+    playhead: event,
+    behaviours,
+    events: event + 1,
+    digest: digest.value(),
+    violations: firstViolations([violation]),
+  };
+}

@@ -1,0 +1,80 @@
+/**
+ * Old news while the network falls apart, link by link. A message from one node to another is held back. The second
+ * hears from a third instead, loses it, and goes on by itself; then the old message arrives, and the first loses the
+ * third too. Each of these happens often; that they come together is rare, and what was promised on the strength of old
+ * news then breaks.
+ */
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { PacketId } from '../../core/model/packet.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
+import type { Action, Step } from './faults.ts';
+
+/**
+ * What is left to chance: which message of several (a fraction), how many from a third are let pass, and how late the
+ * old one is (a fraction).
+ */
+export type Luck = { readonly which: number; readonly passed: number; readonly late: number };
+
+type Old = { readonly packet: PacketId; readonly from: NodeId; readonly to: NodeId };
+
+/** @param length for how long a link stays cut, and the message is held at most */
+export function oldNews(
+  links: readonly LinkSpec[],
+  begin: Nanoseconds,
+  length: Nanoseconds,
+  luck: Luck,
+): readonly Step[] {
+  let old: Old | null = null;
+  let third: { readonly node: NodeId; readonly lostAt: Nanoseconds } | null = null;
+  let { passed } = luck;
+
+  const holdBack = (event: TapeEvent): Action | null => {
+    const told = toldIn(event);
+    if (told.length < 2) return null;
+    old = told[Math.floor(luck.which * told.length)]!;
+    const { packet } = old;
+    return { do: { kind: 'hold', packet }, mend: { after: length, do: { kind: 'release', packet } } };
+  };
+  const loseThird = ({ node, input, time }: TapeEvent): Action | null => {
+    if (!old || node !== old.to || input.kind !== 'receive' || input.from === old.from || passed-- > 0) return null;
+    third = { node: input.from, lostAt: time };
+    return cutBetween(links, old.to, third.node, length);
+  };
+  /**
+   * Once the second node tells several others something, it has gone on. As long again as that took, or less, passes
+   * before the rest.
+   */
+  const whenGoneOn =
+    (action: (old: Old, third: NodeId) => Action | null) =>
+    (event: TapeEvent): Action | null => {
+      if (!old || !third || event.node !== old.to || sendsOf(event).length < 2) return null;
+      const found = action(old, third.node);
+      return found && { ...found, after: Math.ceil((event.time - third.lostAt) * luck.late) };
+    };
+  const release = whenGoneOn(({ packet }) => ({ do: { kind: 'release', packet } }));
+  const loseToo = whenGoneOn(({ from }, node) => cutBetween(links, from, node, length));
+  return [holdBack, loseThird, release, loseToo].map((choose) => ({
+    time: begin,
+    choose: ({ event }) => event && choose(event),
+  }));
+}
+
+function cutBetween(links: readonly LinkSpec[], a: NodeId, b: NodeId, length: Nanoseconds): Action | null {
+  const link = links.find(({ ends }) => ends.includes(a) && ends.includes(b))?.id;
+  return link === undefined
+    ? null
+    : { do: { kind: 'cut', link }, mend: { after: length, do: { kind: 'restore', link } } };
+}
+
+function sendsOf({ effects }: TapeEvent) {
+  return effects.filter((effect) => effect.kind === 'send');
+}
+
+/** The messages of an event that are on their way. */
+function toldIn(event: TapeEvent): Old[] {
+  const { node } = event;
+  return node === null
+    ? []
+    : sendsOf(event).flatMap(({ packet, to, flight }) => (flight ? [{ packet, from: node, to }] : []));
+}

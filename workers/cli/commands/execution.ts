@@ -1,0 +1,97 @@
+import { InputError } from '../../io/text/input-error.ts';
+import { Digest } from '../../core/tape/digest.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import { compareAddresses } from '../../core/model/intervention.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { SECOND } from '../../core/model/time.ts';
+import { registry } from '../../protocols/registry.ts';
+import { isInterrupted } from '../system/interrupt.ts';
+import type { Terminal } from '../system/terminal.ts';
+
+/**
+ * Everything that is done to the network: what the scenario does itself, and what is added, in the order of their
+ * addresses.
+ */
+export function interventionsOf(scenario: Scenario, added: readonly AddressedIntervention[]): AddressedIntervention[] {
+  return [...scenario.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
+}
+
+export function kernelOf(scenario: Scenario, interventions: readonly AddressedIntervention[]): Kernel {
+  return new Kernel({ scenario, seed: scenario.seed, registry, interventions });
+}
+
+/** How far a run goes. */
+export type End = {
+  readonly until: number;
+  readonly events: number;
+  readonly atQuiescence: boolean;
+  /** Events before which neither `until` nor quiescence ends the run. */
+  readonly eventsMin?: number;
+  /** Ends the run early; asked before each event. */
+  readonly isReached?: () => boolean;
+};
+
+type Visit = (event: TapeEvent) => void;
+
+/** Events between two reports of progress. */
+const SLICE = 256;
+
+function progressText({ world }: Kernel, { events, until, atQuiescence }: End): string {
+  const ofEvents = Number.isFinite(events) ? ` of ${events}` : '';
+  const ofTime = Number.isFinite(until) && !atQuiescence ? ` of ${until / SECOND}` : '';
+  return `${world.event}${ofEvents} events, ${(world.time / SECOND).toFixed(3)}${ofTime} s of virtual time`;
+}
+
+/**
+ * Runs a kernel to its end, and yields after each slice of events how far the run has come.
+ * @throws InputError when the run stopped itself
+ */
+function* slices(kernel: Kernel, end: End, visit?: Visit): Generator<string> {
+  const { world, setup } = kernel;
+  while (world.event < end.events && !end.isReached?.()) {
+    // Nothing is left to do but background work: it ends just before the event that makes the settling time full.
+    const idle = end.atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
+    const until = idle ? Math.min(end.until, world.lastForeground + kernel.settling - 1) : end.until;
+    const event = kernel.step(world.event < (end.eventsMin ?? 0) ? Infinity : until);
+    if (!event) break;
+    visit?.(event);
+    if (world.event % SLICE === 0) yield progressText(kernel, end);
+  }
+  if (kernel.halt) throw new InputError(kernel.halt.key, kernel.halt.args);
+}
+
+/**
+ * Runs a kernel to its end, with progress on the terminal.
+ * @param visit sees every event
+ * @throws InputError when the run stopped itself
+ */
+export function run(kernel: Kernel, end: End, terminal: Terminal, visit?: Visit): void {
+  for (const text of slices(kernel, end, visit)) terminal.progress?.(text);
+}
+
+/**
+ * As `run`, but ends early when the signal is aborted.
+ * @returns whether the run came to its end
+ */
+export async function runUntilInterrupted(
+  kernel: Kernel,
+  end: End,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+  visit: Visit,
+): Promise<boolean> {
+  for (const text of slices(kernel, end, visit)) {
+    terminal.progress?.(text);
+    if (await isInterrupted(signal)) return false;
+  }
+  return true;
+}
+
+/** Digest of all events of a run. */
+export function digestOf(kernel: Kernel, end: End, terminal: Terminal): string {
+  const digest = new Digest();
+  run(kernel, end, terminal, (event) => digest.add(event));
+  return digest.value();
+}

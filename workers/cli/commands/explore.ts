@@ -1,0 +1,155 @@
+import { Explorer, type Exploration, type Step } from '../../analysis/explore/explore.ts';
+import { recordWay } from '../../analysis/explore/record.ts';
+import { writeRecording } from '../../io/recordings/recording.ts';
+import { warningsOf } from '../../io/scenarios/warnings.ts';
+import type { Allowance, Scenario } from '../../core/model/scenario.ts';
+import { registry } from '../../protocols/registry.ts';
+import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
+import { interruptedStatus, isInterrupted } from '../system/interrupt.ts';
+import { checkOutputs, writeFile } from '../system/output.ts';
+import { prepared } from './prepare.ts';
+import { CommandError, jsonText, table } from '../system/terminal.ts';
+import type { Terminal } from '../system/terminal.ts';
+import { warn } from './warnings.ts';
+
+export type ExploreOptions = {
+  readonly set?: readonly string[];
+  readonly bug?: readonly string[];
+  readonly losses?: string;
+  readonly duplicates?: string;
+  readonly crashes?: string;
+  readonly states?: string;
+  readonly depth?: string;
+  readonly out?: string;
+  readonly json?: true;
+};
+
+/** A million states of a small cluster take some 300 MB. */
+export const STATES_USUAL = 1_000_000;
+const STATES_MAX = 20_000_000;
+
+/** States after which the terminal hears how far it has come, and Ctrl+C is heard. */
+const BATCH = 1000;
+
+/** The scenario says what may go wrong, unless the options do. */
+function allowanceOf({ allows }: Scenario, { losses, duplicates, crashes }: ExploreOptions): Allowance {
+  const most = (option: string, text: string | undefined, usual = 0): number =>
+    text === undefined ? usual : wholeNumber(option, text, 100);
+  return {
+    losses: most('--losses', losses, allows?.losses),
+    duplicates:
+      duplicates === 'any' || (duplicates === undefined && allows?.duplicates === 'any')
+        ? 'any'
+        : most('--duplicates', duplicates, Number(allows?.duplicates ?? 0)),
+    crashes: most('--crashes', crashes, allows?.crashes),
+  };
+}
+
+/** Every process on a node would have to be told of the others at once, which no order of events does. */
+function checkOneProtocol({ id, processes }: Scenario): void {
+  const names = new Set(processes.map(({ protocol }) => protocol));
+  if (names.size > 1) {
+    throw new CommandError('explore takes scenarios of one protocol; {id} has {names}', { id, names: [...names] });
+  }
+}
+
+/** One step in a line: who gets what from whom. */
+function stepText(step: Step): string {
+  switch (step.kind) {
+    case 'receive':
+      return `${step.to} receives from ${step.from}: ${JSON.stringify(step.message)}`;
+    case 'lose':
+      return `lost on the way from ${step.from} to ${step.to}: ${JSON.stringify(step.message)}`;
+    case 'duplicate':
+      return `comes twice from ${step.from} to ${step.to}: ${JSON.stringify(step.message)}`;
+    case 'request':
+      return `${step.node} is asked: ${JSON.stringify(step.request)}`;
+    case 'elapse':
+      return `${step.node}: the timer “${step.timer}” elapses`;
+    case 'crash':
+      return `${step.node} crashes`;
+    case 'recover':
+      return `${step.node} is back`;
+  }
+}
+
+function explorationTable(
+  scenario: Scenario,
+  { states, transitions, depth, complete, ends, checks, always, eventually, violations, first: reached }: Exploration,
+): string {
+  const rows: readonly (readonly [string, string])[] = [
+    ['states', `${states}${complete ? ', all there are' : ', and more'}`],
+    ['transitions', String(transitions)],
+    ['depth', String(depth)],
+    ['states at rest', String(ends)],
+    [
+      'first at depth',
+      Object.entries(reached)
+        .map(([note, at]) => `${note} ${at}`)
+        .join(', ') || 'nothing',
+    ],
+    ['checked always', always.join(', ') || 'nothing'],
+    ['checked at rest', eventually.join(', ') || 'nothing'],
+    [
+      'violations',
+      violations.map((found) => `${found.invariant} after ${found.depth} steps`).join(', ') ||
+        (checks > 0 ? 'none' : 'not checked: these invariants need the whole run; try `netsplit hunt`'),
+    ],
+  ];
+  const [first] = violations;
+  return (
+    table(['scenario', scenario.id], rows) +
+    (first ? `\n${first.steps.map((step, at) => `${String(at + 1).padStart(3)}  ${stepText(step)}\n`).join('')}` : '')
+  );
+}
+
+/** Explores batch by batch, up to a limit or until the command is interrupted. */
+async function explored(
+  explorer: Explorer,
+  { states, depth }: { readonly states: number; readonly depth: number },
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+): Promise<Exploration & { readonly interrupted?: true }> {
+  let found = explorer.explore({ states: Math.min(BATCH, states), depth });
+  for (let before = 0; !found.complete && found.states < states && found.states > before;) {
+    terminal.progress?.(`${found.states} states, up to ${found.depth} steps away, ${found.violations.length} violated`);
+    if (await isInterrupted(signal)) return { ...found, interrupted: true };
+    before = found.states;
+    found = explorer.explore({ states: Math.min(before + BATCH, states), depth });
+  }
+  return found;
+}
+
+/** Visits every state that a scenario can reach. @returns 1 when an invariant was violated */
+export async function explore(name: string, options: ExploreOptions, terminal: Terminal): Promise<number> {
+  checkOutputs({ '--out': options.out }, inputsOf(name, options));
+  const scenario = prepared(findScenario(name), options);
+  warn(warningsOf(scenario, registry), terminal);
+  checkOneProtocol(scenario);
+  const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);
+  const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);
+  const explorer = new Explorer(scenario, registry, allowanceOf(scenario, options));
+  const signal = terminal.catchInterrupt?.();
+  const start = performance.now();
+  const found = await explored(explorer, { states: statesMax, depth }, terminal, signal);
+  const seconds = Math.round(performance.now() - start) / 1000;
+  const [first] = found.violations;
+  const way = first && options.out !== undefined ? recordWay(scenario, registry, first) : null;
+  try {
+    if (way && options.out !== undefined) writeFile(options.out, writeRecording(way.recording));
+  } finally {
+    await terminal.write(
+      options.json
+        ? jsonText({ scenario: scenario.id, bugs: scenario.bugs, ...found, seconds })
+        : explorationTable(scenario, found),
+    );
+  }
+  if (first && options.out !== undefined && !way) {
+    terminal.fail(
+      'netsplit: this way cannot be run as a tape, because another timeout would come first; nothing was written',
+    );
+  }
+  if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.states} states: the result is partial`);
+  if (first) return 1;
+  return found.interrupted ? interruptedStatus(signal) : 0;
+}

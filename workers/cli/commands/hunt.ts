@@ -1,0 +1,232 @@
+import { createHash } from 'node:crypto';
+import type { HuntOutcome, Recording } from '../../service/contract.ts';
+import { shown } from '../../io/text/input-error.ts';
+import { nearest } from '../../io/text/nearest.ts';
+import { writeRecording } from '../../io/recordings/recording.ts';
+import { warningsOf } from '../../io/scenarios/warnings.ts';
+import { registry } from '../../protocols/registry.ts';
+import { faultKinds, survivableFaults, type FaultKind } from '../../core/model/fault.ts';
+import { SECOND } from '../../core/model/time.ts';
+import type { Crew, Hunting } from './worker-pool.ts';
+import { merged, rate, readResult, SEEDS_MAX, tally, type HuntResult } from './hunt-result.ts';
+import { findScenario, inputsOf } from '../system/input.ts';
+import { interruptedStatus, unlessInterrupted } from '../system/interrupt.ts';
+import { checkOutputs, writeFile } from '../system/output.ts';
+import { prepared } from './prepare.ts';
+import { CommandError, jsonText, table } from '../system/terminal.ts';
+import type { Terminal } from '../system/terminal.ts';
+import { warn } from './warnings.ts';
+
+export type HuntOptions = {
+  readonly seeds: string;
+  readonly faults?: string;
+  readonly set?: readonly string[];
+  readonly bug?: readonly string[];
+  readonly shrink?: true;
+  readonly shard?: string;
+  readonly merge?: readonly string[];
+  readonly out?: string;
+  readonly json?: true;
+};
+
+/** `1..1000`, or one seed. */
+function seedsOf(text: string): { readonly first: number; readonly last: number } {
+  const match = /^(\d+)(?:\.\.(\d+))?$/.exec(text);
+  const first = Number(match?.[1]);
+  const last = Number(match?.[2] ?? match?.[1]);
+  const fits =
+    match && Number.isSafeInteger(first) && Number.isSafeInteger(last) && first <= last && last - first < SEEDS_MAX;
+  if (!fits) {
+    throw new CommandError('--seeds is {text}; a range such as 1..1000 is expected, of at most {most} seeds', {
+      text: shown(text),
+      most: SEEDS_MAX,
+    });
+  }
+  return { first, last };
+}
+
+function faultsOf(text: string | undefined): readonly FaultKind[] {
+  if (text === undefined) return survivableFaults;
+  const named = text.split(',').map((part) => part.trim());
+  const kinds = faultKinds.filter((kind) => named.includes(kind));
+  const unknown = named.find((part) => !kinds.some((kind) => kind === part) && part !== 'none');
+  if (unknown === undefined) return kinds;
+  const meant = nearest(unknown, faultKinds);
+  throw new CommandError('--faults names {unknown}; there are: {known}, or none{meant}', {
+    unknown: shown(unknown),
+    known: faultKinds,
+    meant: meant === null ? '' : ` (did you mean ${meant}?)`,
+  });
+}
+
+function shardOf(text: string | undefined): { readonly index: number; readonly count: number } {
+  if (text === undefined) return { index: 1, count: 1 };
+  const match = /^(\d{1,7})\/(\d{1,7})$/.exec(text);
+  const [index, count] = [Number(match?.[1]), Number(match?.[2])];
+  if (match && index >= 1 && index <= count) return { index, count };
+  throw new CommandError('--shard is {text}; I/N is expected, I from 1 to N', { text: shown(text) });
+}
+
+/** Every N-th seed: hard ones stand together, and no share gets them all. */
+function share(
+  { first, last }: { readonly first: number; readonly last: number },
+  { index, count }: { readonly index: number; readonly count: number },
+): number[] {
+  const seeds: number[] = [];
+  for (let seed = first + index - 1; seed <= last; seed += count) seeds.push(seed);
+  return seeds;
+}
+
+/** Seeds that a thread gets at once: few enough that all end together, enough that talking costs nothing. */
+const BATCH_MAX = 16;
+
+/** What a hunt needs besides its scenario. */
+type Context = { readonly terminal: Terminal; readonly newCrew: () => Crew; readonly signal: AbortSignal | undefined };
+
+/** Has a crew of its own do some work. @returns undefined when the command was interrupted */
+async function withCrew<Value>(
+  { newCrew, signal }: Context,
+  work: (crew: Crew) => Promise<Value>,
+): Promise<Value | undefined> {
+  const crew = newCrew();
+  try {
+    return await unlessInterrupted(signal, async () => work(crew));
+  } finally {
+    await crew.end();
+  }
+}
+
+/** Runs all seeds, one batch for each thread at a time, or as many as are done when the command is interrupted. */
+async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Context): Promise<HuntOutcome[]> {
+  const outcomes: HuntOutcome[] = [];
+  let failed = 0;
+  const showProgress = (): void =>
+    context.terminal.progress?.(`${outcomes.length} of ${seeds.length} seeds, ${failed} failed`);
+  const report = (outcome: HuntOutcome): void => {
+    outcomes.push(outcome);
+    if (outcome.result === 'violation') failed++;
+    showProgress();
+  };
+  let next = 0;
+  const work = async (crew: Crew): Promise<void> => {
+    const batch = Math.max(1, Math.min(BATCH_MAX, Math.floor(seeds.length / (4 * crew.size))));
+    while (next < seeds.length && !context.signal?.aborted) {
+      await crew.hunt(hunting, seeds.slice(next, (next += batch)), report);
+    }
+  };
+  showProgress();
+  await withCrew(context, async (crew) => Promise.all(Array.from({ length: crew.size }, async () => work(crew))));
+  return outcomes;
+}
+
+/** The recording of a seed that fails. Shrinking takes long, so an interrupted hunt records the failure as found. */
+async function recordSeed(
+  hunting: Hunting,
+  seed: number,
+  shrink: boolean,
+  context: Context,
+): Promise<Recording | null> {
+  const { terminal } = context;
+  if (shrink) {
+    terminal.progress?.(`making seed ${seed} small`);
+    const small = await withCrew(context, async (crew) => crew.record(hunting, seed, true));
+    if (small !== undefined) return small;
+    terminal.fail(`netsplit: seed ${seed} was not made small; --seeds ${seed} --shrink does that`);
+  }
+  terminal.progress?.(`recording seed ${seed}`);
+  return (await withCrew({ ...context, signal: undefined }, async (crew) => crew.record(hunting, seed, false))) ?? null;
+}
+
+async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
+  const scenario = prepared(findScenario(name), options);
+  warn(warningsOf(scenario, registry), context.terminal);
+  const faults = faultsOf(options.faults);
+  const seeds = seedsOf(options.seeds);
+  const shard = shardOf(options.shard);
+  const hunting = { scenario, faults };
+  const mine = share(seeds, shard);
+  const start = performance.now();
+  const found = tally(await runSeeds(hunting, mine, context));
+  const seconds = Math.round(performance.now() - start) / 1000;
+  const [failure] = found.violations;
+  const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
+  return {
+    hunt: 1,
+    scenario: scenario.id,
+    of: createHash('sha256').update(JSON.stringify(scenario)).digest('hex'),
+    bugs: scenario.bugs.slice(),
+    faults: faults.slice(),
+    seeds,
+    shardCount: shard.count,
+    shards: [shard.index],
+    ...(found.tried < mine.length && { interrupted: true }),
+    ...found,
+    seconds,
+    seedsPerSecond: rate(found.tried, seconds),
+    recording,
+  };
+}
+
+function resultTable(result: HuntResult): string {
+  const { seeds, shards, shardCount, violations, unknown, halted, recording } = result;
+  const invariants = [...new Set(violations.map(({ invariant }) => invariant))];
+  const rows: readonly (readonly [string, string])[] = [
+    ['seeds', `${seeds.first}..${seeds.last}`],
+    ...(shardCount > 1 ? [['shares', `${shards.join(', ')} of ${shardCount}`] as const] : []),
+    ['faults', result.faults.join(', ') || 'none'],
+    ...(result.bugs.length > 0 ? [['bugs', result.bugs.join(', ')] as const] : []),
+    ['tried', `${result.tried}${result.interrupted ? ', then interrupted' : ''}`],
+    ['fine', String(result.fine)],
+    ['violations', String(violations.length)],
+    ...invariants.map(
+      (invariant) =>
+        [`  ${invariant}`, countText(violations.filter((violation) => violation.invariant === invariant))] as const,
+    ),
+    ['unknown', String(unknown.length)],
+    ['halted', halted.length === 0 ? '0' : `${halted.length}, first seed ${halted[0]?.seed} (${halted[0]?.problem})`],
+    ['seeds a second', String(result.seedsPerSecond)],
+    ...(recording
+      ? [
+          [
+            'recording',
+            `seed ${recording.seed}: ${recording.interventions.length} interventions, ${recording.events} events`,
+          ] as const,
+        ]
+      : []),
+  ];
+  return table(['scenario', result.scenario], rows);
+}
+
+function countText(violations: HuntResult['violations']): string {
+  const [first] = violations;
+  return first
+    ? `${violations.length}, first seed ${first.seed} at event ${first.event} (${first.time / SECOND} s)`
+    : '0';
+}
+
+/** Tries many seeds with random faults, or puts the results of shares together. @returns 1 when one failed */
+export async function hunt(
+  name: string | undefined,
+  options: HuntOptions,
+  terminal: Terminal,
+  newCrew: () => Crew,
+): Promise<number> {
+  if (options.merge && name !== undefined) {
+    throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
+  }
+  if (!options.merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
+  checkOutputs({ '--out': options.out }, inputsOf(name, options));
+  const signal = options.merge ? undefined : terminal.catchInterrupt?.();
+  const result = options.merge
+    ? merged(options.merge.map((file) => [file, readResult(file)] as const))
+    : await hunted(name ?? '', options, { terminal, newCrew, signal });
+  try {
+    if (options.out !== undefined && result.recording) writeFile(options.out, writeRecording(result.recording));
+  } finally {
+    // Hours of work are printed even where the disk is full.
+    await terminal.write(options.json ? jsonText(result) : resultTable(result));
+  }
+  if (result.interrupted) terminal.fail(`netsplit: interrupted after ${result.tried} seeds: the result is partial`);
+  if (result.violations.length > 0 || result.halted.length > 0) return 1;
+  return result.interrupted ? interruptedStatus(signal) : 0;
+}

@@ -1,0 +1,81 @@
+import type { Recording } from '../../service/contract.ts';
+import { filled, InputError } from '../../io/text/input-error.ts';
+import { recordedScenario } from '../../io/recordings/recording.ts';
+import {
+  changedProtocols,
+  scenarioFindings,
+  violationFindings,
+  type Finding,
+} from '../../io/recordings/replay-report.ts';
+import { english } from '../../io/text/text.en.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { digestOf, interventionsOf, kernelOf, run } from './execution.ts';
+import { findRecording } from '../system/input.ts';
+import { violationsText } from './run.ts';
+import { jsonText, table } from '../system/terminal.ts';
+import type { Terminal } from '../system/terminal.ts';
+
+/**
+ * Goes on until the recorded violations have happened again, or to the end of the run: a check at rest is judged after
+ * the last event, and a changed run may fail later than it did.
+ * @returns why the run stopped itself, if it did. Beyond the recorded events, that is no failure of the replay.
+ */
+function runOn(kernel: Kernel, { violations: recorded = [] }: Recording, terminal: Terminal): Finding[] {
+  const { world, setup } = kernel;
+  const isViolated = (name: string): boolean => world.violations.some(({ invariant }) => invariant === name);
+  // After its first violation a broken protocol may flood the network for minutes.
+  const isReached = (): boolean =>
+    world.violations.length > 0 && recorded.every(({ invariant }) => isViolated(invariant));
+  try {
+    run(kernel, { until: setup.scenario.horizon, events: Infinity, atQuiescence: true, isReached }, terminal);
+    return [];
+  } catch (error) {
+    if (error instanceof InputError) return [{ key: error.key, args: error.args }];
+    throw error;
+  }
+}
+
+async function replayed(recording: Recording, terminal: Terminal) {
+  const scenario = recordedScenario(recording, registry);
+  const kernel = kernelOf(scenario, interventionsOf(scenario, []));
+  const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
+  const events = kernel.world.event;
+  // A run that was kept while it was worked on has no digest: then there is nothing to compare.
+  const same = recording.digest === undefined || digest === recording.digest;
+  const stops = runOn(kernel, recording, terminal);
+  const { violations } = kernel.world;
+  const ofScenario = await scenarioFindings(scenario, builtinScenarios);
+  const findings = [...violationFindings(recording.violations, violations, same), ...stops, ...ofScenario];
+  const result = {
+    scenario: scenario.id,
+    seed: recording.seed,
+    events,
+    same,
+    digest,
+    recorded: recording.digest ?? null,
+    changed: changedProtocols(recording.behaviours, registry),
+    scenarioChanged: ofScenario.length > 0,
+    violations,
+    recordedViolations: recording.violations ?? null,
+  };
+  return { result, findings };
+}
+
+/** Runs a recording again. @returns 1 when its digest is another one now */
+export async function replay(name: string, options: { readonly json?: true }, terminal: Terminal): Promise<number> {
+  const { result, findings } = await replayed(await findRecording(name), terminal);
+  const rows = [
+    ['events', String(result.events)],
+    ['digest', result.same ? 'the same' : 'not the same'],
+    ['now', result.digest],
+    ['recorded', result.recorded ?? '–'],
+    ...(result.changed.length > 0 ? [['changed since', result.changed.join(', ')]] : []),
+    ['violations', violationsText(result.violations)],
+  ];
+  const sentences = findings.map(({ key, args }) => `\n${filled(english[key], args)}`).join('');
+  await terminal.write(
+    options.json ? jsonText(result) : table(['scenario', result.scenario], rows) + (sentences && `${sentences}\n`),
+  );
+  return result.same ? 0 : 1;
+}

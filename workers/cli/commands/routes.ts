@@ -1,0 +1,259 @@
+import { setFlagsFromString } from 'node:v8';
+import { openGraph } from '../../io/file.ts';
+import { findNode, scenarioOf } from '../../io/scenarios/graph-scenario.ts';
+import type { Graph } from '../../io/graphs/graph.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
+import { graphProtocolsOf } from '../../io/scenarios/placement.ts';
+import { warningsOf, type Warning, type WrittenWarning } from '../../io/scenarios/warnings.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import type { Violation } from '../../core/model/invariant.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { SECOND } from '../../core/model/time.ts';
+import { registry } from '../../protocols/registry.ts';
+import { kernelOf, run } from './execution.ts';
+import { readFile } from '../system/input.ts';
+import { PathFinder } from './paths.ts';
+import type { RouteLine } from './paths.ts';
+import { withSettings } from './prepare.ts';
+import { CommandError, table } from '../system/terminal.ts';
+import type { Terminal } from '../system/terminal.ts';
+import { checkHeap, warn } from './warnings.ts';
+
+export type RoutesOptions = {
+  readonly protocol: string;
+  readonly from?: string;
+  readonly cost?: string;
+  readonly costDivide?: string;
+  readonly set?: readonly string[];
+  readonly cut?: readonly string[];
+  readonly json?: true;
+};
+
+/** What running the protocol took. */
+type Totals = { events: number; time: number; messages: number };
+
+const toQuiescence = { until: Number.MAX_SAFE_INTEGER, events: Infinity, atQuiescence: true };
+
+/** The protocols that find routes, as a person reads them. */
+export function routingProtocols(): string {
+  return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(
+    graphProtocolsOf(registry).map(({ name }) => name),
+  );
+}
+
+function protocolOf(name: string): string {
+  if (graphProtocolsOf(registry).some((protocol) => protocol.name === name)) return name;
+  throw new CommandError('--protocol is {name}; {known} is expected', { name: shown(name), known: routingProtocols() });
+}
+
+function divisorOf(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
+  if (value > 0 && Number.isFinite(value)) return value;
+  throw new CommandError('--cost-divide is {text}; a number above zero is expected', { text: shown(text) });
+}
+
+/** The two nodes of `A,B`: an id may hold a comma itself, so every comma is tried. */
+function cutEnds(graph: Graph, text: string): readonly [string, string] {
+  let problem: unknown = null;
+  for (let comma = text.indexOf(','); comma >= 0; comma = text.indexOf(',', comma + 1)) {
+    try {
+      return [findNode(graph, text.slice(0, comma).trim()), findNode(graph, text.slice(comma + 1).trim())];
+    } catch (error) {
+      problem ??= error;
+    }
+  }
+  if (problem instanceof InputError) {
+    throw new CommandError('--cut {text}: {problem}', { text: shown(text), problem: problem.message });
+  }
+  throw new CommandError('--cut is {text}; two nodes with a comma between them are expected', { text: shown(text) });
+}
+
+/** Ids of all links that are to be cut. */
+function cutLinks(graph: Graph, texts: readonly string[]): string[] {
+  const links = texts.flatMap((text) => {
+    const [a, b] = cutEnds(graph, text);
+    const between = graph.links.filter(
+      ({ ends }) => (ends[0] === a && ends[1] === b) || (ends[0] === b && ends[1] === a),
+    );
+    if (between.length === 0) {
+      throw new CommandError('--cut {text}: no link joins these two nodes', { text: shown(text) });
+    }
+    return between.map((link) => link.id);
+  });
+  return [...new Set(links)];
+}
+
+/** Runs to quiescence, cuts, and runs to quiescence again. */
+function converged(scenario: Scenario, cuts: readonly string[], totals: Totals, terminal: Terminal): Kernel {
+  let kernel = kernelOf(scenario, []);
+  run(kernel, toQuiescence, terminal);
+  if (cuts.length > 0) {
+    const { world } = kernel;
+    const at = { time: Math.max(world.time, world.lastForeground + kernel.settling), done: 0, order: 0 };
+    const interventions: AddressedIntervention[] = [
+      { id: 'cut', at, do: { kind: 'partition', cuts: cuts.map((link) => ({ link })) } },
+    ];
+    kernel = new Kernel({ ...kernel.setup, interventions }, world);
+    run(kernel, toQuiescence, terminal);
+  }
+  totals.events += kernel.world.event;
+  totals.time = Math.max(totals.time, kernel.world.time);
+  totals.messages += kernel.world.sent;
+  return kernel;
+}
+
+/** Sources whose tables are in memory at a time: all of a large network's would fill it. */
+const SOURCES_AT_ONCE = 64;
+
+/**
+ * Runs of the protocol, and which nodes' tables each of them is for. Dijkstra's algorithm runs at the sources alone.
+ */
+function runsOf(
+  scenario: Scenario,
+  sources: readonly string[],
+): readonly { readonly scenario: Scenario; readonly sources: readonly string[] }[] {
+  if (scenario.processes.every((process) => process.protocol !== 'dijkstra')) return [{ scenario, sources }];
+  const groups = Array.from({ length: Math.ceil(sources.length / SOURCES_AT_ONCE) }, (_, at) =>
+    sources.slice(at * SOURCES_AT_ONCE, (at + 1) * SOURCES_AT_ONCE),
+  );
+  return groups.map((group) => ({
+    scenario: {
+      ...scenario,
+      processes: [{ protocol: 'dijkstra', nodes: group, config: { source: '', stepped: false } }],
+    },
+    sources: group,
+  }));
+}
+
+/** The lines of one source after the other, so that nobody needs all of them at a time. */
+function* routeLines(
+  graph: Graph,
+  scenario: Scenario,
+  sources: readonly string[],
+  cuts: readonly string[],
+  totals: Totals,
+  broken: Violation[],
+  terminal: Terminal,
+): Generator<RouteLine[]> {
+  const ids = graph.nodes.map((node) => node.id);
+  let done = 0;
+  for (const part of runsOf(scenario, sources)) {
+    const { look, world } = converged(part.scenario, cuts, totals, terminal);
+    broken.push(...world.violations);
+    const finder = new PathFinder(ids, look);
+    for (const source of part.sources) {
+      // Once nobody reads the routes, the runs go on for the exit status alone.
+      if (terminal.isClosed?.()) break;
+      terminal.progress?.(`routes of ${done++} of ${sources.length} nodes`);
+      yield finder.lines(source, look.routes(source));
+    }
+  }
+}
+
+async function writeJson(
+  graph: Graph,
+  groups: Iterable<RouteLine[]>,
+  totals: Totals,
+  warnings: readonly WrittenWarning[],
+  terminal: Terminal,
+): Promise<void> {
+  await terminal.write(`{"nodes":${JSON.stringify(graph.nodes.map((node) => node.id))},\n"routes":[`);
+  let separator = '\n';
+  for (const lines of groups) {
+    if (lines.length === 0) continue;
+    await terminal.write(separator + lines.map((line) => JSON.stringify(line)).join(',\n'));
+    separator = ',\n';
+  }
+  await terminal.write(
+    `\n],\n"events":${totals.events},"time":${totals.time},"messages":${totals.messages},\n"warnings":${JSON.stringify(warnings)}}\n`,
+  );
+}
+
+/** What a person reads for an id: the label, with the id behind it where several nodes have the same. */
+function namesOf(graph: Graph): ReadonlyMap<string, string> {
+  const counts = new Map<string, number>();
+  for (const { label } of graph.nodes) counts.set(label, (counts.get(label) ?? 0) + 1);
+  return new Map(graph.nodes.map(({ id, label }) => [id, counts.get(label) === 1 ? label : `${label} (${id})`]));
+}
+
+async function writeTables(
+  graph: Graph,
+  groups: Iterable<RouteLine[]>,
+  totals: Totals,
+  terminal: Terminal,
+): Promise<void> {
+  const names = namesOf(graph);
+  const nameOf = (id: string): string => names.get(id) ?? id;
+  const between = [...names.values()].some((name) => name.includes(' ')) ? ' > ' : ' ';
+  for (const lines of groups) {
+    if (lines.length === 0) continue;
+    const rows = lines.map(({ from, to, cost, next, path }) => [
+      nameOf(from),
+      nameOf(to),
+      cost,
+      next.map(nameOf).join(', '),
+      path.map(nameOf).join(between),
+    ]);
+    await terminal.write(`${table(['from', 'to', 'cost', 'next', 'path'], rows)}\n`);
+  }
+  await terminal.write(`${totals.events} events, ${totals.messages} messages, ${totals.time / SECOND} s\n`);
+}
+
+function oneWayWarnings({ oneWay: count }: Graph): Warning[] {
+  return count === 0 ? [] : [{ key: count === 1 ? 'warning.one-way-edge' : 'warning.one-way-edges', args: { count } }];
+}
+
+/**
+ * How far the heap may grow beyond what is kept before it is collected (percent). V8 itself lets a busy one grow to
+ * four times as much.
+ */
+const GARBAGE = 40;
+
+/** Runs a routing protocol on a graph and prints every route. @returns 1 when an invariant was violated */
+export async function routes(file: string, options: RoutesOptions, terminal: Terminal): Promise<number> {
+  const protocol = protocolOf(options.protocol);
+  if (protocol === 'link-state') setFlagsFromString(`--heap-growing-percent=${GARBAGE}`);
+  const costDivide = divisorOf(options.costDivide);
+  const { graph, whole } = readFile(file, (name, bytes) => {
+    const read = openGraph(name, bytes, registry);
+    return {
+      graph: read,
+      whole: scenarioOf(
+        read,
+        {
+          protocol,
+          ...(options.cost !== undefined && { cost: options.cost }),
+          ...(costDivide !== undefined && { costDivide }),
+        },
+        registry,
+      ),
+    };
+  });
+  const scenario = withSettings(whole, options.set ?? []);
+  const sources =
+    options.from === undefined ? graph.nodes.map((node) => node.id) : [nodeOption(graph, '--from', options.from)];
+  const cuts = cutLinks(graph, options.cut ?? []);
+  checkHeap(scenario, toQuiescence.until);
+  const processes = runsOf(scenario, sources).flatMap((part) => part.scenario.processes);
+  const warnings = warn([...oneWayWarnings(graph), ...warningsOf({ ...scenario, processes }, registry)], terminal);
+  const totals: Totals = { events: 0, time: 0, messages: 0 };
+  const broken: Violation[] = [];
+  const groups = routeLines(graph, scenario, sources, cuts, totals, broken, terminal);
+  await (options.json
+    ? writeJson(graph, groups, totals, warnings, terminal)
+    : writeTables(graph, groups, totals, terminal));
+  const [first] = broken;
+  if (first) terminal.fail(`netsplit: the invariant ${first.invariant} was violated at event ${first.event}`);
+  return first ? 1 : 0;
+}
+
+function nodeOption(graph: Graph, option: string, name: string): string {
+  try {
+    return findNode(graph, name);
+  } catch (error) {
+    if (error instanceof InputError) throw new CommandError('{option}: {problem}', { option, problem: error.message });
+    throw error;
+  }
+}

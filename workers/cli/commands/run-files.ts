@@ -1,0 +1,78 @@
+/** The files into which a run is written while it goes on. */
+import type { CaptureForm } from '../../service/contract.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import { RECORDING_VERSION } from '../../core/model/recording.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { registry } from '../../protocols/registry.ts';
+import { fileWriter } from '../../io/packets/capture.ts';
+import { OutputFile } from '../system/output.ts';
+
+/** What a file holds: before the first event, for each event, and after the last. */
+type Format = {
+  begin(): Iterable<Uint8Array>;
+  take(event: TapeEvent): Iterable<Uint8Array>;
+  end(): Iterable<Uint8Array>;
+};
+
+export type FileOptions = { readonly [form in 'tape' | CaptureForm]?: string } & { readonly states?: true };
+
+const FORMS = ['tape', 'pcapng', 'har', 'shiviz'] as const;
+
+/** The files by the options that name them. */
+export function outputsOf(options: FileOptions): { readonly [option: string]: string | undefined } {
+  return Object.fromEntries(FORMS.map((form) => [`--${form}`, options[form]]));
+}
+
+const lineOf = (value: unknown): Uint8Array => Buffer.from(`${JSON.stringify(value)}\n`);
+
+/** Every event as a line of JSON. */
+function tapeFormat(scenario: Scenario, interventions: readonly AddressedIntervention[], hasStates: boolean): Format {
+  return {
+    begin: () => [lineOf({ netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions })],
+    take: (event) => [lineOf(hasStates ? event : { ...event, state: undefined })],
+    end: () => [],
+  };
+}
+
+export class RunFiles {
+  readonly #files: { readonly output: OutputFile; readonly format: Format }[] = [];
+
+  open(options: FileOptions, scenario: Scenario, interventions: readonly AddressedIntervention[]): void {
+    for (const form of FORMS) {
+      const name = options[form];
+      if (name === undefined) continue;
+      const format =
+        form === 'tape'
+          ? tapeFormat(scenario, interventions, options.states === true)
+          : fileWriter(form, { scenario, registry, interventions });
+      this.#files.push({ format, output: new OutputFile(name) });
+    }
+    this.#write((format) => format.begin());
+  }
+
+  get isEmpty(): boolean {
+    return this.#files.length === 0;
+  }
+
+  /** @param event with the state after it */
+  take(event: TapeEvent): void {
+    this.#write((format) => format.take(event));
+  }
+
+  commit(): void {
+    this.#write((format) => format.end());
+    // A disk that is full shows before the first earlier file is replaced.
+    for (const { output } of this.#files) output.flush();
+    for (const { output } of this.#files) output.commit();
+  }
+
+  /** Drops whatever was not committed. */
+  close(): void {
+    for (const { output } of this.#files) output.close();
+  }
+
+  #write(blocksOf: (format: Format) => Iterable<Uint8Array>): void {
+    for (const { output, format } of this.#files) for (const block of blocksOf(format)) output.write(block);
+  }
+}

@@ -1,0 +1,88 @@
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { createServer, type Server } from 'node:http';
+import path from 'node:path';
+import open from 'open';
+import sirv from 'sirv';
+import { codeOf, wholeNumber } from '../system/input.ts';
+import { CommandError } from '../system/terminal.ts';
+import type { Terminal } from '../system/terminal.ts';
+
+export type ServeOptions = { readonly port?: string; readonly open: boolean };
+
+/** Where the page is served unless somebody chooses: a browser keeps what it remembers of the page by this address. */
+export const USUAL_PORT = 4173;
+const PORT_MAX = 65_535;
+
+/** Serves the files of a folder and nothing else. */
+export function pageServer(folder: string): Server {
+  // Files are looked up at each request, so that a page that is built again meanwhile is the one that is served.
+  const files = sirv(folder, { dev: true, etag: true });
+  return createServer((request, response) => {
+    // Nothing here is long enough to be asked for in parts.
+    delete request.headers.range;
+    files(request, response);
+  });
+}
+
+/** The port on which a server listens. */
+export function portOf(server: Server): number {
+  const address = server.address();
+  if (address === null || typeof address === 'string') throw new Error('The server does not listen on a port');
+  return address.port;
+}
+
+/** @returns whether the port was free */
+async function listen(server: Server, port: number): Promise<boolean> {
+  try {
+    // Of this machine only.
+    server.listen(port, '127.0.0.1');
+    await once(server, 'listening');
+    return true;
+  } catch (error) {
+    const code = codeOf(error);
+    if (code === 'EADDRINUSE') return false;
+    if (code === 'EACCES') {
+      throw new CommandError('port {port} may not be used here; one from 1024 on is expected', { port });
+    }
+    throw error;
+  }
+}
+
+/** @throws CommandError where the port that was asked for is taken */
+async function listenWhere(server: Server, asked: number | undefined): Promise<void> {
+  let port = asked ?? USUAL_PORT;
+  while (!(await listen(server, port))) {
+    if (port === asked) {
+      throw new CommandError('port {port} is in use; --port takes another one, or 0 for any that is free', { port });
+    }
+    port++;
+  }
+}
+
+/** A terminal over the network, a container and a build server have no browser to open. */
+function hasBrowser(): boolean {
+  const { CI, DISPLAY, WAYLAND_DISPLAY } = process.env;
+  if (CI) return false;
+  return process.platform !== 'linux' || Boolean(DISPLAY ?? WAYLAND_DISPLAY);
+}
+
+/** Serves the built page until somebody ends it. */
+export async function serve(options: ServeOptions, terminal: Terminal): Promise<number> {
+  const asked = options.port === undefined ? undefined : wholeNumber('--port', options.port, PORT_MAX);
+  // This runs from the bundle, which stands beside the page.
+  const folder = path.join(import.meta.dirname, '../dist');
+  if (!existsSync(path.join(folder, 'index.html'))) {
+    throw new CommandError('the page is not there: {folder} is missing', { folder });
+  }
+  const server = pageServer(folder);
+  await listenWhere(server, asked);
+  const url = `http://localhost:${portOf(server)}/`;
+  await terminal.write(`Netsplit is at ${url} (Ctrl+C stops it)\n`);
+  // The address is printed: who has no browser here opens it elsewhere.
+  if (options.open && hasBrowser()) await open(url).catch(() => undefined);
+  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
+  server.close();
+  server.closeAllConnections();
+  return 0;
+}

@@ -1,0 +1,62 @@
+/** Who does the work of a hunt: this thread alone, or one thread a core. */
+import { availableParallelism } from 'node:os';
+import workerpool from 'workerpool';
+import { counterexample } from '../../analysis/hunt/counterexample.ts';
+import { huntSeed } from '../../analysis/hunt/hunt.ts';
+import type { HuntOutcome, Recording } from '../../service/contract.ts';
+import type { FaultKind } from '../../core/model/fault.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { registry } from '../../protocols/registry.ts';
+
+/** What is hunted in, as it travels to a thread. */
+export type Hunting = { readonly scenario: Scenario; readonly faults: readonly FaultKind[] };
+
+type Report = (outcome: HuntOutcome) => void;
+
+export interface Crew {
+  /** How many work at the same time. */
+  readonly size: number;
+  /** @param report hears of each seed as soon as it is tried, so that an interrupted hunt loses none */
+  hunt(hunting: Hunting, seeds: readonly number[], report: Report): Promise<void>;
+  record(hunting: Hunting, seed: number, shrink: boolean): Promise<Recording | null>;
+  /** Stops whatever is under way. */
+  end(): Promise<void>;
+}
+
+/** What a thread can be asked to do. */
+const methods = {
+  hunt(hunting: Hunting, seeds: readonly number[], report: Report = workerpool.workerEmit): void {
+    for (const seed of seeds) report(huntSeed({ ...hunting, registry }, seed).outcome);
+  },
+  record: (hunting: Hunting, seed: number, shrink: boolean): Recording | null =>
+    counterexample({ ...hunting, registry }, seed, shrink)?.recording ?? null,
+};
+
+/** Everything in this thread. */
+export function alone(): Crew {
+  return {
+    size: 1,
+    hunt: async (...args) => methods.hunt(...args),
+    record: async (...args) => methods.record(...args),
+    end: async () => {},
+  };
+}
+
+/** @param script the bundle that calls `serve` where it does not run as the main thread */
+export function threads(script: string): Crew {
+  const size = availableParallelism();
+  const pool = workerpool.pool(script, { workerType: 'thread', maxWorkers: size });
+  return {
+    size,
+    hunt: async (hunting, seeds, report) => pool.exec('hunt', [hunting, seeds], { on: report }),
+    record: async (...args) => pool.exec('record', args),
+    async end() {
+      await pool.terminate(true);
+    },
+  };
+}
+
+/** Makes this thread one of a crew. */
+export function serve(): void {
+  workerpool.worker(methods);
+}

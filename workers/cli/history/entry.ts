@@ -1,0 +1,133 @@
+import * as v from 'valibot';
+import type { HistoryEvent } from '../../core/linearizability/history.ts';
+import { canonicalText } from '../../io/text/canonical.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
+import { instantOf } from '../../io/text/instant.ts';
+import type { JsonWith } from '../../io/text/json-text.ts';
+import { nearest } from '../../io/text/nearest.ts';
+import { validated, whole } from '../../io/text/validate.ts';
+import { CommandError } from '../system/terminal.ts';
+
+/** A value as a file has it: whole numbers of any length stay what they are. */
+export type Value = JsonWith<bigint>;
+
+/** What a line of a history says. */
+export type Entry = Pick<HistoryEvent, 'type' | 'client' | 'op' | 'request'> & {
+  /** Null where the line names none. */
+  readonly key: string | null;
+  readonly value: Value;
+  /** In whatever unit, since whenever: only the order counts. */
+  readonly time: number | bigint | null;
+};
+
+/**
+ * Names of the fields, in any letter case; the second ones are Jepsen's. Whatever else a line holds is of no matter
+ * here.
+ */
+const names = {
+  type: ['type'],
+  client: ['client', 'process'],
+  op: ['op', 'f'],
+  key: ['key'],
+  value: ['value'],
+  time: ['time', 'timestamp', 'ts'],
+  request: ['request'],
+} as const;
+type Field = keyof typeof names;
+
+const opWords: { readonly [word: string]: string } = { read: 'get', write: 'put' };
+
+const who = v.union([v.pipe(v.string(), v.minLength(1)), v.number(), v.bigint()]);
+const entrySchema = v.object({
+  type: v.picklist(['invoke', 'ok', 'fail', 'info']),
+  client: who,
+  op: v.picklist(['get', 'put', 'cas']),
+  request: v.optional(whole),
+});
+
+export function isList(value: Value): value is readonly Value[] {
+  return Array.isArray(value);
+}
+
+/** A word as it is, or as Clojure writes it: `:ok`. */
+function wordOf(value: Value | undefined): Value | undefined {
+  return typeof value === 'string' ? value.trim().replace(/^:/, '').toLowerCase() : value;
+}
+
+/** The time of a line: a number, or a date. */
+function timeOf(value: Value | undefined): number | bigint | null {
+  if (value === undefined || value === null) return null;
+  const time =
+    typeof value !== 'string'
+      ? value
+      : /^\d+$/.test(value)
+        ? BigInt(value)
+        : /^\d+\.\d+$/.test(value)
+          ? Number(value)
+          : instantOf(value);
+  if (typeof time === 'bigint' || (typeof time === 'number' && Number.isFinite(time))) return time;
+  throw new CommandError('time is {value}; a number, or a date such as 2024-01-31T12:00:00.5Z, is expected', {
+    value: shown(value),
+  });
+}
+
+/** What stands where an operation should, and how one looks. */
+export function noOperation(found: unknown): CommandError {
+  return new CommandError(
+    'found {found}; an operation is expected, such as {"type": "invoke", "client": 1, "op": "put", "key": "x", "value": 5}',
+    { found: shown(found) },
+  );
+}
+
+/** A field that must be there may be there under a name that is nearly right. */
+function assertNamed(fields: ReadonlyMap<string, Value>, field: Field): void {
+  if (names[field].some((name) => fields.has(name))) return;
+  // As Porcupine keeps its operations.
+  if (field === 'type' && fields.has('call')) {
+    throw new CommandError(
+      'this is a whole operation; a line for its invocation ("type": "invoke") and one for its result ("ok", "fail" or "info") are expected',
+    );
+  }
+  const wrong = nearest(field, fields.keys());
+  throw wrong === null
+    ? new InputError('value.missing', { path: field })
+    : new InputError('value.unknown-key-nearest', { path: shown(wrong), nearest: field });
+}
+
+/**
+ * What one line, or one item of a list, says; null where it is of no client.
+ * @throws InputError or CommandError that names the field
+ */
+export function entryOf(document: Value): Entry | null {
+  if (typeof document !== 'object' || document === null || isList(document)) throw noOperation(document);
+  const fields = new Map(Object.entries(document).map(([name, value]) => [name.toLowerCase(), value]));
+  const field = (name: Field): Value | undefined =>
+    names[name].map((known) => fields.get(known)).find((value) => value !== undefined);
+  // What Jepsen does to the machines stands between what the clients do.
+  if (wordOf(field('client')) === 'nemesis') return null;
+  for (const name of ['type', 'client', 'op'] as const) assertNamed(fields, name);
+  const word = wordOf(field('op'));
+  const op = typeof word === 'string' ? (opWords[word] ?? word) : word;
+  const entry = validated(
+    entrySchema,
+    { type: wordOf(field('type')), client: field('client'), op, request: field('request') ?? undefined },
+    'the line',
+  );
+  const key = field('key') ?? null;
+  const value = field('value');
+  if (
+    value === undefined &&
+    (entry.type === 'ok' ? entry.op === 'get' : entry.type === 'invoke' && entry.op !== 'get')
+  ) {
+    throw new InputError('value.missing', { path: 'value' });
+  }
+  return {
+    type: entry.type,
+    client: String(entry.client),
+    op: entry.op,
+    request: entry.request ?? null,
+    key: key === null || typeof key === 'string' ? key : canonicalText(key),
+    value: value ?? null,
+    time: timeOf(field('time')),
+  };
+}

@@ -1,0 +1,188 @@
+import * as v from 'valibot';
+import {
+  History,
+  historyEventOf,
+  type HistoryFault,
+  type HistoryOperation,
+} from '../../core/linearizability/history.ts';
+import { canonicalText } from '../../io/text/canonical.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
+import { time, validated } from '../../io/text/validate.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import type { Json } from '../../core/util/json.ts';
+import { entryOf, isList, type Entry, type Value } from './entry.ts';
+import { withKeys, type KeyedEntry } from './keys.ts';
+import { byTime, overlapping, type Placed } from './order.ts';
+import { documentsIn, isBlank } from './text.ts';
+import { inFile } from '../system/input.ts';
+import { LINE_MAX, linesOf } from '../system/lines.ts';
+import { CommandError } from '../system/terminal.ts';
+
+/** Equal values by one number: the search compares no others. */
+class Values {
+  readonly #numbers = new Map<string, number>();
+  readonly #values: Value[] = [];
+
+  numberOf(value: Value): number {
+    const text = canonicalText(value);
+    const known = this.#numbers.get(text);
+    if (known !== undefined) return known;
+    this.#numbers.set(text, this.#values.length);
+    return this.#values.push(value) - 1;
+  }
+
+  /** What a number, or a list of numbers, stands for. */
+  of(number: Json): Value {
+    return typeof number === 'number'
+      ? this.#values[number]!
+      : Array.isArray(number)
+        ? number.map((item: Json) => this.of(item))
+        : number;
+  }
+}
+
+const tapeEventSchema = v.object({
+  time,
+  effects: v.array(
+    v.object({
+      kind: v.string(),
+      key: v.optional(v.string()),
+      args: v.optional(v.custom<NoteArgs>((value) => typeof value === 'object' && value !== null)),
+    }),
+  ),
+});
+
+/** What clients did in one event of a tape. */
+function entriesOfTape(document: Value): Entry[] {
+  const event = validated(tapeEventSchema, document, 'the line');
+  return event.effects.flatMap(({ kind, key, args }) => {
+    const found = kind === 'note' && key !== undefined && args ? historyEventOf(key, args, event.time) : null;
+    return found ? [found] : [];
+  });
+}
+
+/** What a file holds, with the lines in which it stands; in a list, its items count as lines. */
+function* documentsOf(file: string): Generator<Placed<Value>> {
+  const lines = linesOf(file);
+  let line = 0;
+  for (const text of lines) {
+    line += 1;
+    const own = text.replace(/^\uFEFF/, '');
+    if (isBlank(own)) continue;
+    const isWhole = own.trimStart().startsWith('[');
+    const documents = isWhole
+      ? documentsIn('\n'.repeat(line - 1) + joined(own, lines))
+      : inLine(line, () => documentsIn(own));
+    for (const [at, entry] of documents.entries()) yield { entry, line: isWhole ? at + 1 : line };
+  }
+}
+
+/** The rest of a file, which is one list. */
+function joined(first: string, lines: Iterable<string>): string {
+  const parts = [first];
+  let length = first.length;
+  for (const line of lines) {
+    parts.push(line);
+    length += line.length + 1;
+    if (length > LINE_MAX) {
+      throw new CommandError('this list has more than {maximum} characters; one operation a line is expected', {
+        maximum: LINE_MAX,
+      });
+    }
+  }
+  return parts.join('\n');
+}
+
+/** Puts the line before whatever is wrong with it. */
+function inLine<Result>(line: number, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof InputError || error instanceof CommandError)) throw error;
+    if (error instanceof InputError && error.key === 'json.ends-early') {
+      throw new CommandError(
+        'line {line}: this operation goes on in the next line; one a line is expected, as `jq -c` writes them',
+        { line },
+      );
+    }
+    // A place in the text of one line: which line of the file it is, is known here.
+    const placed = error instanceof InputError && 'line' in error.args;
+    throw placed
+      ? new InputError(error.key, { ...error.args, line })
+      : new CommandError(`line ${line}: ${error.message}`);
+  }
+}
+
+const faults: { readonly [fault in HistoryFault]: string } = {
+  'not-invoked': 'this {op} of client {client} has no invocation; {"type": "invoke", …} before it is expected',
+  'still-open':
+    'client {client} invokes a {op} before its last operation has ended; "request" numbers tell operations that overlap apart',
+  'another-operation':
+    '"op" and "key" are {op} and {key}; those of the operation that client {client} has invoked are expected',
+};
+
+export type HistoryFile = {
+  readonly operations: readonly HistoryOperation[];
+  /** What stands at each place of the history. */
+  readonly events: readonly Placed<unknown>[];
+  /** What the values of the operations stand for. */
+  readonly values: Values;
+};
+
+/** The value of an entry by its number; of a compare-and-set by two. */
+function numbered({ type, op, value }: Entry, values: Values): Json {
+  if (op !== 'cas' || type !== 'invoke') return values.numberOf(value);
+  if (!isList(value) || value.length !== 2) {
+    throw new CommandError('value is {value}; [expected, new] is expected', { value: shown(value) });
+  }
+  return value.map((item) => values.numberOf(item));
+}
+
+function historyOf(placed: readonly Placed<KeyedEntry>[], isTape: boolean): HistoryFile {
+  const history = new History();
+  const values = new Values();
+  const sorted = byTime(placed);
+  const events = sorted ?? placed;
+  for (const { entry, line } of events) {
+    const event = { ...entry, value: inLine(line, () => numbered(entry, values)), time: null };
+    if (isTape && event.type === 'invoke') history.forget(event);
+    const fault = history.add(event);
+    if (fault) {
+      throw new CommandError(`line {line}: ${faults[fault]}`, {
+        line,
+        op: event.op,
+        key: shown(event.key),
+        client: shown(event.client),
+      });
+    }
+  }
+  return { values, ...(sorted ? overlapping(history.operations, events) : { operations: history.operations, events }) };
+}
+
+/**
+ * Reads a history: a line an invocation or a result, or a tape, whose clients' notes are taken.
+ * @throws CommandError that names file, line and key
+ */
+export function readHistory(file: string, progress?: (line: number) => void): HistoryFile {
+  return inFile(file, () => {
+    const placed: Placed[] = [];
+    let isTape: boolean | null = null;
+    for (const { entry: document, line } of documentsOf(file)) {
+      progress?.(line);
+      const isHead: boolean =
+        isTape === null && typeof document === 'object' && document !== null && 'netsplit' in document;
+      isTape ??= isHead;
+      if (isHead) continue;
+      const entries = inLine(line, () => (isTape ? entriesOfTape(document) : [entryOf(document)]));
+      for (const entry of entries) if (entry) placed.push({ entry, line });
+    }
+    if (placed.length === 0) {
+      throw new CommandError(
+        isTape
+          ? 'this tape has no client in it; a history of operations is expected'
+          : 'this history is empty; one operation at least is expected',
+      );
+    }
+    return historyOf(withKeys(placed), isTape === true);
+  });
+}

@@ -1,0 +1,51 @@
+/** The texts in which histories are written down: JSON, EDN as Clojure prints it, and the log of a Jepsen test. */
+import { parseEDNString } from 'edn-data';
+import { parseJson } from '../../io/text/json-text.ts';
+import { noOperation, type Value } from './entry.ts';
+
+const plain = (value: unknown): unknown => value;
+const ednOptions = {
+  mapAs: 'object',
+  keywordAs: 'string',
+  listAs: 'array',
+  setAs: 'array',
+  charAs: 'string',
+  symbolAs: 'string',
+  tagHandlers: { inst: plain, 'jepsen.history.Op': plain, 'knossos.op.Op': plain },
+} as const;
+
+/** Texts are passed over, so that no digits in them are taken for a number. */
+const longNumber = /"(?:[^"\\]|\\.)*"|(?<![\w.+-])-?\d{16,}(?![\w.])/g;
+
+/** All values of a text. Long whole numbers get the mark without which the library rounds them. */
+function ednValues(text: string): readonly Value[] {
+  const marked = text.replace(longNumber, (found) => (found.startsWith('"') ? found : `${found}N`));
+  return parseEDNString(`[${marked}\n]`, ednOptions) as readonly Value[];
+}
+
+/** `0 :invoke :write 1`, behind whatever a logger puts before it. */
+const logLine = /(?:^|[-:]\s)\s*(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)\s+([^\t]*)/;
+
+/**
+ * The operations that a text holds, a line or a whole list.
+ * @throws InputError or CommandError where it holds none
+ */
+export function documentsIn(text: string): readonly Value[] {
+  if (/^\s*\[?\s*(#[\w.]+\s*)?\{\s*:/.test(text)) {
+    const values = ednValues(text);
+    return text.trimStart().startsWith('[') ? (values[0] as readonly Value[]) : values;
+  }
+  const logged = /^\s*[[{]/.test(text) ? null : logLine.exec(text);
+  if (logged) {
+    const [, process = '', type = '', f = '', value = ''] = logged;
+    return [{ process, type, f, value: ednValues(value)[0] ?? null }];
+  }
+  if (!/^\s*[[{]/.test(text)) throw noOperation(text.slice(0, 100));
+  const document = parseJson(text, BigInt);
+  return Array.isArray(document) ? (document as readonly Value[]) : [document];
+}
+
+/** Whether a line holds nothing to read: remarks begin as they do in shells, C and Lisp. */
+export function isBlank(line: string): boolean {
+  return /^\s*($|\/\/|;|#(?![\w.]+\s*\{))/.test(line);
+}

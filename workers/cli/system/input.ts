@@ -1,0 +1,137 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import type { Recording } from '../../service/contract.ts';
+import { SAVED_BYTES_MAX } from '../../io/text/decode.ts';
+import { openFile, openRecording, openScenario } from '../../io/file.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
+import { nearest } from '../../io/text/nearest.ts';
+import { recordedScenario } from '../../io/recordings/recording.ts';
+import { readLink } from '../../io/recordings/share.ts';
+import { parseDuration } from '../../core/model/time.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { CommandError } from './terminal.ts';
+
+const fileProblems: { readonly [code: string]: string } = {
+  ENOENT: 'there is no such file',
+  EISDIR: 'this is a folder; a file is expected',
+  EACCES: 'this file may not be read or written',
+  ENOTDIR: 'a part of this path is no folder',
+  ENOSPC: 'the disk is full',
+  EROFS: 'this disk is read-only',
+  ELOOP: 'the symbolic links of this path form a loop',
+  ENAMETOOLONG: 'this name is too long',
+};
+
+/** The system's name for an error, such as `ENOENT`; empty for other errors. */
+export function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : '';
+}
+
+/** What the system says of a file, in words. */
+function fileError(file: string, error: unknown): CommandError {
+  const code = codeOf(error);
+  return new CommandError('{file}: {problem}', {
+    file,
+    problem: fileProblems[code] ?? `the system says ${code || String(error)}`,
+  });
+}
+
+/** Puts the name of a file before whatever is wrong with it. @throws CommandError */
+export function inFile<Value>(file: string, read: () => Value): Value {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof InputError || error instanceof CommandError) {
+      throw new CommandError('{file}: {problem}', { file, problem: error.message });
+    }
+    throw error instanceof Error && 'syscall' in error ? fileError(file, error) : error;
+  }
+}
+
+/** Reads a file, and puts its name before whatever is wrong with it. */
+export function readFile<Value>(file: string, read: (name: string, bytes: Uint8Array) => Value): Value {
+  return inFile(file, () => {
+    const { size } = statSync(file);
+    // Whoever reads it may take less.
+    if (size > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes: size, maximum: SAVED_BYTES_MAX });
+    return read(file, readFileSync(file));
+  });
+}
+
+/** The files that a command reads: its scenario unless that is built in, `--with`, `--set NAME=@FILE`, `--merge`. */
+export function inputsOf(
+  scenario: string | undefined,
+  options: { readonly with?: string; readonly set?: readonly string[]; readonly merge?: readonly string[] },
+): readonly string[] {
+  const isBuiltin = builtinScenarios.some(({ id }) => id === scenario);
+  const traces = (options.set ?? []).map((text) => /^[^=]*=@(.*)$/s.exec(text)?.[1]);
+  const files = [isBuiltin ? undefined : scenario, options.with, ...traces, ...(options.merge ?? [])];
+  return files.filter((file) => file !== undefined);
+}
+
+/**
+ * A scenario by its id, or from a file.
+ * @throws CommandError
+ */
+export function findScenario(name: string): Scenario {
+  return findBuiltin(name) ?? readFile(name, (file, bytes) => openScenario(file, bytes, registry));
+}
+
+const isLink = (name: string): boolean => !existsSync(name) && name.includes('#/');
+
+/** A recording from a file, or from the text of a share link: a whole address, or its part from `#` on. */
+export async function findRecording(name: string): Promise<Recording> {
+  if (isLink(name)) return readLink(name, builtinScenarios, registry);
+  return readFile(name, (file, bytes) => openRecording(file, bytes, registry));
+}
+
+/** What `run` takes: a scenario, or a recording with the branch that it looks at as the scenario. */
+export async function findRun(name: string): Promise<{ readonly scenario: Scenario; readonly recording?: Recording }> {
+  const runOf = (recording: Recording) => ({ scenario: recordedScenario(recording, registry), recording });
+  if (isLink(name)) return runOf(await findRecording(name));
+  const builtin = findBuiltin(name);
+  if (builtin) return { scenario: builtin };
+  return readFile(name, (file, bytes) => {
+    const opened = openFile(file, bytes, registry);
+    if (opened.kind === 'graph') throw new InputError('file.no-scenario', { kind: opened.kind });
+    return opened.kind === 'recording' ? runOf(opened.recording) : opened;
+  });
+}
+
+/**
+ * @returns undefined for the name of a file
+ * @throws CommandError for a name that is neither an id nor a file
+ */
+function findBuiltin(name: string): Scenario | undefined {
+  const builtin = builtinScenarios.find((scenario) => scenario.id === name);
+  if (builtin || existsSync(name) || /[/\\]|\.json$/i.test(name)) return builtin;
+  const meant = nearest(
+    name,
+    builtinScenarios.map((scenario) => scenario.id),
+  );
+  throw new CommandError('{name} is neither a built-in scenario (`netsplit list` names them) nor a file{meant}', {
+    name: shown(name),
+    meant: meant === null ? '' : `; did you mean ${meant}?`,
+  });
+}
+
+/** @throws CommandError */
+export function wholeNumber(option: string, text: string, maximum = Number.MAX_SAFE_INTEGER): number {
+  const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
+  if (value <= maximum) return value;
+  throw new CommandError('{option} is {text}; a whole number from 0 to {maximum} is expected', {
+    option,
+    text: shown(text),
+    maximum,
+  });
+}
+
+/** @throws CommandError */
+export function duration(option: string, text: string): number {
+  const value = parseDuration(text);
+  if (value !== null) return value;
+  throw new CommandError('{option} is {text}; a duration such as 10s, 500ms or 2min is expected', {
+    option,
+    text: shown(text),
+  });
+}

@@ -1,0 +1,77 @@
+import { closeSync, openSync, readSync } from 'node:fs';
+import { decoderOf, encodingOf, placeAt, type TextPlace } from '../../io/text/decode.ts';
+import { InputError } from '../../io/text/input-error.ts';
+import { CommandError } from './terminal.ts';
+
+/** Characters of a line: longer than any of a tape. A file without line ends is something else. */
+export const LINE_MAX = 100_000_000;
+const CHUNK = 1 << 16;
+
+/** Pieces of a file; each is gone when the next one comes. */
+export function* piecesOf(file: string): Generator<Uint8Array> {
+  const buffer = Buffer.allocUnsafe(CHUNK);
+  const descriptor = openSync(file, 'r');
+  try {
+    for (let length = readSync(descriptor, buffer); length > 0; length = readSync(descriptor, buffer)) {
+      yield buffer.subarray(0, length);
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** The place that is an offset of this text further on. */
+function beyond({ line, column }: TextPlace, text: string, offset: number): TextPlace {
+  const inner = placeAt(text, offset);
+  return inner.line === 1 ? { line, column: column + offset } : { line: line + inner.line - 1, column: inner.column };
+}
+
+function* textsOf(file: string): Generator<string> {
+  let decoders: readonly [TextDecoder, TextDecoder] | null = null;
+  let place: TextPlace = { line: 1, column: 1 };
+  for (const piece of piecesOf(file)) {
+    const encoding: string = decoders ? decoders[0].encoding : encodingOf(piece);
+    decoders ??= [decoderOf(encoding), decoderOf(encoding, { fatal: true })];
+    const [lenient, strict] = decoders;
+    const text = lenient.decode(piece, { stream: true });
+    try {
+      strict.decode(piece, { stream: true });
+    } catch {
+      throw new InputError('file.encoding-broken', {
+        encoding: encoding.toUpperCase(),
+        ...beyond(place, text, text.indexOf('\uFFFD')),
+      });
+    }
+    place = beyond(place, text, text.length);
+    yield text;
+  }
+}
+
+/**
+ * Lines of a file in any encoding that it marks, read piece by piece: a tape may be longer than a string.
+ * @throws CommandError or InputError, and what the system says of the file
+ */
+export function* linesOf(file: string): Generator<string> {
+  let parts: string[] = [];
+  let length = 0;
+  let line = 1;
+  for (const text of textsOf(file)) {
+    let start = 0;
+    for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
+      yield parts.join('') + text.slice(start, end);
+      parts = [];
+      length = 0;
+      line += 1;
+      start = end + 1;
+    }
+    parts.push(text.slice(start));
+    length += text.length - start;
+    if (length > LINE_MAX) {
+      throw new CommandError(
+        'line {line}: more than {maximum} characters without a line end; one operation a line is expected',
+        { line, maximum: LINE_MAX },
+      );
+    }
+  }
+  yield parts.join('');
+}

@@ -1,0 +1,79 @@
+import { filled } from '../../io/text/input-error.ts';
+
+/** Where a command writes. The real one is in `main.ts`, tests have their own. */
+export type Terminal = {
+  /** Standard output. Resolves when more may be written, so that nobody piles up what the reader has not taken. */
+  write(text: string): void | Promise<void>;
+  /** One line on standard error. */
+  fail(line: string): void;
+  /** How far long work has come, where a person looks on. Whatever is written next takes its place. */
+  progress?(text: string): void;
+  /** Whether the reader of standard output has gone, as `head` does. */
+  isClosed?(): boolean;
+  /** From this call on, Ctrl+C aborts the signal, and leaves it to the command to end. */
+  catchInterrupt?(): AbortSignal;
+};
+
+/** What is wrong with a command as it was typed. Texts for the page are not needed: only the terminal has commands. */
+export class CommandError extends Error {
+  constructor(sentence: string, args: { readonly [slot: string]: string | number | readonly string[] } = {}) {
+    super(filled(sentence, args));
+    this.name = 'CommandError';
+  }
+}
+
+/**
+ * Text of unknown origin in one line that cannot steer a terminal: control and direction characters are written out.
+ */
+export function oneLine(text: string): string {
+  return text.replace(/[\p{Cc}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu, (characters) =>
+    /^\s+$/.test(characters)
+      ? ' '
+      : Array.from(characters, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`).join(''),
+  );
+}
+
+/** How wide a terminal draws a text: East Asian characters take two columns (Unicode, UAX 11), marks none. */
+function width(text: string): number {
+  // Nearly every text is plain, and a large network has millions of them.
+  if (/^[ -~]*$/.test(text)) return text.length;
+  let columns = 0;
+  for (const character of text) {
+    if (/\p{Mn}|\p{Me}|\p{Cf}/u.test(character)) continue;
+    columns +=
+      /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/u.test(
+        character,
+      )
+        ? 2
+        : 1;
+  }
+  return columns;
+}
+
+/** A table with a heading, columns two spaces apart. Numbers stand at the right. */
+export function table(heading: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
+  const lines = [heading, ...rows].map((row) => row.map((cell) => oneLine(String(cell))));
+  const numeric = heading.map((_, column) => rows.length > 0 && rows.every((row) => typeof row[column] === 'number'));
+  const widths = heading.map((_, column) => Math.max(...lines.map((line) => width(line[column] ?? ''))));
+  return lines
+    .map((line) =>
+      line
+        .map((cell, column) => {
+          const padding = ' '.repeat(Math.max(0, (widths[column] ?? 0) - width(cell)));
+          return numeric[column] ? padding + cell : cell + padding;
+        })
+        .join('  ')
+        .trimEnd(),
+    )
+    .map((line) => `${line}\n`)
+    .join('');
+}
+
+/** Marks what is a number in spite of its quotation marks; no text holds this character (Unicode, noncharacters). */
+const LONG = '\uFFFF';
+
+/** One JSON document, with all digits of its whole numbers. */
+export function jsonText(value: unknown): string {
+  const text = JSON.stringify(value, (_key, item: unknown) => (typeof item === 'bigint' ? `${LONG}${item}` : item), 2);
+  return `${text.replace(/"\uFFFF(-?\d+)"/g, '$1')}\n`;
+}

@@ -1,0 +1,11 @@
+/** The data that the worker and the page exchange. The calls are in `workers/service/contract.ts`. */
+export type * from './branch.ts';
+export type * from './open.ts';
+export type * from './operations.ts';
+export type * from './packets.ts';
+export type * from './progress.ts';
+export type * from './recording.ts';
+export type * from './run.ts';
+export type * from './search.ts';
+export type * from './tape.ts';
+export type * from './why.ts';

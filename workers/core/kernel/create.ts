@@ -1,0 +1,197 @@
+/** Builds the initial world: nodes with their processes, links, and the scheduled requests. */
+import { clockOf } from '../model/clock.ts';
+import type { Json } from '../util/json.ts';
+import type { ProtocolEntry, Registry } from '../model/protocol.ts';
+import type { ProcessSpec } from '../model/scenario.ts';
+import { defaultsOf } from '../model/setting.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import type { LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
+import { Agenda } from './event-queue.ts';
+import { nameWords } from './draws.ts';
+import { SWEEP_MIN } from './timers.ts';
+import { findNode, processNamed, schedule, scheduleRequest, type Setup, type World } from './world.ts';
+
+function processConfig(entry: ProtocolEntry, spec: ProcessSpec): Json {
+  return { ...defaultsOf(entry.settings), ...spec.config };
+}
+
+/** What runs on a node, lowest layer first. */
+function processesOn(setup: Setup, node: NodeId): readonly ProcessSpec[] {
+  return setup.scenario.processes.filter((process) => process.nodes === 'all' || process.nodes.includes(node));
+}
+
+/**
+ * How long a run must do only background work to count as quiescent: the longest time that any of its processes
+ * declares.
+ */
+export function settlingOf(world: World): Nanoseconds {
+  return world.processes.reduce((longest, { entry, config }) => Math.max(longest, entry.protocol.settling(config)), 0);
+}
+
+export function findEntry(registry: Registry, protocol: string): ProtocolEntry {
+  const entry = registry.find((candidate) => candidate.protocol.name === protocol);
+  if (!entry) throw new Error(`The scenario names a protocol that does not exist: ${protocol}`);
+  return entry;
+}
+
+/**
+ * Adds a node with the processes that run on every node, or on this one by name. A node that is added again after it
+ * was removed has no state, but its counters of packets and draws continue, so that no id is used twice.
+ * @returns its index.
+ */
+export function addNode(world: World, setup: Setup, spec: NodeSpec): number {
+  const known = world.nodeIndices.get(spec.id);
+  return known !== undefined && world.nodes[known]?.removed
+    ? reviveNode(world, setup, known, spec)
+    : createNode(world, setup, spec);
+}
+
+/** Finds out which of a node's processes stand on another one. */
+function joinLayers(world: World, processes: readonly number[]): void {
+  for (const carrier of processes) {
+    const { entry, config } = world.processes[carrier]!;
+    const carried = entry.protocol.carries?.(config) ?? [];
+    for (const index of processes) {
+      if (index !== carrier && carried.includes(world.processes[index]!.name)) {
+        world.processes[index]!.carrier = carrier;
+      }
+    }
+  }
+}
+
+function reviveNode(world: World, setup: Setup, index: number, spec: NodeSpec): number {
+  const node = world.nodes[index]!;
+  Object.assign(node, {
+    spec,
+    up: true,
+    clock: clockOf(spec.clock, world.time),
+    removed: false,
+    routes: null,
+    ways: null,
+    interfaces: null,
+  });
+  for (const [at, process] of processesOn(setup, spec.id).entries()) {
+    const record = world.processes[node.processes[at]!]!;
+    Object.assign(record, {
+      config: processConfig(record.entry, process),
+      state: undefined,
+      disk: undefined,
+      synced: undefined,
+    });
+  }
+  return index;
+}
+
+function createNode(world: World, setup: Setup, spec: NodeSpec): number {
+  const index = world.nodes.length;
+  const processes: number[] = [];
+  for (const process of processesOn(setup, spec.id)) {
+    const entry = findEntry(setup.registry, process.protocol);
+    processes.push(world.processes.length);
+    world.processes.push({
+      node: index,
+      entry,
+      name: process.protocol,
+      carrier: null,
+      words: nameWords(`${spec.id}/${process.protocol}`),
+      config: processConfig(entry, process),
+      state: undefined,
+      disk: undefined,
+      synced: undefined,
+      draws: 0,
+      sentTo: new Map(),
+      timers: new Map(),
+    });
+  }
+  joinLayers(world, processes);
+  world.nodes.push({
+    spec,
+    words: nameWords(spec.id),
+    up: true,
+    clock: clockOf(spec.clock, world.time),
+    removed: false,
+    sent: 0,
+    packetStem: `${spec.id}.`,
+    routes: null,
+    links: [],
+    ways: null,
+    interfaces: null,
+    processes,
+  });
+  return index;
+}
+
+/** Adds a link between existing nodes, with carrier as given. @returns its index. */
+export function addLink(world: World, spec: LinkSpec, carrier: boolean): number {
+  const index = world.links.length;
+  const ends = [findNode(world, spec.ends[0]), findNode(world, spec.ends[1])] as const;
+  world.links.push({
+    origin: spec,
+    spec,
+    words: nameWords(spec.id),
+    ends,
+    removed: false,
+    cut: [null, null],
+    busyUntil: [0, 0],
+    lastArrive: [0, 0],
+    carried: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0],
+    told: [carrier, carrier],
+  });
+  for (const end of new Set(ends)) {
+    const node = world.nodes[end]!;
+    node.links = [...node.links, index];
+    node.ways = null;
+    node.interfaces = null;
+  }
+  return index;
+}
+
+/** The world before the first event: every process about to start, every known request on the agenda. */
+export function createWorld(setup: Setup, folds: readonly Json[]): World {
+  const world: World = {
+    time: 0,
+    event: 0,
+    done: 0,
+    sequence: 0,
+    intervention: 0,
+    breakpoints: [],
+    halt: null,
+    nodes: [],
+    processes: [],
+    links: [],
+    nodeIndices: new Map(),
+    linkIndices: new Map(),
+    membership: 0,
+    agenda: new Agenda(),
+    foreground: 0,
+    requests: 0,
+    settling: 0,
+    lastForeground: 0,
+    lastDisturbance: 0,
+    settledAt: null,
+    rested: false,
+    overdue: 0,
+    sweepAt: SWEEP_MIN,
+    sent: 0,
+    dropped: 0,
+    drops: {},
+    folds: folds.slice(),
+    violations: [],
+    losses: [],
+  };
+  const { nodes, links } = setup.scenario.topology;
+  world.nodeIndices = new Map(nodes.map((node, index) => [node.id, index]));
+  world.linkIndices = new Map(links.map((link, index) => [link.id, index]));
+  for (const node of nodes) addNode(world, setup, node);
+  for (const link of links) addLink(world, link, true);
+  for (let process = 0; process < world.processes.length; process++) {
+    schedule(world, 0, { kind: 'start', process, reason: 'boot' }, null, false, null);
+  }
+  for (const request of setup.scenario.workload) {
+    const node = world.nodes[findNode(world, request.node)];
+    const process = node && processNamed(world, node, request.process);
+    if (process !== undefined) scheduleRequest(world, request.time, process, request.request, null, null);
+  }
+  world.settling = settlingOf(world);
+  return world;
+}

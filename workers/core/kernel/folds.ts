@@ -1,0 +1,248 @@
+/** Invariants and metrics: folds over events, whose values are part of the world and so of every keyframe. */
+import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
+import type { NoteArgs, TapeEvent } from '../model/event.ts';
+import {
+  LOSSES_MAX,
+  VIOLATIONS_MAX,
+  type Circumstances,
+  type Invariant,
+  type Look,
+  type Metric,
+} from '../model/invariant.ts';
+import type { Json } from '../util/json.ts';
+import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { emptyTable } from '../util/table.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import type { LinkId, LinkSpec, NodeId } from '../model/topology.ts';
+import { findEntry } from './create.ts';
+import { carries, isUp, trafficOf } from './network.ts';
+import { trafficChart } from './traffic.ts';
+import { findLink, findNode, processNamed, type ProcessRecord, type Setup, type World } from './world.ts';
+
+/** The world as checks see it. */
+export class WorldLook implements Look {
+  readonly #world: World;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  get time(): Nanoseconds {
+    return this.#world.time;
+  }
+
+  get nodes(): readonly NodeId[] {
+    return this.#world.nodes.filter((node) => !node.removed).map((node) => node.spec.id);
+  }
+
+  get links(): readonly LinkSpec[] {
+    return this.#world.links.filter((link) => !link.removed).map((link) => link.spec);
+  }
+
+  get traffic(): Look['traffic'] {
+    return this.#world.links.filter((link) => !link.removed).map((link) => trafficOf(link));
+  }
+
+  isUp(node: NodeId): boolean {
+    const index = findNode(this.#world, node);
+    return index >= 0 && isUp(this.#world, index);
+  }
+
+  carries(link: LinkId, from: NodeId): boolean {
+    const index = findLink(this.#world, link);
+    if (index < 0) return false;
+    const record = this.#world.links[index]!;
+    return carries(this.#world, record, record.spec.ends[0] === from ? 0 : 1);
+  }
+
+  state(node: NodeId, process: string): Json | undefined {
+    return this.#process(node, process)?.state;
+  }
+
+  config(node: NodeId, process: string): Json | undefined {
+    return this.#process(node, process)?.config;
+  }
+
+  #process(node: NodeId, name: string): ProcessRecord | undefined {
+    const index = this.#world.nodeIndices.get(node);
+    if (index === undefined) return undefined;
+    const found = processNamed(this.#world, this.#world.nodes[index]!, name);
+    return found === undefined ? undefined : this.#world.processes[found];
+  }
+
+  routes(node: NodeId): Routes {
+    const index = findNode(this.#world, node);
+    return (index < 0 ? null : this.#world.nodes[index]!.routes) ?? emptyTable();
+  }
+}
+
+type Broken = Parameters<Invariant['step']>[3];
+
+/** The protocols that a scenario runs, each once, in the order in which it names them. */
+export function protocolsOf(scenario: Scenario, registry: Registry): readonly ProtocolEntry[] {
+  const names = [...new Set(scenario.processes.map((process) => process.protocol))];
+  return names.map((name) => findEntry(registry, name));
+}
+
+/** The `behaviour` of each protocol that a scenario runs, by its name. */
+export function behavioursOf(scenario: Scenario, registry: Registry): { readonly [protocol: string]: number } {
+  return Object.fromEntries(protocolsOf(scenario, registry).map(({ protocol }) => [protocol.name, protocol.behaviour]));
+}
+
+/** The folds of a scenario, indexed by the inputs and notes that they subscribe to. */
+export class Folds {
+  readonly invariants: readonly Invariant[];
+  readonly metrics: readonly Metric[];
+  readonly charts: readonly ChartFold[];
+  /** Invariants that have a deadline, the soonest first. */
+  readonly #deadlines: readonly { readonly invariant: Invariant; readonly deadline: Nanoseconds }[];
+  /**
+   * Metrics and charts that read one record (the same `on`, `initial` and `step`) share its fold: here is each fold's
+   * first reader.
+   */
+  readonly #records: readonly (Metric | ChartFold)[];
+  /** Each metric's place among them, then each chart's. */
+  readonly #recordOf: readonly number[];
+  readonly #interested = new Map<string, number[]>();
+  /** For each fold, the value of `#steps` when it last ran, so that it runs once an event. */
+  readonly #seen: number[];
+  #steps = 0;
+  /** For each invariant, the callback that records a violation at the current event. */
+  readonly #broken: readonly Broken[];
+  #now: { readonly world: World; readonly event: TapeEvent } | null = null;
+
+  constructor(entries: readonly ProtocolEntry[], wanted: Setup['folds'] = 'all') {
+    this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
+    this.metrics = wanted === 'all' ? entries.flatMap((entry) => entry.metrics) : [];
+    // Charts are listed from the highest layer down, and those of connections last.
+    const charted = entries
+      .toReversed()
+      .toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
+    this.charts = wanted === 'all' ? [...charted.flatMap((entry) => entry.charts ?? []), trafficChart] : [];
+    this.#deadlines = this.invariants
+      .flatMap((invariant) => (invariant.deadline === undefined ? [] : [{ invariant, deadline: invariant.deadline }]))
+      .sort((a, b) => a.deadline - b.deadline);
+    const readers = [...this.metrics, ...this.charts];
+    const leads = readers.map((reader) =>
+      readers.findIndex(
+        (other) => other.step === reader.step && other.initial === reader.initial && other.on === reader.on,
+      ),
+    );
+    this.#records = readers.filter((_reader, index) => leads[index] === index);
+    this.#recordOf = leads.map((lead) => this.#records.indexOf(readers[lead]!));
+    for (const [index, fold] of [...this.invariants, ...this.#records].entries()) {
+      for (const kind of fold.on) this.#interested.set(kind, [...(this.#interested.get(kind) ?? []), index]);
+    }
+    this.#seen = [...this.invariants, ...this.#records].map(() => 0);
+    this.#broken = this.invariants.map((invariant): Broken => (args, more) => {
+      if (this.#now) violate(this.#now.world, invariant, this.#now.event.event, this.#now.event.time, args, more);
+    });
+  }
+
+  get initial(): readonly Json[] {
+    return [...this.invariants, ...this.#records].map((fold) => fold.initial);
+  }
+
+  /** Folds one event in. A fold sees an event once, whether it asked for its input or for several of its notes. */
+  step(world: World, event: TapeEvent, look: Look): void {
+    if (this.#interested.size === 0) return;
+    this.#steps++;
+    this.#now = { world, event };
+    this.#show(world, event.input.kind, event, look);
+    for (const effect of event.effects) {
+      if (effect.kind === 'note') this.#show(world, effect.key, event, look);
+      else if (effect.kind === 'persist') this.#show(world, effect.kind, event, look);
+    }
+  }
+
+  /** Shows an event to those that asked for this kind of input or note and have not seen it yet. */
+  #show(world: World, asked: string, event: TapeEvent, look: Look): void {
+    const wanting = this.#interested.get(asked);
+    if (wanting === undefined) return;
+    for (const index of wanting) {
+      if (this.#seen[index] === this.#steps) continue;
+      this.#seen[index] = this.#steps;
+      this.#fold(world, index, event, look);
+    }
+  }
+
+  #fold(world: World, index: number, event: TapeEvent, look: Look): void {
+    const value = world.folds[index]!;
+    const invariant = this.invariants[index];
+    if (invariant) {
+      world.folds[index] = invariant.step(value, event, look, this.#broken[index]!);
+    } else {
+      world.folds[index] = this.#records[index - this.invariants.length]!.step(value, event);
+    }
+  }
+
+  /** Judges the run when it has become quiescent. `time`: when it did. */
+  settled(world: World, look: Look, time: Nanoseconds): void {
+    for (const [index, invariant] of this.invariants.entries()) {
+      const wrong = invariant.settled?.(look, world.folds[index]);
+      if (wrong) violate(world, invariant, world.event - 1, time, wrong);
+    }
+  }
+
+  /** The next deadline, counted from the last disturbance, after so many of them have passed. */
+  deadlineAfter(passed: number): Nanoseconds {
+    return this.#deadlines[passed]?.deadline ?? Infinity;
+  }
+
+  /** The run has not come to rest by its next deadline. */
+  overdue(world: World): void {
+    const { invariant, deadline } = this.#deadlines[world.overdue++]!;
+    violate(world, invariant, world.event - 1, world.time, { deadline });
+  }
+
+  metricValues(world: World): { readonly [name: string]: number | null } {
+    const look = new WorldLook(world);
+    return Object.fromEntries(
+      this.metrics.map((metric, index) => [metric.name, metric.read(this.#recorded(world, index), look)]),
+    );
+  }
+
+  /** What the charts say of the world as it is now. */
+  chartReading(world: World, look: Look): ChartReading {
+    const readings = this.charts.map((chart, index) =>
+      chart.read(this.#recorded(world, this.metrics.length + index), world.time, look),
+    );
+    return {
+      charts: readings.flatMap(({ charts }) => charts),
+      warnings: readings.flatMap(({ warnings }) => warnings),
+      logs: readings.flatMap(({ logs = [] }) => logs),
+      activity: readings.flatMap(({ activity = [] }) => activity),
+      sums: readings.flatMap(({ sums = [] }) => sums),
+      panels: readings.flatMap(({ panels = [] }) => panels),
+      tracks: readings.flatMap(({ tracks = [] }) => tracks),
+      loads: readings.flatMap(({ loads = [] }) => loads),
+      streams: readings.flatMap(({ streams = [] }) => streams),
+      ...readings.flatMap(({ delays }) => (delays ? [{ delays }] : []))[0],
+    };
+  }
+
+  /** The value of the fold that this metric or chart reads. */
+  #recorded(world: World, reader: number): Json {
+    return world.folds[this.invariants.length + this.#recordOf[reader]!]!;
+  }
+}
+
+function violate(
+  world: World,
+  { name: invariant }: Invariant,
+  event: number,
+  time: Nanoseconds,
+  args: NoteArgs,
+  { allowed, missing }: Circumstances = {},
+): void {
+  const before = allowed ? world.losses : world.violations;
+  if (
+    before.filter((violation) => violation.invariant === invariant).length >= (allowed ? LOSSES_MAX : VIOLATIONS_MAX)
+  ) {
+    return;
+  }
+  const after = [...before, { invariant, event, time, args, ...(missing && { missing }) }];
+  if (allowed) world.losses = after;
+  else world.violations = after;
+}

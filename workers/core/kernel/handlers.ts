@@ -1,0 +1,241 @@
+/** Performs entries of the agenda: forwards, delivers or drops packets, and calls the handlers of processes. */
+import type { Effect, Input } from '../model/event.ts';
+import type { Json } from '../util/json.ts';
+import type { DropReason } from '../model/packet.ts';
+import type { AnyProtocol } from '../model/protocol.ts';
+import type { LinkId } from '../model/topology.ts';
+import type { Words } from './draws.ts';
+import { carries, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
+import { countDrop } from './packet-interventions.ts';
+import { ProcessSelf } from './self.ts';
+import {
+  atOnce,
+  processNamed,
+  type Delay,
+  type Packet,
+  type Setup,
+  type Transit,
+  type Work,
+  type World,
+} from './world.ts';
+
+/** The result of an entry: an event without its number, time and cause. */
+export type Handled = {
+  readonly node: string | null;
+  readonly process: number | null;
+  readonly input: Input;
+  readonly effects: readonly Effect[];
+};
+
+export class Handlers {
+  readonly #world: World;
+  readonly #key: Words;
+  readonly #self: ProcessSelf;
+
+  constructor(setup: Setup, key: Words, world: World) {
+    this.#world = world;
+    this.#key = key;
+    this.#self = new ProcessSelf(setup, key, world);
+  }
+
+  /** Does a piece of work that is due. */
+  handle(work: Work): Handled {
+    switch (work.kind) {
+      case 'transit':
+        return this.#transit(work);
+      case 'timer':
+        this.#world.processes[work.process]!.timers.delete(work.timer);
+        return this.#call(work.process, { kind: 'timer', timer: work.timer });
+      case 'start':
+        return this.#start(work.process, work.reason);
+      case 'local':
+        return this.#deliver(work.packet, work.packet.destination, null, atOnce);
+      case 'carried':
+        return this.#deliver(work.packet, work.packet.destination, null, work.way);
+      case 'request':
+        return this.#call(work.process, { kind: 'request', request: work.request });
+      case 'told':
+        return this.#call(work.process, { kind: 'told', layer: work.layer, data: work.data });
+      case 'link':
+        return this.#linkChanged(work.process, work.link);
+      case 'drop':
+        return this.#drop(work.packet, work.reason, work.node, work.link, work.position);
+      case 'carrier':
+        throw new Error('A check of carrier makes no event');
+    }
+  }
+
+  /** Calls the handler of a running process. */
+  #call(index: number, input: Input): Handled {
+    const process = this.#world.processes[index]!;
+    const effects: Effect[] = [];
+    this.#self.attend(index, effects);
+    try {
+      process.state = stateAfter(process.entry.protocol, this.#self, process.state!, input);
+    } catch (error) {
+      this.#fail(index, error);
+    }
+    return { node: this.#world.nodes[process.node]!.spec.id, process: index, input, effects };
+  }
+
+  /** What the operating system sends for a process that has just crashed, such as TCP resets. */
+  lastWords(index: number, state: Json): readonly Effect[] {
+    const process = this.#world.processes[index]!;
+    const effects: Effect[] = [];
+    this.#self.attend(index, effects);
+    try {
+      process.entry.protocol.lastWords?.(this.#self, state);
+    } catch (error) {
+      this.#fail(index, error);
+    }
+    return effects.flatMap((effect) => {
+      if (effect.kind !== 'send' || !effect.flight) return [];
+      const { packet, to, bytes, message, flight } = effect;
+      return [{ kind: 'flight', packet, process: process.name, to, bytes, message, flight }];
+    });
+  }
+
+  /** A handler that throws halts the run with a message; everything up to there stays. */
+  #fail(index: number, error: unknown): void {
+    const process = this.#world.processes[index]!;
+    const what = error instanceof Error ? error.message : String(error);
+    this.#world.halt = {
+      key: 'kernel.fault',
+      args: { node: this.#world.nodes[process.node]!.spec.id, process: process.name, event: this.#world.event, what },
+    };
+  }
+
+  #start(index: number, reason: 'boot' | 'restart'): Handled {
+    const process = this.#world.processes[index]!;
+    const node = this.#world.nodes[process.node]!;
+    const effects: Effect[] = [];
+    this.#self.attend(index, effects);
+    try {
+      process.state = process.entry.protocol.start(this.#self, process.config, process.disk, reason);
+    } catch (error) {
+      this.#fail(index, error);
+    }
+    return { node: node.spec.id, process: index, input: { kind: 'start', reason }, effects };
+  }
+
+  #transit(transit: Transit): Handled {
+    const world = this.#world;
+    const link = world.links[transit.direction >> 1]!;
+    const side = transit.direction & 1 ? 1 : 0;
+    if (transit.stage === 'lose') {
+      return this.#drop(transit.packet, 'loss', null, transit.direction >> 1, transit.lossAt);
+    }
+    if (transit.stage === 'reach') {
+      // Moving or healing a cut replaces this entry, so the cut is still there.
+      return this.#drop(transit.packet, 'cut', null, transit.direction >> 1, link.cut[side]);
+    }
+    const receiver = link.ends[1 - side]!;
+    // Every hop checks the frame (IEEE 802.3, section 3.2.9), so what was damaged gets no further.
+    if (transit.damaged && isUp(world, receiver)) {
+      return this.#drop(transit.packet, 'checksum', receiver, transit.direction >> 1, 1);
+    }
+    if (!isUp(world, receiver)) return this.#drop(transit.packet, 'receiver-down', receiver, transit.direction >> 1, 1);
+    return transit.packet.destination === receiver
+      ? this.#deliver(transit.packet, receiver, transit.flight.link, delayAfter(transit))
+      : this.#forward(transit, receiver);
+  }
+
+  #deliver(
+    packet: Packet,
+    receiver: number,
+    link: LinkId | null,
+    { queueing, transmission, propagation }: Delay,
+  ): Handled {
+    const world = this.#world;
+    const node = world.nodes[receiver]!;
+    const index = processNamed(world, node, packet.process);
+    if (!node.up || index === undefined || world.processes[index]!.state === undefined) {
+      return this.#drop(packet, node.up ? 'no-process' : 'receiver-down', receiver, null, null);
+    }
+    const from = world.nodes[packet.source]!.spec.id;
+    const input: Input = {
+      kind: 'receive',
+      packet: packet.id,
+      from,
+      link,
+      message: packet.message,
+      bytes: packet.bytes,
+      queueing,
+      transmission,
+      propagation,
+    };
+    this.#self.arrived = input;
+    return this.#call(index, input);
+  }
+
+  #forward(transit: Transit, node: number): Handled {
+    const world = this.#world;
+    const { packet, via } = transit;
+    const passes = via >= 0 && via !== node;
+    const ttl = passes ? transit.ttl : transit.ttl - 1;
+    if (ttl <= 0) return this.#drop(packet, 'ttl', node, null, null);
+    const exit = passes ? passOn(world, node, via) : routeFrom(world, this.#key, node, packet);
+    if (exit === null) return this.#drop(packet, 'no-route', node, null, null);
+    const way = { ttl, hops: transit.hops + 1, copies: transit.copies, delay: delayAfter(transit) };
+    const effects: Effect[] = [];
+    if (!transmit(world, this.#key, packet, way, exit, effects)) {
+      return this.#drop(packet, 'queue', node, exit.direction >> 1, 0);
+    }
+    const from = world.nodes[packet.source]!.spec.id;
+    const to = world.nodes[packet.destination]!.spec.id;
+    return {
+      node: world.nodes[node]!.spec.id,
+      process: null,
+      input: { kind: 'hop', packet: packet.id, from, to, ttl },
+      effects,
+    };
+  }
+
+  #drop(
+    packet: Packet,
+    reason: DropReason,
+    node: number | null,
+    link: number | null,
+    position: number | null,
+  ): Handled {
+    const world = this.#world;
+    countDrop(world, reason);
+    const input: Input = {
+      kind: 'drop',
+      packet: packet.id,
+      reason,
+      to: packet.destination < 0 ? '' : world.nodes[packet.destination]!.spec.id,
+      ...(link === null ? undefined : { link: world.links[link]!.spec.id }),
+      ...(position === null ? undefined : { position }),
+    };
+    return { node: node === null ? null : world.nodes[node]!.spec.id, process: null, input, effects: [] };
+  }
+
+  #linkChanged(process: number, index: number): Handled {
+    const world = this.#world;
+    const record = world.processes[process]!;
+    const link = world.links[index]!;
+    const end = link.ends[0] === record.node ? 0 : 1;
+    const up = record.entry.protocol.seesMap ? carries(world, link, 0) && carries(world, link, 1) : link.told[end];
+    const input: Input = { kind: 'link', link: link.spec.id, up, cost: link.spec.directions[end].cost };
+    return this.#call(process, input);
+  }
+}
+
+/** The state after an input; unchanged if the protocol has no handler for it. */
+function stateAfter(protocol: AnyProtocol, self: ProcessSelf, state: Json, input: Input): Json {
+  switch (input.kind) {
+    case 'receive':
+      return protocol.receive(self, state, input.from, input.message, input.link);
+    case 'timer':
+      return protocol.expire?.(self, state, input.timer) ?? state;
+    case 'request':
+      return protocol.request?.(self, state, input.request) ?? state;
+    case 'told':
+      return protocol.told?.(self, state, input.layer, input.data) ?? state;
+    case 'link':
+      return protocol.linkChanged?.(self, state, input.link, input.up) ?? state;
+    default:
+      return state;
+  }
+}

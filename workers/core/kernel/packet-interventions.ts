@@ -1,0 +1,232 @@
+/** What an intervention does to packets that are on their way. */
+import type { Effect } from '../model/event.ts';
+import { misfitOf, type Misfit } from '../model/form.ts';
+import type { Json } from '../util/json.ts';
+import { isInHand, positionAt, reaches, type DropReason, type Flight, type PacketId } from '../model/packet.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import { copyOf, stageOf, stageTime } from './network.ts';
+import { findNode, replaced, schedule, transitWith, type Entry, type Transit, type World } from './world.ts';
+
+/** Recomputes what happens next to each packet on a link. */
+export function restage(world: World, link: number): void {
+  world.agenda.rewrite((entry) => {
+    if (entry.work.kind !== 'transit' || entry.work.direction >> 1 !== link) return entry;
+    return restaged(world, entry, entry.work, entry.by);
+  });
+}
+
+/** Takes a packet off its link. @returns the effect; null if it is not on a link. */
+export function takeOff(world: World, packet: PacketId): Effect | null {
+  const found = find(world, packet);
+  if (!found) return null;
+  if (!found.entry.background) world.foreground--;
+  world.agenda.rewrite((entry) => (entry === found.entry ? null : entry));
+  countDrop(world, 'hand');
+  const { flight } = found.transit;
+  return { kind: 'lost', packet, link: flight.link, position: positionAt(flight, world.time).tail };
+}
+
+/** Delays a packet where it is. @returns the effect; null if it is not on a link, or is held. */
+export function delay(world: World, packet: PacketId, by: Nanoseconds): Effect | null {
+  return fly(world, packet, (flight) => (isInHand(flight) ? null : heldLonger(flight, world.time, by)));
+}
+
+/**
+ * Holds a packet where it is, and cancels the rest of any delay.
+ * @returns the effect; null if it is not on a link, or is held already.
+ */
+export function hold(world: World, packet: PacketId): Effect | null {
+  return fly(world, packet, (flight) => {
+    if (isInHand(flight)) return null;
+    const free = heldLonger(flight, world.time, 0);
+    return heldFlight(free, 0, free.arrive - (free.held?.for ?? 0), { at: world.time, for: null });
+  });
+}
+
+/** Releases a held packet. @returns the effect; null if it is not held. */
+export function release(world: World, packet: PacketId): Effect | null {
+  return fly(world, packet, (flight) => {
+    if (!flight.held || !isInHand(flight)) return null;
+    const lasted = world.time - flight.held.at;
+    return heldFlight(flight, 0, flight.arrive + lasted, { at: flight.held.at, for: lasted });
+  });
+}
+
+/** Whether any packet is held. */
+export function isAnyInHand(world: World): boolean {
+  return world.agenda.entries().some(({ work }) => work.kind === 'transit' && isInHand(work.flight));
+}
+
+/** Gives a packet another flight. @returns the effect; null when it is on no link, or the flight would not change. */
+function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight | null): Effect | null {
+  const found = find(world, packet);
+  const flight = found && change(found.transit.flight);
+  if (!flight) return null;
+  const transit = transitWith(found.transit, { flight });
+  replace(world, found.entry, transit);
+  return flightEffect(world, transit);
+}
+
+/**
+ * Puts another message into a packet.
+ * @returns the effect, or where the message does not have the form of the one that was there; null when the packet is
+ *   on no link
+ */
+export function putMessage(world: World, packet: PacketId, message: Json): Effect | Misfit | null {
+  const found = find(world, packet);
+  if (!found) return null;
+  const { transit } = found;
+  const { protocol } = world.processes[transit.packet.sender]!.entry;
+  const misfit = misfitOf(message, transit.packet.message, (name) => findNode(world, name) >= 0);
+  if (misfit) return misfit;
+  const changed = transitWith(transit, {
+    packet: { ...transit.packet, message, bytes: protocol.header + protocol.size(message) },
+  });
+  replace(world, found.entry, changed);
+  return flightEffect(world, changed);
+}
+
+/**
+ * Damages a packet, so that the next node discards it.
+ * @returns the effect; null when it is on no link, or damaged already
+ */
+export function damage(world: World, packet: PacketId, by: string): Effect | null {
+  const found = find(world, packet);
+  if (!found || found.transit.damaged) return null;
+  const damaged = transitWith(found.transit, { damaged: true });
+  replace(world, found.entry, damaged, by);
+  return flightEffect(world, damaged);
+}
+
+/** Makes a copy of a packet, which flies on beside it. @returns the effect; null when it is on no link. */
+export function duplicate(world: World, packet: PacketId, by: string): Effect | null {
+  const found = find(world, packet);
+  if (!found) return null;
+  const copies = found.transit.copies + 1;
+  replace(world, found.entry, transitWith(found.transit, { copies }));
+  const transit = staged(
+    world,
+    transitWith(found.transit, { packet: copyOf(world, found.transit.packet, copies), copies: 0, sent: world.event }),
+  );
+  schedule(world, stageTime(world, transit), transit, world.event, transit.packet.background, by);
+  return flightEffect(world, transit);
+}
+
+/** Drops the packets on a link that was removed. */
+export function endOnLink(world: World, link: number, by: string): void {
+  world.agenda.rewrite((entry) => {
+    if (entry.work.kind !== 'transit' || entry.work.direction >> 1 !== link) return entry;
+    const transit = entry.work;
+    return dropped(world, entry, transit, 'removed', null, positionAt(transit.flight, world.time).tail, by);
+  });
+}
+
+/** Drops the packets that a crashed node had not finished transmitting, and frees its transmitters. */
+export function silence(world: World, node: number, by: string): void {
+  for (const index of world.nodes[node]!.links) {
+    const link = world.links[index]!;
+    for (const side of [0, 1] as const) {
+      if (link.ends[side] !== node) continue;
+      link.busyUntil[side] = Math.min(link.busyUntil[side], world.time);
+      link.lastArrive[side] = 0;
+    }
+  }
+  world.agenda.rewrite((entry) => {
+    if (entry.work.kind !== 'transit') return entry;
+    const transit = entry.work;
+    const link = world.links[transit.direction >> 1]!;
+    const side = transit.direction & 1 ? 1 : 0;
+    if (link.ends[side] !== node) return entry;
+    if (reaches(transit.flight, 0) > world.time) return dropped(world, entry, transit, 'sender-down', node, 0, by);
+    link.lastArrive[side] = Math.max(link.lastArrive[side], transit.flight.arrive);
+    return entry;
+  });
+}
+
+export function countDrop(world: World, reason: DropReason): void {
+  world.dropped++;
+  world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
+}
+
+function find(world: World, packet: PacketId): { readonly entry: Entry; readonly transit: Transit } | null {
+  for (const entry of world.agenda.entries()) {
+    if (entry.work.kind === 'transit' && entry.work.packet.id === packet) return { entry, transit: entry.work };
+  }
+  return null;
+}
+
+/** @param by the intervention that ends the packet, where one does */
+function replace(world: World, old: Entry, transit: Transit, by = old.by): void {
+  world.agenda.rewrite((entry) => (entry === old ? restaged(world, entry, transit, by) : entry));
+}
+
+function restaged(world: World, entry: Entry, transit: Transit, by: string | null): Entry {
+  const next = staged(world, transit);
+  return replaced(entry, stageTime(world, next), next, by);
+}
+
+function staged(world: World, transit: Transit): Transit {
+  return transitWith(transit, { stage: stageOf(world, transit.direction, transit.flight, transit.lossAt) });
+}
+
+/** The entry of a packet that ends here and now. */
+function dropped(
+  world: World,
+  entry: Entry,
+  transit: Transit,
+  reason: DropReason,
+  node: number | null,
+  position: number,
+  by: string,
+): Entry {
+  const link = transit.direction >> 1;
+  return replaced(
+    entry,
+    world.time,
+    { kind: 'drop', packet: transit.packet, reason, node, link, position, transit },
+    by,
+  );
+}
+
+function flightEffect(world: World, { packet, flight }: Transit): Effect {
+  const to = world.nodes[packet.destination]!.spec.id;
+  return {
+    kind: 'flight',
+    packet: packet.id,
+    process: packet.process,
+    to,
+    bytes: packet.bytes,
+    message: packet.message,
+    flight,
+  };
+}
+
+/** Held where it is at `now` for `by`: everything after `now` comes that much later. */
+function heldLonger(flight: Flight, now: Nanoseconds, by: Nanoseconds): Flight {
+  const { held } = flight;
+  const arrive = flight.arrive + by;
+  if (!held) return heldFlight(flight, 0, arrive, { at: now, for: by });
+  // An older hold becomes part of the instants, as far as it has lasted; the rest of it is part of the new one.
+  const whole = held.for ?? 0;
+  const lasted = Math.min(whole, Math.max(0, now - held.at));
+  return heldFlight(flight, lasted, arrive, { at: now, for: whole - lasted + by });
+}
+
+/** A flight that was held. @param lasted how much later its first and last bit left, seen from now on */
+function heldFlight(
+  { link, from, to, queuedAt, transmitStart, transmitEnd }: Flight,
+  lasted: Nanoseconds,
+  arrive: Nanoseconds,
+  held: NonNullable<Flight['held']>,
+): Flight {
+  return {
+    link,
+    from,
+    to,
+    queuedAt,
+    transmitStart: transmitStart + lasted,
+    transmitEnd: transmitEnd + lasted,
+    arrive,
+    held,
+  };
+}

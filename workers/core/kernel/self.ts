@@ -1,0 +1,334 @@
+/** What a process may use and do: records its effects, and puts what follows from them on the agenda. */
+import { clockReading, ownTime } from '../model/clock.ts';
+import type { Effect, NoteArgs } from '../model/event.ts';
+import type { Json } from '../util/json.ts';
+import type { PacketId, Parcel } from '../model/packet.ts';
+import type { DrawKey, Interface, Routes, Self } from '../model/protocol.ts';
+import { emptyTable, tableDifferences } from '../util/table.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import type { LinkId, NodeId, Topology } from '../model/topology.ts';
+import { drawWords } from './draw-words.ts';
+import { drawBelow, Purpose, type Words } from './draws.ts';
+import { carries, leaving, routeFrom, scheduleDrop, transmit, type Way } from './network.ts';
+import { forgetTimer, setTimer } from './timers.ts';
+import {
+  atOnce,
+  findLink,
+  processNamed,
+  schedule,
+  type Delay,
+  type Exit,
+  type NodeRecord,
+  type Packet,
+  type ProcessRecord,
+  type Setup,
+  type World,
+} from './world.ts';
+
+/** One object serves all processes in turn: `attend` says whose event it is. */
+export class ProcessSelf implements Self<Json, Json, string> {
+  /** The way so far of a packet that has just been sent. */
+  readonly #newWay: Way;
+  readonly #key: Words;
+  readonly #bugs: ReadonlySet<string>;
+  #world: World;
+  #process!: ProcessRecord;
+  #node!: NodeRecord;
+  #index = 0;
+  #effects: Effect[] = [];
+  /** The delay of the packet that arrived last. It is the last leg of the messages that a carrier delivers from it. */
+  arrived: Delay = atOnce;
+  /** Peers by protocol, cached until a node is added or removed. */
+  #peers: { readonly protocol: string; readonly ids: readonly NodeId[] }[] = [];
+  #membership = -1;
+
+  constructor(setup: Setup, key: Words, world: World) {
+    this.#newWay = { ttl: setup.scenario.ttl, hops: 0, copies: 0, delay: atOnce };
+    this.#key = key;
+    this.#world = world;
+    this.#bugs = new Set(setup.scenario.bugs);
+  }
+
+  /** From here on, everything is done by this process, and recorded in `effects`. */
+  attend(index: number, effects: Effect[]): void {
+    this.#index = index;
+    this.#process = this.#world.processes[index]!;
+    this.#node = this.#world.nodes[this.#process.node]!;
+    this.#effects = effects;
+  }
+
+  get id(): NodeId {
+    return this.#node.spec.id;
+  }
+
+  get config(): Json {
+    return this.#process.config;
+  }
+
+  get now(): Nanoseconds {
+    return clockReading(this.#node.clock, this.#world.time);
+  }
+
+  get monotonic(): Nanoseconds {
+    return ownTime(this.#node.clock, this.#world.time);
+  }
+
+  get links(): readonly Interface[] {
+    return (this.#node.interfaces ??= interfacesOf(this.#world, this.#process.node));
+  }
+
+  get peers(): readonly NodeId[] {
+    const world = this.#world;
+    if (this.#membership !== world.membership) {
+      this.#membership = world.membership;
+      this.#peers = [];
+    }
+    const known = this.#peers.find((entry) => entry.protocol === this.#process.name);
+    if (known) return known.ids;
+    const ids = world.processes
+      .filter((process) => process.name === this.#process.name && !world.nodes[process.node]!.removed)
+      .map((process) => world.nodes[process.node]!.spec.id);
+    this.#peers.push({ protocol: this.#process.name, ids });
+    return ids;
+  }
+
+  get followers(): readonly string[] {
+    const above = this.#node.processes.map((index) => this.#world.processes[index]!);
+    return above
+      .filter(({ carrier, entry }) => carrier === this.#index && entry.protocol.followsConnections)
+      .map(({ name }) => name);
+  }
+
+  map(): Topology {
+    const world = this.#world;
+    return {
+      nodes: world.nodes.filter((node) => !node.removed).map((node) => node.spec),
+      links: world.links.filter((link) => !link.removed).map((link) => link.spec),
+    };
+  }
+
+  carries(link: LinkId, from: NodeId): boolean {
+    const index = findLink(this.#world, link);
+    if (index < 0) return false;
+    const record = this.#world.links[index]!;
+    return carries(this.#world, record, record.spec.ends[0] === from ? 0 : 1);
+  }
+
+  bug(name: string): boolean {
+    return this.#bugs.size > 0 && this.#bugs.has(name);
+  }
+
+  random(below: number): number {
+    const process = this.#process;
+    return drawBelow(this.#key, process.words, process.draws++, Purpose.process, below);
+  }
+
+  draw(of: DrawKey, below: number): number {
+    return drawBelow(this.#key, drawWords(this.#world, this.#key, this.#process.words, of), 0, Purpose.named, below);
+  }
+
+  send(to: NodeId, message: Json, link?: LinkId, background = false): void {
+    const world = this.#world;
+    const direction = link === undefined ? null : leaving(world, link, this.#process.node);
+    const destination = this.#destination(to, direction);
+    const { carrier, entry, sentTo } = this.#process;
+    if (carrier !== null && link === undefined && destination !== this.#process.node) {
+      return this.#handDown(carrier, to, message, background);
+    }
+    const bytes = entry.protocol.header + entry.protocol.size(message);
+    const number = entry.protocol.identity?.(message) ? null : (sentTo.get(destination) ?? 0) + 1;
+    if (number !== null) sentTo.set(destination, number);
+    const packet: Packet = {
+      id: nextPacketId(this.#node),
+      sender: this.#index,
+      source: this.#process.node,
+      destination,
+      process: this.#process.name,
+      message,
+      bytes,
+      background,
+      number,
+      copy: 0,
+    };
+    if (link !== undefined) {
+      this.#depart(packet, to, destination < 0 || direction === null ? null : { direction, via: -1 });
+    } else if (destination === packet.source) this.#keep(packet, to);
+    else this.#depart(packet, to, destination < 0 ? null : routeFrom(world, this.#key, packet.source, packet));
+  }
+
+  /**
+   * Index of the node that a packet is for, or −1. Mostly it is the one at the far end of the link, and then nothing is
+   * looked up. A node that was removed keeps its name: a packet for it is dropped with `no-route`.
+   */
+  #destination(to: NodeId, direction: number | null): number {
+    const { links, nodes, nodeIndices } = this.#world;
+    const end = direction === null ? undefined : links[direction >> 1]!.ends[1 - (direction & 1)];
+    return end !== undefined && nodes[end]!.spec.id === to ? end : (nodeIndices.get(to) ?? -1);
+  }
+
+  /** Gives a packet to a process on this node. */
+  #keep(packet: Packet, to: NodeId): void {
+    schedule(this.#world, this.#world.time, { kind: 'local', packet }, this.#world.event, packet.background, null);
+    this.#effects.push({
+      kind: 'send',
+      packet: packet.id,
+      to,
+      link: null,
+      bytes: packet.bytes,
+      message: packet.message,
+      flight: null,
+    });
+  }
+
+  #depart(packet: Packet, to: NodeId, exit: Exit | null): void {
+    const world = this.#world;
+    if (exit && transmit(world, this.#key, packet, this.#newWay, exit, this.#effects)) return;
+    const full = exit && exit.direction >> 1;
+    scheduleDrop(world, packet, full === null ? 'no-route' : 'queue', packet.source, world.event, full);
+    const out = full === null ? null : world.links[full]!.spec.id;
+    this.#effects.push({
+      kind: 'send',
+      packet: packet.id,
+      to,
+      link: out,
+      bytes: packet.bytes,
+      message: packet.message,
+      flight: null,
+    });
+  }
+
+  /** Gives a message to the process that carries it to the other node. */
+  #handDown(carrier: number, to: NodeId, message: Json, background: boolean): void {
+    const world = this.#world;
+    const { entry, name: process } = this.#process;
+    const bytes = entry.protocol.size(message);
+    const connection = entry.protocol.connection?.(message) ?? 0;
+    const stream = world.processes[carrier]!.entry.protocol.hasStreams ? (entry.protocol.stream?.(message) ?? 0) : 0;
+    const parcel: Parcel = {
+      packet: nextPacketId(this.#node),
+      process,
+      from: this.id,
+      to,
+      bytes,
+      message,
+      background,
+      sentAt: world.time,
+      ...(connection > 0 && { connection }),
+      ...(stream > 0 && { stream }),
+    };
+    schedule(
+      world,
+      world.time,
+      { kind: 'told', process: carrier, layer: process, data: parcel },
+      world.event,
+      background,
+      null,
+    );
+    this.#effects.push({ kind: 'send', packet: parcel.packet, to, link: null, bytes, message, flight: null });
+  }
+
+  deliver(parcel: Parcel): void {
+    const world = this.#world;
+    const packet = this.#unpacked(parcel);
+    const whole = world.time - parcel.sentAt;
+    // What it waited for before its last leg, in a buffer or behind a gap, is queueing.
+    const transmission = Math.min(whole, this.arrived.transmission);
+    const propagation = Math.min(whole - transmission, this.arrived.propagation);
+    schedule(
+      world,
+      world.time,
+      { kind: 'carried', packet, way: { queueing: whole - transmission - propagation, transmission, propagation } },
+      world.event,
+      parcel.background,
+      null,
+    );
+  }
+
+  abandon(parcel: Parcel): void {
+    scheduleDrop(this.#world, this.#unpacked(parcel), 'connection', this.#process.node, this.#world.event);
+  }
+
+  #unpacked({ packet: id, process, from, to, message, bytes, background }: Parcel): Packet {
+    const { nodeIndices } = this.#world;
+    return {
+      id,
+      sender: this.#index,
+      source: nodeIndices.get(from) ?? -1,
+      destination: nodeIndices.get(to) ?? -1,
+      process,
+      message,
+      bytes,
+      background,
+      number: 0,
+      copy: 0,
+    };
+  }
+
+  setTimer(timer: string, delay: Nanoseconds, background = false): void {
+    const at = setTimer(this.#world, this.#index, timer, delay, background);
+    this.#effects.push({ kind: 'timer', timer, at });
+  }
+
+  clearTimer(timer: string): void {
+    if (forgetTimer(this.#world, this.#process, timer)) this.#effects.push({ kind: 'clear', timer });
+  }
+
+  persist(disk: Json, synced = true): void {
+    this.#process.disk = disk;
+    if (synced) this.#process.synced = disk;
+    this.#effects.push(synced ? { kind: 'persist' } : { kind: 'persist', synced });
+  }
+
+  sync(): void {
+    this.#process.synced = this.#process.disk;
+    this.#effects.push({ kind: 'sync' });
+  }
+
+  tell(layer: string, data: Json): void {
+    const world = this.#world;
+    const process = processNamed(world, this.#node, layer);
+    if (process !== undefined) {
+      schedule(world, world.time, { kind: 'told', process, layer: this.#process.name, data }, world.event, false, null);
+    }
+    this.#effects.push({ kind: 'tell', layer, data });
+  }
+
+  installRoutes(routes: Routes): void {
+    const node = this.#node;
+    const changed = node.routes === routes ? 0 : countChanged(node.routes ?? emptyTable(), routes);
+    node.routes = routes;
+    this.#effects.push({ kind: 'routes', changed });
+  }
+
+  note(key: string, args: NoteArgs): void {
+    this.#effects.push({ kind: 'note', key, args });
+  }
+}
+
+const lastDigits = Array.from({ length: 1000 }, (_, number) => String(number).padStart(3, '0'));
+
+/**
+ * `id.count`. Making the text of every fresh number would be a tenth of all work, so the node keeps all but the last
+ * digits.
+ */
+function nextPacketId(sender: NodeRecord): PacketId {
+  const count = ++sender.sent;
+  if (count % 1000 === 0) sender.packetStem = `${sender.spec.id}.${count / 1000}`;
+  return sender.packetStem + (count < 1000 ? String(count) : lastDigits[count % 1000]!);
+}
+
+/** How many routes were changed, added or removed. */
+function countChanged(before: Routes, after: Routes): number {
+  let changed = 0;
+  tableDifferences(before, after, () => changed++);
+  return changed;
+}
+
+function interfacesOf(world: World, node: number): readonly Interface[] {
+  return world.nodes[node]!.links.flatMap((index) => {
+    const { spec, ends, told } = world.links[index]!;
+    if (ends[0] === ends[1]) return [];
+    const side = ends[0] === node ? 0 : 1;
+    return [{ link: spec.id, neighbour: spec.ends[1 - side]!, cost: spec.directions[side].cost, up: told[side] }];
+  });
+}

@@ -1,0 +1,220 @@
+/**
+ * What every run has, whatever its protocols are: how long packets took and why, how much arrived, and what was lost.
+ */
+import type { ChartFold, Delays, Timed, Track, TrackFigure } from '../model/presentation/chart.ts';
+import type { TapeEvent } from '../model/event.ts';
+import type { Look } from '../model/invariant.ts';
+import { newest, none, withNewest, type Newest } from '../util/newest.ts';
+import type { DropReason } from '../model/packet.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../util/table.ts';
+import { millisecondsOf, SECOND, type Nanoseconds } from '../model/time.ts';
+
+/** Sums over all packets that arrived (ns, bytes), how many were lost for which reason, and the newest of both. */
+type Seen = {
+  readonly arrived: number;
+  readonly bytes: number;
+  readonly queueing: Nanoseconds;
+  readonly transmission: Nanoseconds;
+  readonly propagation: Nanoseconds;
+  /** Three numbers a packet: when it came to its destination, how long that took, and its bytes. */
+  readonly arrivals: Newest<number>;
+  readonly lost: readonly (readonly [reason: DropReason, count: number])[];
+  readonly losses: Newest<Nanoseconds>;
+  /** By link: packets that were put on it and lost there. */
+  readonly lostOn: Table<number>;
+};
+
+/** Marks that a person can tell apart on one axis. */
+const MARKS = 768;
+/** The number of link directions whose delay is listed. */
+const LINKS = 256;
+
+function see(seen: Seen, { input, effects, time }: TapeEvent): Seen {
+  if (input.kind === 'receive') {
+    // What a node sends to itself, or another protocol carries, is no packet of the network.
+    if (input.link === null) return seen;
+    const { queueing, transmission, propagation, bytes } = input;
+    return {
+      arrived: seen.arrived + 1,
+      bytes: seen.bytes + bytes,
+      queueing: seen.queueing + queueing,
+      transmission: seen.transmission + transmission,
+      propagation: seen.propagation + propagation,
+      arrivals: withNewest(seen.arrivals, [time, queueing + transmission + propagation, bytes], 3 * MARKS),
+      lost: seen.lost,
+      losses: seen.losses,
+      lostOn: seen.lostOn,
+    };
+  }
+  if (input.kind === 'drop') {
+    return input.reason === 'connection'
+      ? seen
+      : lose(seen, input.reason, time, input.reason === 'queue' ? undefined : input.link);
+  }
+  const dropped = effects.find((effect) => effect.kind === 'lost');
+  return dropped ? lose(seen, 'hand', time, dropped.link) : seen;
+}
+
+function lose(seen: Seen, reason: DropReason, time: Nanoseconds, link: string | undefined): Seen {
+  const known = seen.lost.some(([other]) => other === reason);
+  const lost = known
+    ? seen.lost.map(([other, count]) => [other, other === reason ? count + 1 : count] as const)
+    : [...seen.lost, [reason, 1] as const];
+  const lostOn = link === undefined ? seen.lostOn : tableSet(seen.lostOn, link, (tableGet(seen.lostOn, link) ?? 0) + 1);
+  return { ...seen, lost, lostOn, losses: withNewest(seen.losses, [time], MARKS) };
+}
+
+function marksOf(
+  arrivals: Seen['arrivals'],
+  mark: (arrival: readonly [time: Nanoseconds, delay: Nanoseconds, bytes: number]) => Timed,
+): readonly Timed[] {
+  const numbers = newest(arrivals);
+  return Array.from({ length: numbers.length / 3 }, (_mark, at) =>
+    mark([numbers[3 * at]!, numbers[3 * at + 1]!, numbers[3 * at + 2]!]),
+  );
+}
+
+function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen, look: Look): Delays {
+  const whole = {
+    queueing: queueing / arrived,
+    transmission: transmission / arrived,
+    propagation: propagation / arrived,
+  };
+  const form = (['propagation', 'transmission', 'queueing'] as const).reduce((most, part) =>
+    whole[part] > whole[most] ? part : most,
+  );
+  const mean = whole.queueing + whole.transmission + whole.propagation;
+  const parts = {
+    queueing: millisecondsOf(whole.queueing, 1000),
+    transmission: millisecondsOf(whole.transmission, 1000),
+    propagation: millisecondsOf(whole.propagation, 1000),
+  };
+  const delay = Math.round((parts.queueing + parts.transmission + parts.propagation) * 1000) / 1000;
+  return {
+    finding: { key: 'network.delay', args: { form, part: mean === 0 ? 0 : Math.round((100 * whole[form]) / mean) } },
+    sum: { key: 'network.delay.sum', args: { ...parts, delay } },
+    whole,
+    links: linkDelays(look, lostOn),
+  };
+}
+
+/** The mean delay on each link that carried something, those first that carried most. */
+function linkDelays({ links, traffic }: Look, lostOn: Seen['lostOn']): Delays['links'] {
+  return links
+    .flatMap(({ id, ends: [a, b] }, at) => {
+      const [there, back] = traffic[at]!;
+      return [
+        { link: id, from: a, to: b, sent: there },
+        { link: id, from: b, to: a, sent: back },
+      ];
+    })
+    .filter(({ sent }) => sent.packets > 0)
+    .sort((one, other) => other.sent.bytes - one.sent.bytes)
+    .slice(0, LINKS)
+    .map(({ link, from, to, sent: { packets, bytes, queueing, transmission, propagation } }) => ({
+      link,
+      from,
+      to,
+      packets,
+      bytes,
+      lost: tableGet(lostOn, link) ?? 0,
+      queueing: queueing / packets,
+      transmission: transmission / packets,
+      propagation: propagation / packets,
+    }));
+}
+
+function deliveryTrack({ arrived, arrivals, lost, losses }: Seen): Track {
+  const gone = lost.reduce((sum, [, count]) => sum + count, 0);
+  const ended = arrived + gone;
+  return {
+    id: 'delivery',
+    finding: { key: 'network.delivery', args: { form: gone === 0 ? 'all' : 'some', lost: gone, ended } },
+    sums: [
+      {
+        key: 'network.delivery.sum',
+        args: { arrived, lost: gone, part: Math.round((10_000 * arrived) / ended) / 100 },
+      },
+    ],
+    lanes: [
+      {
+        kind: 'values',
+        name: { key: 'network.lane.delay' },
+        unit: 'time',
+        marks: marksOf(arrivals, ([time, delay]) => [time, delay]),
+      },
+      { kind: 'marks', name: { key: 'network.lane.lost' }, look: 'lost', marks: newest(losses) },
+    ],
+    figures: [
+      { name: { key: 'network.arrived' }, value: arrived, unit: 'count' },
+      ...lost.map(([reason, value]): TrackFigure => ({ name: { key: `drop.${reason}` }, value, unit: 'count' })),
+      { name: { key: 'network.share' }, value: arrived / ended, unit: 'part' },
+    ],
+  };
+}
+
+/** A count as it is written in both languages: `1,284`. */
+function grouped(count: number): string {
+  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+}
+
+/** Bits a second, as they are written in both languages. */
+function bandwidthText(rate: number): string {
+  const [unit, size]: readonly [string, number] =
+    rate >= 1e9 ? ['Gb/s', 1e9] : rate >= 1e6 ? ['Mb/s', 1e6] : rate >= 1e3 ? ['kb/s', 1e3] : ['b/s', 1];
+  return `${Math.round((100 * rate) / size) / 100} ${unit}`;
+}
+
+function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
+  const rate = (bytes * 8 * SECOND) / time;
+  return {
+    id: 'throughput',
+    finding: { key: 'network.throughput', args: { rate: bandwidthText(rate) } },
+    sums: [
+      {
+        key: 'network.throughput.sum',
+        args: { bytes: grouped(bytes), seconds: Math.round(time / 1000) / 1_000_000, rate: bandwidthText(rate) },
+      },
+    ],
+    lanes: [
+      {
+        kind: 'rate',
+        name: { key: 'network.lane.throughput' },
+        unit: 'bits',
+        marks: marksOf(arrivals, ([at, , size]) => [at, 8 * size]),
+      },
+    ],
+    figures: [
+      { name: { key: 'network.bytes' }, value: bytes, unit: 'bytes' },
+      { name: { key: 'network.time' }, value: time, unit: 'time' },
+      { name: { key: 'network.rate' }, value: rate, unit: 'bits' },
+    ],
+  };
+}
+
+export const trafficChart: ChartFold = {
+  name: 'network.traffic',
+  on: ['receive', 'drop', 'intervention'],
+  initial: {
+    arrived: 0,
+    bytes: 0,
+    queueing: 0,
+    transmission: 0,
+    propagation: 0,
+    arrivals: none,
+    lost: [],
+    losses: none,
+    lostOn: emptyTable<number>(),
+  },
+  step: (value, event) => see(value as Seen, event),
+  read(value, time, look) {
+    const seen = value as Seen;
+    const nothing = { charts: [], warnings: [] };
+    if (seen.arrived === 0) return seen.lost.length === 0 ? nothing : { ...nothing, tracks: [deliveryTrack(seen)] };
+    return {
+      ...nothing,
+      tracks: [deliveryTrack(seen), throughputTrack(seen, Math.max(1, time))],
+      delays: delaysOf(seen, look),
+    };
+  },
+};

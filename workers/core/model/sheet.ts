@@ -1,0 +1,30 @@
+import type { InEachLanguage } from './presentation/language.ts';
+import { SCENARIO_VERSION, type Runs, type Scenario } from './scenario.ts';
+import { SECOND } from './time.ts';
+import type { Topology } from './topology.ts';
+
+/** A network that somebody draws or opens, before what `runs` on it has been put there. */
+export function sheetOf(
+  id: string,
+  title: InEachLanguage,
+  topology: Topology = { nodes: [], links: [] },
+  runs: Runs = {},
+): Scenario {
+  return {
+    version: SCENARIO_VERSION,
+    id,
+    family: 'routing',
+    text: { en: { title: title.en, watch: '', try: '' }, zh: { title: title.zh, watch: '', try: '' } },
+    seed: 1,
+    topology,
+    processes: [],
+    runs,
+    parameters: [],
+    workload: [],
+    interventions: [],
+    bugs: [],
+    ttl: 64,
+    horizon: SECOND,
+    opening: { time: 0, speed: 'even', paused: true },
+  };
+}

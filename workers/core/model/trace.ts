@@ -1,0 +1,28 @@
+import type { Json } from '../util/json.ts';
+import { TIME_MAX, type Nanoseconds } from './time.ts';
+
+/**
+ * A request of a trace: when it comes, counted from the start of the run, and its key and its work where the trace
+ * says. A time alone stands for itself.
+ */
+export type Traced = Nanoseconds | { readonly time: Nanoseconds; readonly key?: string; readonly work?: Nanoseconds };
+
+export function timeOf(traced: Traced): Nanoseconds {
+  return typeof traced === 'number' ? traced : traced.time;
+}
+
+function isTime(value: Json | undefined): boolean {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 && value <= TIME_MAX;
+}
+
+/** Whether this is a request of a trace, as scenarios hold them. */
+export function isTraced(value: Json): value is Traced {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return isTime(value);
+  const { time, key, work, ...others } = value as { readonly [name: string]: Json };
+  return (
+    isTime(time) &&
+    (key === undefined || typeof key === 'string') &&
+    (work === undefined || isTime(work)) &&
+    Object.keys(others).length === 0
+  );
+}

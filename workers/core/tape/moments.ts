@@ -1,0 +1,45 @@
+import type { Moment } from '../contract/types.ts';
+import type { TapeEvent } from '../model/event.ts';
+import type { Registry } from '../model/protocol.ts';
+import { MOMENT_WEIGHT } from '../model/presentation/appearance.ts';
+
+/** Moments that are kept; the oldest are dropped first. */
+const MOMENTS_MAX = 200;
+
+/** The notes of a tape that matter most, in order: a short story of the run. */
+export class Moments {
+  private readonly weights: ReadonlyMap<string, number>;
+  private list: readonly Moment[];
+
+  constructor(registry: Registry, before: readonly Moment[] = []) {
+    const weights = registry.flatMap(({ view: { notes } }) =>
+      Object.keys(notes)
+        .sort()
+        .map((key) => [key, notes[key]!.weight] as const),
+    );
+    this.weights = new Map(weights.filter(([, weight]) => weight >= MOMENT_WEIGHT));
+    this.list = before;
+  }
+
+  add({ event, time, node, effects }: TapeEvent): void {
+    let most = 0;
+    let moment: Moment | null = null;
+    for (const effect of effects) {
+      if (effect.kind !== 'note') continue;
+      const weight = this.weights.get(effect.key) ?? 0;
+      if (weight <= most) continue;
+      most = weight;
+      moment = { event, time, node, key: effect.key, args: effect.args };
+    }
+    if (moment) this.list = [...this.list.slice(1 - MOMENTS_MAX), moment];
+  }
+
+  /** Those before an event. */
+  before(event: number): readonly Moment[] {
+    return this.list.filter((moment) => moment.event < event);
+  }
+
+  get all(): readonly Moment[] {
+    return this.list;
+  }
+}

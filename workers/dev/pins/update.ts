@@ -1,0 +1,40 @@
+/** `npm run pin`: records the built-in scenarios as they are now, and keeps the definitions that they replace. */
+import { patches } from '../../io/recordings/revision-patches.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import revisions from '../../protocols/revisions/current.json' with { type: 'json' };
+import { CURRENT_REVISIONS, EARLIER_REVISIONS, pinFile, readPin, writeJson } from './files.ts';
+import { patchBack } from './patch.ts';
+import { changeOf, hashOf, outcomeOf, type Pin } from './pin.ts';
+
+/** Links before version 4 imply the revisions 1 and 2, which a later scenario must therefore not have. */
+const FIRST_REVISION = 3;
+
+const current: { [id: string]: number } = { ...revisions };
+const earlier = { ...patches };
+
+function update(scenario: Scenario, pin: Pin | undefined): void {
+  const { id } = scenario;
+  const pinned = pin?.definition.revision ?? FIRST_REVISION;
+  const isRevised = pin !== undefined && hashOf({ ...scenario, revision: pinned }) !== hashOf(pin.definition);
+  const definition = { ...scenario, revision: isRevised ? pinned + 1 : pinned };
+  const hashes = { ...pin?.earlier, ...(isRevised && { [pinned]: hashOf(pin.definition) }) };
+  const outcome = outcomeOf(definition, registry);
+  if (isRevised) earlier[id] = { ...earlier[id], [pinned]: patchBack(definition, pin.definition) };
+  current[id] = definition.revision;
+  writeJson(EARLIER_REVISIONS, earlier);
+  writeJson(CURRENT_REVISIONS, current);
+  writeJson(pinFile(id), { ...outcome, earlier: hashes, definition });
+  console.log(`${id} is pinned at revision ${definition.revision}.`);
+}
+
+const prefixes = process.argv.slice(2);
+for (const scenario of builtinScenarios) {
+  if (prefixes.length > 0 && !prefixes.some((prefix) => scenario.id.startsWith(prefix))) continue;
+  const pin = readPin(scenario.id);
+  const change = changeOf(scenario, pin, registry);
+  if (change?.kind === 'behaviour') {
+    console.error(change.advice);
+    process.exitCode = 1;
+  } else if (change) update(scenario, pin);
+}

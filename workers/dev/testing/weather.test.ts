@@ -1,0 +1,57 @@
+// ARCHITECTURE.md, "A new family": a folder and a line are all that a family takes. The line is added here, so that the
+// product does not show it.
+import { readFileSync } from 'node:fs';
+import { afterAll, expect, test, vi } from 'vitest';
+import { readScenario } from '../../io/scenarios/scenario.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { SECOND } from '../../core/model/time.ts';
+import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { eventsOf, setupOf } from './small.ts';
+import { root } from './sources.ts';
+import { family } from './weather/scenarios.ts';
+import { texts as english } from './weather/text.en.ts';
+import { texts as chinese } from './weather/text.zh.ts';
+
+// Other tests of the same thread know the families as they are.
+vi.hoisted(() => void vi.resetModules());
+vi.mock('../../protocols/families.ts', async (load) => ({
+  ...(await load<object>()),
+  ...(await import('./weather/definition.ts')),
+}));
+afterAll(() => {
+  vi.doUnmock('../../protocols/families.ts');
+  vi.resetModules();
+});
+
+const scenario = family.scenarios[0]!;
+
+test('its scenario is a built-in one, and a valid file', () => {
+  expect(builtinScenarios).toContain(scenario);
+  expect(readScenario(JSON.parse(JSON.stringify(scenario)) as JsonObject, registry)).toEqual(scenario);
+  expect(scenario.parameters).toMatchObject([{ name: 'interval', type: 'duration', default: 400_000_000 }]);
+});
+
+test('it runs: the display shows what was measured, and the chart has a line a thermometer', () => {
+  const kernel = new Kernel(setupOf(scenario, registry));
+  const notes = eventsOf(kernel, 2 * SECOND).flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.kind === 'note' ? [effect] : [])),
+  );
+  const measured = notes.filter(({ key }) => key === 'weather.measure');
+  expect(measured).toHaveLength(15);
+  expect(notes.find(({ key }) => key === 'weather.show')?.args['degrees']).toBe(measured[0]?.args['degrees']);
+  expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toMatchObject([
+    { id: 'degrees', lines: [{ name: 'T1' }, { name: 'T2' }, { name: 'T3' }] },
+  ]);
+});
+
+test('it says everything in both languages', () => {
+  expect(Object.keys(chinese)).toEqual(Object.keys(english));
+});
+
+test('ARCHITECTURE.md shows it as it is', () => {
+  const page = readFileSync(`${root}/ARCHITECTURE.md`, 'utf8');
+  for (const file of ['protocol.ts', 'view.ts']) {
+    expect(page).toContain(readFileSync(`${import.meta.dirname}/weather/${file}`, 'utf8'));
+  }
+});

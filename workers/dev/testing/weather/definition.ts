@@ -1,0 +1,52 @@
+import type { FamilyDefinition, ProtocolEntry } from '../../../core/model/protocol.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import { withPoint, type Curve } from '../../../protocols/shared/curves.ts';
+import { weather, weatherSettings, type Reading, type State } from './protocol.ts';
+import { family } from './scenarios.ts';
+import { weatherLooks } from './view.ts';
+
+const view: ProtocolView<State, Reading> = {
+  ...weatherLooks,
+  project: ({ measures, degrees }) => ({
+    glyph: measures ? 'thermometer' : 'display',
+    badge: `${degrees} °C`,
+    numbers: { degrees },
+  }),
+  panels: () => [],
+};
+
+const definition: ProtocolEntry = {
+  protocol: weather,
+  view,
+  settings: weatherSettings,
+  invariants: [],
+  metrics: [],
+  bugs: [],
+  charts: [
+    {
+      name: 'weather.degrees',
+      on: ['weather.measure'],
+      initial: [],
+      step: (value, { time, node, effects }) =>
+        effects.reduce(
+          (curves, effect) =>
+            effect.kind === 'note' ? withPoint(curves, node ?? '', [time, Number(effect.args['degrees'])]) : curves,
+          value as readonly Curve[],
+        ),
+      read: (value) => ({
+        charts: [
+          {
+            kind: 'lines',
+            id: 'degrees',
+            title: { key: 'weather.chart.degrees' },
+            unit: 'count',
+            lines: value as readonly Curve[],
+          },
+        ],
+        warnings: [],
+      }),
+    },
+  ],
+};
+
+export const weatherFamily: FamilyDefinition = { ...family, protocols: [definition] };

@@ -1,0 +1,13 @@
+// npm runs this after each installation in a checkout, where everything is built when it is first used, and when it has
+// fetched the repository to install it somewhere else: then what the package holds is built here, for npm packs it
+// next.
+import path from 'node:path';
+
+const root = path.join(import.meta.dirname, '../../..');
+const typedIn = process.env.INIT_CWD ?? root;
+
+if (path.relative(root, typedIn).startsWith('..') || path.isAbsolute(path.relative(root, typedIn))) {
+  const { builtPage, bundled } = await import('./build.js');
+  await builtPage();
+  await bundled('netsplit');
+}

@@ -1,0 +1,174 @@
+/**
+ * Pairs the requests of HTTP with their responses: in their order on a connection of HTTP/1.1, by their stream in
+ * HTTP/2.
+ */
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { Sender } from '../../wire/wire.ts';
+import type { Header } from './headers.ts';
+
+export type HttpHeader = { readonly name: string; readonly value: string };
+
+/** What both versions say of a request or a response. Sizes are bytes on the connection. */
+export type HttpMessage = {
+  readonly method: string;
+  readonly path: string;
+  readonly status: number;
+  readonly phrase: string;
+  readonly version: string;
+  readonly headers: readonly HttpHeader[];
+  body: string;
+  bytes: number;
+};
+
+export type Exchange = {
+  readonly client: string;
+  readonly server: string;
+  readonly request: HttpMessage;
+  readonly sent: Nanoseconds;
+  /** How long the handshake of TCP took; null where the connection was open or has served before. */
+  readonly connect: Nanoseconds | null;
+  /** When the first and the last of its response came; null while it has not. */
+  first: Nanoseconds | null;
+  last: Nanoseconds | null;
+  response: HttpMessage | null;
+};
+
+/** A packet, with the messages that end in it. */
+export type Passing = {
+  readonly time: Nanoseconds;
+  readonly from: string;
+  readonly to: string;
+  readonly header: Header;
+  readonly sender: Sender;
+  readonly format: string | null;
+  readonly messages: readonly { readonly fields?: JsonObject; readonly length?: number }[];
+};
+
+type Connection = {
+  opened: Nanoseconds | null;
+  connect: Nanoseconds | null;
+  readonly waiting: Exchange[];
+  readonly streams: Map<Json | undefined, Exchange>;
+};
+
+export const isHttp = (format: string | null): boolean =>
+  format === 'http-1.1' || format === 'http-2' || format === 'grpc';
+
+export const headerIn = (headers: readonly HttpHeader[], wanted: string): string | undefined =>
+  headers.find(({ name }) => name.toLowerCase() === wanted)?.value;
+
+const textOf = (value: Json | undefined): string =>
+  typeof value === 'string' || typeof value === 'number' ? String(value) : '';
+const statusOf = (text: string): number => (/^\d{3}$/.test(text) ? Number(text) : 0);
+const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [value ?? null]);
+
+function firstVersion(fields: JsonObject, bytes: number): HttpMessage {
+  const headers = listOf(fields['headers']).flatMap((pair) =>
+    Array.isArray(pair) ? [{ name: textOf(pair[0]), value: textOf(pair[1]) }] : [],
+  );
+  return {
+    method: textOf(fields['method']),
+    path: textOf(fields['uri']),
+    status: statusOf(textOf(fields['code'])),
+    phrase: textOf(fields['phrase']),
+    version: textOf(fields['version']),
+    headers,
+    body: textOf(fields['body']),
+    bytes,
+  };
+}
+
+function secondVersion(frame: JsonObject): HttpMessage {
+  const headers = listOf(frame['header']).flatMap((one) =>
+    isObject(one) ? [{ name: textOf(one['name']), value: textOf(one['value']) }] : [],
+  );
+  return {
+    method: headerIn(headers, ':method') ?? '',
+    path: headerIn(headers, ':path') ?? '',
+    status: statusOf(headerIn(headers, ':status') ?? ''),
+    phrase: '',
+    version: 'HTTP/2.0',
+    headers,
+    body: '',
+    bytes: 0,
+  };
+}
+
+/** A response such as 100 Continue comes before the real one (RFC 9110, section 15.2); none follows 101. */
+const isFinal = ({ status }: HttpMessage): boolean => status >= 200 || status === 101;
+
+/** Types of frames (RFC 9113, section 6). */
+const [DATA, HEADERS] = [0, 1];
+
+export class Exchanges {
+  readonly all: Exchange[] = [];
+  readonly #connections = new Map<string, Connection>();
+
+  take(packet: Passing): void {
+    const { time, header, sender, format, messages } = packet;
+    if (!header.tcp?.flags.syn && !isHttp(format)) return;
+    const connection = this.#connectionOf(packet);
+    if (format === 'http-1.1' && sender === 'server' && header.length > 0 && connection.waiting[0]) {
+      connection.waiting[0].first ??= time;
+    }
+    for (const { fields, length = 0 } of messages) {
+      if (fields && format === 'http-1.1') this.#message(packet, connection, firstVersion(fields, length));
+      else if (fields && isHttp(format)) this.#frame(packet, connection, fields, length);
+    }
+  }
+
+  #connectionOf({ time, from, to, header: { srcPort, dstPort, tcp } }: Passing): Connection {
+    const key = [`${from} ${srcPort}`, `${to} ${dstPort}`].toSorted().join(' ');
+    const { syn = false, ack = false } = tcp?.flags ?? {};
+    let connection = this.#connections.get(key);
+    // A SYN that is sent again belongs to the handshake; after that, the ports serve for another connection.
+    if (!connection || (syn && !ack && connection.opened === null)) {
+      connection = { opened: syn && !ack ? time : null, connect: null, waiting: [], streams: new Map() };
+      this.#connections.set(key, connection);
+    }
+    if (syn && ack && connection.opened !== null) {
+      [connection.connect, connection.opened] = [time - connection.opened, null];
+    }
+    return connection;
+  }
+
+  #ask({ time, from, to }: Passing, connection: Connection, request: HttpMessage): Exchange {
+    const exchange = {
+      client: from,
+      server: to,
+      request,
+      sent: time,
+      connect: connection.connect,
+      first: null,
+      last: null,
+      response: null,
+    };
+    connection.connect = null;
+    this.all.push(exchange);
+    return exchange;
+  }
+
+  #message(packet: Passing, connection: Connection, message: HttpMessage): void {
+    if (message.method !== '') connection.waiting.push(this.#ask(packet, connection, message));
+    const answered = isFinal(message) ? connection.waiting.shift() : undefined;
+    if (answered) {
+      Object.assign(answered, { first: answered.first ?? packet.time, last: packet.time, response: message });
+    }
+  }
+
+  #frame(packet: Passing, connection: Connection, frame: JsonObject, length: number): void {
+    const { type, streamid } = frame;
+    if (type !== DATA && type !== HEADERS) return;
+    const head = secondVersion(frame);
+    if (head.method !== '') connection.streams.set(streamid, this.#ask(packet, connection, head));
+    const exchange = connection.streams.get(streamid);
+    if (!exchange) return;
+    if (isFinal(head)) Object.assign(exchange, { first: packet.time, response: head });
+    const message = packet.sender === 'client' ? exchange.request : exchange.response;
+    if (!message) return;
+    message.bytes += length;
+    if (packet.sender === 'client') message.body += textOf(frame['data']);
+    else exchange.last = packet.time;
+  }
+}

@@ -1,0 +1,137 @@
+// Requests as browsers save them (HTTP Archive 1.2), and logs with vector clocks as ShiViz reads them.
+import { describe, expect, test } from 'vitest';
+import { openFile } from '../file.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
+import { registry } from '../../protocols/registry.ts';
+import type { Config } from '../../protocols/messaging/capture/state.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+
+function opened(name: string, text: string): Scenario {
+  const found = openFile(name, new TextEncoder().encode(text), registry);
+  if (found.kind !== 'capture') throw new Error(found.kind);
+  return found.scenario;
+}
+const told = (scenario: Scenario): Config['packets'] => scenario.processes[0]!.config['packets'] as Config['packets'];
+
+const entry = (url: string, started: string, timings: object, status = 200): object => ({
+  startedDateTime: started,
+  time: 100,
+  request: {
+    method: 'GET',
+    url,
+    httpVersion: 'HTTP/1.1',
+    headers: [{ name: 'Host', value: 'shop.test' }],
+    queryString: [],
+    headersSize: 50,
+    bodySize: 0,
+  },
+  response: {
+    status,
+    statusText: 'OK',
+    httpVersion: 'HTTP/1.1',
+    headers: [],
+    content: { size: 5, mimeType: 'text/plain', text: 'hello' },
+    headersSize: 20,
+    bodySize: 5,
+  },
+  timings,
+});
+
+describe('an HTTP archive', () => {
+  const first = entry('http://shop.test/orders?id=7', '2026-12-17T10:00:00.000Z', {
+    blocked: 1,
+    dns: 2,
+    connect: 40,
+    send: 0,
+    wait: 60,
+    receive: 5,
+    ssl: -1,
+  });
+  const second = entry('http://img.test/a.png', '2026-12-17T10:00:00.100Z', {
+    blocked: -1,
+    dns: -1,
+    connect: -1,
+    send: 1,
+    wait: 30,
+    receive: 5,
+  });
+  const archive = { log: { version: '1.2', creator: { name: 'Firefox', version: '1' }, entries: [first, second] } };
+  const scenario = opened('shop.har', JSON.stringify(archive));
+
+  test('has a node for the browser and each host, and the delay that opening a connection shows', () => {
+    expect(scenario.topology.nodes.map(({ label }) => label)).toEqual(['Firefox', 'shop.test', 'img.test']);
+    expect(scenario.topology.links[0]?.directions[0].latency).toBe(20 * MILLISECOND);
+  });
+
+  test('tells requests and answers at their times', () => {
+    expect(told(scenario).map(({ name, about, time }) => [name, about, time / MILLISECOND])).toEqual([
+      ['GET', '/orders?id=7', 43],
+      // It came after 60 ms, 20 of which it was on its way.
+      ['200', 'OK', 83],
+      ['GET', '/a.png', 101],
+      ['200', 'OK', 131],
+    ]);
+  });
+
+  test('has a waterfall with the phases of each request', () => {
+    const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [] });
+    kernel.step();
+    const rows = kernel.folds.chartReading(kernel.world, kernel.look).activity ?? [];
+    expect(
+      rows.map(({ name, spans }) => [
+        name,
+        ...spans.map(({ kind, text, until }) => `${text || kind} ${until! / MILLISECOND}`),
+      ]),
+    ).toEqual([
+      ['orders', 'pauses 1', 'DNS 3', 'TCP 43', 'pauses 103', 'works 108'],
+      ['a.png', 'pauses 131', 'works 136'],
+    ]);
+  });
+
+  test('may have its numbers as texts, and entries that needed no network', () => {
+    const entries = [first, second, entry('data:text/plain,hi', '2026-12-17T10:00:00.050Z', {})];
+    const written = JSON.stringify({ log: { ...archive.log, entries } }, (_key, value: unknown) =>
+      typeof value === 'number' ? String(value) : value,
+    );
+    expect(opened('shop.har', written)).toEqual(scenario);
+  });
+
+  test('is refused with the number of the entry that says no time', () => {
+    expect(() => opened('x.har', JSON.stringify({ log: { entries: [{ request: {} }] } }))).toThrow('Entry 1');
+  });
+});
+
+describe('a log with vector clocks', () => {
+  const log = [
+    'client {"client":1}',
+    'sends request',
+    'server {"server":1}',
+    'starts',
+    'server {"client":1, "server":2}',
+    'gets request',
+    'server {"client":1, "server":3}',
+    'sends answer',
+    'client {"client":2, "server":3}',
+    'gets answer',
+  ];
+
+  test.each([
+    ['the event in the next line', log.join('\n')],
+    ['the event in the line before', log.flatMap((line, at) => (at % 2 === 0 ? [log[at + 1]!, line] : [])).join('\n')],
+    [
+      'the event beside the clock, lines as Windows ends them',
+      log.flatMap((line, at) => (at % 2 === 0 ? [`${line} ${log[at + 1]}`] : [])).join('\r\n'),
+    ],
+  ])('says who told whom: %s', (_name, text) => {
+    const scenario = opened('run.log', text);
+    expect(told(scenario).map(({ from, to, name, about }) => [from, to[0], name, about])).toEqual([
+      ['client', 'server', 'sends request', 'gets request'],
+      ['server', 'client', 'sends answer', 'gets answer'],
+    ]);
+  });
+
+  test('is refused where a host does not count its own events', () => {
+    expect(() => opened('run.log', 'a {"a":1}\nx\nb {"a":1}\ny')).toThrow('Line 3');
+  });
+});

@@ -1,0 +1,176 @@
+/** What a message is called, and a few words on what it is about, as its protocol's people say it. */
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { octetsOf } from '../../wire/kinds/octets.ts';
+
+export type Named = {
+  readonly name: string;
+  readonly about: string;
+  /** What it says, where that could be read. */
+  readonly fields?: JsonObject;
+  /** Its bytes in a stream. */
+  readonly length?: number;
+  /** What its sender calls itself in it. */
+  readonly speaker?: string;
+};
+
+const textAt = (value: Json | undefined, ...path: readonly string[]): string => {
+  const found = path.reduce<Json | undefined>((inner, key) => (isObject(inner) ? inner[key] : undefined), value);
+  return typeof found === 'string' || typeof found === 'number' ? String(found) : '';
+};
+
+const words = (...parts: readonly string[]): string => parts.filter((part) => part !== '').join(' ');
+
+/** The first value under one of these names, however deep. */
+function within(value: Json | undefined, names: readonly string[]): string {
+  if (Array.isArray(value)) {
+    return (value as readonly Json[]).map((one) => within(one, names)).find((found) => found !== '') ?? '';
+  }
+  if (!isObject(value)) return '';
+  const here = names.map((name) => textAt(value, name)).find((found) => found !== '');
+  return (
+    here ??
+    Object.values(value)
+      .map((one) => within(one, names))
+      .find((found) => found !== '') ??
+    ''
+  );
+}
+
+function amqp(fields: JsonObject): Named {
+  const type = fields['type'];
+  const about = fields['arguments'];
+  if (type === 1) {
+    return {
+      name: `${textAt(fields, 'class (name)')}.${textAt(fields, 'method (name)')}`.toLowerCase(),
+      about: words(
+        textAt(about, 'exchange'),
+        textAt(about, 'routing_key'),
+        textAt(about, 'queue'),
+        textAt(about, 'consumer_tag'),
+      ),
+    };
+  }
+  return { name: type === undefined ? 'AMQP 0-9-1' : textAt(fields, 'type (name)').toLowerCase(), about: '' };
+}
+
+function http1(fields: JsonObject): Named {
+  const method = textAt(fields, 'method');
+  if (method !== '') return { name: method, about: textAt(fields, 'uri') };
+  const code = textAt(fields, 'code');
+  return code === '' ? { name: 'body', about: '' } : { name: code, about: textAt(fields, 'phrase') };
+}
+
+function http2(fields: JsonObject): Named {
+  const headers = Array.isArray(fields['header']) ? (fields['header'] as readonly Json[]) : [fields['header'] ?? null];
+  const valueOf = (name: string): string =>
+    textAt(
+      headers.find((one) => textAt(one, 'name') === name),
+      'value',
+    );
+  const stream = textAt(fields, 'streamid');
+  if ('magic' in fields) return { name: 'preface', about: '' };
+  return {
+    name: textAt(fields, 'type (name)'),
+    about: words(
+      valueOf(':method'),
+      valueOf(':path'),
+      valueOf(':status'),
+      valueOf('grpc-status') && `grpc-status ${valueOf('grpc-status')}`,
+      stream === '0' ? '' : `stream ${stream}`,
+    ),
+  };
+}
+
+function mqtt(fields: JsonObject): Named {
+  return { name: textAt(fields, 'hdrflags', 'msgtype (name)'), about: within(fields, ['topic', 'clientid']) };
+}
+
+function kafka(fields: JsonObject): Named {
+  return {
+    name: textAt(fields, 'api_key (name)'),
+    about: words('version' in fields ? 'answer' : '', within(fields, ['topic_name', 'consumer_group'])),
+  };
+}
+
+function tls(fields: JsonObject): Named {
+  return {
+    name:
+      textAt(fields, 'handshake', 'type (name)') ||
+      textAt(fields, 'opaque_type (name)') ||
+      textAt(fields, 'content_type (name)'),
+    about: within(fields, ['server_name', 'extensions_server_name']),
+  };
+}
+
+function zmtp(fields: JsonObject): Named {
+  if ('signature' in fields) return { name: 'greeting', about: '' };
+  return { name: textAt(fields, 'command-name') || 'message', about: textAt(fields, 'body') };
+}
+
+function zookeeper(fields: JsonObject): Named {
+  return {
+    name: textAt(fields, 'type (name)') || ('timeOut' in fields ? 'connect' : 'answer'),
+    about: textAt(fields, 'path'),
+  };
+}
+
+function dns(fields: JsonObject): Named {
+  return {
+    name: textAt(fields, 'flags', 'response') === '1' ? 'answer' : 'query',
+    about: within(fields['Queries'], ['name']),
+  };
+}
+
+/** By the names of their descriptions; a name that ends in a hyphen stands for all versions. */
+const namings: readonly (readonly [string, (fields: JsonObject) => Named])[] = [
+  ['amqp', amqp],
+  ['http-1', http1],
+  ['http-2', http2],
+  ['grpc', http2],
+  ['mqtt', mqtt],
+  ['kafka', kafka],
+  ['tls', tls],
+  ['zmtp', zmtp],
+  ['zookeeper', zookeeper],
+  ['dns', dns],
+  [
+    'ospf',
+    (fields) => ({ name: textAt(fields, 'header', 'msg (name)'), about: textAt(fields, 'header', 'srcrouter') }),
+  ],
+  ['rip', (fields) => ({ name: textAt(fields, 'command (name)'), about: '' })],
+  ['bgp', (fields) => ({ name: within(fields, ['type (name)']), about: '' })],
+  ['serf', (fields) => ({ name: textAt(fields, 'type (name)'), about: '' })],
+];
+
+/** How clients introduce themselves to a server. */
+function speakerOf(format: string, fields: JsonObject): string {
+  if (format.startsWith('mqtt')) return within(fields, ['clientid']);
+  if (format.startsWith('kafka')) return textAt(fields, 'client_id');
+  return format.startsWith('amqp') ? textAt(fields, 'arguments', 'client_properties', 'connection_name') : '';
+}
+
+/** Characters of what a message is about that have room beside its name. */
+const ABOUT_MAX = 120;
+
+export function nameOf(format: string, fields: JsonObject): Named {
+  const naming = namings.find(([start]) => format.startsWith(start))?.[1];
+  const { name, about } = naming?.(fields) ?? { name: '', about: '' };
+  const speaker = speakerOf(format, fields);
+  return { name: name || format, about: about.slice(0, ABOUT_MAX), fields, ...(speaker !== '' && { speaker }) };
+}
+
+/** Bytes that belong to no protocol that is known: their beginning, where that is text. */
+export function nameOfData(bytes: Uint8Array): Named {
+  const text = octetsOf(bytes.subarray(0, ABOUT_MAX));
+  return { name: 'data', about: typeof text === 'string' ? text.split(/\r?\n/)[0]! : '' };
+}
+
+/** As browsers name a request: by the end of its path. */
+export function nameOfRequest(path: string, host: string): string {
+  return (
+    path
+      .split('?')[0]!
+      .split('/')
+      .findLast((part) => part !== '') ?? host
+  ).slice(0, 60);
+}

@@ -1,0 +1,142 @@
+/** A capture as a run that can be stepped through: its hosts are nodes, and its packets leave when they did. */
+import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
+import { slug } from '../scenarios/graph-scenario.ts';
+import { InputError } from '../text/input-error.ts';
+import type { InEachLanguage } from '../../core/model/presentation/language.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { SCENARIO_VERSION, type Scenario, type ScenarioText } from '../../core/model/scenario.ts';
+import { DAY, MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
+
+/** What a file of any kind has seen. */
+export type Story = {
+  /** The name of the file. */
+  readonly title: string;
+  readonly nodes: Scenario['topology']['nodes'];
+  readonly links: Scenario['topology']['links'];
+  /** In the order in which they were sent. */
+  readonly packets: readonly Sighting[];
+  /** Requests of HTTP, in the order in which they began. */
+  readonly requests?: Config['requests'];
+  /** What the reader has to know of how it was read. */
+  readonly remarks: readonly InEachLanguage[];
+};
+
+/** The protocols that most packets have, the most frequent first. */
+function usual(packets: readonly Sighting[]): string {
+  const counts = new Map<string, number>();
+  for (const { protocol } of packets) counts.set(protocol, (counts.get(protocol) ?? 0) + 1);
+  const names = [...counts].toSorted(([, a], [, b]) => b - a).map(([name]) => name);
+  // What carries others says less than what it carries.
+  const above = names.filter((name) => !['tcp', 'udp', 'ip', 'icmp'].includes(name));
+  return (above.length > 0 ? above : names).slice(0, 3).join(', ');
+}
+
+function textOf({ title, nodes, packets, remarks }: Story, length: Nanoseconds): InEachLanguage<ScenarioText> {
+  const seconds = String(Math.round((length / SECOND) * 1000) / 1000);
+  const protocols = usual(packets);
+  const said = (language: 'en' | 'zh', join: string): string =>
+    remarks.map((remark) => `${join}${remark[language]}`).join('');
+  return {
+    en: {
+      title,
+      watch: `${packets.length} packets (${protocols}) between ${nodes.length} hosts in ${seconds} s, at the times at which they were captured.${said('en', ' ')}`,
+      try: 'Step from packet to packet, and click one to see its bytes. The packet list accepts Wireshark-style display filters.',
+    },
+    zh: {
+      title,
+      watch: `${nodes.length} 台主机在 ${seconds} s 里的 ${packets.length} 个数据包（${protocols}），时刻与抓包时相同。${said('zh', '')}`,
+      try: '逐个数据包单步前进，点击一个就能看到它的字节。数据包列表支持 Wireshark 的过滤语法。',
+    },
+  };
+}
+
+/** Messages are handed over by whoever has the queue; everything else is said to it. */
+const brokersOf = ({ from, to, moves = [] }: Sighting): readonly NodeId[] =>
+  moves.flatMap(({ does }) => (does === 'hand' || does === 'take' ? [from] : to));
+
+/** Who is a broker, who publishes there, and all others; nothing where no packet shows a queue. */
+function partsOf(nodes: readonly NodeId[], packets: readonly Sighting[]): JsonObject {
+  const brokers = new Set(packets.flatMap(brokersOf));
+  if (brokers.size === 0) return {};
+  const publishers = new Set(
+    packets.flatMap(({ from, moves = [] }) =>
+      moves.some(({ does }) => does === 'put') && !brokers.has(from) ? [from] : [],
+    ),
+  );
+  return {
+    brokers: [...brokers],
+    publishers: [...publishers],
+    consumers: nodes.filter((node) => !brokers.has(node) && !publishers.has(node)),
+  };
+}
+
+/** Virtual time ends after 104 days. A machine that sets its clock while it captures makes a capture of decades. */
+const DAYS_MAX = 100;
+
+/** @throws InputError where there are more hosts or days than can be shown */
+export function scenarioOf(story: Story): Scenario {
+  const { title, nodes, links, packets, requests } = story;
+  if (nodes.length > NODES_MAX || links.length > LINKS_MAX) {
+    throw new InputError('capture.hosts', {
+      count: nodes.length,
+      links: links.length,
+      maximum: NODES_MAX,
+      maximumLinks: LINKS_MAX,
+    });
+  }
+  const latencies = new Map<string, Nanoseconds>(
+    links.flatMap(
+      ({ ends: [a, b], directions: [there] }) =>
+        [
+          [`${a} ${b}`, there.latency],
+          [`${b} ${a}`, there.latency],
+        ] as const,
+    ),
+  );
+  const latencyOf = (from: NodeId, to: readonly NodeId[]): Nanoseconds =>
+    to.reduce((most, one) => Math.max(most, latencies.get(`${from} ${one}`) ?? 0), 0);
+  const received = (requests ?? []).reduce(
+    (last, { start, phases }) =>
+      Math.max(
+        last,
+        phases.reduce((sum, phase) => sum + phase, start),
+      ),
+    0,
+  );
+  const horizon =
+    packets.reduce((last, { time, from, to }) => Math.max(last, time + latencyOf(from, to)), received) + MILLISECOND;
+  if (horizon > DAYS_MAX * DAY) {
+    throw new InputError('capture.too-long', { days: Math.ceil(horizon / DAY), maximum: DAYS_MAX });
+  }
+  return {
+    version: SCENARIO_VERSION,
+    id: `message-${slug(title.replace(/\.(gz|pcapng|pcap|cap|har|log|txt)/gi, ''))}`,
+    family: 'message',
+    text: textOf(story, horizon),
+    seed: 1,
+    topology: { nodes, links },
+    processes: [
+      {
+        protocol: 'capture',
+        nodes: 'all',
+        config: {
+          packets,
+          ...(requests && { requests }),
+          ...partsOf(
+            nodes.map(({ id }) => id),
+            packets,
+          ),
+        },
+      },
+    ],
+    parameters: [],
+    workload: [],
+    interventions: [],
+    bugs: [],
+    ttl: 64,
+    horizon,
+    opening: { time: packets[0]?.time ?? 0, speed: 'even' },
+  };
+}

@@ -1,0 +1,111 @@
+/** The programs around a broker that speaks AMQP, as a capture shows them. */
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { distinct, handlingOf, median, rateOf, type Message, type Receipts } from './messages.ts';
+import type { Simulated } from './setting.ts';
+
+const argument = ({ fields }: Message, name: string): Json =>
+  isObject(fields['arguments']) ? (fields['arguments'][name] ?? null) : null;
+const textOf = (value: Json): string => (typeof value === 'string' ? value : '');
+
+/** Everything of this kind that was declared, once for each name. */
+function declared(messages: readonly Message[], kind: 'exchange' | 'queue'): readonly JsonObject[] {
+  const found = new Map<string, JsonObject>();
+  for (const message of messages) {
+    const name = textOf(argument(message, kind));
+    if (message.name !== `${kind}.declare` || name === '') continue;
+    const type = kind === 'exchange' ? { type: textOf(argument(message, 'type')) } : {};
+    const rules = argument(message, 'arguments');
+    found.set(name, {
+      name,
+      ...type,
+      durable: argument(message, 'durable') === true,
+      arguments: isObject(rules) ? rules : {},
+    });
+  }
+  return [...found.values()];
+}
+
+const receipts: Receipts = {
+  delivery: 'basic.deliver',
+  acknowledgements: ['basic.ack'],
+  tagOf: (message) => argument(message, 'delivery_tag'),
+};
+
+/** @returns null where nobody publishes anything, or nobody takes it */
+export function amqpSetting(
+  messages: readonly Message[],
+  latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,
+): Simulated | null {
+  const published = messages.filter(({ name, sender }) => name === 'basic.publish' && sender === 'client');
+  const consumed = messages.filter(({ name }) => name === 'basic.consume');
+  const [broker] = [...published, ...consumed].map(({ to }) => to);
+  if (broker === undefined || published.length === 0 || consumed.length === 0) return null;
+  const producers = distinct(published.map(({ from }) => from));
+  const consumers = distinct(consumed.map(({ from }) => from));
+  const consume = consumers.map((consumer) =>
+    textOf(
+      argument(
+        consumed.find(({ from }) => from === consumer)!,
+        'queue',
+      ),
+    ),
+  );
+  const queues = declared(messages, 'queue');
+  const unknown = distinct([
+    ...consume,
+    ...published.flatMap((message) =>
+      argument(message, 'exchange') === '' ? [textOf(argument(message, 'routing_key'))] : [],
+    ),
+  ]).filter((name) => name !== '' && !queues.some((queue) => queue['name'] === name));
+  const bindings = messages.flatMap((message) =>
+    message.name === 'queue.bind'
+      ? [
+          {
+            source: argument(message, 'exchange'),
+            destination: argument(message, 'queue'),
+            destination_type: 'queue',
+            routing_key: argument(message, 'routing_key'),
+            arguments: {},
+          },
+        ]
+      : [],
+  );
+  const sizes = messages.flatMap(({ name, sender, fields }) =>
+    name === 'content header' && sender === 'client' && typeof fields['body-size'] === 'number'
+      ? [fields['body-size']]
+      : [],
+  );
+  const settled = (name: string, field: string): number | null =>
+    messages.flatMap((message) => (message.name === name ? [Number(argument(message, field))] : [])).at(-1) ?? null;
+  const own = published.filter(({ from }) => from === producers[0]);
+  const heartbeat = settled('connection.tune-ok', 'heartbeat');
+  return {
+    protocol: 'rabbitmq',
+    nodes: [...producers, broker, ...consumers],
+    config: {
+      brokers: [broker],
+      producers,
+      consumers,
+      definitions: {
+        exchanges: declared(messages, 'exchange'),
+        queues: [...queues, ...unknown.map((name) => ({ name, durable: true, arguments: {} }))],
+        bindings,
+      },
+      exchange: textOf(argument(published[0]!, 'exchange')),
+      messageKeys: distinct(published.map((message) => textOf(argument(message, 'routing_key')))).slice(0, 50),
+      consume,
+      messages: own.length,
+      publishRate: rateOf(own.map(({ time }) => time)),
+      publishFrom: own[0]!.time,
+      messageBytes: median(sizes) ?? 0,
+      handling: consumers.map((consumer) => handlingOf(messages, consumer, latencyOf(broker, consumer), receipts)),
+      prefetch: settled('basic.qos', 'prefetch_count') ?? 0,
+      'no-ack': argument(consumed[0]!, 'no_ack') === true,
+      confirms: messages.some(({ name, sender }) => name === 'basic.ack' && sender === 'server'),
+      ...(heartbeat !== null && { heartbeat: heartbeat * SECOND }),
+    },
+    parameters: ['publishRate', 'handling', 'prefetch', 'heartbeat', 'no-ack'],
+  };
+}

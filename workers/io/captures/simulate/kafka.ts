@@ -1,0 +1,106 @@
+/**
+ * A cluster of Kafka with one topic and one group, as a capture shows them. How long a consumer works on a record is in
+ * no packet.
+ */
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import { kafkaSettings } from '../../../protocols/brokers/kafka/settings.ts';
+import { controllersOn } from '../../../protocols/brokers/scenarios/kafka/build.ts';
+import { bytesOfOctets } from '../../../wire/kinds/octets.ts';
+import { distinct, every, median, rateOf, type Message } from './messages.ts';
+import type { Simulated } from './setting.ts';
+
+/** What a message says of one topic. */
+const about = (topic: Json, { fields }: Message): readonly Json[] =>
+  every(fields, 'Topic').filter((one) => every(one, 'topic_name')[0] === topic);
+
+function producing(topic: Json, produced: readonly Message[]): JsonObject {
+  const { from, time, fields } = produced[0]!;
+  const own = produced.filter((message) => message.from === from);
+  const batches = own.map((message) => about(topic, message));
+  const count = Math.max(
+    own.length,
+    every(batches, 'batch_size').reduce<number>((sum, size) => sum + Number(size), 0),
+  );
+  const acks = fields['required_acks'] === -1 ? 'all' : String(Number(fields['required_acks']));
+  return {
+    acks,
+    'enable.idempotence': acks === 'all' && every(fields, 'producer_id')[0] !== -1,
+    messages: count,
+    publishRate: rateOf(own.map((message) => message.time)) * (count / own.length),
+    publishFrom: time,
+    messageKeys: distinct(
+      every(batches, 'message_key')
+        .map((key) => (isObject(key) ? key['hex']! : key))
+        .filter((key) => key !== ''),
+    ).slice(0, 50),
+    messageBytes:
+      median(every(batches, 'message_value').map((value) => bytesOfOctets(value)?.length ?? 0)) ??
+      kafkaSettings.messageBytes.default,
+  };
+}
+
+function joining({ fields }: Message): JsonObject {
+  const [offered] = every(fields, 'protocol_name');
+  const { choices, default: usual } = kafkaSettings['partition.assignment.strategy'];
+  const timeout = Number(fields['session_timeout']);
+  return {
+    'group.id': fields['consumer_group']!,
+    'session.timeout.ms': timeout,
+    'heartbeat.interval.ms': Math.min(kafkaSettings['heartbeat.interval.ms'].default, Math.ceil(timeout / 3)),
+    'partition.assignment.strategy': choices.find((choice) => choice === offered) ?? usual,
+  };
+}
+
+/** @returns null where nobody produces anything */
+export function kafkaSetting(messages: readonly Message[]): Simulated | null {
+  const requests = messages.filter(({ fields }) => 'api_version' in fields);
+  const [topic] = every(requests.find(({ name }) => name === 'Produce')?.fields ?? null, 'topic_name');
+  if (topic === undefined) return null;
+  // A follower is asked by nobody, but names itself when it fetches.
+  const copying = requests.filter(({ name, fields }) => name === 'Fetch' && Number(fields['replica_id']) >= 0);
+  const brokers = distinct([...requests.map(({ to }) => to), ...copying.map(({ from }) => from)]);
+  const sent = (kind: string): readonly Message[] =>
+    requests.filter(({ name, from }) => name === kind && !brokers.includes(from));
+  const produced = sent('Produce').filter((message) => about(topic, message).length > 0);
+  if (produced.length === 0) return null;
+  const producers = distinct(produced.map(({ from }) => from));
+  const joined = sent('JoinGroup').find(({ fields }) => 'session_timeout' in fields);
+  const consumers = distinct([...sent('JoinGroup'), ...sent('Fetch')].map(({ from }) => from)).filter(
+    (node) => !producers.includes(node),
+  );
+  const partitions = every(
+    [...messages.filter(({ name }) => name === 'Metadata'), ...produced].map((message) => about(topic, message)),
+    'Partition',
+  );
+  const most = (of: (partition: Json) => number): number =>
+    partitions.reduce<number>((highest, partition) => Math.max(highest, of(partition)), 1);
+  const followers = distinct(copying.filter(({ to }) => to === produced[0]!.to).map(({ from }) => from));
+  const replicas =
+    every(partitions, 'replica_id').length > 0
+      ? most((partition) => every(partition, 'replica_id').length)
+      : 1 + followers.length;
+  return {
+    protocol: 'kafka',
+    nodes: [...producers, ...brokers, ...consumers],
+    hubs: brokers,
+    below: [controllersOn(brokers)],
+    config: {
+      brokers,
+      producers,
+      consumers,
+      topic,
+      'num.partitions': Math.min(
+        kafkaSettings['num.partitions'].maximum,
+        most((partition) => Number(every(partition, 'partition_id')[0]) + 1),
+      ),
+      'default.replication.factor': Math.min(brokers.length, replicas),
+      'offsets.topic.num.partitions': 1,
+      'auto.offset.reset': 'earliest',
+      handling: [MILLISECOND],
+      ...producing(topic, produced),
+      ...(joined && joining(joined)),
+    },
+    parameters: ['publishRate', 'handling', 'acks', 'linger.ms', 'min.insync.replicas', 'session.timeout.ms'],
+  };
+}

@@ -1,0 +1,146 @@
+import type { Recording } from '../core/contract/types.ts';
+import { isHar, readHar } from './captures/har.ts';
+import { readCapture } from './captures/read.ts';
+import { isShiViz, readShiViz } from './captures/shiviz.ts';
+import type { Json } from '../core/util/json.ts';
+import type { Registry } from '../core/model/protocol.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { BYTES_MAX, decodeText, placesIn, SAVED_BYTES_MAX } from './text/decode.ts';
+import { readGexf } from './graphs/gexf.ts';
+import { readGml } from './graphs/gml.ts';
+import type { Graph } from './graphs/graph.ts';
+import { readGraphml } from './graphs/graphml.ts';
+import { InputError } from './text/input-error.ts';
+import { parseJson } from './text/json-text.ts';
+import { isNodeLink, readNodeLink } from './graphs/node-link.ts';
+import { readRecording } from './recordings/recording.ts';
+import { readScenario } from './scenarios/scenario.ts';
+import { parseXml } from './text/xml.ts';
+
+/**
+ * A letter and its accent as one character, as people type them: some systems write two, and nobody sees that a name is
+ * another one.
+ */
+const composed = (text: string): string => text.normalize('NFC');
+
+/** What a file turns out to hold. */
+export type Opened =
+  | { readonly kind: 'graph'; readonly graph: Graph }
+  | { readonly kind: 'scenario'; readonly scenario: Scenario }
+  /** Packets of a real network, as a scenario that tells them again. */
+  | { readonly kind: 'capture'; readonly scenario: Scenario }
+  | { readonly kind: 'recording'; readonly recording: Recording };
+
+/** The file's name without folders and ending, for what has no name of its own. */
+function baseName(name: string): string {
+  return name.replace(/^.*[/\\]/, '').replace(/\.[^.]*$/, '') || name;
+}
+
+/** An object a line, as Neo4j exports graphs, as one list. No text in JSON holds the end of a line. */
+function listOfLines(text: string): string {
+  return /^\s*\{.*\}[ \t]*\r?\n\s*\{/.test(text) ? `[${text.replace(/\}([ \t]*\r?\n\s*)\{/g, '},$1{')}]` : text;
+}
+
+function openJson(written: string, name: string, registry: Registry): Opened {
+  const text = listOfLines(written);
+  const document = parseJson(text);
+  if (typeof document === 'object' && document !== null && !Array.isArray(document)) {
+    if (isHar(document)) return { kind: 'capture', scenario: readHar(document, `${name}.har`) };
+    if ('netsplit' in document) return { kind: 'recording', recording: readRecording(document, registry) };
+    // NetJSON and GNS3 have a version too.
+    if (!isNodeLink(document) && ('version' in document || 'topology' in document)) {
+      return { kind: 'scenario', scenario: readScenario(document, registry) };
+    }
+  }
+  // Ids may be numbers that only text holds exactly.
+  if (isNodeLink(document)) {
+    return {
+      kind: 'graph',
+      graph: readNodeLink(
+        parseJson(composed(text), (digits) => digits),
+        name,
+      ),
+    };
+  }
+  throw new InputError('file.unknown-document');
+}
+
+function readXml(text: string, name: string): Graph {
+  const root = parseXml(text);
+  const placeOf = placesIn(text);
+  const read = root.tag === 'gexf' ? readGexf : readGraphml;
+  return read(root, (element) => placeOf(element.offset), name);
+}
+
+/** How saved scenarios and recordings begin. */
+const SAVED_START = /^\s*\{\s*"(netsplit|\$schema|version)"/;
+
+/**
+ * Reads a file by what it holds, whatever it is called.
+ * @param registry the protocols that a scenario or a recording may name
+ * @throws InputError that says where it is wrong and what was expected
+ */
+export function openFile(fileName: string, bytes: Uint8Array, registry: Registry): Opened {
+  const head = new TextDecoder().decode(bytes.subarray(0, 100));
+  if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
+  const saved = SAVED_START.test(head);
+  const captured = saved ? null : readCapture(fileName, bytes);
+  if (captured) return { kind: 'capture', scenario: captured };
+  const text = decodeText(bytes, saved ? SAVED_BYTES_MAX : BYTES_MAX);
+  const start = text.slice(0, 10_000).trimStart();
+  if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
+  if (start.startsWith('{') || start.startsWith('[')) return openJson(text, baseName(fileName), registry);
+  if (/^(strict\s+)?(di)?graph\b[^[{]*\{/i.test(start)) throw new InputError('file.graphviz');
+  if (/(^|\s)graph\s*\[/i.test(start) || /\.gml$/i.test(fileName)) {
+    return { kind: 'graph', graph: readGml(composed(text), baseName(fileName)) };
+  }
+  if (isShiViz(text)) return { kind: 'capture', scenario: readShiViz(text, fileName.replace(/^.*[/\\]/, '')) };
+  // What stands before the JSON is named with its place.
+  if (/\.json$/i.test(fileName)) parseJson(text);
+  throw new InputError('file.unknown-format');
+}
+
+/** Characters of JSON beyond which nobody edits a file by hand: indentation would only multiply its size. */
+const INDENTED_MAX = 2_000_000;
+
+/** @throws InputError where the text would be longer than a string can be */
+function compactJson(document: Json): string {
+  try {
+    return JSON.stringify(document);
+  } catch (error) {
+    throw error instanceof RangeError ? new InputError('file.too-large-to-write', { maximum: SAVED_BYTES_MAX }) : error;
+  }
+}
+
+/**
+ * A scenario or a recording as a file. The file is read back, so that whatever is saved can be opened.
+ * @throws InputError that says why it could not be opened
+ */
+export function savedFile(document: Json, registry: Registry): Uint8Array<ArrayBuffer> {
+  const compact = compactJson(document);
+  const text = compact.length > INDENTED_MAX ? compact : JSON.stringify(document, null, 2);
+  const bytes = new TextEncoder().encode(`${text}\n`);
+  openFile('saved.json', bytes, registry);
+  return bytes;
+}
+
+/** @throws InputError when the file holds something else */
+export function openGraph(fileName: string, bytes: Uint8Array, registry: Registry): Graph {
+  const opened = openFile(fileName, bytes, registry);
+  if (opened.kind === 'graph') return opened.graph;
+  throw new InputError('file.no-graph', { kind: opened.kind });
+}
+
+/** @throws InputError when the file holds something else */
+export function openScenario(fileName: string, bytes: Uint8Array, registry: Registry): Scenario {
+  const opened = openFile(fileName, bytes, registry);
+  if (opened.kind === 'scenario' || opened.kind === 'capture') return opened.scenario;
+  throw new InputError('file.no-scenario', { kind: opened.kind });
+}
+
+/** @throws InputError when the file holds something else */
+export function openRecording(fileName: string, bytes: Uint8Array, registry: Registry): Recording {
+  const opened = openFile(fileName, bytes, registry);
+  if (opened.kind === 'recording') return opened.recording;
+  throw new InputError('file.no-recording', { kind: opened.kind });
+}

@@ -1,0 +1,44 @@
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { isTrue } from './attributes.ts';
+import { placesIn } from '../text/decode.ts';
+import { parseGml } from './gml-text.ts';
+import { graphOf } from './graph.ts';
+import type { Graph } from './graph.ts';
+import { InputError } from '../text/input-error.ts';
+import { attributesOf, elementsOf, isList } from './objects.ts';
+import type { Element } from './objects.ts';
+import { placedError } from '../text/placed-error.ts';
+
+/** GML leaves the case of keys to whoever writes it. */
+function valuesOf(object: JsonObject, name: string): readonly Json[] {
+  return Object.entries(object)
+    .filter(([key]) => key.toLowerCase() === name)
+    .flatMap(([, value]) => (isList(value) ? value : [value]));
+}
+
+/**
+ * Reads GML: one graph, as the Topology Zoo, NetworkX, igraph, Gephi, yEd, Cytoscape and Graphviz write it.
+ * @param fallbackName the graph's name where the file gives none
+ * @throws InputError with line and column
+ */
+export function readGml(text: string, fallbackName: string): Graph {
+  const { root, offsetOf } = parseGml(text);
+  const placeOf = placesIn(text);
+  const [graph, second] = valuesOf(root, 'graph').filter(isObject);
+  if (!graph) throw new InputError('gml.no-graph');
+  if (second) throw placedError('gml.two-graphs', placeOf(offsetOf(second)), {});
+  const elements = (name: string): Element[] =>
+    valuesOf(graph, name).map((value) => ({
+      value,
+      place: placeOf(isObject(value) ? offsetOf(value) : offsetOf(graph)),
+    }));
+  const about = attributesOf(graph);
+  const creators = [...valuesOf(root, 'creator'), ...valuesOf(graph, 'creator')];
+  return graphOf({
+    name: String(about.get('Network') ?? about.get('name') ?? about.get('label') ?? fallbackName),
+    ...elementsOf(elements('node'), elements('edge'), valuesOf(graph, 'directed').some(isTrue)),
+    // Programs that draw on a screen write GML; only Gephi, igraph and Graphviz count upwards.
+    downwards:
+      !creators.some((creator) => typeof creator === 'string' && /gephi|igraph/i.test(creator)) && !('bb' in graph),
+  });
+}

@@ -1,0 +1,124 @@
+import type { DrawingPosition, GeographicPosition } from '../../core/model/topology.ts';
+import { Attributes, plainly } from './attributes.ts';
+import type { Attribute } from './attributes.ts';
+import { costsOf } from './costs.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { joined } from './links.ts';
+import type { FoundLink, GraphLink } from './links.ts';
+import { namesOf } from './names.ts';
+import { nearest } from '../text/nearest.ts';
+import { placedError } from '../text/placed-error.ts';
+import type { Place } from '../text/placed-error.ts';
+import { placesOf } from './places.ts';
+
+/** Ten times the largest network of the Internet Topology Zoo; beyond it a picture is no longer one. */
+export const NODES_MAX = 5_000;
+export const LINKS_MAX = 20_000;
+
+/** Characters of an id; ids of links are made of two. */
+const ID_LENGTH_MAX = 200;
+
+export type GraphNode = {
+  readonly id: string;
+  readonly label: string;
+  readonly name?: string;
+  readonly position?: GeographicPosition;
+  readonly drawn?: DrawingPosition;
+};
+
+/** A network as a file has it, whatever the format. */
+export type Graph = {
+  readonly name: string;
+  readonly nodes: readonly GraphNode[];
+  readonly links: readonly GraphLink[];
+  /** Attributes that are a number, zero or more, on every link: each can be the cost. */
+  readonly costs: readonly string[];
+  /** Directed edges without one that leads back: each is used both ways. */
+  readonly oneWay: number;
+};
+
+export type FoundNode = {
+  readonly id: string;
+  readonly attributes: ReadonlyMap<string, Attribute>;
+  readonly place: Place;
+  /** It is a frame around others: a node only where an edge ends at it. */
+  readonly frame?: boolean;
+};
+
+/** What a reader finds in a file. */
+export type Found = {
+  readonly name: string;
+  readonly nodes: readonly FoundNode[];
+  readonly links: readonly FoundLink[];
+  /** What holds where a node or a link says nothing. */
+  readonly defaults?: { readonly node: ReadonlyMap<string, Attribute>; readonly link: ReadonlyMap<string, Attribute> };
+  /** Whether `y` grows downwards in the tool that wrote the file. */
+  readonly downwards: boolean;
+};
+
+function assertEnds(links: readonly FoundLink[], ids: ReadonlySet<string>): void {
+  for (const { source, target, place } of links) {
+    const id = [source, target].find((end) => !ids.has(end));
+    if (id === undefined) continue;
+    const wrong = { source: shown(source), target: shown(target), id: shown(id) };
+    const meant = nearest(id, ids);
+    if (meant === null) throw placedError('graph.unknown-end', place, wrong);
+    throw placedError('graph.unknown-end-nearest', place, { ...wrong, nearest: shown(meant) });
+  }
+}
+
+function assertIds(nodes: readonly FoundNode[]): ReadonlySet<string> {
+  const ids = new Set<string>();
+  for (const { id, place } of nodes) {
+    if (ids.has(id)) throw placedError('graph.duplicate-node', place, { id: shown(id) });
+    if (id.length > ID_LENGTH_MAX) throw placedError('graph.long-id', place, { id: shown(id), maximum: ID_LENGTH_MAX });
+    ids.add(id);
+  }
+  return ids;
+}
+
+function assertSize(key: 'graph.too-many-nodes' | 'graph.too-many-links', count: number, maximum: number): void {
+  if (count > maximum) throw new InputError(key, { count, maximum });
+}
+
+function nodesOf(
+  found: readonly FoundNode[],
+  defaults: ReadonlyMap<string, Attribute> | undefined,
+  downwards: boolean,
+): GraphNode[] {
+  const shared = defaults && plainly(defaults);
+  const attributes = found.map((node) => new Attributes(plainly(node.attributes), shared));
+  const names = namesOf(
+    attributes,
+    found.map((node) => node.id),
+  );
+  const places = placesOf(attributes, downwards);
+  return found.map(({ id }, at) => ({ id, label: id, ...names[at], ...places[at] }));
+}
+
+/**
+ * A graph of what a reader found.
+ * @throws InputError for an id that comes twice, an end that is no node, an empty graph, or one beyond the limits
+ */
+export function graphOf({ name, nodes, links, defaults, downwards }: Found): Graph {
+  const ends = new Set(nodes.some((node) => node.frame) ? links.flatMap(({ source, target }) => [source, target]) : []);
+  const standing = nodes.filter((node) => !node.frame || ends.has(node.id));
+  if (standing.length === 0) throw new InputError('graph.empty');
+  assertSize('graph.too-many-nodes', standing.length, NODES_MAX);
+  // At best every directed edge has one that leads back, and makes one link with it.
+  assertSize(
+    'graph.too-many-links',
+    Math.ceil(links.reduce((count, { directed }) => count + (directed ? 0.5 : 1), 0)),
+    LINKS_MAX,
+  );
+  assertEnds(links, assertIds(standing));
+  const joint = joined(links, defaults?.link);
+  assertSize('graph.too-many-links', joint.links.length, LINKS_MAX);
+  return {
+    name,
+    nodes: nodesOf(standing, defaults?.node, downwards),
+    links: joint.links,
+    costs: costsOf(joint.links),
+    oneWay: joint.oneWay,
+  };
+}

@@ -1,0 +1,119 @@
+import { Attributes, numberOf, plainName } from './attributes.ts';
+import type { Attribute } from './attributes.ts';
+import type { Place } from '../text/placed-error.ts';
+
+/** An edge as a file has it. */
+export type FoundLink = {
+  readonly source: string;
+  readonly target: string;
+  readonly directed: boolean;
+  readonly attributes: ReadonlyMap<string, Attribute>;
+  readonly place: Place;
+};
+
+/** What the file says of one direction of a link. */
+export type GraphWay = { readonly attributes: Attributes; readonly place: Place };
+
+/**
+ * A link carries both ways. `back` is there where the file has an edge of its own that leads from `ends[1]` to
+ * `ends[0]`.
+ */
+export type GraphLink = GraphWay & {
+  readonly id: string;
+  readonly ends: readonly [string, string];
+  readonly back?: GraphWay;
+};
+
+/** Link ids: `a-b`, and `a-b.2` for the second between the same two nodes, whichever way round it is written. */
+function linkNames(): (
+  source: string,
+  target: string,
+) => { readonly id: string; readonly ends: readonly [string, string] } {
+  const first = new Map<string, { readonly ends: readonly [string, string]; count: number }>();
+  const taken = new Set<string>();
+  return (source, target) => {
+    const pair = JSON.stringify(source < target ? [source, target] : [target, source]);
+    const known = first.get(pair) ?? { ends: [source, target], count: 0 };
+    first.set(pair, known);
+    const [a, b] = known.ends;
+    let id: string;
+    do {
+      known.count += 1;
+      id = known.count === 1 ? `${a}-${b}` : `${a}-${b}.${known.count}`;
+    } while (taken.has(id));
+    taken.add(id);
+    return { id, ends: known.ends };
+  };
+}
+
+/** What tells links apart (NetworkX numbers parallel ones by `key`, Cytoscape has a `SUID`) measures nothing. */
+export function isIdentity(name: string): boolean {
+  return ['id', 'key', 'suid', 'index', 'gvid', 'edgeid', 'linkid'].includes(plainName(name));
+}
+
+/** The numbers of an edge. Of parallel edges, those that cost the same belong together. */
+function likeness({ attributes }: FoundLink): string {
+  const numbers = [...attributes].filter(([name, value]) => !isIdentity(name) && numberOf(value) !== null);
+  return numbers
+    .map(([name, value]) => `${name}=${Number(value)}`)
+    .sort()
+    .join('\n');
+}
+
+/**
+ * For each directed edge the one that leads back: first one with the same numbers, then any, each in the order of the
+ * file.
+ */
+function opposites(links: readonly FoundLink[]): ReadonlyMap<FoundLink, FoundLink> {
+  const found = new Map<FoundLink, FoundLink>();
+  for (const kindOf of [likeness, () => '']) {
+    const waiting = new Map<string, FoundLink[]>();
+    for (const link of links) {
+      const { source, target, directed } = link;
+      if (!directed || source === target || found.has(link)) continue;
+      const kind = kindOf(link);
+      const opposite = waiting.get(JSON.stringify([target, source, kind]))?.shift();
+      if (opposite) found.set(link, opposite).set(opposite, link);
+      else {
+        const key = JSON.stringify([source, target, kind]);
+        const others = waiting.get(key);
+        if (others) others.push(link);
+        else waiting.set(key, [link]);
+      }
+    }
+  }
+  return found;
+}
+
+/**
+ * Makes links of edges. Two directed edges that lead there and back become one, all others stay what they are.
+ * @returns `oneWay` counts directed edges without an opposite one: here they carry both ways
+ */
+export function joined(
+  edges: readonly FoundLink[],
+  defaults?: ReadonlyMap<string, Attribute>,
+): { readonly links: readonly GraphLink[]; readonly oneWay: number } {
+  const nameOf = linkNames();
+  const opposite = opposites(edges);
+  const done = new Set<FoundLink>();
+  const wayOf = ({ attributes, place }: FoundLink): GraphWay => ({
+    attributes: new Attributes(attributes, defaults),
+    place,
+  });
+  const links: GraphLink[] = [];
+  let oneWay = 0;
+  for (const edge of edges) {
+    if (done.has(edge)) continue;
+    const { id, ends } = nameOf(edge.source, edge.target);
+    const other = opposite.get(edge);
+    if (other) {
+      done.add(other);
+      const [there, back] = edge.source === ends[0] ? [edge, other] : [other, edge];
+      links.push({ id, ends, ...wayOf(there), back: wayOf(back) });
+    } else {
+      if (edge.directed && edge.source !== edge.target) oneWay += 1;
+      links.push({ id, ends, ...wayOf(edge) });
+    }
+  }
+  return { links, oneWay };
+}

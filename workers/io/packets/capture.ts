@@ -1,0 +1,132 @@
+/** The packets of a run as a file that network analysers open. */
+import type { CaptureForm } from '../../core/contract/types.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Steps } from '../../core/tape/tape.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import { isObject } from '../../core/util/json.ts';
+import type { PacketId } from '../../core/model/packet.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { LinkId } from '../../core/model/topology.ts';
+import { joined } from '../../wire/joined.ts';
+import { lastAlterations } from './alterations.ts';
+import { Archive } from './har.ts';
+import { ClockLog } from './shiviz.ts';
+import type { FileWriter } from './file-writer.ts';
+import { Framer, type Frame } from './framer.ts';
+import { HostNames } from './host-names.ts';
+import { ETHERNET, interfaceBlock, namesBlock, packetBlock, sectionBlock } from './pcapng.ts';
+
+/** Events between two pauses. */
+const PAUSE_EVENTS = 64;
+
+/** The run that is saved. */
+type Saved = Pick<Setup, 'scenario' | 'registry' | 'interventions'>;
+
+/**
+ * Makes the blocks of a capture one by one, so that a run of any length needs little memory. A packet stands where it
+ * was sent, as a person has left it: until it has been altered for the last time, it waits, and so do those behind it.
+ */
+export class Capture implements FileWriter {
+  readonly #framer: Framer;
+  readonly #interfaces = new Map<string, number>();
+  readonly #nodes: readonly (readonly [string, string])[];
+  readonly #links: readonly LinkId[];
+  readonly #title: string;
+  readonly #alteredUntil: ReadonlyMap<PacketId, Nanoseconds>;
+  readonly #waiting: Frame[] = [];
+
+  constructor({ scenario, registry, interventions }: Saved) {
+    this.#framer = new Framer(scenario, registry);
+    // A zero would end the name of an address.
+    const names = new HostNames(scenario.topology.nodes, (name) => name.replaceAll('\0', '_'));
+    this.#nodes = scenario.topology.nodes.map(({ id }) => [this.#framer.addresses.ipOf(id), names.of(id)]);
+    this.#links = scenario.topology.links.map(({ id }) => id);
+    this.#title = scenario.text.en.title;
+    this.#alteredUntil = lastAlterations(interventions);
+  }
+
+  /** What stands before the first packet. */
+  *begin(): Iterable<Uint8Array> {
+    yield sectionBlock(`Netsplit, ${this.#title}`);
+    // Editcap and mergecap refuse a file in which another block stands before the first interface.
+    for (const link of this.#links) yield* this.#interface(link, ETHERNET);
+    yield namesBlock(this.#nodes);
+  }
+
+  *#interface(name: LinkId, link: number): Iterable<Uint8Array> {
+    const key = `${name} ${link}`;
+    if (this.#interfaces.has(key)) return;
+    this.#interfaces.set(key, this.#interfaces.size);
+    yield interfaceBlock(name, link);
+  }
+
+  /** @param event with the state after it */
+  *take(event: TapeEvent): Iterable<Uint8Array> {
+    const waiting = this.#waiting;
+    waiting.push(...this.#framer.take(event));
+    const altered = this.#framer.alteredBy(event);
+    if (altered) waiting[waiting.findLastIndex(({ packet }) => packet === altered.packet)] = altered;
+    const unsettled = waiting.findIndex(({ packet }) => event.time <= (this.#alteredUntil.get(packet) ?? -1));
+    yield* this.#blocks(waiting.splice(0, unsettled < 0 ? waiting.length : unsettled));
+  }
+
+  end(): Iterable<Uint8Array> {
+    return this.#blocks(this.#waiting.splice(0));
+  }
+
+  *#blocks(frames: readonly Frame[]): Iterable<Uint8Array> {
+    for (const frame of frames) {
+      const link = frame.captured ?? ETHERNET;
+      yield* this.#interface(frame.link, link);
+      yield packetBlock(
+        this.#interfaces.get(`${frame.link} ${link}`)!,
+        frame.time,
+        frame.bytes,
+        frame.length,
+        frame.isChecked,
+        commentOf(frame),
+      );
+    }
+  }
+}
+
+/** How a run can be saved for other programs. */
+export function fileWriter(form: CaptureForm, run: Saved): FileWriter {
+  switch (form) {
+    case 'pcapng':
+      return new Capture(run);
+    case 'har':
+      return new Archive(run.scenario, run.registry);
+    case 'shiviz':
+      return new ClockLog(run.scenario);
+  }
+}
+
+/** The first so many events as one file. @param written is told how many events are in it so far */
+export function* captureOf(
+  setup: Setup,
+  events: number,
+  form: CaptureForm,
+  written?: (events: number) => void,
+): Steps<Uint8Array> {
+  // Nothing is judged on the way: the tape itself does that.
+  const kernel = new Kernel({ ...setup, folds: 'none' });
+  kernel.detail = { views: false, states: true };
+  const capture = fileWriter(form, setup);
+  const blocks = [...capture.begin()];
+  while (kernel.world.event < events) {
+    const event = kernel.step();
+    if (!event) break;
+    for (const block of capture.take(event)) blocks.push(block);
+    written?.(kernel.world.event);
+    if (event.event % PAUSE_EVENTS === 0) yield;
+  }
+  return joined([...blocks, ...capture.end()]);
+}
+
+function commentOf({ event, message, from, to, copied, changed, damages }: Frame): string {
+  if (message === null) return `before the run: the connection of ${from} and ${to} is opened`;
+  const kind = isObject(message) && typeof message['kind'] === 'string' ? message['kind'] : 'message';
+  return `event ${event}: ${kind}, ${from} to ${to}${copied ? ', a copy' : ''}${changed ? ', changed on the way' : ''}${damages ? ', damaged on the way' : ''}`;
+}

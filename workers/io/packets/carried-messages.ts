@@ -1,0 +1,77 @@
+/** The bytes of messages that simulated TCP carries, kept until no segment needs them any more. */
+import type { StreamBytes, StreamPart } from '../../core/model/bytes.ts';
+import type { Json } from '../../core/util/json.ts';
+import type { PacketId } from '../../core/model/packet.ts';
+import { bytesOf } from '../../wire/kinds/utf8.ts';
+import { SNAP_LENGTH } from './frame.ts';
+
+/** A message that others carry, and where in the stream it begins. */
+type Carried = { readonly bytes: Uint8Array; readonly rewrite: (message: Json) => Uint8Array; start: number | null };
+
+/** Messages that are remembered after they have arrived, and bytes of them. */
+const DELIVERED_MAX = 1000;
+const DELIVERED_BYTES_MAX = 64 * 1024 * 1024;
+
+const within = (value: number, most: number): number => Math.min(most, Math.max(0, value));
+
+export class Parcels {
+  readonly #delivered: { readonly packet: PacketId; readonly length: number }[] = [];
+  #deliveredBytes = 0;
+  readonly #parcels = new Map<PacketId, Carried>();
+
+  /** @param rewrite gives the bytes of another message in its place */
+  keep(packet: PacketId, bytes: Uint8Array, rewrite: Carried['rewrite']): void {
+    this.#parcels.set(packet, { bytes, rewrite, start: null });
+  }
+
+  /** Carried messages may be sent again although they have arrived: the newest are kept. */
+  deliver(packet: PacketId): void {
+    const parcel = this.#parcels.get(packet);
+    if (!parcel) return;
+    this.#delivered.push({ packet, length: parcel.bytes.length });
+    this.#deliveredBytes += parcel.bytes.length;
+    while (this.#delivered.length > DELIVERED_MAX || this.#deliveredBytes > DELIVERED_BYTES_MAX) {
+      const oldest = this.#delivered.shift()!;
+      this.#deliveredBytes -= oldest.length;
+      this.#parcels.delete(oldest.packet);
+    }
+  }
+
+  /**
+   * The data of a segment.
+   * @param isChanged whether a person has changed it: what is longer or shorter than before moves what follows
+   */
+  data(message: Json, bytes: StreamBytes<Json>, isChanged: boolean): Uint8Array {
+    const known = bytes.parts(message).flatMap((part) => {
+      const content = this.#contentOf(part, isChanged);
+      return content ? [{ at: part.at, content, grown: isChanged ? content.length - (part.to - part.from) : 0 }] : [];
+    });
+    // A person may have changed the places of the parts too.
+    const data = new Uint8Array(
+      within(
+        known.reduce((length, { grown }) => length + grown, bytes.length(message)),
+        SNAP_LENGTH,
+      ),
+    );
+    let moved = 0;
+    for (const { at, content, grown } of known) {
+      const start = within(at + moved, data.length);
+      data.set(content.subarray(0, data.length - start), start);
+      moved += grown;
+    }
+    return data;
+  }
+
+  #contentOf({ from, to, text, packet, parcel }: StreamPart, isChanged: boolean): Uint8Array | null {
+    if (text !== undefined) return bytesOf(text);
+    const carried = packet === undefined ? undefined : this.#parcels.get(packet);
+    if (!carried) return null;
+    // The first segment with any of its bytes has its first one.
+    carried.start ??= from;
+    const start = from - carried.start;
+    // It ends in the segment that tells what it says.
+    return isChanged && parcel
+      ? carried.rewrite(parcel.message).subarray(start)
+      : carried.bytes.subarray(start, start + to - from);
+  }
+}

@@ -1,0 +1,107 @@
+/** Packets as they stand on a wire: Ethernet, IP, and TCP or UDP around a payload. */
+import type { JsonObject } from '../../core/util/json.ts';
+import { encode } from '../../wire/codec.ts';
+import { bytesOfHex } from '../../wire/kinds/hex.ts';
+import { crc32 } from '../../wire/codecs/encodings/crc32.ts';
+import { ethernet } from '../../wire/codecs/internet/ethernet.ts';
+import { pairsOf } from '../../wire/codecs/internet/internet-checksum.ts';
+import { ipv4 } from '../../wire/codecs/internet/ipv4.ts';
+import { tcp } from '../../wire/codecs/internet/tcp.ts';
+import { udp } from '../../wire/codecs/internet/udp.ts';
+import { WireError } from '../../wire/wire-error.ts';
+
+/** Bytes of a packet that are made; what lies beyond says nothing, and is only counted. */
+export const SNAP_LENGTH = 262_144;
+
+/** Numbers of protocols above IP (IANA). */
+export const TCP = 6;
+export const UDP = 17;
+
+/** What a packet says besides its payload. */
+export type Envelope = {
+  readonly ethernet: { readonly src: string; readonly dst: string };
+  readonly ip: {
+    readonly src: string;
+    readonly dst: string;
+    readonly id: number;
+    readonly ttl: number;
+    readonly protocol: number;
+  };
+  /** The fields of the header above IP; null where the payload begins at once. */
+  readonly transport: JsonObject | null;
+  /** Whether Ethernet's checksum stands behind the packet, as on the wire. */
+  readonly isChecked: boolean;
+};
+
+/** What the checksums of TCP and UDP cover besides their own header: addresses, protocol, length, and the data. */
+export function sumBehind(
+  src: string,
+  dst: string,
+  protocol: number,
+  headerLength: number,
+  payload: Uint8Array,
+): number {
+  const address = (text: string): number => pairsOf(Uint8Array.from(text.split('.'), Number));
+  return address(src) + address(dst) + protocol + headerLength + payload.length + pairsOf(payload);
+}
+
+function transportOf({ ip, transport }: Envelope, payload: Uint8Array): Uint8Array {
+  if (transport === null) return new Uint8Array();
+  const encoded = (sum: number): Uint8Array =>
+    encode<{ readonly sum: number; readonly length: number }>(ip.protocol === TCP ? tcp : udp, transport, 'client', {
+      sum,
+      length: payload.length,
+    }).bytes;
+  // How long the header is depends on its options.
+  const { length } = ip.protocol === TCP ? encoded(0) : { length: 8 };
+  return encoded(sumBehind(ip.src, ip.dst, ip.protocol, length, payload));
+}
+
+/** Whether each value of the header above IP has room in its field. */
+export function fits(envelope: Envelope): boolean {
+  try {
+    transportOf(envelope, new Uint8Array());
+    return true;
+  } catch (error) {
+    if (error instanceof WireError) return false;
+    throw error;
+  }
+}
+
+/** The whole packet. */
+export function frameOf(envelope: Envelope, payload: Uint8Array): Uint8Array {
+  const { ip, isChecked } = envelope;
+  const transport = transportOf(envelope, payload);
+  const length = transport.length + payload.length;
+  const header = encode(
+    ipv4,
+    {
+      version: 4,
+      hdr_len: 5,
+      dsfield: '0x00',
+      id: `0x${ip.id.toString(16).padStart(4, '0')}`,
+      flags: { df: true },
+      ttl: ip.ttl,
+      proto: ip.protocol,
+      src: ip.src,
+      dst: ip.dst,
+    },
+    'client',
+    { length },
+  ).bytes;
+  const parts = [
+    encode(ethernet, { ...envelope.ethernet, type: '0x0800' }, 'client').bytes,
+    header,
+    transport,
+    payload,
+  ];
+  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, isChecked ? 4 : 0));
+  let at = 0;
+  for (const part of parts) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  // Its lowest byte comes first.
+  if (isChecked) bytes.set((bytesOfHex(crc32(bytes.subarray(0, at))) ?? new Uint8Array()).reverse(), at);
+  return bytes;
+}

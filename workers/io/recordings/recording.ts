@@ -1,0 +1,241 @@
+import type { BranchId, Recording } from '../../core/contract/types.ts';
+import { edited } from '../../core/tape/tape.ts';
+import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import { BRANCHES_MAX, EVENTS_MAX, HORIZONS_MAX } from '../../core/model/recording-limits.ts';
+import { RECORDING_VERSION } from '../../core/model/recording.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { parseDuration } from '../../core/model/time.ts';
+import revisions from '../../protocols/revisions/current.json' with { type: 'json' };
+import { drawn } from '../scenarios/drawn.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { recordingSchema } from './recording-schema.ts';
+import { handWrittenInterventionsSchema } from '../scenarios/scenario-schema.ts';
+import { checkIntervention, checkInterventions, namesOf, scenarioFrom } from '../scenarios/scenario.ts';
+import { validated } from '../text/validate.ts';
+
+/** What makes a recording of one version one of the next, by the older version's number. */
+const migrations: { readonly [version: number]: (document: JsonObject) => JsonObject } = {
+  // Version 1 held one branch, and nobody knew where its reader had stood: at its end.
+  1: (document) => ({
+    ...document,
+    netsplit: 2,
+    branches: [],
+    branch: 0,
+    playhead: typeof document['events'] === 'number' ? document['events'] - 1 : -1,
+  }),
+  // Version 2 did not say how its maker had it before him: it is seen as the scenario opens.
+  2: (document) => ({ ...document, netsplit: 3 }),
+  // Version 3 named neither its violations, which stay unknown, nor the revision of its scenario: see `withRevision`.
+  3: (document) => ({ ...document, netsplit: 4 }),
+};
+
+/** The revision that all built-in scenarios had while recordings had this version. Later recordings name theirs. */
+export function impliedRevision(version: Json | undefined): number | undefined {
+  if (version === 3) return 2;
+  return version === 1 || version === 2 ? 1 : undefined;
+}
+
+/** An old recording of a built-in scenario, with the revision that its version implies. */
+function withRevision(document: JsonObject): JsonObject {
+  const { scenario } = document;
+  const revision = impliedRevision(document['netsplit']);
+  if (revision === undefined || !isObject(scenario)) return document;
+  const isBuiltin = typeof scenario['id'] === 'string' && Object.hasOwn(revisions, scenario['id']);
+  return isBuiltin ? { ...document, scenario: { ...scenario, revision } } : document;
+}
+
+/** Brings a recording of an older version up to the present one. */
+function migrated(document: Json): Json {
+  if (!isObject(document)) return document;
+  const { beside } = document;
+  return { ...migratedRun(document), ...(isObject(beside) && { beside: migratedRun(beside) }) };
+}
+
+function migratedRun(document: JsonObject): JsonObject {
+  let now = withRevision(document);
+  for (;;) {
+    const version = now['netsplit'];
+    if (version === undefined || version === RECORDING_VERSION) return now;
+    const step = typeof version === 'number' && Object.hasOwn(migrations, version) ? migrations[version] : undefined;
+    if (!step) throw new InputError('recording.version', { found: shown(version), expected: RECORDING_VERSION });
+    now = step(now);
+  }
+}
+
+/**
+ * Reads a recording that comes from outside.
+ * @param limited false for what the page has kept: a run that was computed here once opens again, however long it is
+ * @throws InputError that says which value is wrong, and what was expected
+ */
+export function readRecording(document: Json, registry: Registry, limited = true): Recording {
+  const { beside, ...recording } = validated(recordingSchema, migrated(document), 'recording');
+  if (limited) checkLimits(recording, '');
+  if (limited && beside) checkLimits(beside, 'beside.');
+  const first = checked(recording, registry, '');
+  return beside ? { ...first, beside: checked(beside, registry, 'beside.') } : first;
+}
+
+type OneRun = Omit<Recording, 'beside'>;
+type Written = Omit<OneRun, 'scenario'> & { readonly scenario: Parameters<typeof scenarioFrom>[0] };
+
+/** @param root where it stands in the document */
+function checked(recording: Written, registry: Registry, root: string): OneRun {
+  const scenario = scenarioFrom(recording.scenario, registry, `${root}scenario.`);
+  assertUniqueIds(recording.interventions, root);
+  checkLength(recording, root);
+  checkBranches(recording, scenario, registry, root);
+  return { ...recording, scenario };
+}
+
+function assertUniqueIds(interventions: readonly AddressedIntervention[], root: string): void {
+  const seen = new Set<string>();
+  interventions.forEach(({ id }, at) => {
+    if (seen.has(id)) {
+      throw new InputError('scenario.duplicate', { path: `${root}interventions[${at}].id`, found: shown(id) });
+    }
+    seen.add(id);
+  });
+}
+
+/** No recording from outside keeps its reader waiting for ever. */
+function checkLimits({ events, branches, scenario }: Written, root: string): void {
+  if (events > EVENTS_MAX) {
+    throw new InputError('recording.events', { path: `${root}events`, found: events, maximum: EVENTS_MAX });
+  }
+  if (branches.length > BRANCHES_MAX) {
+    throw new InputError('value.too-many', { path: `${root}branches`, count: branches.length, maximum: BRANCHES_MAX });
+  }
+  const latest = HORIZONS_MAX * scenario.horizon;
+  branches.forEach(({ edit }, at) => {
+    if (edit.kind !== 'add' || edit.at.time <= latest) return;
+    throw new InputError('recording.late', {
+      path: `${root}branches[${at}].edit.at.time`,
+      found: edit.at.time,
+      maximum: latest,
+    });
+  });
+}
+
+function checkLength({ events, playhead }: Pick<OneRun, 'events' | 'playhead'>, root: string): void {
+  if (playhead >= Math.max(events, 1)) {
+    throw new InputError('recording.events', { path: `${root}playhead`, found: playhead, maximum: events - 1 });
+  }
+}
+
+/** Every branch leaves one before it, and changes what is there. */
+function checkBranches(
+  recording: Pick<OneRun, 'interventions' | 'branches' | 'branch'>,
+  scenario: Scenario,
+  registry: Registry,
+  root: string,
+): void {
+  const { branches, branch } = recording;
+  checkInterventions(
+    recording.interventions,
+    namesOf(scenario, recording.interventions, registry),
+    `${root}interventions`,
+  );
+  const lists = [recording.interventions];
+  const scenarios = [scenario];
+  branches.forEach(({ parent, edit }, at) => {
+    const [before, begun] = [lists[parent], scenarios[parent]];
+    if (!before || !begun) {
+      throw new InputError('recording.parent', { path: `${root}branches[${at}].parent`, found: parent, maximum: at });
+    }
+    scenarios.push(edit.kind === 'draw' ? drawn(begun, edit.do, registry) : begun);
+    if (edit.kind === 'draw') {
+      lists.push(before);
+      return;
+    }
+    const { id = '' } = edit;
+    const known = before.some((intervention) => intervention.id === id);
+    const path = `${root}branches[${at}].edit.id`;
+    if (edit.kind === 'add' && known) throw new InputError('scenario.duplicate', { path, found: shown(id) });
+    if (edit.kind !== 'add' && !known) throw new InputError('scenario.reference', { path, found: shown(id) });
+    const after = edited(before, edit, id);
+    if (edit.kind !== 'remove') {
+      checkIntervention(edit.do, namesOf(begun, after, registry), `${root}branches[${at}].edit.do`);
+    }
+    lists.push(after);
+  });
+  if (branch > branches.length) {
+    throw new InputError('recording.branch', { path: `${root}branch`, found: branch, maximum: branches.length });
+  }
+}
+
+/** All that is done in one branch of a recording, in the order of its tape. */
+export function interventionsIn(
+  { interventions, branches }: Pick<Recording, 'interventions' | 'branches'>,
+  branch: BranchId,
+): readonly AddressedIntervention[] {
+  const made = branches[branch - 1];
+  if (!made) return interventions;
+  return edited(
+    interventionsIn({ interventions, branches }, made.parent),
+    made.edit,
+    'id' in made.edit ? (made.edit.id ?? '') : '',
+  );
+}
+
+/** What one branch of a recording begins with. */
+export function scenarioIn(
+  recording: Pick<Recording, 'scenario' | 'branches'>,
+  branch: BranchId,
+  registry: Registry,
+): Scenario {
+  const made = recording.branches[branch - 1];
+  if (!made) return recording.scenario;
+  const before = scenarioIn(recording, made.parent, registry);
+  return made.edit.kind === 'draw' ? drawn(before, made.edit.do, registry) : before;
+}
+
+/** The branch that a recording looks at, as a scenario with its seed and its interventions. */
+export function recordedScenario(recording: Recording, registry: Registry): Scenario {
+  const scenario = scenarioIn(recording, recording.branch, registry);
+  const interventions = interventionsIn(recording, recording.branch);
+  // An intervention after the horizon gets time to take effect, as on the page.
+  const last = interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0);
+  const horizon = last > scenario.horizon ? last + Math.ceil(scenario.horizon / 2) : scenario.horizon;
+  return { ...scenario, seed: recording.seed, interventions, horizon };
+}
+
+/** The text of a recording's file. */
+export function writeRecording(recording: Recording): string {
+  return `${JSON.stringify(recording, null, 2)}\n`;
+}
+
+type HandWritten = string | { readonly time: number; readonly done?: number; readonly order?: number };
+
+/** The place in time that an entry means; after what already stands at the same place, unless it says otherwise. */
+function addressOf(at: HandWritten, path: string, before: readonly AddressedIntervention[]): Address {
+  const time = typeof at === 'string' ? parseDuration(at) : at.time;
+  if (time === null) throw new InputError('value.when', { path, found: shown(at) });
+  const done = typeof at === 'string' ? 0 : (at.done ?? 0);
+  const after = before
+    .filter((other) => other.at.time === time && other.at.done === done)
+    .map((other) => other.at.order + 1);
+  const order = typeof at === 'string' ? undefined : at.order;
+  return { time, done, order: order ?? after.reduce((a, b) => Math.max(a, b), 0) };
+}
+
+/**
+ * Reads a list of interventions as a person writes it: `[{"at": "10s", "do": {"kind": "cut", "link": "a-b"}}]`.
+ * @returns them alone, with ids and addresses that do not clash with those of the scenario
+ * @throws InputError that says which value is wrong, and what was expected
+ */
+export function readInterventions(document: Json, scenario: Scenario, registry: Registry): AddressedIntervention[] {
+  const entries = validated(handWrittenInterventionsSchema, document, 'the list of interventions');
+  const all: AddressedIntervention[] = [...scenario.interventions];
+  const ids = new Set(all.map((intervention) => intervention.id));
+  entries.forEach((entry, at) => {
+    const id = entry.id ?? `with-${at + 1}`;
+    if (ids.has(id)) throw new InputError('scenario.duplicate', { path: `[${at}].id`, found: shown(id) });
+    ids.add(id);
+    all.push({ id, at: addressOf(entry.at, `[${at}].at`, all), do: entry.do });
+  });
+  const own = all.slice(scenario.interventions.length);
+  checkInterventions(own, namesOf(scenario, all, registry), '');
+  return own;
+}

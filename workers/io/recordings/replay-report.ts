@@ -1,0 +1,60 @@
+/** What has changed since a run was recorded, for the page and the command line alike. */
+import type { Problem, Recording } from '../../core/contract/types.ts';
+import { firstViolations, type Violation, type ViolationPlace } from '../../core/model/invariant.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { SECOND } from '../../core/model/time.ts';
+import type { ProblemKey } from '../text/input-error.ts';
+import { hasBuiltinChanged } from './revisions.ts';
+import type { Warning } from '../scenarios/warnings.ts';
+
+export type Finding = Problem & { readonly key: ProblemKey };
+
+/** Protocols that behave otherwise than they did when a recording was made. */
+export function changedProtocols(behaviours: Recording['behaviours'], registry: Registry): string[] {
+  const now = new Map(registry.map(({ protocol }) => [protocol.name, protocol.behaviour]));
+  return Object.entries(behaviours).flatMap(([name, behaviour]) => (now.get(name) === behaviour ? [] : [name]));
+}
+
+/** What whoever runs a recording as a scenario should know. */
+export function recordingWarnings({ behaviours, beside }: Recording, registry: Registry): Warning[] {
+  const protocols = changedProtocols(behaviours, registry);
+  const warnings: Warning[] = [];
+  if (protocols.length > 0) warnings.push({ key: 'warning.protocols-changed', args: { protocols } });
+  if (beside) warnings.push({ key: 'warning.second-run-ignored', args: {} });
+  return warnings;
+}
+
+/** A sentence where the built-in scenario of a recording has changed since. */
+export async function scenarioFindings(scenario: Scenario, builtins: readonly Scenario[]): Promise<Finding[]> {
+  return (await hasBuiltinChanged(scenario, builtins))
+    ? [{ key: 'replay.scenario-changed', args: { id: scenario.id } }]
+    : [];
+}
+
+/**
+ * One sentence for each invariant that was violated when the run was recorded, or is now.
+ * @param recorded undefined for a recording before version 4, which names no violations
+ * @param now the violations of the whole run: in a changed run the same fault may come later
+ * @param isSameTape whether the recorded events have come out as they were
+ */
+export function violationFindings(
+  recorded: Recording['violations'],
+  now: readonly Violation[],
+  isSameTape: boolean,
+): Finding[] {
+  if (!recorded && now.length === 0 && !isSameTape) return [{ key: 'replay.unnamed', args: {} }];
+  const violatedBefore = new Set(recorded?.map(({ invariant }) => invariant));
+  const violatedNow = new Set(now.map(({ invariant }) => invariant));
+  const gone = (recorded ?? []).filter(({ invariant }) => !violatedNow.has(invariant));
+  return [
+    ...gone.map((violation) => finding('replay.gone', violation)),
+    ...firstViolations(now).map((violation) =>
+      finding(violatedBefore.has(violation.invariant) ? 'replay.again' : 'replay.violated', violation),
+    ),
+  ];
+}
+
+function finding(key: ProblemKey, { invariant, event, time }: ViolationPlace): Finding {
+  return { key, args: { invariant, event, seconds: (time / SECOND).toFixed(3) } };
+}

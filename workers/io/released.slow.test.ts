@@ -1,0 +1,83 @@
+// What the releases saved keeps opening. The fixtures were written by the releases themselves and are never written
+// again. In each of their runs, with seed 7, a link was cut and then a node crashed.
+import { describe, expect, test } from 'vitest';
+import { builtinScenarios, registry } from '../protocols/registry.ts';
+import { createSimulator } from '../service/simulator.ts';
+import { decodeText } from './text/decode.ts';
+import { openRecording, openScenario } from './file.ts';
+import { readLink } from './recordings/share.ts';
+import { fixture } from './testing/read.ts';
+
+const textOf = (name: string): string => decodeText(fixture(name)).trim();
+const read = (link: string) => readLink(link, builtinScenarios, registry);
+
+/** Each release with the revision of its scenarios, and one scenario of each family that it had. */
+const releases = [
+  { folder: 'release-0.1', revision: 1, saved: ['routing-ring', 'raft-retry', 'balance-weighted'] },
+  {
+    folder: 'release-0.2',
+    revision: 2,
+    saved: [
+      'routing-policies-two-outcomes',
+      'balance-round-robin',
+      'raft-small',
+      'paxos-two-proposers',
+      'message-chunks',
+      'commit-count',
+      'broker-slow-joiner',
+      'coordination-lock-delay',
+      'application-fast-clock',
+    ],
+  },
+];
+
+describe.each(releases)('$folder', ({ folder, revision, saved }) => {
+  const links = new Map(
+    textOf(`${folder}/links.txt`)
+      .split('\n')
+      .map((link) => [link.slice(2, link.indexOf('?')), link]),
+  );
+
+  test.each([...links])(
+    'a link to %s opens with its branches, and has the same events unless a protocol has changed',
+    async (id, link) => {
+      const simulator = createSimulator(registry, builtinScenarios);
+      const opened = await simulator.openLink(link);
+      if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
+      expect(opened.value).toMatchObject({ scenario: { id, revision, seed: 7 }, branches: { length: 3 } });
+      const { run, recorded } = opened.value;
+      const { branch, events, digest, changed } = recorded!;
+      const isExplained = changed.length > 0 || digest === (await simulator.digest(run, branch, events));
+      await simulator.close(run);
+      expect(isExplained, 'other events, and no protocol has raised its `behaviour`').toBe(true);
+    },
+  );
+
+  test.each(saved)('a recording of %s loses nothing, and has the scenario of its link', async (id) => {
+    const { netsplit: _version, ...written } = JSON.parse(textOf(`${folder}/${id}.json`));
+    const recording = openRecording(id, fixture(`${folder}/${id}.json`), registry);
+    expect(recording).toMatchObject(written);
+    expect((await read(links.get(id)!)).scenario).toEqual(recording.scenario);
+  });
+
+  test.each(saved)('the scenario file of %s loses nothing', (id) => {
+    const file = `${folder}/${id}.scenario.json`;
+    expect(openScenario(id, fixture(file), registry)).toEqual(JSON.parse(textOf(file)));
+  });
+});
+
+test('a link and a file of one run stay one run after their built-in scenario has changed', async () => {
+  const linked = await read(textOf('release-0.1/old-retry-storm.link'));
+  const saved = openRecording('file', fixture('release-0.1/old-retry-storm.recording.json'), registry);
+  expect(linked.scenario).toEqual(saved.scenario);
+  expect(linked.scenario.processes[0]?.config['attemptTimeout']).toBe(300_000_000);
+});
+
+test('a link to two runs keeps both, with the comment and the moved nodes', async () => {
+  expect(await read(textOf('release-0.2/two-runs.link'))).toMatchObject({
+    comment: 'Compare the queues.',
+    positions: { S1: [10, 20] },
+    scenario: { id: 'balance', revision: 2 },
+    beside: { branch: 2, scenario: { revision: 2, processes: [{ config: { policy: 'least-connections' } }] } },
+  });
+});

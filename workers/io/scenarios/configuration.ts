@@ -1,0 +1,116 @@
+/** Whether what is given to a process is what its protocol declares: its configuration, and what is asked of it. */
+import type { Json, JsonObject } from '../../core/util/json.ts';
+import type { ProtocolEntry } from '../../core/model/protocol.ts';
+import {
+  defaultsOf,
+  misfitOf,
+  misfitOfSetting,
+  misfitWithOthers,
+  type Nodes,
+  type Setting,
+  type Settings,
+} from '../../core/model/setting.ts';
+import { writeDuration } from '../../core/model/time.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { refusal } from './parameter.ts';
+
+/** @param known a name, or with `*` at its end how several begin */
+export function isCalled(name: string, known: string): boolean {
+  return known.endsWith('*') ? name.startsWith(known.slice(0, -1)) : name === known;
+}
+
+/** @throws InputError for what the real system can be told, and the simulated one cannot */
+export function checkSimulated(
+  names: readonly string[],
+  entries: readonly Pick<ProtocolEntry, 'unsimulated'>[],
+  nameOf: (key: string) => string,
+): void {
+  const left = names.find((name) =>
+    entries.some(({ unsimulated = [] }) => unsimulated.some((known) => isCalled(name, known))),
+  );
+  if (left !== undefined) throw new InputError('settings.not-simulated', { name: nameOf(left) });
+}
+
+function checkNames(config: JsonObject, known: readonly string[], nameOf: (key: string) => string): void {
+  const unknown = Object.keys(config).find((key) => !known.includes(key));
+  if (unknown !== undefined) {
+    throw refusal({
+      key: 'value.unknown-key',
+      args: { path: shown(nameOf(unknown)), known },
+      slip: { word: unknown, known },
+    });
+  }
+}
+
+/** What a setting may be, in signs that are the same in every language. */
+function allowed(setting: Setting): string {
+  if (setting.type === 'text' && setting.choices) return ` (${setting.choices.join(', ')})`;
+  if (setting.type === 'boolean') return ' (true, false)';
+  if (setting.type !== 'integer' && setting.type !== 'number' && setting.type !== 'duration') return '';
+  const { type, minimum, maximum } = setting;
+  const ends = [type === 'duration' ? (minimum ?? 0) : minimum, maximum].map((end) =>
+    end === undefined ? '' : type === 'duration' ? writeDuration(end) : String(end),
+  );
+  return ` (${ends.join(' … ').trim()})`;
+}
+
+/**
+ * Judges each value by itself.
+ * @param nameOf how a setting is called in a refusal: where it stands, or the parameter that sets it
+ * @throws InputError that names every setting whose value does not fit
+ */
+export function checkValues(
+  config: JsonObject,
+  settings: Settings,
+  nodes: Nodes,
+  nameOf: (key: string) => string,
+): void {
+  checkNames(config, Object.keys(settings), nameOf);
+  const wrong = Object.entries(config).flatMap(([key, value]) => {
+    const setting = settings[key]!;
+    const misfit = misfitOfSetting(setting, value, nameOf(key), nodes);
+    return misfit ? [{ misfit, said: `${key} = ${shown(value)}${allowed(setting)}` }] : [];
+  });
+  const [first, ...others] = wrong;
+  if (first && others.length === 0) throw refusal(first.misfit);
+  if (first) throw new InputError('settings.several', { count: wrong.length, wrong: wrong.map(({ said }) => said) });
+}
+
+/**
+ * Judges what is set while a run plays.
+ * @throws InputError as `checkValues`, and for what cannot change then
+ */
+export function checkChange(set: JsonObject, settings: Settings, nodes: Nodes, nameOf: (key: string) => string): void {
+  checkValues(set, settings, nodes, nameOf);
+  const fixed = Object.keys(set).find((key) => settings[key]?.fixed);
+  if (fixed !== undefined) throw new InputError('settings.fixed', { name: nameOf(fixed) });
+}
+
+/**
+ * Judges the configuration with which a process starts: its values, and whether they go together.
+ * @throws InputError as `checkValues`
+ */
+export function checkConfiguration(
+  config: JsonObject,
+  settings: Settings,
+  nodes: Nodes,
+  nameOf: (key: string) => string,
+): void {
+  checkValues(config, settings, nodes, nameOf);
+  const whole = { ...defaultsOf(settings), ...config };
+  for (const [key, setting] of Object.entries(settings)) {
+    const misfit = misfitWithOthers(setting, whole, key, nameOf(key));
+    if (misfit) throw refusal(misfit);
+  }
+}
+
+/** @throws InputError where a process does not take such a request */
+export function checkRequest(
+  request: Json,
+  { requests }: Pick<ProtocolEntry, 'requests'>,
+  nodes: Nodes,
+  path: string,
+): void {
+  const misfit = misfitOf({ type: 'variant', by: 'kind', of: requests ?? {} }, request, path, nodes);
+  if (misfit) throw refusal(misfit);
+}

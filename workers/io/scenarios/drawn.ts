@@ -1,0 +1,160 @@
+import type { Intervention, NetworkChange } from '../../core/model/intervention.ts';
+import type { Json } from '../../core/util/json.ts';
+import type { Drawing } from '../../core/model/placement.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { ProcessSpec, Scenario } from '../../core/model/scenario.ts';
+import { namedBy, type Settings } from '../../core/model/setting.ts';
+import type { LinkId, LinkSpec, NodeId, Topology } from '../../core/model/topology.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { put } from './placement.ts';
+import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
+
+/**
+ * The scenario with its network, or what runs on it, drawn otherwise.
+ * @throws InputError where it names what is not there, or the network would be none
+ */
+export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
+  const after = put(redrawn(scenario, drawing, registry), scenario, registry);
+  checkWhole(after, registry);
+  return after;
+}
+
+function redrawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
+  if (drawing.kind === 'run') return { ...changed(scenario, drawing.changes, registry), runs: drawing.runs };
+  if (drawing.kind !== 'rename') {
+    return changed(scenario, drawing.kind === 'redraw' ? drawing.changes : [drawing], registry);
+  }
+  const { nodes, links } = scenario.topology;
+  if (!nodes.some(({ id }) => id === drawing.node)) {
+    throw new InputError('scenario.reference', { path: 'do.node', found: shown(drawing.node) });
+  }
+  const named = nodes.map((node) => {
+    const { name: _long, ...rest } = node;
+    return node.id === drawing.node ? { ...rest, label: drawing.label } : node;
+  });
+  return { ...scenario, topology: { nodes: named, links } };
+}
+
+function changed(scenario: Scenario, changes: readonly NetworkChange[], registry: Registry): Scenario {
+  checkIntervention({ kind: 'redraw', changes }, namesOf(scenario, scenario.interventions, registry), 'do');
+  const after = joined({ ...scenario, topology: changes.reduce(changedBy, scenario.topology) }, scenario, registry);
+  return changes.some(({ kind }) => kind === 'remove-node' || kind === 'remove-link')
+    ? relieved(after, scenario, registry)
+    : after;
+}
+
+function changedBy({ nodes, links }: Topology, change: NetworkChange): Topology {
+  switch (change.kind) {
+    case 'add-node':
+      return { nodes: [...nodes, change.node], links };
+    case 'remove-node':
+      return {
+        nodes: nodes.filter(({ id }) => id !== change.node),
+        links: links.filter(({ ends }) => !ends.includes(change.node)),
+      };
+    case 'add-link':
+      return { nodes, links: [...links, change.link] };
+    case 'remove-link':
+      return { nodes, links: links.filter(({ id }) => id !== change.link) };
+    case 'set-link': {
+      const { link: changedLink, from, set } = change;
+      return {
+        nodes,
+        links: links.map((link) => {
+          if (link.id !== changedLink) return link;
+          const [there, back] = link.directions;
+          return {
+            ...link,
+            directions: [
+              from === link.ends[1] ? there : { ...there, ...set },
+              from === link.ends[0] ? back : { ...back, ...set },
+            ],
+          };
+        }),
+      };
+    }
+  }
+}
+
+/**
+ * A scenario that has gained nodes: what ran on every node runs on them too, and a setting that listed every node, such
+ * as a cluster's voters, lists them too.
+ */
+function joined(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
+  const old = new Set(before.topology.nodes.map(({ id }) => id));
+  const added = scenario.topology.nodes.flatMap(({ id }) => (old.has(id) ? [] : [id]));
+  if (added.length === 0 || scenario.runs) return scenario;
+  const isEveryNode = (list: Json): list is readonly Json[] =>
+    Array.isArray(list) && list.length === old.size && list.every((id) => old.has(id));
+  const processes = scenario.processes.map((spec): ProcessSpec => {
+    if (spec.nodes === 'all' || !isEveryNode(spec.nodes)) return spec;
+    const settings = registry.find(({ protocol }) => protocol.name === spec.protocol)?.settings ?? {};
+    const config = Object.entries(spec.config).map(
+      ([name, value]) =>
+        [name, settings[name]?.type === 'node' && isEveryNode(value) ? [...value, ...added] : value] as const,
+    );
+    return { ...spec, nodes: [...spec.nodes, ...added], config: Object.fromEntries(config) };
+  });
+  return { ...scenario, processes };
+}
+
+/** A scenario that has lost nodes or links: no process runs on them, none is told of them, nothing happens to them. */
+function relieved(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
+  const left = new Set(scenario.topology.nodes.map(({ id }) => id));
+  const gone = new Set(before.topology.nodes.flatMap(({ id }) => (left.has(id) ? [] : [id])));
+  const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
+  const { select, ...opening } = scenario.opening;
+  const fewer: Scenario = {
+    ...scenario,
+    processes: scenario.processes.map((spec) => withoutNodes(spec, gone, settings.get(spec.protocol) ?? {})),
+    parameters: scenario.parameters.filter(({ type, default: value }) => type !== 'node' || !namesAny(value, gone)),
+    opening: select !== undefined && gone.has(select) ? opening : scenario.opening,
+  };
+  const names = namesOf(fewer, scenario.interventions, registry);
+  return {
+    ...fewer,
+    workload: fewer.workload.filter(({ node, process, request }) =>
+      fits(() => checkIntervention({ kind: 'request', node, process, request }, names, '')),
+    ),
+    interventions: fewer.interventions
+      .map((each) => ({ ...each, do: onLinks(each.do, names.links) }))
+      .filter(({ do: action }) => fits(() => checkIntervention(action, names, ''))),
+  };
+}
+
+/** What is done to several links is done to those that are left. */
+function onLinks(action: Intervention, links: ReadonlyMap<LinkId, LinkSpec>): Intervention {
+  if (action.kind === 'partition') return { ...action, cuts: action.cuts.filter(({ link }) => links.has(link)) };
+  return action.kind === 'heal' ? { ...action, links: action.links.filter((link) => links.has(link)) } : action;
+}
+
+function fits(check: () => void): boolean {
+  try {
+    check();
+    return true;
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
+}
+
+function withoutNodes(spec: ProcessSpec, gone: ReadonlySet<NodeId>, settings: Settings): ProcessSpec {
+  const config = Object.entries(spec.config).map(([name, value]) => {
+    const setting = settings[name];
+    const isLeft = (item: Json): boolean =>
+      !setting || typeof item !== 'string' || !namedBy(setting, item).some((node) => gone.has(node));
+    if (Array.isArray(value)) return [name, (value as readonly Json[]).filter(isLeft)] as const;
+    return [name, isLeft(value) ? value : (setting?.default ?? null)] as const;
+  });
+  return {
+    ...spec,
+    nodes: spec.nodes === 'all' ? 'all' : spec.nodes.filter((node) => !gone.has(node)),
+    config: Object.fromEntries(config),
+  };
+}
+
+function namesAny(value: unknown, nodes: ReadonlySet<NodeId>): boolean {
+  return Array.isArray(value)
+    ? value.some((item) => namesAny(item, nodes))
+    : typeof value === 'string' && nodes.has(value);
+}

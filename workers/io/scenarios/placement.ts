@@ -1,0 +1,138 @@
+/** What runs on a network that somebody drew or opened: a protocol's placement, put onto the nodes there are. */
+import type { GraphProtocol, Offer } from '../../core/contract/types.ts';
+import { parametersOf } from '../../core/model/parameter.ts';
+import type { Placement, PlacementText } from '../../core/model/placement.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Parameter, Runs, Scenario, ScenarioText } from '../../core/model/scenario.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { families } from '../../protocols/registry.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { nearest } from '../text/nearest.ts';
+import { applySettings } from './settings.ts';
+
+type Placed = { readonly placement: Placement; /** The id of its family. */ readonly family: string };
+
+/** All that can be put onto a network, in the order in which it is learnt. */
+function placements(registry: Registry): readonly Placed[] {
+  return families.flatMap(({ id, protocols }) =>
+    protocols
+      .filter((entry) => registry.includes(entry))
+      .flatMap((entry) => (entry.placements ?? []).map((placement) => ({ placement, family: id }))),
+  );
+}
+
+/** The same, with that first which runs where nobody has chosen. */
+function offered(registry: Registry): readonly Placed[] {
+  return placements(registry).toSorted(
+    (a, b) => Number(b.placement.usual ?? false) - Number(a.placement.usual ?? false),
+  );
+}
+
+function findPlacement(what: string | undefined, registry: Registry): Placed {
+  const all = offered(registry);
+  const found = what === undefined ? all[0] : all.find(({ placement }) => placement.name === what);
+  if (found) return found;
+  if (what === undefined) throw new InputError('scenario.reference', { path: 'runs', found: '{}' });
+  const meant = nearest(
+    what,
+    all.map(({ placement }) => placement.name),
+  );
+  if (meant === null) throw new InputError('scenario.reference', { path: 'runs.what', found: shown(what) });
+  throw new InputError('scenario.reference-nearest', { path: 'runs.what', found: shown(what), nearest: shown(meant) });
+}
+
+/**
+ * Puts what runs onto the network as it is now. What was set of it stays, as long as the same runs.
+ * @throws InputError where nothing has that name, or the network is too large for it
+ */
+export function put(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
+  const { runs, topology } = scenario;
+  if (!runs) return scenario;
+  const { placement, family } = findPlacement(runs.what, registry);
+  const count = topology.nodes.length;
+  if (placement.most !== undefined && count > placement.most) {
+    throw new InputError('graph.too-many-for', { what: placement.title.en, count, maximum: placement.most });
+  }
+  const first = topology.nodes.find(({ id }) => id === runs.first) ?? topology.nodes[0];
+  const text = textOf(placement, scenario, first?.id);
+  const kept: Runs = { what: placement.name, ...(first && first.id === runs.first && { first: first.id }) };
+  const drawnAs: Scenario = {
+    ...scenario,
+    family,
+    text,
+    runs: kept,
+    processes: [],
+    parameters: [],
+    workload: [],
+    bugs: [],
+  };
+  if (!first || count < placement.least) return drawnAs;
+  const { parameters = [], speed, workload = [], ...rest } = placement.put(topology, first.id);
+  const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
+  const placed: Scenario = {
+    ...drawnAs,
+    ...rest,
+    workload,
+    parameters: parametersOf(parameters, rest.processes, settings),
+    opening: { time: 0, speed, paused: true },
+  };
+  if (before.runs?.what !== placement.name) return placed;
+  // A node that was chosen by a setting stays chosen, unless it is gone or another one was said to begin.
+  const isLeft = ({ type, default: value }: Parameter): boolean =>
+    type !== 'node' || (runs.first === before.runs?.first && topology.nodes.some(({ id }) => id === value));
+  const set = before.parameters
+    .filter((parameter) => isLeft(parameter))
+    .filter(({ name }) => placed.parameters.some((parameter) => parameter.name === name))
+    .map(({ name, default: value }) => [name, value] as const);
+  return { ...applySettings(placed, { set: Object.fromEntries(set) }, registry), bugs: before.bugs };
+}
+
+function textOf(
+  placement: PlacementText,
+  { text, topology: { nodes } }: Scenario,
+  first: NodeId | undefined,
+): Scenario['text'] {
+  const others = nodes.filter(({ id }) => id !== first);
+  const slots = new Map([
+    ['{first}', nodes.find(({ id }) => id === first)?.label],
+    ['{second}', others[0]?.label],
+    ['{count}', String(nodes.length)],
+    ['{others}', String(others.length)],
+  ]);
+  const filled = (template = ''): string =>
+    first === undefined ? '' : template.replace(/\{\w+\}/g, (slot) => slots.get(slot) ?? '');
+  const inLanguage = (language: 'en' | 'zh'): ScenarioText => ({
+    title: text[language].title,
+    watch: filled(placement.watch[language]),
+    try: filled(placement.try?.[language]),
+  });
+  return { en: inLanguage('en'), zh: inLanguage('zh') };
+}
+
+/** What a person may choose from, for a network on the page. */
+export function offersOf(registry: Registry): readonly Offer[] {
+  return offered(registry).map(({ placement: { name, title, roles, watch, least }, family }) => ({
+    what: name,
+    family,
+    title,
+    roles,
+    watch,
+    least,
+  }));
+}
+
+/** What finds the routes of any network. The first one does where nobody has chosen. */
+export function graphProtocolsOf(registry: Registry): readonly GraphProtocol[] {
+  return placements(registry).flatMap(({ placement: { name, roles, routes, most } }) =>
+    routes
+      ? [
+          {
+            name,
+            hasSource: roles.en.includes('{first}'),
+            wholeCosts: routes.costs === 'whole',
+            ...(most !== undefined && { most }),
+          },
+        ]
+      : [],
+  );
+}

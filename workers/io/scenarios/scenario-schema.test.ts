@@ -1,0 +1,29 @@
+// The published JSON Schema of scenarios is made of the schema that is validated with.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { toJsonSchema } from '@valibot/to-json-schema';
+import { expect, test } from 'vitest';
+import { registry } from '../../protocols/registry.ts';
+import { scenarioSchema } from './scenario-schema.ts';
+import { configurations, requests } from '../testing/settings-schema.ts';
+
+const file = new URL('../../../public/schema/scenario.schema.json', import.meta.url);
+
+test('public/schema/scenario.schema.json says what scenario-schema.ts says (NETSPLIT_WRITE=1 writes it)', () => {
+  const schema = toJsonSchema(scenarioSchema, {
+    target: 'draft-2020-12',
+    // JSON has no infinite numbers.
+    ignoreActions: ['finite'],
+    // Any JSON value: what a protocol's configuration or request holds is said by its protocol, below.
+    overrideSchema: ({ valibotSchema }) => (valibotSchema.type === 'custom' ? {} : undefined),
+  });
+  const { properties = {} } = schema;
+  const { processes, workload } = properties as { readonly [name: string]: { readonly items: object } };
+  const known = {
+    ...properties,
+    processes: { ...processes, items: { ...processes?.items, ...configurations(registry) } },
+    workload: { ...workload, items: { ...workload?.items, ...requests(registry) } },
+  };
+  const text = `${JSON.stringify({ title: 'Netsplit scenario', ...schema, properties: known }, null, 2)}\n`;
+  if (process.env['NETSPLIT_WRITE'] === '1') writeFileSync(file, text);
+  expect(readFileSync(file, 'utf8')).toBe(text);
+});

@@ -1,0 +1,210 @@
+import * as v from 'valibot';
+import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
+import { families } from '../../protocols/registry.ts';
+import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
+import {
+  amount,
+  clockDrift,
+  clockOffset,
+  degrees,
+  json,
+  jsonObject,
+  list,
+  name,
+  object,
+  place,
+  probability,
+  time,
+  whole,
+} from '../text/validate.ts';
+
+/** Processes, workload and interventions that a document may hold: far beyond what a person writes. */
+const ENTRIES_MAX = 100_000;
+const PARAMETERS_MAX = 200;
+
+const family = v.picklist(families.map(({ id }) => id));
+const sentence = v.pipe(v.string(), v.maxLength(2_000, 'value.id'));
+const scenarioText = object({ title: sentence, watch: sentence, try: sentence });
+
+const coordinate = v.pipe(v.number(), v.finite());
+
+const label = v.pipe(v.string(), v.maxLength(500, 'value.id'));
+
+const nodeSpec = object({
+  id: name,
+  label,
+  name: v.exactOptional(v.pipe(v.string(), v.maxLength(500, 'value.id'))),
+  position: v.exactOptional(object({ longitude: degrees(180), latitude: degrees(90) })),
+  drawn: v.exactOptional(object({ x: coordinate, y: coordinate })),
+  clock: v.exactOptional(object({ offset: clockOffset, drift: clockDrift })),
+});
+
+const directionEntries = {
+  cost: amount,
+  latency: time,
+  jitter: time,
+  bandwidth: amount,
+  queue: whole,
+  loss: probability,
+  duplication: probability,
+};
+const direction = object(directionEntries);
+const directionChange = object({
+  cost: v.exactOptional(amount),
+  latency: v.exactOptional(time),
+  jitter: v.exactOptional(time),
+  bandwidth: v.exactOptional(amount),
+  queue: v.exactOptional(whole),
+  loss: v.exactOptional(probability),
+  duplication: v.exactOptional(probability),
+} satisfies { [parameter in keyof typeof directionEntries]: v.GenericSchema });
+
+const linkSpec = object({
+  id: name,
+  ends: v.strictTuple([name, name]),
+  directions: v.strictTuple([direction, direction]),
+  detection: v.nullable(time),
+});
+
+const processSpec = object({
+  protocol: name,
+  nodes: v.union([v.literal('all'), list(name, NODES_MAX)]),
+  config: jsonObject,
+});
+
+const runs = object({ what: v.exactOptional(name), first: v.exactOptional(name) });
+
+/** What it does not say is said by the first setting that it sets. */
+const parameter = object({
+  name,
+  type: v.exactOptional(v.picklist(['integer', 'number', 'boolean', 'text', 'duration', 'node', 'trace'])),
+  list: v.exactOptional(v.literal(true)),
+  default: v.exactOptional(json),
+  minimum: v.exactOptional(v.number()),
+  maximum: v.exactOptional(v.number()),
+  prime: v.exactOptional(v.literal(true)),
+  choices: v.exactOptional(list(v.string(), 1_000)),
+  between: v.exactOptional(v.string()),
+  sets: list(object({ protocol: name, config: name }), 100),
+  places: v.exactOptional(object({ protocol: name })),
+  exchanges: v.exactOptional(v.literal(true)),
+  implies: v.exactOptional(jsonObject),
+  counts: v.exactOptional(object({ protocol: name, config: name })),
+});
+
+/** Faults on one way while exploring. */
+const faults = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(100));
+
+const cutEntries = { link: name, position: v.exactOptional(place), from: v.exactOptional(name) };
+
+const setLink = object({ kind: v.literal('set-link'), link: name, from: v.exactOptional(name), set: directionChange });
+const comingAndGoing = [
+  object({ kind: v.literal('add-node'), node: nodeSpec }),
+  object({ kind: v.literal('remove-node'), node: name }),
+  object({ kind: v.literal('add-link'), link: linkSpec }),
+  object({ kind: v.literal('remove-link'), link: name }),
+] as const;
+const changes = [...comingAndGoing, setLink] as const;
+const changesSchema = list(v.variant('kind', changes), NODES_MAX + LINKS_MAX);
+const redraw = object({ kind: v.literal('redraw'), changes: changesSchema });
+
+/** What a run begins with, drawn otherwise. */
+export const drawingSchema = v.variant('kind', [
+  ...changes,
+  redraw,
+  object({ kind: v.literal('rename'), node: name, label }),
+  object({ kind: v.literal('run'), runs, changes: changesSchema }),
+]);
+
+export const interventionSchema = v.variant('kind', [
+  object({ kind: v.literal('cut'), ...cutEntries }),
+  object({ kind: v.literal('restore'), link: name }),
+  object({ kind: v.literal('partition'), cuts: list(object(cutEntries), LINKS_MAX) }),
+  object({ kind: v.literal('heal'), links: list(name, LINKS_MAX) }),
+  setLink,
+  object({ kind: v.literal('crash'), node: name, disk: v.exactOptional(v.picklist(['kept', 'synced', 'lost'])) }),
+  object({ kind: v.literal('restart'), node: name }),
+  object({
+    kind: v.literal('set-clock'),
+    node: name,
+    offset: v.exactOptional(clockOffset),
+    drift: v.exactOptional(clockDrift),
+  }),
+  object({ kind: v.literal('drop'), packet: name }),
+  object({ kind: v.literal('delay'), packet: name, by: time }),
+  object({ kind: v.literal('hold'), packet: name }),
+  object({ kind: v.literal('release'), packet: name }),
+  object({ kind: v.literal('duplicate'), packet: name }),
+  object({ kind: v.literal('change'), packet: name, message: json }),
+  object({
+    kind: v.literal('damage'),
+    packet: name,
+    offset: whole,
+    bytes: v.pipe(v.string(), v.regex(/^([0-9a-f]{2}){1,64}$/, 'value.hex')),
+  }),
+  object({ kind: v.literal('set-breakpoint'), filter: v.pipe(v.string(), v.maxLength(FILTER_LENGTH_MAX)) }),
+  object({ kind: v.literal('clear-breakpoint'), filter: v.pipe(v.string(), v.maxLength(FILTER_LENGTH_MAX)) }),
+  ...comingAndGoing,
+  object({ kind: v.literal('request'), node: name, process: name, request: json }),
+  object({
+    kind: v.literal('configure'),
+    node: v.exactOptional(name),
+    process: name,
+    set: jsonObject,
+    of: v.exactOptional(object({ node: name, place: v.exactOptional(whole) })),
+  }),
+  redraw,
+]);
+
+export const addressSchema = object({ time, done: whole, order: whole });
+
+export const interventionsSchema = list(object({ id: name, at: addressSchema, do: interventionSchema }), ENTRIES_MAX);
+
+/** As a person writes them: what is left out follows from where the entry stands in the list. */
+export const handWrittenInterventionsSchema = list(
+  object({
+    id: v.exactOptional(name),
+    at: v.union(
+      [v.string(), object({ time, done: v.exactOptional(whole), order: v.exactOptional(whole) })],
+      'value.when',
+    ),
+    do: interventionSchema,
+  }),
+  ENTRIES_MAX,
+);
+
+export const speedSchema = v.union([v.literal('even'), v.pipe(v.number(), v.finite(), v.gtValue(0))], 'value.speed');
+
+export const scenarioSchema = object({
+  /** Where an editor finds the published schema; it means nothing to a run. */
+  $schema: v.exactOptional(v.string()),
+  version: v.literal(1),
+  id: v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/, 'value.scenario-id')),
+  revision: v.exactOptional(whole),
+  family,
+  text: object({ en: scenarioText, zh: scenarioText }),
+  seed: whole,
+  topology: object({ nodes: list(nodeSpec, NODES_MAX), links: list(linkSpec, LINKS_MAX) }),
+  processes: list(processSpec, ENTRIES_MAX),
+  runs: v.exactOptional(runs),
+  parameters: list(parameter, PARAMETERS_MAX),
+  workload: list(object({ time, node: name, process: name, request: json }), ENTRIES_MAX),
+  interventions: interventionsSchema,
+  bugs: list(name, 100),
+  ttl: v.pipe(v.number(), v.integer('value.ttl'), v.minValue(1, 'value.ttl'), v.maxValue(255, 'value.ttl')),
+  horizon: time,
+  allows: v.exactOptional(
+    object({
+      losses: v.exactOptional(faults),
+      duplicates: v.exactOptional(v.union([faults, v.literal('any')])),
+      crashes: v.exactOptional(faults),
+    }),
+  ),
+  opening: object({
+    time,
+    speed: speedSchema,
+    select: v.exactOptional(name),
+    paused: v.exactOptional(v.boolean()),
+    beside: v.exactOptional(jsonObject),
+  }),
+});

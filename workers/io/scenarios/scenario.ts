@@ -1,0 +1,344 @@
+import type * as v from 'valibot';
+import { prefixOf } from '../../core/model/bytes.ts';
+import type { AddressedIntervention, Cut, Intervention } from '../../core/model/intervention.ts';
+import type { Json, JsonObject } from '../../core/util/json.ts';
+import { LINKS, linkSettings, parameterOf } from '../../core/model/parameter.ts';
+import type { ProtocolEntry, Registry } from '../../core/model/protocol.ts';
+import { SCENARIO_VERSION } from '../../core/model/scenario.ts';
+import type { Parameter, Scenario } from '../../core/model/scenario.ts';
+import type { LinkSpec } from '../../core/model/topology.ts';
+import { checkChange, checkConfiguration, checkRequest, checkSimulated } from './configuration.ts';
+import { checkBreakpoint } from './filter.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { nearest } from '../text/nearest.ts';
+import { checkParameterValue } from './parameter.ts';
+import { scenarioSchema } from './scenario-schema.ts';
+import { validated } from '../text/validate.ts';
+
+function unknownThing(path: string, found: string, known: Iterable<string>): InputError {
+  const meant = nearest(found, known);
+  if (meant === null) return new InputError('scenario.reference', { path, found: shown(found) });
+  return new InputError('scenario.reference-nearest', { path, found: shown(found), nearest: shown(meant) });
+}
+
+function assertKnown(value: string, known: ReadonlySet<string>, path: string): void {
+  if (!known.has(value)) throw unknownThing(path, value, known);
+}
+
+function assertUnique(values: readonly string[], pathOf: (at: number) => string): ReadonlySet<string> {
+  const seen = new Set<string>();
+  values.forEach((value, at) => {
+    if (seen.has(value)) throw new InputError('scenario.duplicate', { path: pathOf(at), found: shown(value) });
+    seen.add(value);
+  });
+  return seen;
+}
+
+/** What names may be used in a scenario, and what each link joins. */
+export type Names = {
+  readonly nodes: ReadonlySet<string>;
+  readonly links: ReadonlyMap<string, LinkSpec>;
+  /** The protocols that run on a node; `null` stands for a node that is added later. */
+  readonly processes: (node: string | null) => readonly string[];
+  /** What a protocol declares. */
+  readonly declared: (protocol: string) => Pick<ProtocolEntry, 'bytes' | 'settings' | 'requests' | 'unsimulated'>;
+};
+
+/** The same names, and those of what is added. */
+function withAdded<Known extends Pick<Names, 'nodes' | 'links'>>(
+  names: Known,
+  actions: readonly Intervention[],
+): Known {
+  const nodes = new Set(names.nodes);
+  const links = new Map(names.links);
+  for (const action of actions) {
+    if (action.kind === 'add-node') nodes.add(action.node.id);
+    if (action.kind === 'add-link') links.set(action.link.id, action.link);
+  }
+  return { ...names, nodes, links };
+}
+
+/** Names of a scenario's topology and of what its interventions add to it. */
+export function namesOf(
+  scenario: Scenario,
+  interventions: readonly AddressedIntervention[],
+  registry: Registry,
+): Names {
+  const { nodes, links } = withAdded(
+    {
+      nodes: new Set(scenario.topology.nodes.map((node) => node.id)),
+      links: new Map(scenario.topology.links.map((link) => [link.id, link])),
+    },
+    interventions.flatMap(({ do: action }): readonly Intervention[] =>
+      action.kind === 'redraw' ? action.changes : [action],
+    ),
+  );
+  const everywhere = scenario.processes.filter((spec) => spec.nodes === 'all').map((spec) => spec.protocol);
+  const all = [...new Set(scenario.processes.map((spec) => spec.protocol))];
+  const own = new Map<string, string[]>();
+  for (const spec of scenario.processes) {
+    if (spec.nodes === 'all') continue;
+    for (const node of spec.nodes) own.set(node, [...(own.get(node) ?? []), spec.protocol]);
+  }
+  return {
+    nodes,
+    links,
+    processes: (node) => (node === null ? all : [...everywhere, ...(own.get(node) ?? [])]),
+    declared: (protocol) => registry.find((entry) => entry.protocol.name === protocol) ?? { settings: {} },
+  };
+}
+
+function checkLinkSpec(link: LinkSpec, nodes: ReadonlySet<string>, path: string): void {
+  link.ends.forEach((end, at) => assertKnown(end, nodes, `${path}.ends[${at}]`));
+}
+
+function checkCut(cut: Cut, names: Names, path: string): void {
+  const link = names.links.get(cut.link);
+  if (!link) throw unknownThing(`${path}.link`, cut.link, names.links.keys());
+  checkEnd(link, cut.from, path);
+}
+
+function checkEnd(link: LinkSpec, from: string | undefined, path: string): void {
+  if (from !== undefined && !link.ends.includes(from)) {
+    throw new InputError('scenario.not-end', { path: `${path}.from`, found: shown(from), link: shown(link.id) });
+  }
+}
+
+function checkProcess(node: string, process: string, names: Names, path: string): void {
+  assertKnown(node, names.nodes, `${path}.node`);
+  const running = names.processes(node);
+  if (running.includes(process)) return;
+  const meant = nearest(process, running);
+  if (meant !== null) throw unknownThing(`${path}.process`, process, running);
+  throw new InputError('scenario.not-running', { path: `${path}.process`, process: shown(process), node: shown(node) });
+}
+
+/** How analysers call what a protocol writes. */
+const formatsOf = ({ bytes }: Pick<ProtocolEntry, 'bytes'>): readonly string[] =>
+  bytes && 'format' in bytes ? [prefixOf(bytes.format)] : [];
+
+/** @throws InputError where it names what the network never has */
+export function checkIntervention(action: Intervention, names: Names, path: string): void {
+  switch (action.kind) {
+    case 'cut':
+      return checkCut(action, names, path);
+    case 'partition':
+      return action.cuts.forEach((cut, at) => checkCut(cut, names, `${path}.cuts[${at}]`));
+    case 'restore':
+    case 'remove-link':
+      return checkCut({ link: action.link }, names, path);
+    case 'set-link':
+      return checkCut({ link: action.link, ...(action.from !== undefined && { from: action.from }) }, names, path);
+    case 'heal':
+      return action.links.forEach((link, at) => {
+        if (!names.links.has(link)) throw unknownThing(`${path}.links[${at}]`, link, names.links.keys());
+      });
+    case 'crash':
+    case 'restart':
+    case 'set-clock':
+    case 'remove-node':
+      return assertKnown(action.node, names.nodes, `${path}.node`);
+    case 'add-link':
+      return checkLinkSpec(action.link, names.nodes, `${path}.link`);
+    case 'redraw': {
+      const known = withAdded(names, action.changes);
+      return action.changes.forEach((change, at) => checkIntervention(change, known, `${path}.changes[${at}]`));
+    }
+    case 'request':
+      checkProcess(action.node, action.process, names, path);
+      return checkRequest(action.request, names.declared(action.process), names.nodes, `${path}.request`);
+    case 'configure':
+      if (action.node === undefined) assertKnown(action.process, new Set(names.processes(null)), `${path}.process`);
+      else checkProcess(action.node, action.process, names, path);
+      if (action.of) assertKnown(action.of.node, names.nodes, `${path}.of.node`);
+      checkSimulated(Object.keys(action.set), [names.declared(action.process)], (key) => `${path}.set.${key}`);
+      return checkChange(
+        action.set,
+        names.declared(action.process).settings,
+        names.nodes,
+        (key) => `${path}.set.${key}`,
+      );
+    case 'set-breakpoint':
+      return checkBreakpoint(
+        action.filter,
+        names.processes(null).flatMap((protocol) => [protocol, ...formatsOf(names.declared(protocol))]),
+      );
+    case 'add-node':
+    case 'drop':
+    case 'delay':
+    case 'hold':
+    case 'release':
+    case 'duplicate':
+    case 'change':
+    case 'damage':
+    case 'clear-breakpoint':
+      // A new node may have any id; a packet is known only when it is sent.
+      return undefined;
+  }
+}
+
+/** @throws InputError for the first intervention that names what the network never has */
+export function checkInterventions(interventions: readonly AddressedIntervention[], names: Names, path: string): void {
+  interventions.forEach((intervention, at) => checkIntervention(intervention.do, names, `${path}[${at}].do`));
+}
+
+function entryOf(protocol: string, registry: Registry, path: string): ProtocolEntry {
+  const entry = registry.find((candidate) => candidate.protocol.name === protocol);
+  if (entry) return entry;
+  throw new InputError('scenario.protocol', {
+    path,
+    found: shown(protocol),
+    known: registry.map((candidate) => candidate.protocol.name),
+  });
+}
+
+function checkProcesses(scenario: Scenario, registry: Registry, nodes: ReadonlySet<string>, prefix: string): void {
+  scenario.processes.forEach((spec, at) => {
+    const path = `${prefix}processes[${at}]`;
+    const entry = entryOf(spec.protocol, registry, `${path}.protocol`);
+    checkSimulated(Object.keys(spec.config), [entry], (key) => `${path}.config.${key}`);
+    checkConfiguration(spec.config, entry.settings, nodes, (key) => `${path}.config.${key}`);
+    if (spec.nodes === 'all') return;
+    spec.nodes.forEach((node, index) => assertKnown(node, nodes, `${path}.nodes[${index}]`));
+    assertUnique(spec.nodes, (index) => `${path}.nodes[${index}]`);
+  });
+}
+
+function checkParameter(
+  parameter: Parameter,
+  scenario: Scenario,
+  registry: Registry,
+  nodes: ReadonlySet<string>,
+  path: string,
+): void {
+  const exchanged = scenario.parameters.flatMap(({ exchanges, choices = [] }) => (exchanges ? choices : []));
+  const protocols = new Set([LINKS, ...scenario.processes.map((spec) => spec.protocol), ...exchanged]);
+  parameter.sets.forEach(({ protocol, config }, at) => {
+    assertKnown(protocol, protocols, `${path}.sets[${at}].protocol`);
+    const settings =
+      protocol === LINKS ? linkSettings : entryOf(protocol, registry, `${path}.sets[${at}].protocol`).settings;
+    assertKnown(config, new Set(Object.keys(settings)), `${path}.sets[${at}].config`);
+  });
+  if (parameter.places) assertKnown(parameter.places.protocol, protocols, `${path}.places.protocol`);
+  checkParameterValue(parameter, parameter.default, nodes, `${path}.default`);
+}
+
+function checkBugs(scenario: Scenario, registry: Registry, prefix: string): void {
+  const switches = bugsOf(scenario, registry);
+  scenario.bugs.forEach((bug, at) => assertKnown(bug, new Set(switches), `${prefix}bugs[${at}]`));
+}
+
+/** Names of the bug switches that the scenario's protocols have. */
+export function bugsOf(scenario: Scenario, registry: Registry): string[] {
+  const protocols = scenario.processes.map((spec) => spec.protocol);
+  return [
+    ...new Set(
+      registry
+        .filter((entry) => protocols.includes(entry.protocol.name))
+        .flatMap((entry) => entry.bugs.map((bug) => bug.name)),
+    ),
+  ];
+}
+
+/**
+ * What the shape alone does not say: names that exist, ids that are unique.
+ * @throws InputError for the first that is wrong
+ */
+export function checkWhole(scenario: Scenario, registry: Registry, prefix = ''): void {
+  const { topology } = scenario;
+  // Only a sheet on which somebody draws may be blank.
+  if (topology.nodes.length === 0 && !scenario.runs) {
+    throw new InputError('value.too-few', { path: `${prefix}topology.nodes` });
+  }
+  const nodes = assertUnique(
+    topology.nodes.map((node) => node.id),
+    (at) => `${prefix}topology.nodes[${at}].id`,
+  );
+  assertUnique(
+    topology.links.map((link) => link.id),
+    (at) => `${prefix}topology.links[${at}].id`,
+  );
+  topology.links.forEach((link, at) => checkLinkSpec(link, nodes, `${prefix}topology.links[${at}]`));
+  checkProcesses(scenario, registry, nodes, prefix);
+  const names = namesOf(scenario, scenario.interventions, registry);
+  assertUnique(
+    scenario.parameters.map((parameter) => parameter.name),
+    (at) => `${prefix}parameters[${at}].name`,
+  );
+  scenario.parameters.forEach((parameter, at) =>
+    checkParameter(parameter, scenario, registry, nodes, `${prefix}parameters[${at}]`),
+  );
+  scenario.workload.forEach(({ node, process, request }, at) => {
+    const path = `${prefix}workload[${at}]`;
+    checkProcess(node, process, names, path);
+    checkRequest(request, names.declared(process), names.nodes, `${path}.request`);
+  });
+  assertUnique(
+    scenario.interventions.map((intervention) => intervention.id),
+    (at) => `${prefix}interventions[${at}].id`,
+  );
+  checkInterventions(scenario.interventions, names, `${prefix}interventions`);
+  checkBugs(scenario, registry, prefix);
+  checkOpening(scenario, nodes, `${prefix}opening`);
+}
+
+/** What is looked at first is there, and what a second run is set to are values of parameters. */
+function checkOpening(scenario: Scenario, nodes: ReadonlySet<string>, path: string): void {
+  const { select, beside = {} } = scenario.opening;
+  if (select !== undefined) assertKnown(select, nodes, `${path}.select`);
+  const parameters = new Map(scenario.parameters.map((parameter) => [parameter.name, parameter]));
+  for (const [name, value] of Object.entries(beside)) {
+    assertKnown(name, new Set(parameters.keys()), `${path}.beside`);
+    checkParameterValue(parameters.get(name)!, value, nodes, `${path}.beside.${name}`);
+  }
+}
+
+/**
+ * Brings a scenario of an older version up to the present one. Version 1 is the first: whatever comes after it adds
+ * its step here, with a test.
+ */
+function migrated(document: Json): Json {
+  const version =
+    typeof document === 'object' && document !== null && !Array.isArray(document)
+      ? (document as JsonObject)['version']
+      : undefined;
+  if (version !== undefined && version !== SCENARIO_VERSION) {
+    throw new InputError('scenario.version', { found: shown(version), expected: SCENARIO_VERSION });
+  }
+  return document;
+}
+
+/**
+ * Reads a scenario that comes from outside.
+ * @param registry the protocols that it may name
+ * @throws InputError that says which value is wrong, and what was expected
+ */
+export function readScenario(document: Json, registry: Registry): Scenario {
+  return scenarioFrom(validated(scenarioSchema, migrated(document), 'scenario'), registry, '');
+}
+
+/**
+ * A scenario of the right shape: its parameters are completed from the settings that they set, then everything is
+ * cross-checked.
+ * @param prefix where it stands in the document
+ */
+export function scenarioFrom(
+  document: v.InferOutput<typeof scenarioSchema>,
+  registry: Registry,
+  prefix: string,
+): Scenario {
+  const { $schema: _, ...scenario } = document;
+  const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
+  const parameters = scenario.parameters.map((draft, at) => {
+    const parameter = parameterOf(draft, scenario.processes, settings);
+    if (!parameter) {
+      throw new InputError('value.missing', {
+        path: `${prefix}parameters[${at}].${draft.type === undefined ? 'type' : 'default'}`,
+      });
+    }
+    return parameter;
+  });
+  const whole = { ...scenario, parameters };
+  checkWhole(whole, registry, prefix);
+  return whole;
+}

@@ -1,0 +1,167 @@
+import type { Json } from '../../core/util/json.ts';
+import { LINKS } from '../../core/model/parameter.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Parameter, ProcessSpec, Scenario } from '../../core/model/scenario.ts';
+import { parseDuration } from '../../core/model/time.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { checkConfiguration, checkSimulated } from './configuration.ts';
+import { exchanged } from './exchange.ts';
+import { grown } from './grown.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { nearest } from '../text/nearest.ts';
+import { checkParameterValue } from './parameter.ts';
+import { bugsOf } from './scenario.ts';
+import { readTrace } from './trace.ts';
+
+/** What a person may lay over a scenario before it runs. */
+export type Settings = {
+  readonly seed?: number;
+  readonly set?: { readonly [parameter: string]: Json };
+  readonly bugs?: readonly string[];
+};
+
+function parameterOf(scenario: Scenario, name: string): Parameter {
+  const parameter = scenario.parameters.find((candidate) => candidate.name === name);
+  if (parameter) return parameter;
+  const known = scenario.parameters.map((candidate) => candidate.name);
+  const meant = nearest(name, known);
+  if (meant !== null) throw new InputError('settings.unknown-nearest', { name: shown(name), nearest: meant });
+  if (known.length === 0) throw new InputError('settings.none', { name: shown(name) });
+  throw new InputError('settings.unknown', { name: shown(name), known });
+}
+
+/** @throws InputError for a setting of the real system that is not simulated: it is no slip of the pen */
+export function checkParameterNames(
+  { parameters, processes }: Scenario,
+  names: readonly string[],
+  registry: Registry,
+): void {
+  const entries = registry.filter(({ protocol }) => processes.some((spec) => spec.protocol === protocol.name));
+  checkSimulated(
+    names.filter((name) => !parameters.some((parameter) => parameter.name === name)),
+    entries,
+    shown,
+  );
+}
+
+/** One value as it is typed; what is no number or truth value stays text, and is refused by its type. */
+function readOne(parameter: Parameter, text: string): Json {
+  if (parameter.type === 'integer' || parameter.type === 'number') {
+    return /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/.test(text) ? Number(text) + 0 : text; // −0 is no value of ours
+  }
+  if (parameter.type === 'boolean') return text === 'true' ? true : text === 'false' ? false : text;
+  return parameter.type === 'duration' ? (parseDuration(text) ?? text) : text;
+}
+
+/** Whether a value may also come from a file. */
+export function isFromFile(scenario: Scenario, name: string): boolean {
+  return parameterOf(scenario, name).type === 'trace';
+}
+
+/**
+ * A value as it is typed after `NAME=`; a comma makes a list.
+ * @throws InputError for a name that the scenario does not declare
+ */
+export function readSetting(scenario: Scenario, name: string, text: string): Json {
+  const parameter = parameterOf(scenario, name);
+  if (parameter.list && text.trim() === '') return [];
+  return parameter.list
+    ? text.split(',').map((item) => readOne(parameter, item.trim()))
+    : readOne(parameter, text.trim());
+}
+
+/** The processes with a parameter's value in the configurations that it goes to, and on the nodes that it names. */
+function configured(processes: readonly ProcessSpec[], parameter: Parameter, value: Json): readonly ProcessSpec[] {
+  return processes.map((spec) => {
+    const set = parameter.sets
+      .filter(({ protocol }) => protocol === spec.protocol)
+      .map(({ config }) => [config, value] as const);
+    const named = (Array.isArray(value) ? (value as readonly Json[]) : [value]).filter(
+      (item) => typeof item === 'string',
+    );
+    const nodes = parameter.places?.protocol === spec.protocol && named.length > 0 ? named : spec.nodes;
+    return { ...spec, nodes, config: { ...spec.config, ...Object.fromEntries(set) } };
+  });
+}
+
+function withParameter(scenario: Scenario, name: string, given: Json, registry: Registry): Scenario {
+  const parameter = parameterOf(scenario, name);
+  const value: Json = parameter.type === 'trace' && typeof given === 'string' ? readTrace(given) : given;
+  checkParameterValue(parameter, value, new Set(scenario.topology.nodes.map(({ id }) => id)), name);
+  const count = Array.isArray(value) ? value.length : value;
+  const sized = parameter.counts && typeof count === 'number' ? grown(scenario, parameter.counts, count) : scenario;
+  const running =
+    parameter.exchanges && typeof value === 'string'
+      ? exchanged(sized, value, parameter.choices ?? [], registry)
+      : sized;
+  return {
+    ...running,
+    topology: linked(sized.topology, parameter, value),
+    processes: configured(running.processes, parameter, value),
+    parameters: scenario.parameters.map((other) => (other === parameter ? { ...parameter, default: value } : other)),
+    opening: openingOf(scenario, parameter, value),
+  };
+}
+
+/** The links, where the parameter sets them. */
+function linked(topology: Topology, { sets }: Parameter, value: Json): Topology {
+  const set = Object.fromEntries(
+    sets.filter(({ protocol }) => protocol === LINKS).map(({ config }) => [config, value]),
+  );
+  if (Object.keys(set).length === 0) return topology;
+  return {
+    ...topology,
+    links: topology.links.map((link) => ({
+      ...link,
+      directions: [
+        { ...link.directions[0], ...set },
+        { ...link.directions[1], ...set },
+      ],
+    })),
+  };
+}
+
+/** Whoever was to look at the process at its usual place looks where it is now. */
+function openingOf({ opening }: Scenario, parameter: Parameter, value: Json): Scenario['opening'] {
+  const moved = parameter.places && opening.select !== undefined && opening.select === parameter.default;
+  return moved && typeof value === 'string' ? { ...opening, select: value } : opening;
+}
+
+function withBug(scenario: Scenario, name: string, registry: Registry): Scenario {
+  const known = bugsOf(scenario, registry);
+  if (known.includes(name)) return { ...scenario, bugs: [...scenario.bugs.filter((bug) => bug !== name), name] };
+  const meant = nearest(name, known);
+  if (meant !== null) throw new InputError('settings.bug-nearest', { name: shown(name), nearest: meant });
+  if (known.length === 0) throw new InputError('settings.bug-none', { name: shown(name) });
+  throw new InputError('settings.bug', { name: shown(name), known });
+}
+
+/** A value that its parameter allows may still be none for the protocol, or not go with the others. */
+function checkTogether({ processes, parameters, topology }: Scenario, registry: Registry): void {
+  const nodes = new Set(topology.nodes.map(({ id }) => id));
+  for (const { protocol, config } of processes) {
+    const settings = registry.find((entry) => entry.protocol.name === protocol)?.settings ?? {};
+    const nameOf = (key: string): string =>
+      parameters.find(({ sets }) => sets.some((set) => set.protocol === protocol && set.config === key))?.name ?? key;
+    checkConfiguration(config, settings, nodes, nameOf);
+  }
+}
+
+/**
+ * The scenario with settings laid over it: what comes out runs the same by itself.
+ * @throws InputError for a parameter or bug switch that it does not have, or a value that does not fit
+ */
+export function applySettings(scenario: Scenario, settings: Settings, registry: Registry): Scenario {
+  const { seed = scenario.seed, set = {}, bugs = [] } = settings;
+  if (!Number.isSafeInteger(seed) || seed < 0) throw new InputError('settings.seed', { found: shown(seed) });
+  const seeded: Scenario = { ...scenario, seed };
+  checkParameterNames(scenario, Object.keys(set), registry);
+  const implied = Object.keys(set).map((name) => parameterOf(scenario, name).implies ?? {});
+  const all: { readonly [name: string]: Json } = Object.assign({}, ...implied, set);
+  // The protocol is chosen first: a setting goes only to a protocol that runs.
+  const exchanges = ([name]: readonly [string, Json]): number => Number(parameterOf(scenario, name).exchanges ?? false);
+  const ordered = Object.entries(all).toSorted((a, b) => exchanges(b) - exchanges(a));
+  const parametrized = ordered.reduce((before, [name, value]) => withParameter(before, name, value, registry), seeded);
+  checkTogether(parametrized, registry);
+  return bugs.reduce((before, name) => withBug(before, name, registry), parametrized);
+}

@@ -1,0 +1,186 @@
+/**
+ * Traces of requests: a time a line, or a table (CSV) with the columns `time`, and if they are there `key` and `work`.
+ * A number without a unit is seconds. Empty lines, and lines that begin with #, are passed over.
+ */
+import { SECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
+import { timeOf, type Traced } from '../../core/model/trace.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { nearest } from '../text/nearest.ts';
+import { hasDecimalComma, isAmbiguous, plainCharacters, withPoint } from '../text/numeral.ts';
+import { spelledDuration, spelledTime, unitOf, type Spelled } from '../text/spelled-time.ts';
+import { tableIn, type Row } from '../text/table.ts';
+
+const COLUMNS = ['time', 'key', 'work'] as const;
+
+/** Where a column stands, and the unit that its name gives: `time (ms)`. */
+type Named = { readonly at: number; readonly unit: bigint | null };
+
+function columnOf(name: string): { readonly column: string; readonly unit: bigint | null } {
+  const plain = plainCharacters(name).toLowerCase();
+  const [, column = plain, unitName = ''] = /^(.+?)[\s_/([]+([a-zµμ]+)[)\]]?$/u.exec(plain) ?? [];
+  const unit = unitOf(unitName);
+  return unit === null ? { column: plain, unit } : { column, unit };
+}
+
+/** A column may be called so too, where none is called time. */
+const TIMESTAMP = 'timestamp';
+
+function isHeader(fields: readonly string[]): boolean {
+  return fields.some((field) => ['time', TIMESTAMP].includes(columnOf(field).column));
+}
+
+/** Where the columns stand. Others are passed over, unless one of ours is missing that it was probably meant to be. */
+function columnsOf({ fields, line }: Row): ReadonlyMap<string, Named> {
+  const found = fields.map((field, at) => ({ at, ...columnOf(field) }));
+  const hasTime = found.some(({ column }) => column === 'time');
+  const named = found.map((item) => (!hasTime && item.column === TIMESTAMP ? { ...item, column: 'time' } : item));
+  const columns = new Map<string, Named>();
+  for (const { column, at, unit } of named) {
+    if (!COLUMNS.some((known) => known === column)) continue;
+    if (columns.has(column)) throw new InputError('trace.header', { line, found: shown(fields.join(',')) });
+    columns.set(column, { at, unit });
+  }
+  for (const { column, at } of named) {
+    const meant = columns.has(column)
+      ? null
+      : nearest(
+          column,
+          COLUMNS.filter((known) => !columns.has(known)),
+        );
+    if (meant !== null) {
+      throw new InputError('trace.column-nearest', { line, found: shown(fields[at]), known: COLUMNS, nearest: meant });
+    }
+  }
+  return columns;
+}
+
+/**
+ * The cells that are times, as texts with a decimal point.
+ * @returns what reads one. It throws an InputError where a comma may stand before decimals or between thousands
+ */
+function numbersIn(rows: readonly Row[], columns: readonly Named[]): (text: string, line: number) => string {
+  const decimalComma = rows.some(({ fields }) =>
+    columns.some(({ at }) => hasDecimalComma(plainCharacters(fields[at] ?? ''))),
+  );
+  return (text, line) => {
+    const cell = plainCharacters(text);
+    if (!decimalComma && isAmbiguous(cell)) throw new InputError('trace.comma', { line, found: shown(text) });
+    return withPoint(cell, decimalComma);
+  };
+}
+
+const HOUR: Nanoseconds = 3600 * SECOND;
+
+/** Makes of times as they are spelled times of the run. */
+class Clock {
+  /** Dates are counted from the first one that comes, until the earliest is known. */
+  #first: (Spelled & { readonly text: string }) | null = null;
+  #earliest = Infinity;
+  #isOfDay = true;
+
+  /** @throws InputError for what is no time, or is one of another kind than the first */
+  time(spelled: Spelled | null, text: string, line: number): Nanoseconds {
+    if (spelled === null) throw new InputError('trace.time', { line, found: shown(text) });
+    this.#first ??= { ...spelled, text };
+    const isDate = this.#first.from === '1970';
+    if ((spelled.from === '1970') !== isDate) {
+      throw new InputError('trace.mixed', { line, found: shown(text), first: shown(this.#first.text) });
+    }
+    if (spelled.from !== 'midnight') this.#isOfDay = false;
+    const time = Number(isDate ? spelled.at - this.#first.at : spelled.at);
+    if (Math.abs(time) > TIME_MAX) {
+      throw new InputError('trace.late', { line, found: shown(text), first: shown(this.#first.text) });
+    }
+    this.#earliest = Math.min(this.#earliest, time);
+    return time;
+  }
+
+  /** Where the run starts: dates, and times of day later than the first hour, count from the first request. */
+  get start(): Nanoseconds {
+    return this.#first?.from === '1970' || (this.#isOfDay && this.#earliest >= HOUR) ? this.#earliest : 0;
+  }
+}
+
+/** `#DIV/0!`, `#N/A`: what a spreadsheet writes where a formula has failed. */
+function isCellError(text: string): boolean {
+  return /^#[A-Z]+([!?]|\/(0!|A))$/.test(text);
+}
+
+/** The requests of a table. */
+function tabled(header: Row, rows: readonly Row[], clock: Clock): Traced[] {
+  const columns = columnsOf(header);
+  const [time, key, work] = [columns.get('time')!, columns.get('key'), columns.get('work')];
+  const numberIn = numbersIn(rows, work ? [time, work] : [time]);
+  const requests: Traced[] = [];
+  for (const { fields, line } of rows) {
+    const [first = ''] = fields;
+    const text = fields[time.at] ?? '';
+    if (fields.every((field) => field === '') || /^#\s/.test(first)) continue;
+    const spelled = spelledTime(numberIn(text, line), time.unit);
+    if (spelled === null && first.startsWith('#') && !isCellError(text)) continue;
+    if (fields.slice(header.fields.length).some((field) => field !== '')) {
+      throw new InputError('trace.fields', { line, found: fields.length, expected: header.fields.length });
+    }
+    const worked = work ? (fields[work.at] ?? '') : '';
+    const duration = worked === '' ? null : spelledDuration(numberIn(worked, line), work?.unit ?? null);
+    if (worked !== '' && duration === null) throw new InputError('trace.work', { line, found: shown(worked) });
+    requests.push(
+      request(clock.time(spelled, text, line), key ? (fields[key.at] ?? '').normalize('NFC') : '', duration),
+    );
+  }
+  return requests;
+}
+
+function request(time: Nanoseconds, key: string, work: Nanoseconds | null): Traced {
+  return key === '' && work === null ? time : { time, ...(key !== '' && { key }), ...(work !== null && { work }) };
+}
+
+/** The requests of a list: a time a line, or all in one line. */
+function listed(text: string, clock: Clock): Traced[] {
+  const requests: Traced[] = [];
+  let lines = 0;
+  /** Without their units these may as well be a time and something else, or a number with a decimal comma. */
+  let several: Row | null = null;
+  for (const [at, row] of text.split(/\r\n?|\n/).entries()) {
+    const plain = plainCharacters(row.replace(/^\uFEFF/, ''));
+    if (plain === '' || plain.startsWith('#')) continue;
+    const line = at + 1;
+    const fields = plain
+      .split(/[,;\t]/)
+      .map((field) => field.trim())
+      .filter((field) => field !== '');
+    if (lines === 0 && /^[a-z"]/i.test(plain)) throw headerError({ fields, line });
+    lines += 1;
+    if (fields.length > 1 && !fields.every((field) => /[a-z]$/i.test(field))) several ??= { fields, line };
+    if (several && lines > 1) {
+      throw new InputError('trace.no-header', { line: several.line, found: shown(several.fields.join(',')) });
+    }
+    for (const field of fields) requests.push(clock.time(spelledTime(field, null), field, line));
+  }
+  return requests;
+}
+
+/** What is wrong with names of columns among which there is no time. */
+function headerError({ fields, line }: Row): InputError {
+  const wrong = fields.map((field) => columnOf(field).column).find((name) => nearest(name, ['time']) !== null);
+  if (wrong !== undefined) {
+    return new InputError('trace.column-nearest', { line, found: shown(wrong), known: COLUMNS, nearest: 'time' });
+  }
+  return new InputError('trace.header', { line, found: shown(fields.join(',')) });
+}
+
+/**
+ * The requests of a trace, in the order of their times.
+ * @throws InputError that names the line
+ */
+export function readTrace(text: string): readonly Traced[] {
+  const clock = new Clock();
+  const [header, ...rows] = tableIn(text, isHeader) ?? [];
+  const requests = header ? tabled(header, rows, clock) : listed(text, clock);
+  const { start } = clock;
+  const counted =
+    start === 0
+      ? requests
+      : requests.map((item) => (typeof item === 'number' ? item - start : { ...item, time: item.time - start }));
+  return counted.sort((a, b) => timeOf(a) - timeOf(b));
+}

@@ -1,0 +1,26 @@
+/** What a person should know of a scenario that runs all the same. The page and the command line say the same list. */
+import type { NoteArgs } from '../../core/model/event.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { filled, type ProblemKey } from '../text/input-error.ts';
+import { sizeWarnings } from './size.ts';
+import { english } from '../text/text.en.ts';
+
+const PREFIX = 'warning.';
+
+/** `key` names the sentence in `text.en.ts` and `text.zh.ts`. */
+export type Warning = { readonly key: Extract<ProblemKey, `${typeof PREFIX}${string}`>; readonly args: NoteArgs };
+
+/** A new kind of warning is one more function here, and its sentence `warning.CODE`. */
+const checks: readonly ((scenario: Scenario, registry: Registry) => readonly Warning[])[] = [sizeWarnings];
+
+export function warningsOf(scenario: Scenario, registry: Registry): Warning[] {
+  return checks.flatMap((check) => check(scenario, registry));
+}
+
+/** As the command line's JSON has it. */
+export type WrittenWarning = { readonly code: string; readonly text: string };
+
+export function writtenWarning({ key, args }: Warning): WrittenWarning {
+  return { code: key.slice(PREFIX.length), text: filled(english[key], args) };
+}

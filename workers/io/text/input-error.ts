@@ -1,0 +1,36 @@
+import type { Problem } from '../../core/contract/types.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import { english } from './text.en.ts';
+
+export { shown } from '../../core/util/shown.ts';
+
+export type ProblemKey = keyof typeof english;
+
+/** Fills the slots `{name}` of a sentence. */
+export function filled(sentence: string, args: NoteArgs): string {
+  return sentence.replace(/\{(\w+)\}/g, (slot, name: string) => {
+    const value = Object.hasOwn(args, name) ? args[name] : undefined;
+    if (value === undefined) return slot;
+    return Array.isArray(value) ? value.join(', ') : String(value);
+  });
+}
+
+/**
+ * What somebody gave us cannot be used: a file, a setting, an argument. The only error that a reader of this folder
+ * throws. `key` names the sentence in `text.en.ts` and `text.zh.ts`; `message` is the English one.
+ */
+export class InputError extends Error {
+  readonly key: ProblemKey;
+  readonly args: NoteArgs;
+
+  constructor(key: ProblemKey, args: NoteArgs = {}) {
+    super(filled(english[key], args));
+    this.name = 'InputError';
+    this.key = key;
+    this.args = args;
+  }
+
+  get problem(): Problem {
+    return { key: this.key, args: this.args };
+  }
+}

@@ -1,0 +1,40 @@
+import type { Placement } from '../../../core/model/placement.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { waysIn } from '../../shared/reachability.ts';
+
+const settings = ['policy', 'rate', 'arrivals', 'service', 'serviceMean'];
+
+/** One node balances, the next one asks, all others serve. */
+export const balancePlacement: Placement = {
+  name: 'balance',
+  title: { en: 'Load balancing', zh: '负载均衡' },
+  roles: {
+    en: '{first} is the balancer, {second} the client, the others servers',
+    zh: '{first} 是均衡器，{second} 是客户端，其余是服务器',
+  },
+  watch: {
+    en: '{second} sends requests, and {first} chooses a server for each.',
+    zh: '{second} 发出请求，{first} 为每个请求选择一台服务器。',
+  },
+  least: 3,
+  put(network, balancer) {
+    const [_client, ...servers] = network.nodes.flatMap(({ id }) => (id === balancer ? [] : [id]));
+    return {
+      processes: [
+        ...waysIn(network),
+        {
+          protocol: 'balance',
+          nodes: 'all',
+          config: { balancers: [balancer], servers, serviceMean: 25 * MILLISECOND },
+        },
+      ],
+      parameters: settings.map((config) => ({
+        sets: [{ protocol: 'balance', config }],
+        ...(config === 'arrivals' && { choices: ['constant', 'poisson', 'bursty'] }),
+        ...(config === 'rate' && { minimum: 0.001 }),
+      })),
+      horizon: 10 * SECOND,
+      speed: 0.02,
+    };
+  },
+};

@@ -1,0 +1,383 @@
+/** A broker: it leads some partitions and copies others. */
+import type { Json } from '../../../../core/util/json.ts';
+import { emptyTable, tableDifferences, tableGet, tableSet } from '../../../../core/util/table.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import type { Told } from '../../../consensus/raft/state.ts';
+import type { News } from '../../../messaging/tcp/socket.ts';
+import { clean } from './cleaning.ts';
+import {
+  commitOffsets,
+  dropSilent,
+  endWaiting,
+  fetchOffsets,
+  heartbeat,
+  join,
+  leave,
+  load,
+  sync,
+} from './coordinator.ts';
+import { answeredByRaft, beat, decide, hear, isMetadataRecord } from './controller.ts';
+import { answerFetches, giveRecords, heardOf } from './fetching.ts';
+import { listen, lostBy, turnAway } from '../connections.ts';
+import {
+  applyRecord,
+  coordinatorPartition,
+  firstMetadata,
+  isInternal,
+  isOf,
+  OFFSETS,
+  leads,
+  registrationOf,
+  topicPartitions,
+} from '../metadata.ts';
+import { produce, progressed, settle } from './producing.ts';
+import { emptyReplica } from './replica.ts';
+import {
+  abortLate,
+  addPartitions,
+  endTransaction,
+  initTransactions,
+  LATE,
+  loadTransactions,
+  marked,
+  nextProducerId,
+  writeMarkers,
+} from './transactions.ts';
+import { follow, replicate, watch } from './replicating.ts';
+import type { Asked, LeaderOf, Message } from '../messages.ts';
+import type { BrokerDisk, BrokerState, Config, MetadataRecord, Partition, Process, Replica } from '../state.ts';
+
+/** A number that no earlier life of a broker had (its incarnation id). */
+const INCARNATIONS = 1_000_000_000;
+
+export function startBroker(self: Process, config: Config, disk: BrokerDisk | undefined): BrokerState {
+  const metadata = firstMetadata(config);
+  const isFirst = disk === undefined && self.monotonic === 0;
+  const incarnation = isFirst ? 0 : 1 + self.random(INCARNATIONS);
+  const replicas = disk?.replicas ?? emptyTable<Replica>();
+  const state: BrokerState = {
+    role: 'broker',
+    id: self.id,
+    incarnation,
+    metadata,
+    controller: null,
+    replicas,
+    produces: [],
+    fetches: [],
+    fetchers: [],
+    lines: [],
+    groups: emptyTable(),
+    offsets: emptyTable(),
+    producers: 0,
+    transactions: emptyTable(),
+    sessions: [],
+    proposed: 0,
+  };
+  self.persist({ incarnation, replicas });
+  listen(self);
+  self.setTimer('beat', 0, true);
+  self.setTimer('lag', (config['replica.lag.time.max.ms'] * MILLISECOND) / 2, true);
+  self.setTimer('retention', config['log.retention.check.interval.ms'] * MILLISECOND, true);
+  self.setTimer('compact', config['log.cleaner.backoff.ms'] * MILLISECOND, true);
+  if (config['transactional.id'] !== '') self.setTimer('transactions', LATE, true);
+  return follow(self, settled(self, { ...state, metadata: { ...metadata, partitions: emptyTable() } }, metadata));
+}
+
+/** Takes the part that the metadata give it: what it leads now, and what it copies. */
+function settled(self: Process, state: BrokerState, metadata: BrokerState['metadata']): BrokerState {
+  let { replicas } = state;
+  const led: string[] = [];
+  tableDifferences(state.metadata.partitions, metadata.partitions, (partition, was, is) => {
+    if (!is?.replicas.includes(self.id)) return;
+    const replica = tableGet(replicas, partition) ?? emptyReplica;
+    if (is.leader === self.id) led.push(partition);
+    replicas = tableSet(
+      replicas,
+      partition,
+      is.leader === self.id && is.epoch !== was?.epoch ? asLeader(self, replica, is) : { ...replica, asked: null },
+    );
+  });
+  const taken = led.filter(
+    (partition) => isInternal(partition) && tableGet(state.metadata.partitions, partition)?.leader !== self.id,
+  );
+  const after = taken.reduce(
+    (before, partition) => (isOf(OFFSETS, partition) ? load : loadTransactions)(self, before, partition),
+    { ...state, metadata, replicas },
+  );
+  return led.length > 0 ? progressed(self, after, led) : answerFetches(self, settle(self, after));
+}
+
+/** What its followers have is not known until they ask. */
+function asLeader(self: Process, replica: Replica, { replicas }: Partition): Replica {
+  const now = self.monotonic;
+  const followers = replicas
+    .filter((node) => node !== self.id)
+    .map((node) => ({ node, end: 0, askedAt: -1, endThen: Number.MAX_SAFE_INTEGER, caughtUpAt: now }));
+  return { ...replica, followers, epochStart: replica.log.end, asked: null };
+}
+
+/** A broker that has started again does nothing until the metadata log knows of it. */
+function isRegistered({ metadata, incarnation, id }: BrokerState): boolean {
+  return registrationOf(metadata, id)?.incarnation === incarnation;
+}
+
+export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId, message: Message): BrokerState {
+  switch (message.kind) {
+    case 'BrokerRegistration':
+    case 'BrokerHeartbeat':
+    case 'AlterPartition':
+      return hear(self, state, from, message);
+    default:
+      if (isRegistered(state)) return serve(self, state, from, message);
+      if (!message.kind.endsWith('Response')) turnAway(self, from, message);
+      return state;
+  }
+}
+
+function serve(self: Process, state: BrokerState, from: NodeId, message: Message): BrokerState {
+  const { id } = message;
+  switch (message.kind) {
+    case 'Metadata':
+      self.send(
+        from,
+        {
+          kind: 'MetadataResponse',
+          id,
+          brokers: state.metadata.brokers.length,
+          leaders: leadersIn(self, state, message.topics),
+        },
+        undefined,
+        true,
+      );
+      return state;
+    case 'Produce':
+      return produce(self, state, from, message);
+    case 'Fetch':
+      return fetchHere(self, state, from, id, message);
+    case 'FetchResponse':
+      return replicate(self, state, from, id, message);
+    case 'ListOffsets':
+      return listOffsets(self, state, from, id, message);
+    case 'FindCoordinator':
+      return findCoordinator(self, state, from, id, message);
+    case 'JoinGroup':
+      return join(self, state, from, id, message);
+    case 'SyncGroup':
+      return sync(self, state, from, id, message);
+    case 'Heartbeat':
+      return heartbeat(self, state, from, id, message);
+    case 'LeaveGroup':
+      return leave(self, state, from, id, message);
+    case 'OffsetCommit':
+      return commitOffsets(self, state, from, id, message);
+    case 'OffsetFetch':
+      return fetchOffsets(self, state, from, id, message);
+    case 'InitProducerId':
+      return message.transactional === ''
+        ? giveProducerId(self, state, from, id)
+        : initTransactions(self, state, from, id, message);
+    case 'AddPartitionsToTxn':
+      return addPartitions(self, state, from, id, message);
+    case 'TxnOffsetCommit':
+      return commitOffsets(self, state, from, id, message);
+    case 'EndTxn':
+      return endTransaction(self, state, from, id, message);
+    case 'WriteTxnMarkers':
+      return writeMarkers(self, state, from, id, message);
+    case 'WriteTxnMarkersResponse':
+      return marked(self, state, message);
+    default:
+      return state;
+  }
+}
+
+function leadersIn({ config }: Process, { metadata }: BrokerState, topics: readonly string[]): readonly LeaderOf[] {
+  const asked = topics.flatMap((topic) => topicPartitions(config, topic));
+  return asked.flatMap((partition) => {
+    const known = tableGet(metadata.partitions, partition);
+    return known
+      ? [
+          {
+            partition,
+            leader: known.leader,
+            epoch: known.epoch,
+            replicas: known.replicas.length,
+            inSync: known.isr.length,
+          },
+        ]
+      : [];
+  });
+}
+
+function fetchHere(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  request: Extract<Asked, { kind: 'Fetch' }>,
+): BrokerState {
+  const { replica, partitions } = request;
+  if (replica === null) return giveRecords(self, state, from, id, request);
+  const heard = partitions.reduce((before, asked) => heardOf(before, replica, asked, self.monotonic), state);
+  return giveRecords(
+    self,
+    watch(
+      self,
+      progressed(
+        self,
+        heard,
+        partitions.map(({ partition }) => partition),
+      ),
+      false,
+    ),
+    from,
+    id,
+    request,
+  );
+}
+
+function listOffsets(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { at, partitions }: Extract<Asked, { kind: 'ListOffsets' }>,
+): BrokerState {
+  const offsets = partitions.map((partition) => {
+    const replica = tableGet(state.replicas, partition) ?? emptyReplica;
+    return {
+      partition,
+      offset: at === 'earliest' ? replica.log.start : replica.highWatermark,
+      error: leads(state, partition) ? ('NONE' as const) : ('NOT_LEADER_OR_FOLLOWER' as const),
+    };
+  });
+  self.send(from, { kind: 'ListOffsetsResponse', id, offsets }, undefined, true);
+  return state;
+}
+
+function findCoordinator(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { key, of }: Extract<Asked, { kind: 'FindCoordinator' }>,
+): BrokerState {
+  const node = tableGet(state.metadata.partitions, coordinatorPartition(of, key, self.config))?.leader ?? null;
+  self.send(
+    from,
+    { kind: 'FindCoordinatorResponse', id, error: node === null ? 'NOT_COORDINATOR' : 'NONE', node, of },
+    undefined,
+    true,
+  );
+  return state;
+}
+
+function giveProducerId(self: Process, state: BrokerState, from: NodeId, id: number): BrokerState {
+  self.send(from, {
+    kind: 'InitProducerIdResponse',
+    id,
+    error: 'NONE',
+    producer: nextProducerId(self, state),
+    epoch: 0,
+  });
+  return { ...state, producers: state.producers + 1 };
+}
+
+export function expireAtBroker(self: Process, state: BrokerState, timer: string): BrokerState {
+  switch (timer) {
+    case 'beat':
+      return follow(self, beat(self, state));
+    case 'follow':
+      return follow(self, state);
+    case 'lag':
+      self.setTimer('lag', (self.config['replica.lag.time.max.ms'] * MILLISECOND) / 2, true);
+      return watch(self, state, true);
+    case 'patience':
+      return waitOn(self, settle(self, state));
+    case 'transactions':
+      return abortLate(self, state);
+    case 'retention':
+    case 'compact':
+      return clean(self, state, timer);
+    default:
+      return expireFor(self, state, timer);
+  }
+}
+
+/** Somebody has waited long enough: for records, for other members, or for a member that is silent. */
+function expireFor(self: Process, state: BrokerState, timer: string): BrokerState {
+  const colon = timer.indexOf(':');
+  const whom = timer.slice(colon + 1);
+  switch (timer.slice(0, colon)) {
+    case 'session':
+      return dropSilent(self, state, whom);
+    case 'rebalance':
+      return endWaiting(self, state, whom);
+    default:
+      return answerFetches(self, state);
+  }
+}
+
+/** Waits for the first of the requests that are not answered. */
+function waitOn(self: Process, state: BrokerState): BrokerState {
+  const [first] = state.produces;
+  if (first) self.setTimer('patience', Math.max(0, first.until - self.monotonic), true);
+  return state;
+}
+
+/** A leader that cannot be reached is asked again a little later (`replica.fetch.backoff.ms`). */
+const BACKOFF = 1_000 * MILLISECOND;
+
+function hungUp(self: Process, state: BrokerState, news: News): BrokerState {
+  const lost = lostBy(state.lines, news);
+  if (lost === null) return state;
+  self.setTimer('follow', BACKOFF, true);
+  return {
+    ...state,
+    lines: state.lines.filter(({ to }) => to !== lost),
+    fetchers: state.fetchers.map((fetcher) =>
+      fetcher.leader === lost ? { ...fetcher, until: self.monotonic } : fetcher,
+    ),
+  };
+}
+
+/** Raft has something to say: a record of the metadata log is committed, or who leads. */
+function heardOfRaft(self: Process, state: BrokerState, told: Told): BrokerState {
+  if (told.kind !== 'apply') return answeredByRaft(self, state, told);
+  return isMetadataRecord(told.data) ? applied(self, state, told.data) : state;
+}
+
+function applied(self: Process, state: BrokerState, record: MetadataRecord): BrokerState {
+  const metadata = applyRecord(state.metadata, record);
+  say(self, state, metadata, record.kind === 'partition' && record.unclean);
+  const after = settled(self, { ...state, proposed: Math.max(0, state.proposed - 1) }, metadata);
+  return decide(self, follow(self, after));
+}
+
+/** One broker speaks of what all of them read: the one that it is about. */
+function say(
+  self: Process,
+  { metadata: was }: BrokerState,
+  metadata: BrokerState['metadata'],
+  isUnclean: boolean,
+): void {
+  tableDifferences(was.partitions, metadata.partitions, (partition, before, is) => {
+    if (is?.leader !== self.id || is.epoch === before?.epoch) return;
+    self.note('kafka.lead', {
+      node: self.id,
+      partition,
+      was: before?.leader ?? null,
+      epoch: is.epoch,
+      inSync: is.isr.length,
+      ...(isUnclean && { form: 'unclean' }),
+    });
+  });
+}
+
+/** What another process on this node says. */
+export function toldAtBroker(self: Process, state: BrokerState, layer: string, data: Json): BrokerState {
+  if (typeof data !== 'object' || data === null || !('kind' in data)) return state;
+  if (layer === 'tcp') return hungUp(self, state, data as News);
+  return layer === 'raft' ? heardOfRaft(self, state, data as Told) : state;
+}

@@ -1,0 +1,104 @@
+/** What a log loses with time: whole old segments, or records whose key has a newer one. */
+import { tableForEach, tableSet } from '../../../../core/util/table.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { allBatches, dropSegments, replaceCleaned, type Batch, type Log, type Segment } from '../log.ts';
+import { isInternal } from '../metadata.ts';
+import type { BrokerState, Process, Replica } from '../state.ts';
+
+/** Every broker cleans its own copies, without asking anybody. */
+export function clean(self: Process, state: BrokerState, what: 'retention' | 'compact'): BrokerState {
+  self.setTimer(
+    what,
+    self.config[what === 'retention' ? 'log.retention.check.interval.ms' : 'log.cleaner.backoff.ms'] * MILLISECOND,
+    true,
+  );
+  let { replicas } = state;
+  tableForEach(state.replicas, (replica, partition) => {
+    const isCompacted = isInternal(partition) || self.config['log.cleanup.policy'] === 'compact';
+    if (isCompacted !== (what === 'compact')) return;
+    const log = isCompacted ? compacted(self, replica) : retained(self, replica);
+    if (log === replica.log) return;
+    if (!isInternal(partition)) noteCleaned(self, partition, replica.log, log, what);
+    replicas = tableSet(replicas, partition, { ...replica, log });
+  });
+  if (replicas === state.replicas) return state;
+  self.persist({ incarnation: state.incarnation, replicas }, false);
+  return { ...state, replicas };
+}
+
+function countIn(log: Log): number {
+  return allBatches(log).reduce((sum, { entries }) => sum + entries.length, 0);
+}
+
+function noteCleaned(self: Process, partition: string, was: Log, is: Log, what: 'retention' | 'compact'): void {
+  self.note(what === 'retention' ? 'kafka.retention' : 'kafka.compact', {
+    node: self.id,
+    partition,
+    records: countIn(was) - countIn(is),
+    start: is.start,
+    left: countIn(is),
+    bytes: was.bytes - is.bytes,
+  });
+}
+
+/**
+ * Deletes whole segments: those whose newest record is too old, and the oldest while the rest is too large. Nothing
+ * that is not committed goes.
+ */
+function retained({ config, now }: Process, { log: before, highWatermark }: Replica): Log {
+  const { 'log.retention.bytes': bytesMax, 'log.retention.ms': ageMax } = config;
+  const isOld = ({ newest }: Segment): boolean => ageMax >= 0 && now - newest > ageMax * MILLISECOND;
+  // An active segment that is too old is closed, so that it can go as well.
+  const active = before.segments.at(-1)!;
+  const log =
+    active.bytes > 0 && isOld(active)
+      ? { ...before, segments: [...before.segments, { base: before.end, bytes: 0, newest: now }] }
+      : before;
+  const closed = log.segments.slice(0, -1);
+  let { bytes } = log;
+  let count = 0;
+  for (const [at, segment] of closed.entries()) {
+    const isBeyond = bytesMax >= 0 && bytes - segment.bytes >= bytesMax;
+    if (!(isOld(segment) || isBeyond) || log.segments[at + 1]!.base > highWatermark) break;
+    bytes -= segment.bytes;
+    count++;
+  }
+  return count > 0 ? dropSegments(log, count) : before;
+}
+
+/** In closed segments only the newest record of each key stays, at its offset; once enough of them is not clean. */
+function compacted({ config, now }: Process, { log, highWatermark }: Replica): Log {
+  const active = log.segments.at(-1)!.base;
+  const end = Math.min(active, highWatermark);
+  const dirty = log.segments.slice(0, -1).reduce((sum, { base, bytes }) => sum + (base >= log.cleaned ? bytes : 0), 0);
+  const whole = log.bytes - log.segments.at(-1)!.bytes;
+  if (end <= log.cleaned || whole === 0 || dirty / whole < config['log.cleaner.min.cleanable.ratio']) return log;
+  const batches = allBatches(log).filter(({ base }) => base < end);
+  const newest = new Map<string, number>();
+  for (const { base, entries } of batches) for (const { key, delta } of entries) newest.set(key, base + delta);
+  const horizon = now + config['log.cleaner.delete.retention.ms'] * MILLISECOND;
+  return replaceCleaned(
+    log,
+    batches.flatMap((batch) => kept(batch, newest, now)).map((batch) => withHorizon(batch, horizon)),
+    end,
+  );
+}
+
+/** A tombstone stays for a while, so that a consumer that has read the key's old value learns of its end. */
+function withHorizon(batch: Batch, deleteHorizon: Nanoseconds): Batch {
+  return batch.deleteHorizon === undefined && batch.entries.some(({ tombstone }) => tombstone)
+    ? { ...batch, deleteHorizon }
+    : batch;
+}
+
+/** A batch without the records that have a newer one and the tombstones whose time is over, or nothing. */
+function kept(batch: Batch, newest: ReadonlyMap<string, number>, now: Nanoseconds): readonly Batch[] {
+  const isOver = now >= (batch.deleteHorizon ?? Infinity);
+  const entries = batch.entries.filter(
+    ({ key, delta, tombstone }) => key === '' || (newest.get(key) === batch.base + delta && !(tombstone && isOver)),
+  );
+  if (entries.length === batch.entries.length) return [batch];
+  const bytes =
+    batch.bytes - batch.entries.reduce((sum, entry) => sum + (entries.includes(entry) ? 0 : entry.bytes), 0);
+  return entries.length === 0 ? [] : [{ ...batch, entries, bytes }];
+}

@@ -1,0 +1,163 @@
+/**
+ * The active controller: the broker whose Raft leads. It hears from all brokers, takes leadership from those that are
+ * silent, and decides who is in sync. Whatever it decides is a record of the metadata log, and holds once Raft has
+ * committed it (KIP-595, KIP-631).
+ */
+import type { Json } from '../../../../core/util/json.ts';
+import { tableGet } from '../../../../core/util/table.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import type { Told } from '../../../consensus/raft/state.ts';
+import { nextRequest } from '../connections.ts';
+import { changes, registrationOf } from '../metadata.ts';
+import type { Asked } from '../messages.ts';
+import type { BrokerState, MetadataRecord, Process } from '../state.ts';
+
+/** The process on the same node that replicates the metadata log. */
+const LOG = 'raft';
+
+/** By this name Raft's answer to a question about who leads comes back. */
+const WHO = 'controller';
+
+function propose(self: Process, state: BrokerState, records: readonly MetadataRecord[]): BrokerState {
+  for (const record of records) self.tell(LOG, { kind: 'propose', data: record, ref: 'metadata' });
+  return records.length === 0 ? state : { ...state, proposed: state.proposed + records.length };
+}
+
+/** Each broker asks its own Raft who leads; whoever does is the controller, and all others tell it that they live. */
+export function beat(self: Process, state: BrokerState): BrokerState {
+  self.setTimer('beat', self.config['broker.heartbeat.interval.ms'] * MILLISECOND, true);
+  self.tell(LOG, { kind: 'read', ref: WHO });
+  return state.sessions.length > 0 ? decide(self, dropSilent(self, state)) : state;
+}
+
+function isActive({ sessions }: BrokerState): boolean {
+  return sessions.length > 0;
+}
+
+/** Raft has said who leads. */
+export function answeredByRaft(self: Process, state: BrokerState, told: Told): BrokerState {
+  switch (told.kind) {
+    case 'refused':
+      // Nobody leads yet.
+      if (told.leader === null) self.setTimer('beat', self.config['retry.backoff.ms'] * MILLISECOND, true);
+      return told.ref === WHO ? speak(self, { ...resigned(state), controller: told.leader }) : resigned(state);
+    case 'readable':
+      return speak(self, isActive(state) ? state : begin(self, state));
+    case 'stepped-down':
+      return { ...resigned(state), controller: told.leader };
+    default:
+      return state;
+  }
+}
+
+function resigned(state: BrokerState): BrokerState {
+  return state.sessions.length === 0 && state.proposed === 0 ? state : { ...state, sessions: [], proposed: 0 };
+}
+
+/** A new controller gives every broker its whole session anew. */
+function begin(self: Process, state: BrokerState): BrokerState {
+  self.note('kafka.controller', { node: self.id, brokers: self.config.brokers.length });
+  return {
+    ...state,
+    controller: self.id,
+    proposed: 0,
+    sessions: self.config.brokers.map((node) => ({ node, at: self.monotonic })),
+  };
+}
+
+/** Tells the controller that this broker lives; one that has started again registers first. */
+function speak(self: Process, state: BrokerState): BrokerState {
+  const { controller, incarnation } = state;
+  if (controller === null) return state;
+  const isKnown = registrationOf(state.metadata, self.id)?.incarnation === incarnation;
+  const asked: Asked = { kind: isKnown ? 'BrokerHeartbeat' : 'BrokerRegistration', incarnation };
+  const [lines, id] = nextRequest(self, state.lines, controller);
+  self.send(controller, { ...asked, id }, undefined, true);
+  return { ...state, lines };
+}
+
+/**
+ * What a broker wants of the controller. Who is none stays silent, and is asked no more once Raft has told who leads.
+ */
+export function hear(self: Process, state: BrokerState, from: NodeId, asked: Asked): BrokerState {
+  if (!isActive(state)) return state;
+  switch (asked.kind) {
+    case 'BrokerRegistration':
+      return propose(
+        self,
+        heard(self, state, from),
+        registrationOf(state.metadata, from)?.incarnation === asked.incarnation
+          ? []
+          : [{ kind: 'register', node: from, incarnation: asked.incarnation }],
+      );
+    case 'BrokerHeartbeat': {
+      const known = registrationOf(state.metadata, from);
+      if (known?.incarnation !== asked.incarnation) return state;
+      return propose(
+        self,
+        heard(self, state, from),
+        known.fenced ? [{ kind: 'unfence', node: from, incarnation: asked.incarnation }] : [],
+      );
+    }
+    case 'AlterPartition': {
+      const was = tableGet(state.metadata.partitions, asked.partition);
+      const isLive = (node: NodeId): boolean => registrationOf(state.metadata, node)?.fenced === false;
+      if (!was || was.leader !== from || was.version !== asked.version || !asked.isr.every(isLive)) return state;
+      return propose(self, state, [
+        {
+          kind: 'partition',
+          partition: asked.partition,
+          version: was.version,
+          leader: was.leader,
+          isr: asked.isr,
+          unclean: false,
+        },
+      ]);
+    }
+    default:
+      return state;
+  }
+}
+
+function heard(self: Process, state: BrokerState, from: NodeId): BrokerState {
+  return {
+    ...state,
+    sessions: state.sessions.map((session) => (session.node === from ? { node: from, at: self.monotonic } : session)),
+  };
+}
+
+/** Brokers that were silent for a whole session are fenced. */
+function dropSilent(self: Process, state: BrokerState): BrokerState {
+  const limit = self.config['broker.session.timeout.ms'] * MILLISECOND;
+  const silent = state.sessions.flatMap(({ node, at }): MetadataRecord[] => {
+    const known = registrationOf(state.metadata, node);
+    if (!known || known.fenced || node === self.id || self.monotonic - at < limit) return [];
+    self.note('kafka.fence', { node, controller: self.id, silent: Math.round((self.monotonic - at) / MILLISECOND) });
+    return [{ kind: 'fence', node, incarnation: known.incarnation }];
+  });
+  return propose(self, state, silent);
+}
+
+/** Proposes what has to change in the partitions, once nothing else is under way. */
+export function decide(self: Process, state: BrokerState): BrokerState {
+  if (!isActive(state) || state.proposed > 0) return state;
+  return propose(
+    self,
+    state,
+    changes(state.metadata, {
+      unclean: self.config['unclean.leader.election.enable'],
+      anybody: self.bug('leader-out-of-sync'),
+    }),
+  );
+}
+
+export function isMetadataRecord(data: Json): data is MetadataRecord {
+  return (
+    typeof data === 'object' &&
+    data !== null &&
+    'kind' in data &&
+    typeof data.kind === 'string' &&
+    ['register', 'fence', 'unfence', 'partition'].includes(data.kind)
+  );
+}

@@ -1,0 +1,443 @@
+/**
+ * The coordinator of a consumer group: the broker that leads the partition of `__consumer_offsets` into which the group
+ * falls. It keeps the list of members, and what they have committed (the classic group protocol: JoinGroup, SyncGroup,
+ * Heartbeat).
+ */
+import type { Json } from '../../../../core/util/json.ts';
+import { tableForEach, tableGet, tableSet } from '../../../../core/util/table.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { allBatches, read, type Batch } from '../log.ts';
+import { coordinatorPartition, leads } from '../metadata.ts';
+import { appendTo, wrote } from './producing.ts';
+import { ownBatch } from '../records.ts';
+import type { Asked, ErrorName, OffsetOf } from '../messages.ts';
+import type { BrokerState, Group, Joined, Process } from '../state.ts';
+
+const noGroup: Group = {
+  phase: 'Empty',
+  generation: 0,
+  leader: '',
+  members: [],
+  expected: [],
+  gathers: false,
+  until: 0,
+};
+
+type Of<Kind extends Asked['kind']> = Extract<Asked, { kind: Kind }>;
+
+function groupOf(state: BrokerState, group: string): Group {
+  return tableGet(state.groups, group) ?? noGroup;
+}
+
+function withGroup(state: BrokerState, name: string, group: Group): BrokerState {
+  return { ...state, groups: tableSet(state.groups, name, group) };
+}
+
+/** Whether this broker may speak for the group. */
+function coordinates(self: Process, state: BrokerState, group: string): boolean {
+  return leads(state, coordinatorPartition('group', group, self.config));
+}
+
+// ── Joining ──
+
+/**
+ * A member wants to be in the next generation. Whoever comes for the first time only gets an id, so that a lost answer
+ * leaves nobody behind.
+ */
+export function join(self: Process, state: BrokerState, from: NodeId, id: number, asked: Of<'JoinGroup'>): BrokerState {
+  const { group: name, member, owned, session, patience, topic, strategy } = asked;
+  const refuse = (error: ErrorName, as = member): void =>
+    self.send(
+      from,
+      { kind: 'JoinGroupResponse', id, error, generation: -1, member: as, leader: '', topic, strategy, members: [] },
+      undefined,
+      true,
+    );
+  if (!coordinates(self, state, name)) {
+    refuse('NOT_COORDINATOR');
+    return state;
+  }
+  const group = groupOf(state, name);
+  if (member === '') {
+    const given = `${from}-${self.random(1_000_000)}`;
+    refuse('MEMBER_ID_REQUIRED', given);
+    return withGroup(state, name, { ...group, expected: [...group.expected, given] });
+  }
+  const known = group.members.find((each) => each.id === member);
+  if (!known && !group.expected.includes(member)) {
+    refuse('UNKNOWN_MEMBER_ID');
+    return state;
+  }
+  const joined: Joined = {
+    id: member,
+    node: from,
+    owned,
+    session,
+    patience,
+    until: self.monotonic + session,
+    joining: id,
+    syncing: null,
+    partitions: known?.partitions ?? [],
+  };
+  const members = known ? group.members.map((each) => (each === known ? joined : each)) : [...group.members, joined];
+  const next = { ...group, members, expected: group.expected.filter((each) => each !== member) };
+  watchSessions(self, name, next);
+  return completeJoin(
+    self,
+    withGroup(
+      state,
+      name,
+      group.phase === 'PreparingRebalance' ? next : prepare(self, name, next, member, known ? 'again' : 'new'),
+    ),
+    name,
+  );
+}
+
+/** All members have to join again. A new group waits a little, so that those who start together are counted once. */
+function prepare(
+  self: Process,
+  name: string,
+  group: Group,
+  because: string,
+  form: 'new' | 'again' | 'left' | 'silent',
+): Group {
+  const isNew = group.phase === 'Empty';
+  const wait = isNew
+    ? self.config['group.initial.rebalance.delay.ms'] * MILLISECOND
+    : Math.max(...group.members.map(({ patience }) => patience), 0);
+  self.setTimer(`rebalance:${name}`, wait, true);
+  self.note('kafka.rebalance', { node: self.id, group: name, member: because, members: group.members.length, form });
+  return { ...group, phase: 'PreparingRebalance', gathers: isNew, until: self.monotonic + wait };
+}
+
+/** Once all have joined, or the time is over, the next generation begins. Its leader learns who is in it. */
+function completeJoin(self: Process, state: BrokerState, name: string): BrokerState {
+  const group = groupOf(state, name);
+  const isOver = self.monotonic >= group.until;
+  if (
+    group.phase !== 'PreparingRebalance' ||
+    (!isOver && (group.gathers || group.members.some(({ joining }) => joining === null)))
+  ) {
+    return state;
+  }
+  self.clearTimer(`rebalance:${name}`);
+  const members = group.members.filter(({ joining }) => joining !== null);
+  const [first] = members;
+  if (!first) {
+    return withGroup(state, name, {
+      ...group,
+      phase: 'Empty',
+      generation: group.generation + 1,
+      members: [],
+      leader: '',
+    });
+  }
+  const leader = members.some(({ id }) => id === group.leader) ? group.leader : first.id;
+  const generation = group.generation + 1;
+  for (const { node, joining, id } of members) {
+    const told = id === leader ? members.map(({ id: each, owned }) => ({ id: each, owned })) : [];
+    self.send(
+      node,
+      {
+        kind: 'JoinGroupResponse',
+        id: joining!,
+        error: 'NONE',
+        generation,
+        member: id,
+        leader,
+        topic: self.config.topic,
+        strategy: self.config['partition.assignment.strategy'],
+        members: told,
+      },
+      undefined,
+      true,
+    );
+  }
+  self.note('kafka.generation', { node: self.id, group: name, generation, members: members.length });
+  return withGroup(state, name, {
+    ...group,
+    phase: 'CompletingRebalance',
+    generation,
+    leader,
+    members: members.map((each) => ({ ...each, joining: null, until: self.monotonic + each.session })),
+  });
+}
+
+// ── What a member of this generation asks ──
+
+/** Why the coordinator does not listen to a member. */
+function refusal(
+  self: Process,
+  state: BrokerState,
+  { group: name, member, generation }: { readonly group: string; readonly member: string; readonly generation: number },
+): ErrorName {
+  if (!coordinates(self, state, name)) return 'NOT_COORDINATOR';
+  const group = groupOf(state, name);
+  if (!group.members.some(({ id }) => id === member)) return 'UNKNOWN_MEMBER_ID';
+  return generation === group.generation ? 'NONE' : 'ILLEGAL_GENERATION';
+}
+
+/** The leader brings what it has shared out; everybody gets a part. */
+export function sync(self: Process, state: BrokerState, from: NodeId, id: number, asked: Of<'SyncGroup'>): BrokerState {
+  const { group: name, member, assignments } = asked;
+  const group = groupOf(state, name);
+  const error = refusal(self, state, asked);
+  const refused = error === 'NONE' && group.phase === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : error;
+  if (refused !== 'NONE') {
+    self.send(from, { kind: 'SyncGroupResponse', id, error: refused, partitions: [] }, undefined, true);
+    return state;
+  }
+  const waiting = {
+    ...group,
+    members: group.members.map((each) => (each.id === member ? { ...each, syncing: id } : each)),
+  };
+  if (group.phase !== 'Stable' && member !== group.leader) return withGroup(state, name, waiting);
+  const shared =
+    group.phase === 'Stable'
+      ? waiting
+      : {
+          ...waiting,
+          phase: 'Stable' as const,
+          members: waiting.members.map((each) => ({
+            ...each,
+            partitions: assignments.find((one) => one.member === each.id)?.partitions ?? [],
+          })),
+        };
+  for (const { node, syncing, partitions } of shared.members) {
+    if (syncing !== null) {
+      self.send(node, { kind: 'SyncGroupResponse', id: syncing, error: 'NONE', partitions }, undefined, true);
+    }
+  }
+  const after = withGroup(state, name, {
+    ...shared,
+    members: shared.members.map((each) => ({ ...each, syncing: null })),
+  });
+  return group.phase === 'Stable' ? after : remember(self, after, name);
+}
+
+export function heartbeat(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  asked: Of<'Heartbeat'>,
+): BrokerState {
+  const group = groupOf(state, asked.group);
+  const error = refusal(self, state, asked);
+  self.send(
+    from,
+    {
+      kind: 'HeartbeatResponse',
+      id,
+      error: error === 'NONE' && group.phase === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : error,
+    },
+    undefined,
+    true,
+  );
+  if (error !== 'NONE') return state;
+  return withGroup(state, asked.group, {
+    ...group,
+    members: group.members.map((each) =>
+      each.id === asked.member ? { ...each, until: self.monotonic + each.session } : each,
+    ),
+  });
+}
+
+// ── Leaving ──
+
+export function leave(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { group: name, member }: Of<'LeaveGroup'>,
+): BrokerState {
+  const error = refusal(self, state, { group: name, member, generation: groupOf(state, name).generation });
+  self.send(from, { kind: 'LeaveGroupResponse', id, error }, undefined, true);
+  return error === 'NONE' ? without(self, state, name, [member], 'left') : state;
+}
+
+function without(
+  self: Process,
+  state: BrokerState,
+  name: string,
+  gone: readonly string[],
+  form: 'left' | 'silent',
+): BrokerState {
+  const group = groupOf(state, name);
+  const rest = { ...group, members: group.members.filter(({ id }) => !gone.includes(id)) };
+  return completeJoin(
+    self,
+    withGroup(state, name, group.phase === 'PreparingRebalance' ? rest : prepare(self, name, rest, gone[0]!, form)),
+    name,
+  );
+}
+
+/** Wakes when the first session could be over. */
+function watchSessions(self: Process, name: string, { members }: Group): void {
+  if (members.length > 0) {
+    self.setTimer(
+      `session:${name}`,
+      Math.max(0, Math.min(...members.map(({ until }) => until)) - self.monotonic),
+      true,
+    );
+  }
+}
+
+/**
+ * Members that were not heard of for a whole session are out. Whoever waits for an answer of this coordinator is not
+ * silent.
+ */
+export function dropSilent(self: Process, state: BrokerState, name: string): BrokerState {
+  if (!coordinates(self, state, name)) return state;
+  const group = groupOf(state, name);
+  const members = group.members.map((each) =>
+    each.joining === null ? each : { ...each, until: self.monotonic + each.session },
+  );
+  const silent = members.filter(({ until }) => until <= self.monotonic).map(({ id }) => id);
+  const awake = { ...group, members };
+  watchSessions(self, name, { ...awake, members: members.filter(({ id }) => !silent.includes(id)) });
+  return silent.length > 0
+    ? without(self, withGroup(state, name, awake), name, silent, 'silent')
+    : withGroup(state, name, awake);
+}
+
+export function endWaiting(self: Process, state: BrokerState, name: string): BrokerState {
+  return coordinates(self, state, name) ? completeJoin(self, state, name) : state;
+}
+
+// ── What it writes down ──
+
+/** By this name a group's offset in a partition is kept. */
+export function offsetKey(group: string, partition: string): string {
+  return `${group} ${partition}`;
+}
+
+/**
+ * A commit is a record like any other, and is answered when all in-sync replicas have it. One in a transaction counts
+ * once that is committed.
+ */
+export function commitOffsets(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  asked: Of<'OffsetCommit'> | Of<'TxnOffsetCommit'>,
+): BrokerState {
+  const { group, offsets } = asked;
+  const about = offsets.map(({ partition }) => partition);
+  const kind = asked.kind === 'OffsetCommit' ? 'OffsetCommitResponse' : 'TxnOffsetCommitResponse';
+  const error = refusal(self, state, asked);
+  if (error !== 'NONE') {
+    self.send(from, { kind, id, error, partitions: about }, undefined, true);
+    return state;
+  }
+  const partition = coordinatorPartition('group', group, self.config);
+  const by =
+    asked.kind === 'OffsetCommit' ? {} : { producer: asked.producer, producerEpoch: asked.epoch, transactional: true };
+  const [after, result] = appendTo(
+    self,
+    state,
+    partition,
+    ownBatch(
+      self,
+      offsets.map((each) => ({ key: offsetKey(group, each.partition), data: each.offset })),
+      by,
+    ),
+    false,
+  );
+  const until = self.monotonic + self.config['request.timeout.ms'] * MILLISECOND;
+  const known =
+    asked.kind === 'OffsetCommit'
+      ? offsets.reduce(
+          (table, { partition: of, offset }) => tableSet(table, offsetKey(group, of), offset),
+          after.offsets,
+        )
+      : after.offsets;
+  return wrote(self, { ...after, offsets: known }, [partition], {
+    from,
+    id,
+    until,
+    results: [result],
+    instead: { kind, partitions: about },
+  });
+}
+
+/** A producer's transaction is committed: the offsets that it has written since then count now. */
+export function applyTransaction(state: BrokerState, partition: string, producer: number, first: number): BrokerState {
+  const log = tableGet(state.replicas, partition)!.log;
+  const written = read(log, first, log.end, Infinity).filter(
+    (batch) => batch.producer === producer && batch.transactional,
+  );
+  return { ...state, offsets: written.reduce(withOffsets, state.offsets) };
+}
+
+function withOffsets(offsets: BrokerState['offsets'], { entries }: Batch): BrokerState['offsets'] {
+  return entries.reduce(
+    (table, { key, data }) => (typeof data === 'number' ? tableSet(table, key, data) : table),
+    offsets,
+  );
+}
+
+export function fetchOffsets(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { group, partitions }: Of<'OffsetFetch'>,
+): BrokerState {
+  const error = coordinates(self, state, group) ? 'NONE' : 'NOT_COORDINATOR';
+  const offsets = partitions.map((partition): OffsetOf => ({
+    partition,
+    offset: tableGet(state.offsets, offsetKey(group, partition)) ?? -1,
+  }));
+  self.send(from, { kind: 'OffsetFetchResponse', id, error, offsets }, undefined, true);
+  return state;
+}
+
+/** So that the next coordinator knows the group as well. */
+function remember(self: Process, state: BrokerState, name: string): BrokerState {
+  const { generation, leader, members } = groupOf(state, name);
+  const partition = coordinatorPartition('group', name, self.config);
+  const data: Json = { generation, leader, members };
+  const [after] = appendTo(self, state, partition, ownBatch(self, [{ key: name, data }]), false);
+  return wrote(self, after, [partition], null);
+}
+
+/** A new coordinator reads what its predecessor has written. Members have a whole session to be heard of. */
+export function load(self: Process, state: BrokerState, partition: string): BrokerState {
+  const log = tableGet(state.replicas, partition)?.log;
+  if (!log) return state;
+  let { offsets, groups } = state;
+  const open = new Map<number, readonly Batch[]>();
+  for (const batch of allBatches(log)) {
+    if (batch.control) {
+      if (batch.control === 'commit') offsets = (open.get(batch.producer) ?? []).reduce(withOffsets, offsets);
+      open.delete(batch.producer);
+    } else if (batch.transactional) open.set(batch.producer, [...(open.get(batch.producer) ?? []), batch]);
+    else offsets = withOffsets(offsets, batch);
+    for (const { key, data } of batch.entries) {
+      if (typeof data === 'object') {
+        groups = tableSet(groups, key, restored(self, data as Pick<Group, 'generation' | 'leader' | 'members'>));
+      }
+    }
+  }
+  tableForEach(groups, (group, name) => watchSessions(self, name, group));
+  return { ...state, offsets, groups };
+}
+
+function restored(
+  self: Process,
+  { generation, leader, members }: Pick<Group, 'generation' | 'leader' | 'members'>,
+): Group {
+  return {
+    phase: 'Stable',
+    generation,
+    leader,
+    expected: [],
+    gathers: false,
+    until: 0,
+    members: members.map((each) => ({ ...each, until: self.monotonic + each.session, joining: null, syncing: null })),
+  };
+}

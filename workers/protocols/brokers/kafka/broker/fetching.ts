@@ -1,0 +1,156 @@
+/**
+ * Records on their way out of a partition: to followers, which copy the log, and to consumers, which get what is
+ * committed.
+ */
+import { tableGet, tableSet } from '../../../../core/util/table.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { endOfEpoch, markersIn, read } from '../log.ts';
+import { leads } from '../metadata.ts';
+import { lastStable } from './replica.ts';
+import type { Asked, ErrorName, Fetched, FetchOf } from '../messages.ts';
+import type { BrokerState, Follower, Process, Replica, WaitingFetch } from '../state.ts';
+
+type Fetch = Extract<Asked, { kind: 'Fetch' }>;
+
+/** Somebody wants records. Where there are too few, the answer waits (a long poll). */
+export function giveRecords(self: Process, state: BrokerState, from: NodeId, id: number, request: Fetch): BrokerState {
+  const waiting: WaitingFetch = { from, id, until: self.monotonic + request.wait, request };
+  if (answered(self, state, waiting)) return state;
+  self.setTimer(`fetch:${from}`, request.wait, true);
+  return { ...state, fetches: [...state.fetches.filter((other) => other.from !== from), waiting] };
+}
+
+/**
+ * A follower that asks for an offset has everything before it. It is in sync as long as it asks for the log end again
+ * and again (`replica.lag.time.max.ms`).
+ */
+export function heardOf(
+  state: BrokerState,
+  node: NodeId,
+  { partition, offset, epoch }: FetchOf,
+  now: Nanoseconds,
+): BrokerState {
+  const replica = tableGet(state.replicas, partition);
+  if (!replica || !leads(state, partition) || tableGet(state.metadata.partitions, partition)!.epoch !== epoch) {
+    return state;
+  }
+  const followers = replica.followers.map((follower) =>
+    follower.node === node ? seen(follower, offset, replica.log.end, now) : follower,
+  );
+  return { ...state, replicas: tableSet(state.replicas, partition, { ...replica, followers }) };
+}
+
+/** With what the log held at its last request, it had caught up then. */
+function seen(
+  { node, endThen, askedAt, caughtUpAt }: Follower,
+  offset: number,
+  end: number,
+  now: Nanoseconds,
+): Follower {
+  return {
+    node,
+    end: offset,
+    askedAt: now,
+    endThen: end,
+    caughtUpAt: offset >= end ? now : offset >= endThen ? Math.max(caughtUpAt, askedAt) : caughtUpAt,
+  };
+}
+
+/** Answers all who wait and for whom there is enough now. */
+export function answerFetches(self: Process, state: BrokerState): BrokerState {
+  if (state.fetches.length === 0) return state;
+  const left = state.fetches.filter((waiting) => !answered(self, state, waiting));
+  return left.length === state.fetches.length ? state : { ...state, fetches: left };
+}
+
+/** Whether the answer is on its way. */
+function answered(self: Process, state: BrokerState, { from, id, until, request }: WaitingFetch): boolean {
+  let left = request.maxBytes;
+  let bytes = 0;
+  const partitions = request.partitions.map((asked) => {
+    const fetched = fetchFrom(self, state, request, asked, Math.min(left, request.partitionBytes ?? left));
+    const got = fetched.batches.reduce((sum, batch) => sum + batch.bytes, 0);
+    left = Math.max(0, left - got);
+    bytes += got;
+    return fetched;
+  });
+  const isUrgent = partitions.some(({ error, diverging }) => error !== 'NONE' || diverging !== null);
+  if (bytes < request.minBytes && !isUrgent && self.monotonic < until) return false;
+  self.clearTimer(`fetch:${from}`);
+  self.send(from, { kind: 'FetchResponse', id, replica: request.replica !== null, partitions }, undefined, bytes === 0);
+  return true;
+}
+
+function fetchFrom(
+  self: Process,
+  state: BrokerState,
+  { replica: follower, committed }: Fetch,
+  { partition, offset, epoch, lastEpoch }: FetchOf,
+  bytesMax: number,
+): Fetched {
+  const replica = tableGet(state.replicas, partition);
+  const known = tableGet(state.metadata.partitions, partition);
+  const nothing = {
+    partition,
+    highWatermark: replica?.highWatermark ?? 0,
+    lastStable: 0,
+    start: replica?.log.start ?? 0,
+    diverging: null,
+    batches: [],
+    aborted: [],
+  };
+  const error = refusal(state, partition, epoch, known?.epoch ?? 0);
+  if (!replica || error !== 'NONE') return { ...nothing, error };
+  if (follower !== null) {
+    const { epoch: last, end } = endOfEpoch(replica.log, lastEpoch);
+    if (lastEpoch >= 0 && (last < lastEpoch || end < offset) && !self.bug('epoch-ignored')) {
+      return { ...nothing, error, diverging: { epoch: last, end } };
+    }
+  }
+  if (offset < replica.log.start || offset > replica.log.end) {
+    return { ...nothing, error: 'OFFSET_OUT_OF_RANGE', ...markersAfter(replica, offset) };
+  }
+  const { lastStable: stable, batches, aborted } = contents(self, replica, { follower, committed, offset }, bytesMax);
+  // Key by key: this runs for every partition of every fetch, and spreading costs more than all the rest.
+  return {
+    partition,
+    highWatermark: replica.highWatermark,
+    lastStable: stable,
+    start: replica.log.start,
+    diverging: null,
+    batches,
+    aborted,
+    error,
+  };
+}
+
+function markersAfter({ log, highWatermark }: Replica, offset: number): Pick<Fetched, 'markers'> {
+  const latest = markersIn(log, offset, highWatermark).length;
+  return latest > 0 ? { markers: { earliest: markersIn(log, offset, log.start).length, latest } } : {};
+}
+
+function refusal(state: BrokerState, partition: string, epoch: number, own: number): ErrorName {
+  if (!leads(state, partition)) return 'NOT_LEADER_OR_FOLLOWER';
+  return epoch < own ? 'FENCED_LEADER_EPOCH' : epoch > own ? 'UNKNOWN_LEADER_EPOCH' : 'NONE';
+}
+
+type Reader = { readonly follower: NodeId | null; readonly committed: boolean; readonly offset: number };
+
+function contents(
+  self: Process,
+  replica: Replica,
+  { follower, committed, offset }: Reader,
+  bytesMax: number,
+): Pick<Fetched, 'lastStable' | 'batches' | 'aborted'> {
+  const stable = lastStable(replica);
+  const end =
+    follower !== null || self.bug('uncommitted-read') ? replica.log.end : committed ? stable : replica.highWatermark;
+  const batches = bytesMax > 0 ? read(replica.log, offset, end, bytesMax) : [];
+  const aborted = committed
+    ? replica.aborted
+        .filter(({ last, first }) => last >= offset && first < end)
+        .map(({ producer, first }) => ({ producer, first }))
+    : [];
+  return { lastStable: stable, batches, aborted };
+}

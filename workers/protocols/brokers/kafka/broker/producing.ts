@@ -1,0 +1,214 @@
+/**
+ * Records on their way into a partition: the leader appends them, and answers when as many replicas have them as the
+ * producer wants.
+ */
+import { tableGet, tableSet } from '../../../../core/util/table.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { answerFetches } from './fetching.ts';
+import { turnAway } from '../connections.ts';
+import { isInternal, leads } from '../metadata.ts';
+import { judge, withBatch } from './replica.ts';
+import type { Batch } from '../log.ts';
+import type { ErrorName, Message } from '../messages.ts';
+import type { BrokerState, Partition, Process, WaitingProduce } from '../state.ts';
+
+type Result = WaitingProduce['results'][number];
+
+const NOWHERE = -1;
+
+function refused(partition: string, error: ErrorName): Result {
+  return { partition, error, offset: NOWHERE, end: 0, epoch: NOWHERE };
+}
+
+/** A partition with fewer replicas than `min.insync.replicas` needs all that it has. */
+function neededOf({ config }: Process, { replicas }: Partition): number {
+  return Math.min(config['min.insync.replicas'], replicas.length);
+}
+
+/** Appends a batch where this broker leads. */
+export function appendTo(
+  self: Process,
+  state: BrokerState,
+  partition: string,
+  batch: Batch,
+  isForAll: boolean,
+): readonly [BrokerState, Result] {
+  const replica = tableGet(state.replicas, partition);
+  const known = tableGet(state.metadata.partitions, partition);
+  if (!replica || !known || !leads(state, partition)) return [state, refused(partition, 'NOT_LEADER_OR_FOLLOWER')];
+  if (isForAll && known.isr.length < neededOf(self, known)) {
+    self.note('kafka.too-few', { node: self.id, partition, inSync: known.isr.length, needed: neededOf(self, known) });
+    return [state, refused(partition, 'NOT_ENOUGH_REPLICAS')];
+  }
+  // A compacted topic takes no message without a key.
+  if (
+    self.config['log.cleanup.policy'] === 'compact' &&
+    batch.entries.some(({ key, origin }) => key === '' && origin !== undefined)
+  ) {
+    return [state, refused(partition, 'INVALID_RECORD')];
+  }
+  const judged =
+    batch.control || self.bug('sequence-unchecked') ? ({ is: 'next' } as const) : judge(replica.written, batch);
+  const end = replica.log.end + batch.span;
+  switch (judged.is) {
+    case 'gap':
+      return [state, refused(partition, 'OUT_OF_ORDER_SEQUENCE_NUMBER')];
+    case 'fenced':
+      return [state, refused(partition, 'INVALID_PRODUCER_EPOCH')];
+    case 'known':
+      self.note('kafka.known', { node: self.id, partition, offset: judged.base, sequence: batch.sequence });
+      return [
+        state,
+        { partition, error: 'NONE', offset: judged.base, end: judged.base + batch.span, epoch: known.epoch },
+      ];
+    case 'next': {
+      const own: Batch = { ...batch, base: replica.log.end, epoch: known.epoch };
+      const replicas = tableSet(state.replicas, partition, withBatch(replica, own, self.config['log.segment.bytes']));
+      return [
+        { ...state, replicas },
+        { partition, error: 'NONE', offset: own.base, end, epoch: known.epoch },
+      ];
+    }
+  }
+}
+
+export function produce(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  request: Extract<Message, { kind: 'Produce' }>,
+): BrokerState {
+  const { id, acks, batches } = request;
+  let after = state;
+  const results = batches.map(({ partition, batch }) => {
+    const [next, result] = appendTo(self, after, partition, batch, acks === 'all');
+    if (next !== after) noteAppended(self, next, from, partition, batch, result.offset);
+    if (acks === '0') noteUnconfirmed(self, from, batch, result);
+    after = next;
+    return result;
+  });
+  const waiting: WaitingProduce = {
+    from,
+    id,
+    until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND,
+    results,
+    instead: null,
+  };
+  const partitions = batches.map(({ partition }) => partition);
+  if (acks === 'all') {
+    if (self.config['request.timeout.ms'] > 0) {
+      self.setTimer('patience', self.config['request.timeout.ms'] * MILLISECOND, true);
+    }
+    return wrote(self, after, partitions, waiting);
+  }
+  if (acks === '1') answer(self, waiting, results);
+  // Who wants no answer learns of an error by losing its connection, and then asks who leads.
+  else if (results.some(({ error }) => error !== 'NONE')) turnAway(self, from, request);
+  return wrote(self, after, partitions, null);
+}
+
+/** Nobody tells the producer, so the tape says what has become of its messages. */
+function noteUnconfirmed(self: Process, from: NodeId, { entries }: Batch, { error, offset }: Result): void {
+  for (const { number, delta } of entries.filter(({ origin }) => origin === from)) {
+    const named = { node: self.id, origin: from, number: number!, group: self.config['group.id'] };
+    if (error === 'NONE') self.note('broker.store', { ...named, offset: offset + delta, form: 'log' });
+    else self.note('broker.lose', { ...named, form: error === 'NOT_LEADER_OR_FOLLOWER' ? 'misdirected' : null });
+  }
+}
+
+function noteAppended(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  partition: string,
+  { entries }: Batch,
+  offset: number,
+): void {
+  const inSync = tableGet(state.metadata.partitions, partition)?.isr.length ?? 0;
+  self.note('kafka.append', { node: self.id, producer: from, partition, offset, records: entries.length, inSync });
+}
+
+/**
+ * Something was appended to these partitions: it is written to the disk, which nobody flushes (Kafka trusts in its
+ * replicas), and all who wait for it hear of it.
+ * @param waiting who is answered when it is committed
+ */
+export function wrote(
+  self: Process,
+  state: BrokerState,
+  partitions: readonly string[],
+  waiting: WaitingProduce | null,
+): BrokerState {
+  self.persist({ incarnation: state.incarnation, replicas: state.replicas }, false);
+  return progressed(self, waiting ? { ...state, produces: [...state.produces, waiting] } : state, partitions);
+}
+
+/** Log ends have moved: more may be committed, and those who waited for that are answered. */
+export function progressed(self: Process, state: BrokerState, partitions: readonly string[]): BrokerState {
+  return answerFetches(self, settle(self, advance(self, state, partitions)));
+}
+
+/** A committed record is one that every in-sync replica has: the high watermark is the least of their log ends. */
+function advance(self: Process, state: BrokerState, partitions: readonly string[]): BrokerState {
+  let { replicas } = state;
+  for (const partition of partitions) {
+    const replica = tableGet(replicas, partition);
+    const known = tableGet(state.metadata.partitions, partition);
+    if (!replica || !known || known.leader !== self.id) continue;
+    // Below `min.insync.replicas` nothing is committed, whatever `acks` is (KIP-966).
+    if (known.isr.length < neededOf(self, known) && !isInternal(partition)) continue;
+    // Whoever is about to be in sync counts already: the controller may have decided so.
+    const isr = new Set([...known.isr, ...(replica.asked?.isr ?? [])]);
+    let least = replica.log.end;
+    if (!self.bug('acknowledged-early')) {
+      for (const { node, end } of replica.followers) if (isr.has(node) && end < least) least = end;
+    }
+    if (least > replica.highWatermark) replicas = tableSet(replicas, partition, { ...replica, highWatermark: least });
+  }
+  return replicas === state.replicas ? state : { ...state, replicas };
+}
+
+/** Answers those whose records are committed, and those for whom that will not come true here. */
+export function settle(self: Process, state: BrokerState): BrokerState {
+  if (state.produces.length === 0) return state;
+  const left = state.produces.filter((waiting) => {
+    const results = waiting.results.map((result) => outcome(self, state, waiting, result));
+    if (results.includes(null)) return true;
+    answer(
+      self,
+      waiting,
+      results.filter((result) => result !== null),
+    );
+    return false;
+  });
+  return left.length === state.produces.length ? state : { ...state, produces: left };
+}
+
+/** Null while it is open. */
+function outcome(self: Process, state: BrokerState, { until }: WaitingProduce, result: Result): Result | null {
+  if (result.error !== 'NONE') return result;
+  const known = tableGet(state.metadata.partitions, result.partition);
+  if (known?.leader !== self.id || known.epoch !== result.epoch) return { ...result, error: 'NOT_LEADER_OR_FOLLOWER' };
+  if ((tableGet(state.replicas, result.partition)?.highWatermark ?? 0) >= result.end) {
+    return known.isr.length < neededOf(self, known) ? { ...result, error: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' } : result;
+  }
+  return self.monotonic >= until ? { ...result, error: 'REQUEST_TIMED_OUT' } : null;
+}
+
+function answer(self: Process, { from, id, instead }: WaitingProduce, results: readonly Result[]): void {
+  if (instead) {
+    self.send(
+      from,
+      { ...instead, id, error: results.find(({ error }) => error !== 'NONE')?.error ?? 'NONE' },
+      undefined,
+      true,
+    );
+  } else {
+    self.send(from, {
+      kind: 'ProduceResponse',
+      id,
+      results: results.map(({ partition, error, offset }) => ({ partition, error, offset })),
+    });
+  }
+}

@@ -1,0 +1,177 @@
+/** Followers: they ask the leaders for what they lack, as consumers do, and cut off what the leader never had. */
+import { tableForEach, tableGet, tableSet } from '../../../../core/util/table.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { emptyLog, lastEpoch, read } from '../log.ts';
+import { hangUp, nextRequest } from '../connections.ts';
+import { registrationOf } from '../metadata.ts';
+import { emptyReplica, truncated, withBatch } from './replica.ts';
+import type { Answered, Fetched, FetchOf } from '../messages.ts';
+import type { BrokerState, Process, Replica } from '../state.ts';
+
+/** The most that one answer brings (`replica.fetch.response.max.bytes`). */
+const RESPONSE_MAX = 10_485_760;
+
+/** Partitions that this broker copies from others, by who leads them. */
+function followed({ metadata, replicas, id }: BrokerState): ReadonlyMap<NodeId, readonly FetchOf[]> {
+  const leaders = new Map<NodeId, FetchOf[]>();
+  tableForEach(metadata.partitions, ({ leader, epoch, replicas: on }, partition) => {
+    if (leader === null || leader === id || !on.includes(id)) return;
+    const { log } = tableGet(replicas, partition) ?? emptyReplica;
+    const asked = { partition, epoch, offset: log.end, lastEpoch: lastEpoch(log) };
+    const known = leaders.get(leader);
+    if (known) known.push(asked);
+    else leaders.set(leader, [asked]);
+  });
+  return leaders;
+}
+
+/** Asks every leader of whom it is not waiting for an answer. */
+export function follow(self: Process, state: BrokerState): BrokerState {
+  if (registrationOf(state.metadata, self.id)?.incarnation !== state.incarnation) return state;
+  const leaders = followed(state);
+  let { lines } = state;
+  for (const { leader, until } of state.fetchers) if (until <= self.monotonic) lines = hangUp(self, lines, leader);
+  const fetchers = state.fetchers.filter(({ leader, until }) => leaders.has(leader) && until > self.monotonic);
+  const wait = self.config['replica.fetch.wait.max.ms'] * MILLISECOND;
+  for (const [leader, partitions] of leaders) {
+    if (fetchers.some((fetcher) => fetcher.leader === leader)) continue;
+    const [next, id] = nextRequest(self, lines, leader);
+    lines = next;
+    self.send(
+      leader,
+      { kind: 'Fetch', id, replica: self.id, wait, minBytes: 1, maxBytes: RESPONSE_MAX, committed: false, partitions },
+      undefined,
+      true,
+    );
+    fetchers.push({ leader, id, until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND });
+  }
+  return lines === state.lines && fetchers.length === state.fetchers.length ? state : { ...state, lines, fetchers };
+}
+
+/** The leader's answer: its records are appended as they are, offsets and all. */
+export function replicate(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { partitions }: Extract<Answered, { kind: 'FetchResponse' }>,
+): BrokerState {
+  if (!state.fetchers.some((fetcher) => fetcher.leader === from && fetcher.id === id)) return state;
+  let { replicas } = state;
+  let isChanged = false;
+  for (const fetched of partitions) {
+    const was = tableGet(replicas, fetched.partition);
+    if (!was || tableGet(state.metadata.partitions, fetched.partition)?.leader !== from) continue;
+    const is = copied(self, was, fetched);
+    if (is === was) continue;
+    isChanged ||= is.log !== was.log;
+    replicas = tableSet(replicas, fetched.partition, is);
+  }
+  if (isChanged) self.persist({ incarnation: state.incarnation, replicas }, false);
+  return follow(self, { ...state, replicas, fetchers: state.fetchers.filter(({ leader }) => leader !== from) });
+}
+
+function copied(
+  self: Process,
+  was: Replica,
+  { partition, error, diverging, batches, highWatermark, start }: Fetched,
+): Replica {
+  if (diverging) {
+    const end = Math.min(diverging.end, endOfOwn(was, diverging.epoch));
+    self.note('kafka.truncate', {
+      node: self.id,
+      partition,
+      from: end,
+      records: was.log.end - end,
+      highWatermark: was.highWatermark,
+    });
+    // A producer that numbers its batches sends them again until they are committed; others have long been told that
+    // all is well.
+    for (const { entries, producer, base } of read(was.log, end, was.log.end, Infinity)) {
+      for (const { origin, number } of producer < 0 || base < was.highWatermark ? entries : []) {
+        if (origin !== undefined) {
+          self.note('broker.lose', {
+            node: self.id,
+            origin,
+            number: number!,
+            group: self.config['group.id'],
+            form: 'truncated',
+          });
+        }
+      }
+    }
+    return truncated(was, end);
+  }
+  // What it would have to begin with is deleted at the leader: it begins where that does.
+  if (error === 'OFFSET_OUT_OF_RANGE') {
+    return {
+      ...emptyReplica,
+      log: { ...emptyLog, start, end: start, segments: [{ base: start, bytes: 0, newest: 0 }] },
+    };
+  }
+  if (error !== 'NONE') return was;
+  const next = batches.reduce(
+    (replica, batch) =>
+      batch.base >= replica.log.end ? withBatch(replica, batch, self.config['log.segment.bytes']) : replica,
+    was,
+  );
+  const committed = Math.min(highWatermark, next.log.end);
+  return committed === next.highWatermark ? next : { ...next, highWatermark: committed };
+}
+
+/** Where the batches of the epochs up to this one end here. */
+function endOfOwn({ log: { epochs, end } }: Replica, epoch: number): number {
+  return epochs.find((entry) => entry.epoch > epoch)?.start ?? end;
+}
+
+/**
+ * A leader looks for followers that are too slow, and for others that have caught up (KIP-497: the controller decides).
+ */
+export function watch(self: Process, state: BrokerState, isSlowOut: boolean): BrokerState {
+  const limit = self.config['replica.lag.time.max.ms'] * MILLISECOND;
+  let { replicas, lines } = state;
+  tableForEach(state.metadata.partitions, ({ leader, isr, version }, partition) => {
+    const replica = leader === self.id ? tableGet(replicas, partition) : undefined;
+    if (
+      !replica ||
+      (replica.asked && self.monotonic - replica.asked.at < self.config['broker.heartbeat.interval.ms'] * MILLISECOND)
+    ) {
+      return;
+    }
+    const out = isSlowOut
+      ? replica.followers
+          .filter(
+            ({ node, caughtUpAt, end }) =>
+              isr.includes(node) && end < replica.log.end && self.monotonic - caughtUpAt > limit,
+          )
+          .map(({ node }) => node)
+      : [];
+    const back = replica.followers
+      .filter((follower) => !isr.includes(follower.node) && isBack(state, replica, follower))
+      .map(({ node }) => node);
+    if (out.length + back.length === 0 || state.controller === null) return;
+    const next = [...isr.filter((node) => !out.includes(node)), ...back];
+    self.note(out.length > 0 ? 'kafka.slow' : 'kafka.back', {
+      node: self.id,
+      partition,
+      followers: out.length > 0 ? out : back,
+      inSync: next.length,
+      limit: limit / MILLISECOND,
+    });
+    const [more, id] = nextRequest(self, lines, state.controller);
+    lines = more;
+    self.send(state.controller, { kind: 'AlterPartition', id, partition, version, isr: next }, undefined, true);
+    replicas = tableSet(replicas, partition, { ...replica, asked: { isr: next, at: self.monotonic } });
+  });
+  return lines === state.lines ? state : { ...state, lines, replicas };
+}
+
+/** It has everything that is committed, and everything that was there when this leader began. */
+function isBack(
+  { metadata }: BrokerState,
+  { highWatermark, epochStart }: Replica,
+  { node, end, askedAt }: Replica['followers'][number],
+): boolean {
+  return askedAt >= 0 && end >= highWatermark && end >= epochStart && registrationOf(metadata, node)?.fenced === false;
+}

@@ -1,0 +1,157 @@
+/** What producers and consumers share: whom they ask, what is under way, and who leads, as far as they know. */
+import { extended } from '../../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { hangUp, nextRequest } from '../connections.ts';
+import type { Asked, LeaderOf } from '../messages.ts';
+import type { ClientState, Pending, Process } from '../state.ts';
+
+type Manner = {
+  /** What the broker may take its time for, beyond `request.timeout.ms`. */
+  readonly patience?: number;
+  readonly foreground?: boolean;
+  /** Nobody answers. */
+  readonly silent?: boolean;
+};
+
+/** Sends a request over the connection to that broker. */
+export function ask(
+  self: Process,
+  state: ClientState,
+  to: NodeId,
+  request: Asked,
+  { patience = 0, foreground = false, silent = false }: Manner = {},
+): ClientState {
+  const [lines, id] = nextRequest(self, state.lines, to);
+  self.send(to, extended(request, { id }), undefined, !foreground);
+  if (silent) return { ...state, lines };
+  const wait = self.config['request.timeout.ms'] * MILLISECOND + patience;
+  const until = self.monotonic + wait;
+  if (state.pending.every((pending) => pending.until > until)) self.setTimer('patience', wait, true);
+  return { ...state, lines, pending: [...state.pending, { id, to, at: self.monotonic, until, request }] };
+}
+
+/** The request that is answered, and the state without it. Nobody waits for what was given up. */
+export function answeredBy(state: ClientState, id: number): readonly [ClientState, Pending | undefined] {
+  const asked = state.pending.find((pending) => pending.id === id);
+  if (!asked) return [state, undefined];
+  return [
+    {
+      ...state,
+      pending: state.pending.filter((pending) => pending !== asked),
+      silent: state.silent.includes(asked.to) ? state.silent.filter((node) => node !== asked.to) : state.silent,
+    },
+    asked,
+  ];
+}
+
+/** Brokers that have not answered in time: the connections to them are given up, with all that is under way there. */
+export function overdue(self: Process, before: ClientState): readonly [ClientState, readonly Pending[]] {
+  const late = before.pending.filter(({ until }) => until <= self.monotonic);
+  let state = before;
+  const lost: Pending[] = [];
+  for (const to of new Set(late.map((each) => each.to))) {
+    const first = late.find((each) => each.to === to)!;
+    const [after, gone] = disconnected({ ...state, lines: hangUp(self, state.lines, to) }, to);
+    self.note('kafka.timeout', {
+      node: self.id,
+      broker: to,
+      request: first.request.kind,
+      requests: gone.length,
+      waited: Math.round((self.monotonic - first.at) / MILLISECOND),
+    });
+    state = after;
+    lost.push(...gone);
+  }
+  if (state.pending.length > 0) {
+    self.setTimer('patience', Math.min(...state.pending.map(({ until }) => until)) - self.monotonic, true);
+  }
+  return [state, lost];
+}
+
+/** What was under way to a broker will not be answered. */
+export function disconnected(state: ClientState, from: NodeId): readonly [ClientState, readonly Pending[]] {
+  const lost = state.pending.filter(({ to }) => to === from);
+  const silent = state.silent.includes(from) ? state.silent : [...state.silent, from];
+  return [
+    {
+      ...state,
+      silent,
+      lines: state.lines.filter(({ to }) => to !== from),
+      pending: state.pending.filter(({ to }) => to !== from),
+    },
+    lost,
+  ];
+}
+
+/** Of any broker, best of one that it is not waiting for. */
+export function anyBroker(self: Process, { pending, silent }: ClientState): NodeId | undefined {
+  const { brokers } = self.config;
+  const first = brokers.length > 0 ? self.random(brokers.length) : 0;
+  const order = brokers.map((_node, at) => brokers[(at + first) % brokers.length]!);
+  const burden = (node: NodeId): number =>
+    pending.filter(({ to }) => to === node).length + (silent.includes(node) ? brokers.length * pending.length + 1 : 0);
+  return order.toSorted((a, b) => burden(a) - burden(b))[0];
+}
+
+function topicsOf({ config: { topic, output } }: Process): readonly string[] {
+  return output === '' ? [topic] : [topic, output];
+}
+
+/** Asks who leads, unless it has asked already. */
+export function refresh(self: Process, state: ClientState): ClientState {
+  const node = anyBroker(self, state);
+  if (
+    node === undefined ||
+    state.pending.some(({ request, to }) => request.kind === 'Metadata' && !state.silent.includes(to))
+  ) {
+    return state;
+  }
+  return ask(self, state, node, { kind: 'Metadata', topics: topicsOf(self) });
+}
+
+/** How long a client waits before it tries a lost connection again (`reconnect.backoff.max.ms`). */
+export const RECONNECT = SECOND;
+
+export function refreshLater(self: Process): void {
+  self.setTimer('refresh', RECONNECT, true);
+}
+
+/**
+ * Asks once more who leads, and whether the brokers that were lost are back: a connection serves for nothing else until
+ * somebody has answered over it.
+ */
+export function look(self: Process, before: ClientState): ClientState {
+  const lost = before.silent.filter((node) => !before.pending.some(({ to }) => to === node));
+  const state = lost.reduce(
+    (after, node) => ask(self, after, node, { kind: 'Metadata', topics: topicsOf(self) }),
+    before,
+  );
+  if (state.silent.length > 0) refreshLater(self);
+  return refresh(self, state);
+}
+
+/** Takes what is newer than what it knows (KIP-320). */
+export function learn(self: Process, state: ClientState, leaders: readonly LeaderOf[]): ClientState {
+  const next = leaders.map((told) => {
+    const known = state.leaders.find(({ partition }) => partition === told.partition);
+    return known && known.epoch > told.epoch ? known : told;
+  });
+  if (next.some(({ leader }) => leader === null)) refreshLater(self);
+  return { ...state, leaders: next };
+}
+
+/** Who leads a partition, and can be reached as far as is known. */
+export function reachableLeader(state: ClientState, partition: string): NodeId | null {
+  const leader = leaderOf(state, partition)?.leader ?? null;
+  return leader === null || state.silent.includes(leader) ? null : leader;
+}
+
+export function leaderOf({ leaders }: ClientState, partition: string): LeaderOf | undefined {
+  return leaders.find((known) => known.partition === partition);
+}
+
+/** Nobody who can be reached leads the partition: where nobody is known, it asks; otherwise the timer is running. */
+export function seekLeader(self: Process, state: ClientState, partition: string): ClientState {
+  return leaderOf(state, partition) ? state : refresh(self, state);
+}

@@ -1,0 +1,165 @@
+/**
+ * A program that reads, works and writes, each message exactly once: what it writes and how far it has read belong to
+ * one transaction (KIP-98, KIP-447). After each `poll` it ends the transaction, and only then takes more.
+ */
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { anyBroker, ask } from './client.ts';
+import { noteCommit, noteCommitted, offsetsDone, poll, withConsumer } from './consumer.ts';
+import { coordinatorPartition } from '../metadata.ts';
+import { drain, isTransactional, withProducer } from './producer.ts';
+import type { Asked, ErrorName } from '../messages.ts';
+import type { ClientState, Pending, Process } from '../state.ts';
+
+const own: readonly Asked['kind'][] = [
+  'FindCoordinator',
+  'InitProducerId',
+  'AddPartitionsToTxn',
+  'TxnOffsetCommit',
+  'EndTxn',
+];
+
+function isAsking({ pending }: ClientState): boolean {
+  return pending.some(
+    ({ request }) => own.includes(request.kind) && !(request.kind === 'FindCoordinator' && request.of === 'group'),
+  );
+}
+
+/** Does the next thing that the transaction needs, one at a time. */
+export function transact(self: Process, state: ClientState): ClientState {
+  const { produces, consumes } = state;
+  if (!produces || !consumes || !isTransactional(self) || isAsking(state)) return state;
+  const { 'transactional.id': transactional, 'group.id': group } = self.config;
+  const { coordinator, producer, epoch } = produces;
+  if (self.monotonic < produces.waitsUntil) return state;
+  if (coordinator === null) {
+    const node = anyBroker(self, state);
+    return node === undefined
+      ? state
+      : ask(self, state, node, { kind: 'FindCoordinator', key: transactional, of: 'transaction' });
+  }
+  if (producer === null) {
+    return ask(
+      self,
+      state,
+      coordinator,
+      { kind: 'InitProducerId', transactional, timeout: self.config['transaction.timeout.ms'] * MILLISECOND },
+      { foreground: true },
+    );
+  }
+  const by = { transactional, producer, epoch };
+  if (produces.ending === 'commit' || produces.ending === 'abort') {
+    return ask(
+      self,
+      state,
+      coordinator,
+      { kind: 'EndTxn', commit: produces.ending === 'commit', ...by },
+      { foreground: true },
+    );
+  }
+  const isDone = consumes.polled.length === 0 && produces.queue.length === 0 && consumes.uncommitted.length > 0;
+  const wanted = [
+    ...new Set([
+      ...produces.queue.map(({ partition }) => partition),
+      ...(isDone ? [coordinatorPartition('group', group, self.config)] : []),
+    ]),
+  ];
+  const missing = wanted.filter((partition) => !produces.partitions.includes(partition));
+  if (missing.length > 0) {
+    return ask(
+      self,
+      state,
+      coordinator,
+      { kind: 'AddPartitionsToTxn', partitions: missing, ...by },
+      { foreground: true },
+    );
+  }
+  if (!isDone || consumes.coordinator === null) return state;
+  const { generation, member } = consumes;
+  return ask(
+    self,
+    withProducer(state, { ending: 'offsets' }),
+    consumes.coordinator,
+    { kind: 'TxnOffsetCommit', group, generation, member, offsets: offsetsDone(consumes), ...by },
+    { foreground: true },
+  );
+}
+
+/** Tries again after `retry.backoff.ms`. */
+function later(self: Process, state: ClientState): ClientState {
+  const wait = self.config['retry.backoff.ms'] * MILLISECOND;
+  self.setTimer('transact', wait);
+  return withProducer(state, { waitsUntil: self.monotonic + wait });
+}
+
+export function foundForTransactions(self: Process, state: ClientState, node: NodeId | null): ClientState {
+  if (node !== null && !state.silent.includes(node)) return withProducer(state, { coordinator: node });
+  return later(self, state);
+}
+
+/** Requests that will not be answered. */
+export function interrupted(self: Process, before: ClientState, lost: readonly Pending[]): ClientState {
+  const { coordinator } = before.produces!;
+  const state =
+    coordinator !== null && before.silent.includes(coordinator) ? withProducer(before, { coordinator: null }) : before;
+  return lost
+    .filter(({ request }) => own.includes(request.kind))
+    .reduce((after, { request }) => transacted(self, after, request, 'REQUEST_TIMED_OUT'), state);
+}
+
+/** What became of one of its requests. */
+export function transacted(self: Process, before: ClientState, request: Asked, error: ErrorName): ClientState {
+  let state = before;
+  if (
+    error === 'NOT_COORDINATOR' ||
+    error === 'CONCURRENT_TRANSACTIONS' ||
+    error === 'REQUEST_TIMED_OUT' ||
+    error === 'NOT_LEADER_OR_FOLLOWER'
+  ) {
+    state = later(self, state);
+    if (request.kind === 'TxnOffsetCommit') {
+      return withProducer(withConsumer(state, error === 'NOT_COORDINATOR' ? { coordinator: null } : {}), {
+        ending: 'no',
+      });
+    }
+    return error === 'NOT_COORDINATOR' ? withProducer(state, { coordinator: null }) : state;
+  }
+  // Somebody else has its name, or its partitions: whatever it has begun must not count.
+  if (error !== 'NONE') {
+    return request.kind === 'TxnOffsetCommit'
+      ? transact(self, withProducer(state, { ending: 'abort' }))
+      : shutOut(self, state);
+  }
+  switch (request.kind) {
+    case 'AddPartitionsToTxn':
+      return transact(
+        self,
+        drain(self, withProducer(state, { partitions: [...state.produces!.partitions, ...request.partitions] })),
+      );
+    case 'TxnOffsetCommit':
+      return transact(self, withProducer(state, { ending: 'commit' }));
+    case 'EndTxn':
+      return ended(self, state, request.commit);
+    default:
+      return transact(self, state);
+  }
+}
+
+function ended(self: Process, state: ClientState, commit: boolean): ClientState {
+  const over = withProducer(state, { ending: 'no', partitions: [] });
+  if (!commit) {
+    return withConsumer(over, { reading: [], fetched: [], polled: [], uncommitted: [], phase: 'unjoined', member: '' });
+  }
+  const offsets = offsetsDone(over.consumes!);
+  noteCommit(self, over, offsets);
+  return poll(self, noteCommitted(self, over, { offsets }));
+}
+
+/** Its epoch is over: another program goes by the same `transactional.id`. */
+function shutOut(self: Process, state: ClientState): ClientState {
+  self.note('kafka.shut-out', { node: self.id, transaction: self.config['transactional.id'] });
+  self.clearTimer('handled');
+  return withProducer(withConsumer(state, { phase: 'left', reading: [], fetched: [], polled: [], uncommitted: [] }), {
+    queue: [],
+  });
+}

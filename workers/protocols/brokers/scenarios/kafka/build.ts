@@ -1,0 +1,105 @@
+import type { JsonObject } from '../../../../core/util/json.ts';
+import { parameterOf, type ParameterDraft } from '../../../../core/model/parameter.ts';
+import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { campaignAt } from '../../../consensus/scenarios/build.ts';
+import { happens } from '../../../shared/scenario.ts';
+import { kafkaSettings } from '../../kafka/settings.ts';
+import { rabbitmqSettings } from '../../rabbitmq/settings.ts';
+import { workloadSettings } from '../../workload.ts';
+import { brokerScenario, groupedIn } from '../build.ts';
+
+type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 'settings'> & {
+  /** What is set otherwise on some nodes: such as the group to which they belong. */
+  readonly others?: readonly (readonly [node: NodeId, set: JsonObject])[];
+  /** When programs start that are not there from the beginning. */
+  readonly late?: readonly (readonly [node: NodeId, start: Nanoseconds])[];
+  readonly requests?: readonly Omit<WorkloadRequest, 'process'>[];
+  /** RabbitMQ may do the same job in the place of Kafka. */
+  readonly instead?: 'rabbitmq';
+};
+
+const three: readonly NodeId[] = ['b1', 'b2', 'b3'];
+
+/**
+ * The controller is the broker whose Raft leads, with the times of KRaft (`controller.quorum.election.timeout.ms`,
+ * `controller.quorum.fetch.timeout.ms`).
+ */
+export function controllersOn(brokers: readonly NodeId[]): ProcessSpec {
+  const times = {
+    electionTimeoutMin: SECOND,
+    electionTimeoutMax: 2 * SECOND,
+    heartbeatInterval: 500 * MILLISECOND,
+    preVote: true,
+    checkQuorum: true,
+  };
+  return { protocol: 'raft', nodes: brokers, config: { voters: brokers, stateMachine: 'kafka', ...times } };
+}
+
+/** Which of the two runs, the work that both are given, and what RabbitMQ's programs do. */
+const forBoth: readonly ParameterDraft[] = [
+  { name: 'system', type: 'text', choices: ['kafka', 'rabbitmq'], default: 'kafka', sets: [], exchanges: true },
+  ...groupedIn(workloadSettings).map((config) => ({
+    sets: ['kafka', 'rabbitmq'].map((protocol) => ({ protocol, config })),
+  })),
+  ...['prefetch', 'no-ack', 'heartbeat', 'confirms'].flatMap(
+    (config) =>
+      parameterOf({ sets: [{ protocol: 'rabbitmq', config }] }, [], new Map([['rabbitmq', rabbitmqSettings]])) ?? [],
+  ),
+];
+
+/** Brokers with a copy of each partition each, unless told otherwise. The first one asks for votes first. */
+export function kafkaScenario({
+  brokers = three,
+  config,
+  others = [],
+  late = [],
+  requests = [],
+  interventions = [],
+  instead,
+  parameters,
+  ...draft
+}: Draft): Scenario {
+  const own: JsonObject = {
+    brokers,
+    'num.partitions': 3,
+    'default.replication.factor': brokers.length,
+    'min.insync.replicas': Math.min(2, brokers.length),
+    'offsets.topic.num.partitions': 1,
+    'auto.offset.reset': 'earliest',
+    ...config,
+  };
+  const coming = late.flatMap(([node, time]) => [
+    happens(`${node} is not there`, 0, { kind: 'crash', node }),
+    happens(`${node} starts`, time, { kind: 'restart', node }),
+  ]);
+  const scenario = brokerScenario({
+    ...draft,
+    parameters: [...(instead ? forBoth : []), ...parameters],
+    withheld: others.flatMap(([, set]) => Object.keys(set).sort()),
+    brokers,
+    system: 'Kafka',
+    protocol: 'kafka',
+    settings: kafkaSettings,
+    config: own,
+    interventions: [...coming, ...interventions].toSorted((a, b) => a.at.time - b.at.time),
+  });
+  const [tcp, programs] = scenario.processes;
+  const usual = scenario.topology.nodes.map(({ id }) => id).filter((id) => !others.some(([node]) => node === id));
+  const processes: readonly ProcessSpec[] = [
+    { ...tcp!, config: { carries: instead === undefined ? ['kafka'] : ['kafka', instead], nagle: false } },
+    controllersOn(brokers),
+    { ...programs!, nodes: usual },
+    ...others.map(([node, set]): ProcessSpec => ({
+      protocol: 'kafka',
+      nodes: [node],
+      config: { ...programs!.config, ...set },
+    })),
+  ];
+  return {
+    ...scenario,
+    processes,
+    workload: [campaignAt(MILLISECOND, brokers[0]!), ...requests.map((request) => ({ ...request, process: 'kafka' }))],
+  };
+}

@@ -1,0 +1,24 @@
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import { mqttSettings } from '../../mqtt/settings.ts';
+import { brokerScenario } from '../build.ts';
+
+type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 'settings'>;
+
+/** Publications and subscriptions have the same quality of service, unless a scenario says otherwise. */
+export const quality = {
+  sets: [
+    { protocol: 'mqtt', config: 'qos' },
+    { protocol: 'mqtt', config: 'subscriptionQos' },
+  ],
+} as const;
+
+/** Clients around one MQTT broker. */
+export function mqttScenario({ config, ...rest }: Draft): ReturnType<typeof brokerScenario> {
+  return brokerScenario({
+    ...rest,
+    system: 'MQTT',
+    protocol: 'mqtt',
+    settings: mqttSettings,
+    config: { broker: 'broker', messageBytes: 40, handling: [60 * MILLISECOND], ...config },
+  });
+}

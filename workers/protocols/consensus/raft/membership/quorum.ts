@@ -1,0 +1,109 @@
+/** Majorities of a configuration. In a joint one (C_old,new) it takes a majority of both halves (paper, section 6). */
+import type { NoteArgs } from '../../../../core/model/event.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import type { Process } from '../persistence.ts';
+import type { Configuration, State } from '../state.ts';
+
+/** ⌊n / 2⌋ + 1 of n voters. */
+export function majorityOf(self: Pick<Process, 'bug'>, voters: readonly NodeId[]): number {
+  const half = voters.length >> 1;
+  return self.bug('majority-floor-half') ? Math.max(1, half) : half + 1;
+}
+
+/** The groups each of which needs a majority. */
+export function groupsOf({ voters, votersOld }: Configuration): readonly (readonly NodeId[])[] {
+  return votersOld.length === 0 ? [voters] : [voters, votersOld];
+}
+
+/** Whether those that have it are a majority (of each half of a joint configuration). */
+export function isQuorum(
+  self: Pick<Process, 'bug'>,
+  configuration: Configuration,
+  has: (server: NodeId) => boolean,
+): boolean {
+  return groupsOf(configuration).every((voters) => countOf(voters, has) >= majorityOf(self, voters));
+}
+
+function countOf(voters: readonly NodeId[], has: (server: NodeId) => boolean): number {
+  let count = 0;
+  for (const server of voters) if (has(server)) count++;
+  return count;
+}
+
+/** The highest number that a majority (of each half of a joint configuration) has reached. */
+export function reachedByMajority(
+  self: Pick<Process, 'bug'>,
+  configuration: Configuration,
+  numberOf: (server: NodeId) => number,
+): number {
+  let reached = Infinity;
+  for (const voters of groupsOf(configuration)) {
+    reached = Math.min(reached, descending(voters, numberOf)[majorityOf(self, voters) - 1] ?? 0);
+  }
+  return reached;
+}
+
+/** Insertion sort: voters are few, and their numbers mostly equal. */
+function descending(voters: readonly NodeId[], numberOf: (server: NodeId) => number): readonly number[] {
+  const numbers: number[] = [];
+  for (const server of voters) {
+    const number = numberOf(server);
+    let at = numbers.length;
+    for (; at > 0 && numbers[at - 1]! < number; at--) numbers[at] = numbers[at - 1]!;
+    numbers[at] = number;
+  }
+  return numbers;
+}
+
+/** How many voters have it and how many are needed, as notes say it; of a joint configuration for both halves. */
+export type Tally = {
+  readonly count: number;
+  readonly majority: number;
+  readonly servers: number;
+  readonly form?: 'joint';
+  readonly countOld?: number;
+  readonly majorityOld?: number;
+  readonly serversOld?: number;
+};
+
+export function tallyOf(
+  self: Pick<Process, 'bug'>,
+  { voters, votersOld }: Configuration,
+  has: (server: NodeId) => boolean,
+): Tally {
+  const tally = { count: countOf(voters, has), majority: majorityOf(self, voters), servers: voters.length };
+  if (votersOld.length === 0) return tally;
+  return {
+    ...tally,
+    form: 'joint',
+    countOld: countOf(votersOld, has),
+    majorityOld: majorityOf(self, votersOld),
+    serversOld: votersOld.length,
+  };
+}
+
+/**
+ * The arguments of a note with a tally after them. It changes them, because spreading is slow and this is done for
+ * every entry and every read.
+ */
+export function withTally(args: { [slot: string]: NoteArgs[string] }, tally: Tally): NoteArgs {
+  if (tally.form) return { ...args, ...tally };
+  args['count'] = tally.count;
+  args['majority'] = tally.majority;
+  args['servers'] = tally.servers;
+  return args;
+}
+
+/** What is needed where only this server has it yet. */
+export function neededOf(self: Pick<Process, 'bug' | 'id'>, configuration: Configuration): Tally {
+  return tallyOf(self, configuration, (server) => server === self.id);
+}
+
+/** How many voters are for a candidate. */
+export function votesOf(
+  self: Pick<Process, 'bug'>,
+  { configuration, votes }: Pick<State, 'configuration' | 'votes'>,
+): Tally {
+  const granted = new Set(votes.filter((vote) => vote.granted).map((vote) => vote.server));
+  return tallyOf(self, configuration, (server) => granted.has(server));
+}

@@ -1,0 +1,23 @@
+import type { Placement } from '../../../core/model/placement.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import { waysIn } from '../../shared/reachability.ts';
+
+const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval', 'preVote', 'checkQuorum'];
+
+/** Every node is a server and votes. */
+export const raftPlacement: Placement = {
+  name: 'raft',
+  title: { en: 'Raft', zh: 'Raft 算法' },
+  roles: { en: 'all {count} vote', zh: '{count} 个节点都投票' },
+  watch: {
+    en: 'The first server whose election timer expires asks the others for their votes.',
+    zh: '选举定时器最先到期的服务器向其他服务器请求投票。',
+  },
+  least: 1,
+  put: (network) => ({
+    processes: [...waysIn(network), { protocol: 'raft', nodes: 'all', config: {} }],
+    parameters: settings.map((config) => ({ sets: [{ protocol: 'raft', config }] })),
+    horizon: 10 * SECOND,
+    speed: 0.02,
+  }),
+};

@@ -1,0 +1,193 @@
+/**
+ * A program's connection to ZooKeeper and its session (`ClientCnxn.java`): it finds a server, says that it is there,
+ * and goes to another one when it hears nothing.
+ */
+import { emptyTable, tableForEach, tableRemove, tableSet } from '../../../../core/util/table.ts';
+import { SECOND } from '../../../../core/model/time.ts';
+import type { Wish } from '../../../messaging/tcp/socket.ts';
+import { NO_SESSION } from '../deliver.ts';
+import { newConnection, say, tellTcp } from '../ensemble.ts';
+import { secondsOf } from '../sessions.ts';
+import type { Answer, Asked, ClientState, Message, Operation, Process, Purpose } from '../state.ts';
+
+/** A program that could not connect waits up to so long before it tries again. */
+const PAUSE = SECOND;
+/** However long a session may last, a client is never silent for longer (`MAX_SEND_PING_INTERVAL`). */
+const PING_MAX = 10 * SECOND;
+
+/** What lists say of each client; the last value also holds for all after it. */
+export function valueFor<Value>(self: Process, values: readonly Value[]): Value | undefined {
+  return values[Math.min(Math.max(0, self.config.clients.indexOf(self.id)), values.length - 1)];
+}
+
+export function startClient(self: Process): ClientState {
+  const wish: Wish = { kind: 'listen' };
+  self.tell('tcp', wish);
+  self.setTimer('connect', valueFor(self, self.config.begins) ?? 0);
+  const { sessionTimeout: timeout } = self.config;
+  const work = { step: 'rests', own: '', before: '', ahead: 0, value: 0, refused: 0 } as const;
+  return {
+    role: 'client',
+    phase: 'away',
+    server: '',
+    connection: 0,
+    session: NO_SESSION,
+    timeout,
+    lastZxid: 0,
+    lastXid: 0,
+    asked: [],
+    heardAt: self.monotonic,
+    sentAt: self.monotonic,
+    watches: emptyTable(),
+    work,
+    paused: null,
+  };
+}
+
+/** The next server of the list; at first the one that it was told, or any. */
+function nextServer(self: Process, { server }: ClientState): string {
+  const { servers, observers, connectTo } = self.config;
+  const all = [...servers, ...observers];
+  if (server === '') return valueFor(self, connectTo) ?? all[self.random(all.length)]!;
+  return all[(all.indexOf(server) + 1) % all.length]!;
+}
+
+export function connect(self: Process, before: ClientState): ClientState {
+  const { session, lastZxid, timeout } = before;
+  if (self.config.servers.length === 0) return before;
+  const state: ClientState = {
+    ...before,
+    phase: 'connecting',
+    server: nextServer(self, before),
+    connection: newConnection(self),
+    heardAt: self.monotonic,
+    sentAt: self.monotonic,
+  };
+  const { server, connection } = state;
+  tellTcp(self, 'open', server, connection);
+  say(self, lineOf(state), {
+    kind: 'ConnectRequest',
+    lastZxidSeen: lastZxid,
+    timeout: session === NO_SESSION ? self.config.sessionTimeout : timeout,
+    session,
+  });
+  self.note('zookeeper.connect', { node: self.id, server, form: session === NO_SESSION ? null : 'again' });
+  self.setTimer('silence', Math.ceil((2 * timeout) / 3));
+  return { ...state, connection };
+}
+
+function lineOf({ server, connection }: ClientState): { readonly node: string; readonly connection: number } {
+  return { node: server, connection };
+}
+
+export function ask(self: Process, state: ClientState, operation: Operation, purpose: Purpose = 'asked'): ClientState {
+  if (state.phase !== 'connected') return state;
+  const isPing = operation.type === 'ping';
+  const xid = isPing ? -2 : operation.type === 'setWatches' ? -8 : state.lastXid + 1;
+  say(self, lineOf(state), { kind: 'Request', xid, operation }, isPing);
+  planPing(self, state);
+  return {
+    ...state,
+    lastXid: Math.max(xid, state.lastXid),
+    sentAt: self.monotonic,
+    asked: isPing ? state.asked : [...state.asked, { xid, operation, purpose }],
+  };
+}
+
+/** Half of two thirds of its time: an answer has as long again to arrive before it gives the server up. */
+function planPing(self: Process, { timeout }: ClientState): void {
+  self.setTimer('ping', Math.min(PING_MAX, Math.ceil(timeout / 3)), true);
+}
+
+export function ping(self: Process, state: ClientState): ClientState {
+  return ask(self, state, { type: 'ping' });
+}
+
+/** Its server is gone, or says nothing. What it had asked for may have been done or not (`CONNECTIONLOSS`). */
+export function lose(self: Process, state: ClientState, form: 'silent' | null): ClientState {
+  if (form === 'silent') tellTcp(self, 'abort', state.server, state.connection);
+  for (const timer of ['ping', 'silence']) self.clearTimer(timer);
+  if (state.phase === 'closed') return state;
+  self.note('zookeeper.disconnected', { node: self.id, server: state.server, open: state.asked.length, form });
+  self.setTimer('connect', 1 + self.random(PAUSE));
+  return { ...state, phase: 'away', asked: [] };
+}
+
+/** Another server does not know its watches yet. */
+function watchAgain(self: Process, state: ClientState): ClientState {
+  if (state.watches.size === 0) return state;
+  const paths = { data: [] as string[], exist: [] as string[], child: [] as string[] };
+  tableForEach(state.watches, (kind, name) => paths[kind].push(name.slice(name.indexOf(' ') + 1)));
+  return ask(self, state, { type: 'setWatches', relativeZxid: state.lastZxid, ...paths }, 'session');
+}
+
+/**
+ * The server answers its wish for a session.
+ * @returns the state, and whether it is a new session: the old one and its nodes are gone then
+ */
+export function welcomed(
+  self: Process,
+  before: ClientState,
+  { session, timeout }: Extract<Message, { kind: 'ConnectResponse' }>,
+): readonly [ClientState, 'new' | 'resumed' | 'expired'] {
+  if (session === NO_SESSION) {
+    self.note('zookeeper.session-over', { node: self.id, server: before.server });
+    tellTcp(self, 'close', before.server, before.connection);
+    self.clearTimer('silence');
+    self.setTimer('connect', 1 + self.random(PAUSE));
+    return [
+      {
+        ...before,
+        phase: 'away',
+        session: NO_SESSION,
+        timeout: self.config.sessionTimeout,
+        watches: emptyTable(),
+        asked: [],
+      },
+      'expired',
+    ];
+  }
+  const isResumed = session === before.session;
+  self.note('zookeeper.connected', {
+    node: self.id,
+    server: before.server,
+    timeout: secondsOf(timeout),
+    form: isResumed ? 'resumed' : null,
+  });
+  const state: ClientState = { ...before, phase: 'connected', session, timeout };
+  planPing(self, state);
+  return isResumed ? [watchAgain(self, state), 'resumed'] : [state, 'new'];
+}
+
+/** It has heard of its server. */
+export function heard(self: Process, state: ClientState): ClientState {
+  self.setTimer('silence', Math.ceil((2 * state.timeout) / 3), true);
+  return { ...state, heardAt: self.monotonic };
+}
+
+const kinds = { exists: 'exist', getData: 'data', getChildren: 'child' } as const;
+
+/** An answer, and what it was that was asked. */
+export function answered(before: ClientState, answer: Answer): readonly [ClientState, Asked | null] {
+  const lastZxid = Math.max(before.lastZxid, answer.zxid);
+  const asked = before.asked.find(({ xid }) => xid === answer.xid);
+  if (!asked) return [{ ...before, lastZxid }, null];
+  const { operation } = asked;
+  const state: ClientState = { ...before, lastZxid, asked: before.asked.filter((other) => other !== asked) };
+  if (!('watch' in operation) || !operation.watch || (answer.error !== 'OK' && operation.type !== 'exists')) {
+    return [state, asked];
+  }
+  const kind = operation.type === 'exists' && answer.error === 'OK' ? 'data' : kinds[operation.type];
+  return [{ ...state, watches: tableSet(state.watches, `${kind} ${operation.path}`, kind) }, asked];
+}
+
+/** A watch fires once. */
+export function fired(state: ClientState, { type, path }: Extract<Message, { kind: 'WatcherEvent' }>): ClientState {
+  const gone =
+    type === 'NodeChildrenChanged'
+      ? ['child']
+      : type === 'NodeDeleted'
+        ? ['data', 'exist', 'child']
+        : ['data', 'exist'];
+  return { ...state, watches: gone.reduce((left, kind) => tableRemove(left, `${kind} ${path}`), state.watches) };
+}

@@ -1,0 +1,31 @@
+/**
+ * What a lock protects. With fencing tokens it takes nothing from anybody who got the lock before the last one that it
+ * has heard of.
+ */
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { say } from '../ensemble.ts';
+import type { Message, Process, StorageState } from '../state.ts';
+
+/** So many writes are remembered. */
+const KEPT = 12;
+
+export function startStorage(): StorageState {
+  return { role: 'storage', newest: -1, writes: [] };
+}
+
+export function receiveAtStorage(self: Process, state: StorageState, client: NodeId, message: Message): StorageState {
+  if (message.kind !== 'Write') return state;
+  const { token, connection } = message;
+  const isOld = token < state.newest;
+  const accepted = !isOld || !self.config.fencing || self.bug('lock-token-ignored');
+  const newest = Math.max(state.newest, token);
+  self.note('zookeeper.store', {
+    node: self.id,
+    client,
+    token,
+    newest,
+    form: !accepted ? 'refused' : isOld ? 'old' : null,
+  });
+  say(self, { node: client, connection }, { kind: 'Written', token, newest, accepted });
+  return { ...state, newest, writes: [...state.writes.slice(1 - KEPT), { client, token, accepted }] };
+}

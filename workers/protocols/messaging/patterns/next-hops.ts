@@ -1,0 +1,77 @@
+/** To whom a message goes next. */
+import type { NodeId } from '../../../core/model/topology.ts';
+import { tableGet } from '../../../core/util/table.ts';
+import { matches } from './topics.ts';
+import type { Config, Data, Name, Process, State } from './state.ts';
+
+/**
+ * Whether senders hear of their messages: where they wait for it, limit what is under way, or send again what was lost.
+ */
+export function isAnswered({ manner, window, delivery, pattern, spread }: Config): boolean {
+  if (pattern === 'broadcast' && spread === 'blind') return false;
+  return manner === 'synchronous' || window > 0 || delivery !== 'at-most-once';
+}
+
+/**
+ * Who puts all messages in one order: the broker, else the first who takes them. A receiver that has a sender for
+ * itself needs nobody.
+ */
+export function sequencerOf({ config, peers }: Process): NodeId | null {
+  if (config.order !== 'total' || config.pattern === 'point-to-point') return null;
+  return config.broker[0] ?? (config.pattern === 'broadcast' ? peers[0] : config.receivers[0]) ?? null;
+}
+
+function subscribersOf({ receivers, filters }: Config, topic: string): readonly NodeId[] {
+  return receivers.filter((_receiver, place) => matches(filters[place] ?? '#', topic));
+}
+
+export function neighboursOf({ links }: Process): readonly NodeId[] {
+  return [...new Set(links.filter(({ up }) => up).map(({ neighbour }) => neighbour))];
+}
+
+/** Whether this node itself has to do something with the message, besides passing it on. */
+export function isFor(self: Process, { origin, topic, sequencer, of }: Data): boolean {
+  const { pattern, receivers } = self.config;
+  if (sequencer !== null) return false;
+  const isOwn = origin === self.id && of === null && self.config.order !== 'total';
+  return (
+    !isOwn &&
+    (pattern === 'broadcast' ||
+      (pattern === 'point-to-point'
+        ? receivers.includes(self.id)
+        : subscribersOf(self.config, topic).includes(self.id)))
+  );
+}
+
+/** The others to whom this node sends a message that it has from `from`, or that is its own (null). */
+export function nextOf(self: Process, state: State, data: Data, from: NodeId | null): readonly NodeId[] {
+  const { config, id } = self;
+  if (config.pattern === 'broadcast') {
+    const pruned = tableGet(state.branches, data.origin)?.pruned ?? [];
+    return neighboursOf(self).filter((neighbour) => neighbour !== from && !pruned.includes(neighbour));
+  }
+  if (config.pattern === 'point-to-point') return from === null ? partnerOf(config, id) : [];
+  const [broker] = config.broker;
+  if (from !== null && id !== broker) return [];
+  if (data.sequencer !== null) return [data.sequencer];
+  return broker === undefined || id === broker
+    ? subscribersOf(config, data.topic).filter((receiver) => receiver !== id)
+    : [broker];
+}
+
+function partnerOf({ senders, receivers }: Config, sender: NodeId): readonly NodeId[] {
+  const partner = receivers[Math.max(0, senders.indexOf(sender)) % receivers.length];
+  return partner === undefined || partner === sender ? [] : [partner];
+}
+
+/** How many nodes are to have a message of this node's on this topic. */
+export function countFor({ id, config, peers }: Process, topic: string): number {
+  if (config.pattern === 'point-to-point') return partnerOf(config, id).length;
+  const all = config.pattern === 'broadcast' ? peers : subscribersOf(config, topic);
+  return config.order === 'total' ? all.length : all.filter((node) => node !== id).length;
+}
+
+/** Whether two names are the same. */
+export function isSame(a: Name, b: Name): boolean {
+  return a.number === b.number && a.origin === b.origin && a.topic === b.topic;
+}

@@ -1,0 +1,54 @@
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { scenarioOf } from '../../../shared/scenario.ts';
+import { httpSettings } from '../../http/settings.ts';
+import { tcpSettings } from '../../tcp/settings.ts';
+import { tlsSettings } from '../../tls/settings.ts';
+import { link, placed } from '../build.ts';
+
+const way = { latency: 25 * MILLISECOND, bandwidth: 10_000_000 };
+
+/** What can be read on a link, with and without encryption. */
+export const eavesdropper = scenarioOf(
+  {
+    id: 'message-eavesdropper',
+    family: 'message',
+    text: {
+      en: {
+        title: 'What an eavesdropper sees',
+        watch:
+          'The browser C loads a page from S over TLS 1.3. Click a packet: after ClientHello and ServerHello, its bytes reveal nothing of the content but its length.',
+        try: 'Hold a packet with data and change its contents: S or C notices, and ends the session. Then run it again without encryption, and read the packets.',
+      },
+      zh: {
+        title: '窃听者能看到什么',
+        watch:
+          '浏览器 C 通过 TLS 1.3 从 S 加载网页。点开一个数据包：ClientHello 和 ServerHello 之后，从字节里只能看出它有多长。',
+        try: '按住一个带数据的包，修改它的内容：接收方会发现，并结束会话。然后关闭加密重新运行，就能直接读到内容。',
+      },
+    },
+    topology: { nodes: placed(['C', 0, 0], ['S', 1, 0]), links: [link('C', 'S', way)] },
+    processes: [
+      { protocol: 'tcp', nodes: 'all', config: { carries: ['tls', 'http'], nagle: false } },
+      { protocol: 'tls', nodes: 'all', config: { encrypts: ['http'] } },
+      {
+        protocol: 'http',
+        nodes: 'all',
+        config: { browser: 'C', server: 'S', connections: 1, fileBytes: [3000, 5000] },
+      },
+    ],
+    parameters: [
+      { sets: [{ protocol: 'tls', config: 'encrypted' }] },
+      { sets: [{ protocol: 'tls', config: 'untrusted' }] },
+      { sets: [{ protocol: 'tls', config: 'alerts' }] },
+      { sets: [{ protocol: 'tls', config: 'clientCertificate' }] },
+      { sets: [{ protocol: 'http', config: 'version' }] },
+    ],
+    horizon: 2 * SECOND,
+    opening: { time: 75 * MILLISECOND, speed: 0.01 },
+  },
+  new Map<string, typeof httpSettings | typeof tcpSettings | typeof tlsSettings>([
+    ['http', httpSettings],
+    ['tcp', tcpSettings],
+    ['tls', tlsSettings],
+  ]),
+);

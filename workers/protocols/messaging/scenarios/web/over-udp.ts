@@ -1,0 +1,49 @@
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import { happens, scenarioOf } from '../../../shared/scenario.ts';
+import { httpSettings } from '../../http/settings.ts';
+import { tcpSettings } from '../../tcp/settings.ts';
+import { pageLoad } from './page-load.ts';
+
+const { topology, horizon, opening } = pageLoad;
+
+/** The same page and the same loss: behind a gap TCP stops all streams, and QUIC only the one that it is in. */
+export const overUdp = scenarioOf(
+  {
+    id: 'message-over-udp',
+    family: 'message',
+    text: {
+      en: {
+        title: 'One loss, over TCP and over UDP',
+        watch:
+          'The browser C loads a page with all files on one connection: in A with HTTP/2 over TCP, in B with HTTP/3 over QUIC, which runs on UDP. Packets are lost in each. TCP has a single byte stream, so a loss holds up every file. QUIC has a stream per file, so a loss holds up only one.',
+        try: 'Compare the outlined bars of A and B: they show bytes that have arrived but cannot be read yet. Then set A to HTTP/1.1, which has a connection for each file. Where is it as good as QUIC, and where is it slower?',
+      },
+      zh: {
+        title: '丢一个包：经由 TCP，经由 UDP',
+        watch:
+          '浏览器 C 在一条连接上加载网页的所有文件：A 用基于 TCP 的 HTTP/2；B 用基于 QUIC 的 HTTP/3，QUIC 运行在 UDP 之上。两边都有丢包。TCP 只有一条字节流，一次丢包会阻塞所有文件；QUIC 每个文件各用一个流，只阻塞一个文件。',
+        try: '比较 A 和 B 的空心条：它们表示已经到达、却还不能读取的字节。再把 A 设为 HTTP/1.1，每个文件一条连接：它哪一点和 QUIC 一样好，哪一点更费时间？',
+      },
+    },
+    topology,
+    processes: [
+      { protocol: 'tcp', nodes: 'all', config: { carries: ['http'], nagle: false } },
+      { protocol: 'http', nodes: 'all', config: { browser: 'C', server: 'S', version: '2' } },
+    ],
+    parameters: [
+      { name: 'transport', type: 'text', choices: ['tcp', 'quic'], default: 'tcp', sets: [], exchanges: true },
+      { sets: [{ protocol: 'http', config: 'version' }] },
+      { sets: [{ protocol: 'http', config: 'fileBytes' }] },
+    ],
+    interventions: [
+      happens('lose', 148 * MILLISECOND, { kind: 'set-link', link: 'C-S', from: 'S', set: { loss: 1 } }),
+      happens('mend', 148.9 * MILLISECOND, { kind: 'set-link', link: 'C-S', from: 'S', set: { loss: 0 } }),
+    ],
+    horizon,
+    opening: { ...opening, time: 146 * MILLISECOND, beside: { transport: 'quic' } },
+  },
+  new Map<string, typeof httpSettings | typeof tcpSettings>([
+    ['http', httpSettings],
+    ['tcp', tcpSettings],
+  ]),
+);

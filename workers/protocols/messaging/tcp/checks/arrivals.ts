@@ -1,0 +1,61 @@
+/** What has come of each direction of each connection, as the tape has it and not as the connection remembers it. */
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import { escapedName } from '../../../../core/util/names.ts';
+import { tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { sharedStep } from '../../../shared/shared-step.ts';
+import { initialOf } from '../initial.ts';
+import { keyOf } from '../keys.ts';
+import { joined } from '../receiving.ts';
+import type { Range, Segment } from '../state.ts';
+
+/** Events in which segments come or leave. */
+export const onSegments = ['receive', 'timer', 'told', 'request'];
+
+/** A segment and who is at the other end. */
+export type Passing = { readonly peer: NodeId; readonly segment: Segment };
+
+export function received({ input, process }: TapeEvent): Passing | null {
+  return input.kind === 'receive' && process === 'tcp' ? { peer: input.from, segment: input.message as Segment } : null;
+}
+
+export function sent({ effects, process }: TapeEvent): readonly Passing[] {
+  const segments: Passing[] = [];
+  if (process !== 'tcp') return segments;
+  for (const effect of effects) {
+    if (effect.kind === 'send') segments.push({ peer: effect.to, segment: effect.message as Segment });
+  }
+  return segments;
+}
+
+/** Names the end at which a segment came, or which it left, and from where the other side counts. */
+export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'came' | 'left'): string {
+  const { ports } = segment;
+  const initial = initialOf(segment);
+  const here = escapedName(node ?? '');
+  return way === 'came'
+    ? `${here} ${keyOf(peer, ports[1], ports[0])} ${initial[0]}`
+    : `${here} ${keyOf(peer, ports[0], ports[1])} ${initial[1]}`;
+}
+
+/** Ranges of bytes by the end at which they came. */
+export type Arrivals = Table<readonly Range[]>;
+
+export const withArrival = sharedStep((arrivals: Arrivals, event): Arrivals => {
+  const came = received(event);
+  if (!came) return arrivals;
+  const { seq, length, flags } = came.segment;
+  const isSyn = flags.includes('SYN');
+  // One that comes late, when more has come, begins no new connection: the answer acknowledges all of it.
+  const isFirst = isSyn && sent(event).some(({ segment }) => segment.ack === 1);
+  const until = seq + length + (isSyn || flags.includes('FIN') ? 1 : 0);
+  if (until === seq || flags.includes('RST')) return arrivals;
+  const end = endOf(event.node, came, 'came');
+  return tableSet(arrivals, end, joined(isFirst ? [] : (tableGet(arrivals, end) ?? []), [seq, until]));
+});
+
+/** The first byte that has not come. */
+export function firstMissing(arrivals: Arrivals, end: string): number {
+  const first = tableGet(arrivals, end)?.[0];
+  return first?.[0] === 0 ? first[1] : 0;
+}

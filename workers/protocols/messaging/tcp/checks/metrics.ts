@@ -1,0 +1,56 @@
+/** What is counted of all connections together. */
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { Metric } from '../../../../core/model/invariant.ts';
+import { SECOND } from '../../../../core/model/time.ts';
+import { onSegments } from './arrivals.ts';
+import type { Segment } from '../state.ts';
+
+/** `firstAt` and `lastAt`: when data came, for the throughput between them. */
+type Counts = {
+  readonly segments: number;
+  readonly timeouts: number;
+  readonly halvings: number;
+  readonly read: number;
+  readonly firstAt: number | null;
+  readonly lastAt: number | null;
+};
+
+const nothing: Counts = { segments: 0, timeouts: 0, halvings: 0, read: 0, firstAt: null, lastAt: null };
+
+function count({ segments, timeouts, halvings, read, firstAt, lastAt }: Counts, event: TapeEvent): Counts {
+  const after = { segments, timeouts, halvings, read, firstAt, lastAt };
+  for (const effect of event.effects) {
+    if (effect.kind === 'send' && (effect.message as Segment).length > 0) after.segments++;
+    if (effect.kind !== 'note') continue;
+    if (effect.key === 'tcp.timeout') after.timeouts++;
+    if (effect.key === 'tcp.fast-retransmit' || effect.key === 'tcp.late-is-lost') after.halvings++;
+    if (effect.key === 'tcp.received' || effect.key === 'tcp.gap-closed') {
+      after.read += Number(effect.args['readable'] ?? effect.args['bytes']);
+      after.firstAt ??= event.time;
+      after.lastAt = event.time;
+    }
+  }
+  return after;
+}
+
+const record: Pick<Metric, 'on' | 'initial' | 'step'> = {
+  on: onSegments,
+  initial: nothing,
+  step: (value, event) => (event.process === 'tcp' ? count(value as Counts, event) : value),
+};
+
+function metric(name: string, read: (counts: Counts) => number | null): Metric {
+  return { name, ...record, read: (value) => read(value as Counts) };
+}
+
+export const tcpMetrics: readonly Metric[] = [
+  metric('dataSegmentsSent', ({ segments }) => segments),
+  metric('timeouts', ({ timeouts }) => timeouts),
+  metric('windowsHalved', ({ halvings }) => halvings),
+  metric('bytesReceivedInOrder', ({ read }) => read),
+  metric('throughputMbps', ({ read, firstAt, lastAt }) =>
+    firstAt === null || lastAt === null || lastAt === firstAt
+      ? null
+      : (read * 8) / 1_000_000 / ((lastAt - firstAt) / SECOND),
+  ),
+];

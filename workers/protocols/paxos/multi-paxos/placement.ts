@@ -1,0 +1,23 @@
+import type { Placement } from '../../../core/model/placement.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import { waysIn } from '../../shared/reachability.ts';
+
+const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'];
+
+/** Every node is a server: it accepts, and may lead. */
+export const multiPaxosPlacement: Placement = {
+  name: 'multi-paxos',
+  title: { en: 'Multi-Paxos', zh: 'Multi-Paxos 算法' },
+  roles: { en: 'all {count} accept, one leads', zh: '{count} 个接受者，其中一个是领导者' },
+  watch: {
+    en: 'One server runs phase 1 once, and then acts as the leader.',
+    zh: '一台服务器只执行一次第一阶段，之后担任领导者。',
+  },
+  least: 1,
+  put: (network) => ({
+    processes: [...waysIn(network), { protocol: 'multi-paxos', nodes: 'all', config: {} }],
+    parameters: settings.map((config) => ({ sets: [{ protocol: 'multi-paxos', config }] })),
+    horizon: 10 * SECOND,
+    speed: 0.02,
+  }),
+};

@@ -1,0 +1,20 @@
+import type { Placement } from '../../../core/model/placement.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import { waysIn } from '../../shared/reachability.ts';
+
+const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'];
+
+/** Every node is a replica. With fewer than three, nobody could tell one that has crashed what it knew. */
+export const viewstampedPlacement: Placement = {
+  name: 'viewstamped',
+  title: { en: 'Viewstamped Replication', zh: 'Viewstamped Replication（视图戳复制）' },
+  roles: { en: '{count} replicas, primary in turns', zh: '{count} 个副本，轮流担任主副本' },
+  watch: { en: 'The view number determines which replica is primary.', zh: '视图的编号决定哪个副本是主副本。' },
+  least: 3,
+  put: (network) => ({
+    processes: [...waysIn(network), { protocol: 'viewstamped', nodes: 'all', config: {} }],
+    parameters: settings.map((config) => ({ sets: [{ protocol: 'viewstamped', config }] })),
+    horizon: 10 * SECOND,
+    speed: 0.02,
+  }),
+};

@@ -1,0 +1,103 @@
+/**
+ * The databases in one packet each way: whole lists of headers, and each end sends what the other lacks. It needs fewer
+ * steps than RFC 2328's own exchange (exchange.ts), which real routers speak.
+ */
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { becomeFull, breakOff } from './adjacency.ts';
+import { pushTo } from '../flood.ts';
+import { compareInstances, headerOf, olderBy, secondsOf } from '../lsa.ts';
+import { isWaiting, neighbourOn, tell, withNeighbour, type Process } from './neighbours.ts';
+import { eachRecord, headersAt, wholeSeconds } from '../records.ts';
+import { listedOrigins } from '../retransmission.ts';
+import type { Batch, Copy, Header, Neighbour, State } from '../state.ts';
+
+/** Both ends hear each other (2-Way): they tell each other what they have. */
+export function beginBriefExchange(self: Process, state: State, neighbour: Neighbour): State {
+  self.note('link-state.two-way', { node: self.id, neighbour: neighbour.node, entries: state.database.size });
+  const next: Neighbour = { ...neighbour, phase: 'Exchange', acknowledged: false, received: false };
+  sendDatabase(self, state, next);
+  return withNeighbour(state, next);
+}
+
+function sendDatabase(self: Process, state: State, neighbour: Neighbour): void {
+  tell(self, neighbour, {
+    kind: 'Database',
+    headers: headersAt(state.database, self.monotonic),
+    heard: neighbour.received,
+  });
+  self.setTimer(`database:${neighbour.link}`, self.config.retransmitInterval);
+}
+
+export function databaseExpired(self: Process, state: State, neighbour: Neighbour): State {
+  self.note('link-state.database-again', {
+    node: self.id,
+    neighbour: neighbour.node,
+    wait: secondsOf(self.config.retransmitInterval),
+  });
+  sendDatabase(self, state, neighbour);
+  return state;
+}
+
+/**
+ * The neighbour says what it has: it is acknowledged, and gets what it lacks. It does the same with ours, so both end
+ * with all.
+ */
+export function receiveDatabase(
+  self: Process,
+  state: State,
+  neighbour: Neighbour,
+  headers: readonly Header[],
+  heard: boolean,
+): State {
+  if (isWaiting(neighbour)) return state;
+  let before = state;
+  let current = neighbour;
+  // It begins anew while we think that we are through: then so do we (SeqNumberMismatch in 10.6).
+  if (current.phase === 'Full' && !heard) {
+    before = breakOff(self, state, current, 'Init');
+    current = neighbourOn(before, neighbour.link)!;
+  }
+  if (current.phase === 'Down' || current.phase === 'Init') {
+    before = beginBriefExchange(self, before, { ...current, heard: current.heard ?? self.monotonic });
+    current = neighbourOn(before, neighbour.link)!;
+  }
+  tell(self, current, { kind: 'DatabaseAck' });
+  const listed = listedOrigins(current);
+  const lacking = recordsLacking(self, before, headers, listed);
+  const count = lacking.reduce((sum, { copies }) => sum + copies.length, 0);
+  self.note('link-state.database', { node: self.id, from: current.node, entries: headers.length, lacking: count });
+  const after = pushTo(self, before, { ...current, received: true }, lacking);
+  return completeExchange(self, after, current);
+}
+
+/** Our LSAs that are newer than those in the list, or not in it, and that are not on their way already. */
+function recordsLacking(self: Process, state: State, headers: readonly Header[], listed: ReadonlySet<NodeId>): Batch[] {
+  const theirs = new Map(headers.map((header) => [header.origin, header]));
+  const lacking: { readonly learnt: number; readonly copies: Copy[] }[] = [];
+  eachRecord(state.database, (copy, learnt) => {
+    const header = theirs.get(copy.lsa.origin);
+    if (
+      listed.has(copy.lsa.origin) ||
+      (header && compareInstances(headerOf(olderBy(copy, wholeSeconds(self.monotonic - learnt))), header) <= 0)
+    ) {
+      return;
+    }
+    const last = lacking.at(-1);
+    if (last?.learnt === learnt) last.copies.push(copy);
+    else lacking.push({ learnt, copies: [copy] });
+  });
+  return lacking;
+}
+
+export function receiveDatabaseAck(self: Process, state: State, neighbour: Neighbour): State {
+  if (neighbour.phase !== 'Exchange') return state;
+  self.clearTimer(`database:${neighbour.link}`);
+  return completeExchange(self, withNeighbour(state, { ...neighbour, acknowledged: true }), neighbour);
+}
+
+function completeExchange(self: Process, state: State, { link }: Neighbour): State {
+  const neighbour = neighbourOn(state, link)!;
+  return neighbour.phase === 'Exchange' && neighbour.acknowledged && neighbour.received
+    ? becomeFull(self, state, neighbour)
+    : state;
+}

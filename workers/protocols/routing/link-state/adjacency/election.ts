@@ -1,0 +1,37 @@
+/** Who is designated on a shared segment, and who stands by (RFC 2328, section 9.4). */
+import type { NodeId } from '../../../../core/model/topology.ts';
+import type { Candidacy } from '../state.ts';
+
+/** A router that may be chosen: its place in the order of router IDs decides among equal priorities. */
+export type Candidate = Candidacy & { readonly node: NodeId; readonly rank: number };
+export type Elected = Pick<Candidacy, 'designated' | 'backup'>;
+
+function best(candidates: readonly Candidate[]): NodeId | null {
+  let first: Candidate | null = null;
+  for (const one of candidates) {
+    if (!first || one.priority > first.priority || (one.priority === first.priority && one.rank > first.rank)) {
+      first = one;
+    }
+  }
+  return first && first.node;
+}
+
+/** Steps 2 and 3: whoever has the part keeps it, so a router that comes later takes it from nobody. */
+function choose(candidates: readonly Candidate[]): Elected {
+  const others = candidates.filter(({ node, designated }) => designated !== node);
+  const standing = others.filter(({ node, backup }) => backup === node);
+  const backup = best(standing.length > 0 ? standing : others);
+  return { designated: best(candidates.filter(({ node, designated }) => designated === node)) ?? backup, backup };
+}
+
+/**
+ * @param own the router that computes this
+ * @param others its neighbours that it hears both ways
+ */
+export function elect(own: Candidate, others: readonly Candidate[]): Elected {
+  const among = (self: Candidate): readonly Candidate[] => [self, ...others].filter(({ priority }) => priority > 0);
+  const first = choose(among(own));
+  const changes = ({ designated, backup }: Elected): string => `${designated === own.node} ${backup === own.node}`;
+  // Step 4: whoever gets or loses a part computes again with that, so that nobody has both.
+  return changes(first) === changes(own) ? first : choose(among({ ...own, ...first }));
+}

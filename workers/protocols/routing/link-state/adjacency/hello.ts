@@ -1,0 +1,76 @@
+import { breakOff } from './adjacency.ts';
+import { secondsOf } from '../lsa.ts';
+import { tellShared } from '../multicast.ts';
+import { overShared, segmentOf, tell, watch, withNeighbour, type Process } from './neighbours.ts';
+import { electOn } from './segments.ts';
+import { synchronize } from './synchronize.ts';
+import type { Neighbour, Segment, State } from '../state.ts';
+
+/** Tells a neighbour that we are there, and whether we have heard it (9.5). */
+export function sendHello(self: Process, neighbour: Neighbour): void {
+  const neighbours = neighbour.heard === null ? [] : [neighbour.node];
+  tell(self, neighbour, { kind: 'Hello', neighbours }, true);
+}
+
+/** The same to all on a shared segment: whom we hear there, and whom we take for designated. */
+export function sendHelloToAll(self: Process, state: State, { link, designated, backup, ...segment }: Segment): void {
+  const neighbours = overShared(state, link)
+    .filter(({ phase }) => phase !== 'Down')
+    .map(({ node }) => node);
+  tellShared(
+    self,
+    { ...segment, link, designated, backup },
+    { kind: 'Hello', neighbours, priority: self.config.priority, designated, backup },
+  );
+}
+
+export function helloExpired(self: Process, state: State): State {
+  const heard = state.neighbours.filter((neighbour) => neighbour.carrier && !neighbour.shared);
+  for (const neighbour of heard) sendHello(self, neighbour);
+  const segments = state.segments?.filter(({ part }) => part !== 'Down') ?? [];
+  for (const segment of segments) sendHelloToAll(self, state, segment);
+  const count = heard.length + segments.length;
+  self.setTimer('hello', self.config.helloInterval, true);
+  if (count > 0) {
+    self.note('link-state.hello-sent', { node: self.id, count, interval: secondsOf(self.config.helloInterval) });
+  }
+  return state;
+}
+
+/**
+ * A Hello (10.5). A neighbour that may not know yet that we hear it is answered at once instead of after the hello
+ * interval, as routers do; the RFC leaves that open.
+ */
+export function receiveHello(self: Process, state: State, neighbour: Neighbour, heardUs: boolean): State {
+  const heard: Neighbour = { ...neighbour, heard: self.monotonic };
+  watch(self, heard);
+  const down = neighbour.phase === 'Down';
+  if (!heardUs) {
+    sendHello(self, heard);
+    if (down) self.note('link-state.hello-first', { node: self.id, neighbour: neighbour.node });
+    if (down || neighbour.phase === 'Init') return withNeighbour(state, { ...heard, phase: 'Init' });
+    self.note('link-state.one-way', { node: self.id, neighbour: neighbour.node });
+    return breakOff(self, state, heard, 'Init');
+  }
+  if (!down && neighbour.phase !== 'Init') {
+    self.note('link-state.hello', { node: self.id, neighbour: neighbour.node });
+    return withNeighbour(state, heard);
+  }
+  if (down) sendHello(self, heard);
+  return synchronize(self, state, heard);
+}
+
+export function deadExpired(self: Process, state: State, neighbour: Neighbour): State {
+  const { deadInterval } = self.config;
+  const silence = self.monotonic - (neighbour.heard ?? 0);
+  const args = { node: self.id, neighbour: neighbour.node, silence: secondsOf(silence), dead: secondsOf(deadInterval) };
+  if (silence < deadInterval) {
+    self.note('link-state.hello-missing', args);
+    self.setTimer(`dead:${neighbour.link}`, deadInterval - silence);
+    return state;
+  }
+  self.note('link-state.dead', args);
+  const after = breakOff(self, state, { ...neighbour, heard: null }, 'Down');
+  const segment = segmentOf(after, neighbour.shared?.over);
+  return segment && segment.part !== 'Waiting' ? electOn(self, after, segment) : after;
+}

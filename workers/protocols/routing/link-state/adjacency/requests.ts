@@ -1,0 +1,35 @@
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { compareInstances, headerOf } from '../lsa.ts';
+import type { Copy, Neighbour } from '../state.ts';
+
+/**
+ * An LSA that has come may be what a neighbour was to be asked for: then it is wanted no longer (RFC 2328, 13.3
+ * (1)(b)).
+ * @returns the neighbour, and those of the LSAs that it may lack
+ */
+export function withoutAnswered(
+  neighbour: Neighbour,
+  copies: readonly Copy[],
+): { readonly neighbour: Neighbour; readonly unknown: readonly Copy[] } {
+  const { exchange } = neighbour;
+  if (!exchange || exchange.requests.length === 0) return { neighbour, unknown: copies };
+  const wanted = new Map(exchange.requests.map((header) => [header.origin, header]));
+  const answered = new Set<NodeId>();
+  const unknown = copies.filter((copy) => {
+    const header = wanted.get(copy.lsa.origin);
+    const order = header ? compareInstances(headerOf(copy), header) : 1;
+    if (header && order >= 0) answered.add(header.origin);
+    return order > 0;
+  });
+  if (answered.size === 0) return { neighbour, unknown };
+  const isOpen = ({ origin }: { readonly origin: NodeId }): boolean => !answered.has(origin);
+  const asked = exchange.requests.slice(0, exchange.asked).filter(isOpen).length;
+  return {
+    neighbour: { ...neighbour, exchange: { ...exchange, requests: exchange.requests.filter(isOpen), asked } },
+    unknown,
+  };
+}
+
+export function isRequested({ exchange }: Neighbour, origin: NodeId): boolean {
+  return exchange !== null && exchange.requests.some((header) => header.origin === origin);
+}

@@ -1,0 +1,129 @@
+/** What holds for every LSA that a router takes from another one. */
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { Invariant, Look } from '../../../../core/model/invariant.ts';
+import { millisecondsOf } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { MAX_AGE, MIN_LS_ARRIVAL } from '../constants.ts';
+import { subjectOf } from '../lsa.ts';
+import { exchanges } from '../adjacency/neighbours.ts';
+import { partsOf } from '../parts.ts';
+import { stateOf } from './real-network.ts';
+import { recordOf } from '../records.ts';
+import type { Copy, Learnt, Message, State } from '../state.ts';
+
+/** The LSAs that a router receives in an LS Update. */
+function updateIn(event: TapeEvent): readonly Copy[] | null {
+  if (event.process !== 'link-state' || event.input.kind !== 'receive') return null;
+  const message = event.input.message as Message;
+  return message.kind === 'LinkStateUpdate' ? message.lsas : null;
+}
+
+/** What a router has installed at this event. */
+function installedAt(
+  event: TapeEvent,
+  look: Look,
+): { readonly node: NodeId; readonly state: State; readonly last: Learnt } | null {
+  const { node, time } = event;
+  const state = node !== null && updateIn(event) ? stateOf(look, node) : undefined;
+  // Nothing was installed where the LSA learnt last is not of this moment.
+  return state?.last && recordOf(state.database, state.last.lsa.origin)?.learnt === time
+    ? { node: node!, state, last: state.last }
+    : null;
+}
+
+/**
+ * An instance that is not newer must neither be installed nor, as a consequence, flooded on: or it goes round for ever.
+ */
+const floodedOnce: Invariant = {
+  name: 'link-state.only-newer-installed',
+  source: 'RFC 2328, sections 13 (5) and 13.1',
+  sense: 'always',
+  on: ['receive'],
+  initial: null,
+  step(value, event, look, broken) {
+    const installed = installedAt(event, look);
+    if (!installed) return value;
+    const { node, state, last } = installed;
+    for (const before of last.replaced) {
+      const now = recordOf(state.database, before.origin)?.copy;
+      // Of equal sequence numbers the higher checksum is newer, or the one that says that the LSA is gone (13.1).
+      if (!now || now.lsa.sequence > before.sequence) continue;
+      if (now.lsa.sequence === before.sequence && (now.lsa.checksum > before.checksum || now.age === MAX_AGE)) continue;
+      broken({ node, origin: before.origin, sequence: now.lsa.sequence, was: before.sequence });
+      break;
+    }
+    return value;
+  },
+};
+
+/** Or a router that says something new again and again keeps all others busy. */
+const arrivalsApart: Invariant = {
+  name: 'link-state.arrivals-apart',
+  source: 'RFC 2328, section 13 (5)(a)',
+  sense: 'always',
+  on: ['receive'],
+  initial: null,
+  step(value, event, look, broken) {
+    const installed = installedAt(event, look);
+    const stood = installed?.last.stood ?? null;
+    if (installed && stood !== null && stood < MIN_LS_ARRIVAL) {
+      broken({ node: installed.node, from: installed.last.from, apart: millisecondsOf(stood) });
+    }
+    return value;
+  },
+};
+
+/** Or an LSA whose router is gone is never forgotten. */
+const growsOlder: Invariant = {
+  name: 'link-state.grows-older',
+  source: 'RFC 2328, section 13.3 (5)',
+  sense: 'always',
+  on: ['receive'],
+  initial: null,
+  step(value, event, _look, broken) {
+    const ageless = updateIn(event)?.find(({ age }) => age < 1);
+    if (ageless) broken({ node: event.node, origin: subjectOf(ageless.lsa), age: ageless.age });
+    return value;
+  },
+};
+
+/**
+ * Or what is lost on the way is missing for good. What a neighbour asked for is not waited for: that one asks again.
+ */
+const awaitsAcknowledgement: Invariant = {
+  name: 'link-state.awaits-acknowledgement',
+  source: 'RFC 2328, section 13.3 (1)(d)',
+  sense: 'always',
+  on: ['receive', 'timer', 'link'],
+  initial: null,
+  step(value, event, look, broken) {
+    const { node, process, input, effects } = event;
+    if (process !== 'link-state' || node === null) return value;
+    for (const effect of effects) {
+      if (effect.kind !== 'send' || (input.kind === 'receive' && effect.to === input.from)) continue;
+      const message = effect.message as Message;
+      if (message.kind !== 'LinkStateUpdate' || message.group) continue;
+      const state = stateOf(look, node);
+      const neighbour =
+        state &&
+        partsOf(state)
+          .flatMap(({ neighbours }) => neighbours)
+          .find(({ link }) => link === effect.link);
+      const [first] = message.lsas;
+      // An adjacency that ends at the same moment waits for nothing any more.
+      if (
+        !first ||
+        !neighbour ||
+        !exchanges(neighbour) ||
+        neighbour.sent.lists.findLast((copies) => copies.some(({ lsa }) => lsa === first.lsa))
+      ) {
+        continue;
+      }
+      broken({ node, neighbour: neighbour.node, origin: subjectOf(first.lsa) });
+      break;
+    }
+    return value;
+  },
+};
+
+export const floodingInvariants: readonly Invariant[] = [floodedOnce, arrivalsApart, growsOlder, awaitsAcknowledgement];

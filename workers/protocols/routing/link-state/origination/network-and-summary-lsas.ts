@@ -1,0 +1,111 @@
+/**
+ * LSAs of ours besides the router-LSA: who is on a segment (RFC 2328, section 12.4.2), and what lies in another area
+ * (12.4.3).
+ */
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { sumOf } from '../checksum.ts';
+import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MIN_LS_INTERVAL } from '../constants.ts';
+import { floodInstalled, install } from '../database.ts';
+import { forgetFlushed } from '../flood.ts';
+import { advertiserOf, copyOf, createLsa, nameOf, sameLinks, sequenceText } from '../lsa.ts';
+import { overShared, type Process } from '../adjacency/neighbours.ts';
+import { eachRecord, recordOf } from '../records.ts';
+import type { Copy, LinkDescription, Lsa, OtherType, Segment, State } from '../state.ts';
+
+/** What is to be said of a node. */
+type Statement = { readonly type: OtherType; readonly links: readonly LinkDescription[] };
+
+/** The designated router names those who are fully adjacent to it, and itself. */
+function attachedTo(state: State, segment: Segment): readonly LinkDescription[] {
+  if (segment.part !== 'DR') return [];
+  const others = overShared(state, segment.link).filter(({ phase }) => phase === 'Full');
+  return others.length === 0
+    ? []
+    : [state.id, ...others.map(({ node }) => node)]
+        .sort()
+        .map((neighbour) => ({ neighbour, link: neighbour, cost: 0 }));
+}
+
+function statementsOf(state: State): ReadonlyMap<NodeId, Statement> {
+  const said = new Map<NodeId, Statement>();
+  for (const segment of state.segments ?? []) {
+    const links = attachedTo(state, segment);
+    if (links.length > 0) said.set(segment.network, { type: 'network', links });
+  }
+  for (const link of state.summaries ?? []) said.set(link.neighbour, { type: 'summary', links: [link] });
+  return said;
+}
+
+/** Those of ours that the database has and that hold. */
+function ownIn({ database, id }: State): ReadonlyMap<NodeId, Copy> {
+  const found = new Map<NodeId, Copy>();
+  eachRecord(database, (copy) => {
+    if (copy.lsa.other && copy.age < MAX_AGE && advertiserOf(copy.lsa) === id) found.set(copy.lsa.other.about, copy);
+  });
+  return found;
+}
+
+/** Whether the database has what we would say. */
+export function othersAreSaid(state: State): boolean {
+  const [statements, own] = [statementsOf(state), ownIn(state)];
+  return (
+    statements.size === own.size &&
+    [...statements].every(([about, { links }]) => sameLinks(own.get(about)?.lsa.links ?? [], links))
+  );
+}
+
+/**
+ * Makes them say what holds now, and takes back what holds no longer.
+ * @param again one that is said anew in any case: older news of ours has come back (13.4)
+ */
+export function originateOthers(self: Process, state: State, again?: Lsa): State {
+  if (!state.segments && !state.summaries && !again) return state;
+  const statements = statementsOf(state);
+  const copies: Copy[] = [];
+  for (const [about, { lsa }] of ownIn(state)) {
+    if (statements.has(about)) continue;
+    self.note(lsa.other!.type === 'network' ? 'link-state.network-flush' : 'link-state.summary-flush', {
+      node: self.id,
+      network: about,
+    });
+    copies.push(copyOf(lsa, MAX_AGE));
+  }
+  for (const [about, statement] of statements) {
+    const copy = restate(self, state, about, statement, again?.other?.about === about);
+    if (copy) copies.push(copy);
+  }
+  return copies.length === 0 ? state : forgetFlushed(floodInstalled(self, install(self, state, copies)));
+}
+
+/**
+ * A new instance where it says something new or the last one is old; null: nothing is said, or not yet (MinLSInterval).
+ */
+function restate(self: Process, state: State, about: NodeId, { type, links }: Statement, again: boolean): Copy | null {
+  const origin = nameOf(about, self.id);
+  const record = recordOf(state.database, origin);
+  if (
+    record &&
+    record.copy.age < MAX_AGE &&
+    !again &&
+    self.monotonic - record.learnt < LS_REFRESH_TIME / 2 &&
+    sameLinks(record.copy.lsa.links, links)
+  ) {
+    return null;
+  }
+  const earliest = record && !again ? record.learnt + MIN_LS_INTERVAL : 0;
+  if (earliest > self.monotonic) {
+    self.setTimer('originate', earliest - self.monotonic);
+    return null;
+  }
+  const lsa = createLsa(
+    origin,
+    record ? record.copy.lsa.sequence + 1 : INITIAL_SEQUENCE,
+    links,
+    { ...state, other: { type, about, by: self.id } },
+    sumOf(self),
+  );
+  const args = { node: self.id, network: about, sequence: sequenceText(lsa.sequence) };
+  if (type === 'network') self.note('link-state.network', { ...args, links: links.length });
+  else self.note('link-state.summary', { ...args, cost: links[0]!.cost });
+  return copyOf(lsa, 0);
+}

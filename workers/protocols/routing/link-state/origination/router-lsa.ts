@@ -1,0 +1,105 @@
+/** Our own LSAs: when they are said, and when they are withdrawn (RFC 2328, sections 12.4 and 13.4). */
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { sumOf } from '../checksum.ts';
+import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MAX_SEQUENCE, MIN_LS_INTERVAL } from '../constants.ts';
+import { floodInstalled, install } from '../database.ts';
+import { floodWidth, forgetFlushed } from '../flood.ts';
+import { copyOf, createLsa, linksMissing, sameLinks, secondsOf, sequenceText } from '../lsa.ts';
+import { describeLinks, type Process } from '../adjacency/neighbours.ts';
+import { originateOthers, othersAreSaid } from './network-and-summary-lsas.ts';
+import { recordOf } from '../records.ts';
+import type { Copy, State } from '../state.ts';
+
+/**
+ * What our LSA says has changed, or must be said again: it is originated after `delay`, or later where MinLSInterval
+ * wants it.
+ */
+export function scheduleOrigination(self: Process, state: State, delay: number): State {
+  // On a shared segment most of what happens between two others is in no LSA.
+  if (state.segments && !state.stale && isSaid(state)) return state;
+  const earliest = state.originatedAt === null ? 0 : state.originatedAt + MIN_LS_INTERVAL - self.monotonic;
+  if (delay <= 0 && earliest <= 0) {
+    self.clearTimer('originate');
+    return originate(self, state);
+  }
+  if (earliest > delay) self.note('link-state.originate-wait', { node: self.id, wait: secondsOf(earliest) });
+  self.setTimer('originate', Math.max(delay, earliest));
+  return state;
+}
+
+/** Whether our LSAs say what holds now. */
+function isSaid(state: State): boolean {
+  return (
+    sameLinks(recordOf(state.database, state.id)?.copy.lsa.links ?? [], describeLinks(state)) && othersAreSaid(state)
+  );
+}
+
+/** Makes a new instance of our router-LSA (12.4.1) if it would say something new, installs and floods it. */
+export function originate(self: Process, state: State): State {
+  return originateOthers(self, originateRouter(self, state));
+}
+
+function originateRouter(self: Process, state: State): State {
+  const links = describeLinks(state);
+  const before = recordOf(state.database, self.id)?.copy;
+  if (state.flushed.includes(self.id)) return state;
+  if (!state.stale && (before ? sameLinks(before.lsa.links, links) : links.length === 0)) return state;
+  if (state.sequence === MAX_SEQUENCE) return flushOwn(self, state, before);
+  const sequence = state.sequence === null ? INITIAL_SEQUENCE : state.sequence + 1;
+  const lsa = createLsa(self.id, sequence, links, state, sumOf(self));
+  self.setTimer('refresh', LS_REFRESH_TIME, true);
+  const next: State = { ...state, sequence, stale: false, originatedAt: self.monotonic };
+  noteOrigination(self, next, before, links.length);
+  return floodInstalled(self, install(self, next, [copyOf(lsa, 0)]));
+}
+
+function noteOrigination(self: Process, state: State, before: Copy | undefined, count: number): void {
+  const links = describeLinks(state);
+  const sequence = sequenceText(state.sequence!);
+  const args = { node: self.id, sequence, links: count, interfaces: floodWidth(state, null) };
+  const lost = before ? linksMissing(before.lsa.links, links) : [];
+  const gained = linksMissing(links, before ? before.lsa.links : []);
+  const moved = links.find((link) =>
+    before?.lsa.links.some((old) => old.link === link.link && old.designated !== link.designated),
+  );
+  const was = before ? sequenceText(before.lsa.sequence) : null;
+  if (!before) self.note('link-state.originate', args);
+  else if (lost.length > 0) {
+    self.note('link-state.originate-lost', { ...args, was, neighbour: lost[0]!.neighbour, lost: lost.length });
+  } else if (gained.length > 0) {
+    self.note('link-state.originate-gained', { ...args, was, neighbour: gained[0]!.neighbour, gained: gained.length });
+  } else if (moved?.designated) {
+    self.note('link-state.originate-designated', {
+      ...args,
+      was,
+      network: moved.neighbour,
+      designated: moved.designated,
+    });
+  } else self.note('link-state.originate-again', { ...args, was });
+}
+
+/** The sequence numbers are used up: the LSA has to leave all databases before it starts anew (12.1.6). */
+function flushOwn(self: Process, state: State, before: Copy | undefined): State {
+  if (!before) return originateRouter(self, { ...state, sequence: null });
+  self.note('link-state.flush', { node: self.id, sequence: sequenceText(MAX_SEQUENCE) });
+  return restartSequence(
+    self,
+    forgetFlushed(floodInstalled(self, install(self, { ...state, stale: true }, [copyOf(before.lsa, MAX_AGE)]))),
+  );
+}
+
+/** Once our flushed LSA is forgotten, its sequence numbers begin anew. */
+export function restartSequence(self: Process, state: State): State {
+  if (state.sequence !== MAX_SEQUENCE || !state.stale || recordOf(state.database, self.id)) return state;
+  return originate(self, { ...state, sequence: null });
+}
+
+/**
+ * An instance of our own LSA came back from before we were restarted: the next one must have a higher sequence number
+ * (13.4).
+ */
+export function outbid(self: Process, state: State, copy: Copy, from: NodeId): State {
+  if (copy.lsa.other) return originateOthers(self, install(self, state, [copy]).state, copy.lsa);
+  self.note('link-state.own-newer', { node: self.id, from, sequence: sequenceText(copy.lsa.sequence) });
+  return scheduleOrigination(self, { ...state, sequence: copy.lsa.sequence, stale: true }, self.config.originateDelay);
+}

@@ -1,0 +1,41 @@
+import type { Placement } from '../../../core/model/placement.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+
+/** Every router keeps the whole database: beyond these, a run takes more memory than a usual machine gives it. */
+const ROUTERS_MAX = 2_000;
+/**
+ * From this many routers on, what is flooded over one interface is paced as real routers do it: 33 ms is Cisco's
+ * default.
+ */
+const PACED_FROM = 200;
+const FLOOD_PACING = 33 * MILLISECOND;
+
+/** Every node is a router. */
+export const linkStatePlacement: Placement = {
+  name: 'link-state',
+  title: { en: 'Link-State', zh: '链路状态' },
+  roles: { en: 'all {count} are routers', zh: '{count} 个节点都是路由器' },
+  watch: {
+    en: 'Every router floods its links to all the others and computes its own routes.',
+    zh: '每台路由器把自己的链路泛洪给其他所有路由器，再各自算出路由。',
+  },
+  try: {
+    en: 'Cut a link, and watch the new LSAs flood through the network.',
+    zh: '切断一条链路，看新的 LSA 怎样泛洪到全网。',
+  },
+  least: 1,
+  most: ROUTERS_MAX,
+  routes: { costs: 'whole' },
+  put: ({ nodes }) => ({
+    processes: [
+      { protocol: 'link-state', nodes: 'all', config: nodes.length < PACED_FROM ? {} : { floodPacing: FLOOD_PACING } },
+    ],
+    parameters: [
+      { sets: [{ protocol: 'link-state', config: 'spfInitial' }], maximum: 60 * SECOND },
+      { sets: [{ protocol: 'link-state', config: 'databaseExchange' }] },
+    ],
+    horizon: 120 * SECOND,
+    // Slow enough to see the first LSAs on their way.
+    speed: 0.05,
+  }),
+};

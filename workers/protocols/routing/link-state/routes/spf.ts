@@ -1,0 +1,245 @@
+import type { Route, Routes } from '../../../../core/model/protocol.ts';
+import { emptyTable, tableDifferences } from '../../../../core/util/table.ts';
+import type { LinkId, NodeId } from '../../../../core/model/topology.ts';
+import { routesFrom } from '../../routes.ts';
+import { buildGraph, type Graph } from '../../shortest-path/graph.ts';
+import { shortestPaths, type ShortestPaths } from '../../shortest-path/shortest-paths.ts';
+import { MAX_AGE } from '../constants.ts';
+import { nameOf } from '../lsa.ts';
+import type { Process } from '../adjacency/neighbours.ts';
+import { eachRecord } from '../records.ts';
+import { withSummaries } from './summaries.ts';
+import type { Database, Lsa, LinkDescription, State } from '../state.ts';
+
+/**
+ * LSAs as a graph: `ids[v]` is node v, `links[e]` the link of the edge that was given as the e-th. Where that leads
+ * over a shared segment, `exits` has the link that leads from there to its end.
+ */
+export type LsaGraph = {
+  readonly lsas: readonly Lsa[];
+  readonly ids: readonly NodeId[];
+  readonly graph: Graph;
+  readonly links: readonly LinkId[];
+  readonly exits: ReadonlyMap<number, LinkId>;
+};
+
+/**
+ * The graph made last: after a flood all routers compute on the same LSAs, one after the other. Only saves time and
+ * room; the result follows from the LSAs alone.
+ */
+let lastMade: LsaGraph | null = null;
+
+function graphOf(lsas: readonly Lsa[]): LsaGraph {
+  if (lastMade && isSameList(lastMade.lsas, lsas)) return lastMade;
+  return (lastMade = makeGraph(lsas));
+}
+
+function isSameList(a: readonly Lsa[], b: readonly Lsa[]): boolean {
+  return a === b || (a.length === b.length && a.every((lsa, index) => lsa === b[index]));
+}
+
+/** The LSAs that count. */
+function lsasOf(database: Database): readonly Lsa[] {
+  const lsas: Lsa[] = [];
+  eachRecord(database, ({ lsa, age }) => {
+    if (age !== MAX_AGE) lsas.push(lsa);
+  });
+  // A list that has grown keeps room for more; its copy does not.
+  return lsas.slice();
+}
+
+/**
+ * A link counts only where both ends describe it (RFC 2328 16.1 (2)(b)). A shared segment joins each of its routers to
+ * each: from there on a way costs nothing.
+ */
+function makeGraph(lsas: readonly Lsa[]): LsaGraph {
+  const networks = new Map(lsas.flatMap((lsa) => (lsa.other ? [[lsa.origin, lsa] as const] : [])));
+  const routers = networks.size === 0 ? lsas : lsas.filter(({ other }) => !other);
+  const indexOf = new Map(routers.map((lsa, index) => [lsa.origin, index]));
+  const from: number[] = [];
+  const to: number[] = [];
+  const cost: number[] = [];
+  const links: LinkId[] = [];
+  const exits = new Map<number, LinkId>();
+  const add = (node: number, target: number, link: LinkDescription): void => {
+    from.push(node);
+    to.push(target);
+    cost.push(link.cost);
+    links.push(link.link);
+  };
+  for (const [node, lsa] of routers.entries()) {
+    for (const link of lsa.links) {
+      if (link.designated !== undefined) {
+        for (const other of reachedOver(networks, lsa.origin, link)) {
+          const target = indexOf.get(other);
+          const back =
+            target === undefined || target === node
+              ? undefined
+              : routers[target]!.links.find((one) => isSameNetwork(one, link));
+          if (!back) continue;
+          exits.set(links.length, back.link);
+          add(node, target!, link);
+        }
+        continue;
+      }
+      const target = indexOf.get(link.neighbour);
+      if (target !== undefined && target !== node && describes(routers[target]!, link.link, lsa.origin)) {
+        add(node, target, link);
+      }
+    }
+  }
+  return {
+    lsas,
+    ids: routers.map((lsa) => lsa.origin),
+    graph: buildGraph(routers.length, from, to, cost),
+    links,
+    exits,
+  };
+}
+
+function isSameNetwork(a: LinkDescription, b: LinkDescription): boolean {
+  return a.neighbour === b.neighbour && a.designated === b.designated;
+}
+
+/** Who is on a segment, as its designated router tells; nobody where that does not know the one who asks. */
+function reachedOver(
+  networks: ReadonlyMap<string, Lsa>,
+  router: NodeId,
+  { neighbour, designated }: LinkDescription,
+): readonly NodeId[] {
+  const attached = networks.get(nameOf(neighbour, designated!))?.links.map((one) => one.neighbour) ?? [];
+  return attached.includes(router) ? attached : [];
+}
+
+function describes(lsa: Lsa, link: LinkId, neighbour: NodeId): boolean {
+  for (const described of lsa.links) if (described.link === link) return described.neighbour === neighbour;
+  return false;
+}
+
+/** A router's shortest paths over these LSAs; null where it has none of its own. */
+export function treeOf(lsas: readonly Lsa[], root: NodeId): (LsaGraph & { readonly paths: ShortestPaths }) | null {
+  const found = graphOf(lsas);
+  const source = found.ids.indexOf(root);
+  return source < 0 ? null : { ...found, paths: shortestPaths(found.graph, source) };
+}
+
+/**
+ * The forwarding table that follows from a router's tree.
+ * @param like another table of that router, with which it shares what is the same
+ */
+function routesIn(tree: ReturnType<typeof treeOf>, like: Routes): Routes {
+  if (!tree) return emptyTable<Route>();
+  const { graph, paths, ids, links } = tree;
+  return routesFrom(
+    graph,
+    paths,
+    ids,
+    (edge) => ({ link: links[graph.edges[edge]!]!, node: ids[graph.targets[edge]!]! }),
+    like,
+  );
+}
+
+/** The table before the last run that changed something, computed again. */
+export function previousRoutes(state: State): Routes {
+  const { previous, id, routes } = state;
+  return routesOn(state, previous, treeOf(previous, id), routes).routes;
+}
+
+/** The ways within the area, and the forwarding table. */
+function routesOn(
+  state: State,
+  lsas: readonly Lsa[],
+  tree: ReturnType<typeof treeOf>,
+  like: Routes,
+): { readonly within?: Routes; readonly routes: Routes } {
+  if (state.area === undefined) return { routes: routesIn(tree, like) };
+  const within = routesIn(tree, state.within ?? like);
+  return { within, routes: withSummaries(state, lsas, within, like) };
+}
+
+/** Computes the shortest paths and installs the forwarding table (16.1). */
+export function runSpf(self: Process, state: State): State {
+  const { lsas } = graphOf(lsasOf(state.database));
+  const spf = { ...state.spf, due: null, runs: state.spf.runs + 1, lsas };
+  const tree = treeOf(lsas, self.id);
+  const found = routesOn(state, lsas, tree, state.routes);
+  const { routes } = found;
+  if (routes === state.routes) {
+    self.note('link-state.spf-same', { node: self.id, run: spf.runs, reached: routes.size });
+    return { ...state, ...found, spf };
+  }
+  self.installRoutes(routes);
+  noteChange(self, state, routes, spf.runs, tree);
+  return { ...state, ...found, spf, previous: state.spf.lsas };
+}
+
+/** More than any way costs. */
+const GAINED = 1e15;
+
+/**
+ * A destination lost weighs more than one gained, and that more than one that costs more or less; of several gained,
+ * the farthest.
+ */
+function weightOf(before: Route | undefined, after: Route | undefined): number {
+  if (!after) return Infinity;
+  return before ? Math.abs(after.cost - before.cost) : GAINED + after.cost;
+}
+
+type Change = {
+  readonly to: NodeId;
+  readonly before: Route | undefined;
+  readonly after: Route | undefined;
+  readonly weight: number;
+};
+
+/** Says how many routes changed, and the arithmetic of the one that changed most. */
+function noteChange(self: Process, state: State, routes: Routes, run: number, tree: ReturnType<typeof treeOf>): void {
+  let changed = 0;
+  let most: Change | null = null;
+  tableDifferences(state.routes, routes, (to, before, after) => {
+    changed++;
+    const weight = weightOf(before, after);
+    if (!most || weight > most.weight) most = { to, before, after, weight };
+  });
+  if (most) noteMost(self, most, { node: self.id, run, changed, reached: routes.size }, state.routes.size === 0, tree);
+}
+
+function noteMost(
+  self: Process,
+  { to, before, after }: Change,
+  counts: { readonly node: NodeId; readonly run: number; readonly changed: number; readonly reached: number },
+  first: boolean,
+  tree: ReturnType<typeof treeOf>,
+): void {
+  if (after && tree && !tree.ids.includes(to)) {
+    return self.note('link-state.summary-route', {
+      node: self.id,
+      to,
+      changed: counts.changed,
+      was: before?.cost ?? null,
+      distance: after.cost,
+    });
+  }
+  if (!after || !tree) return self.note('link-state.spf-lost', { ...counts, to, was: before?.cost ?? null });
+  const edge = tree.paths.parents[tree.ids.indexOf(to)]!;
+  const via = tree.ids[sourceOf(tree.graph, edge)]!;
+  const cost = tree.graph.costs[edge]!;
+  const args = { ...counts, to, via, distanceVia: after.cost - cost, cost, distance: after.cost };
+  if (first) self.note('link-state.spf-first', args);
+  else if (!before) self.note('link-state.spf-gained', args);
+  else if (after.cost > before.cost) self.note('link-state.spf-longer', { ...args, was: before.cost });
+  else if (after.cost < before.cost) self.note('link-state.spf-shorter', { ...args, was: before.cost });
+  else self.note('link-state.spf-rerouted', { ...args, hops: after.next.length });
+}
+
+/** The node that a row's edge leaves. */
+function sourceOf(graph: Graph, edge: number): number {
+  let low = 0;
+  let high = graph.size - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (graph.offsets[middle]! <= edge) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}

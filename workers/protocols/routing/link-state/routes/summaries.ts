@@ -1,0 +1,93 @@
+/**
+ * Ways into other areas: border routers tell what lies there and how far it is from them (RFC 2328, sections 12.4.3 and
+ * 16.2).
+ */
+import type { Route, Routes } from '../../../../core/model/protocol.ts';
+import { tableDifferences, tableForEach, tableFrom, tableGet } from '../../../../core/util/table.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { MAX_AGE } from '../constants.ts';
+import type { Process } from '../adjacency/neighbours.ts';
+import { eachRecord } from '../records.ts';
+import type { Lsa, State } from '../state.ts';
+
+export function isSummary({ other }: Lsa): boolean {
+  return other?.type === 'summary';
+}
+
+/** Both ways, where they are as long. */
+function joined(a: Route, b: Route): Route {
+  return {
+    cost: a.cost,
+    next: [...a.next, ...b.next.filter((hop) => !a.next.some((one) => one.link === hop.link && one.node === hop.node))],
+  };
+}
+
+function sameRoute(a: Route | undefined, b: Route): boolean {
+  return (
+    a?.cost === b.cost &&
+    a.next.length === b.next.length &&
+    a.next.every((hop, at) => hop.link === b.next[at]!.link && hop.node === b.next[at]!.node)
+  );
+}
+
+/**
+ * The forwarding table: ways within the area, and then those that border routers tell of. A border router itself
+ * believes only what the backbone says, so that nothing goes round.
+ * @param like the table before, with which it shares what is the same
+ */
+export function withSummaries(state: State, lsas: readonly Lsa[], within: Routes, like: Routes): Routes {
+  if (state.isBorder && state.area !== 0) return within;
+  const found = new Map<NodeId, Route>();
+  for (const { other, links } of lsas) {
+    if (
+      other?.type !== 'summary' ||
+      other.by === state.id ||
+      other.about === state.id ||
+      tableGet(within, other.about)
+    ) {
+      continue;
+    }
+    const way = tableGet(within, other.by);
+    if (!way) continue;
+    const route: Route = { cost: way.cost + links[0]!.cost, next: way.next };
+    const known = found.get(other.about);
+    if (!known || route.cost < known.cost) found.set(other.about, route);
+    else if (route.cost === known.cost) found.set(other.about, joined(known, route));
+  }
+  tableForEach(within, (route, to) => found.set(to, route));
+  return tableOf(found, like);
+}
+
+/** A table of these routes that shares with another one what is the same. */
+export function tableOf(routes: ReadonlyMap<NodeId, Route>, like: Routes): Routes {
+  const keys = [...routes.keys()].sort((a, b) => (a < b ? -1 : 1));
+  const values = keys.map((key) => {
+    const [before, route] = [tableGet(like, key), routes.get(key)!];
+    return before && sameRoute(before, route) ? before : route;
+  });
+  return tableFrom(keys, values, like);
+}
+
+/** A summary has changed: only the ways to what it tells of do, so no shortest paths are computed for it (16.5). */
+export function summariesChanged(self: Process, state: State): State {
+  if (!state.within) return state;
+  const lsas = state.spf.lsas.filter((lsa) => !isSummary(lsa));
+  eachRecord(state.database, ({ lsa, age }) => {
+    if (isSummary(lsa) && age < MAX_AGE) lsas.push(lsa);
+  });
+  const routes = withSummaries(state, lsas, state.within, state.routes);
+  const spf = { ...state.spf, lsas };
+  if (routes === state.routes) return { ...state, spf };
+  self.installRoutes(routes);
+  const changes: { readonly to: NodeId; readonly was: Route | undefined; readonly is: Route | undefined }[] = [];
+  tableDifferences(state.routes, routes, (to, was, is) => changes.push({ to, was, is }));
+  const { to, was, is } = changes[0]!;
+  self.note(is ? 'link-state.summary-route' : 'link-state.summary-lost', {
+    node: self.id,
+    to,
+    changed: changes.length,
+    was: was?.cost ?? null,
+    ...(is && { distance: is.cost }),
+  });
+  return { ...state, spf, routes, previous: state.spf.lsas };
+}

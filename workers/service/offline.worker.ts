@@ -1,0 +1,70 @@
+/**
+ * Keeps the built page on this machine, so that it opens without a network. The build puts it beside `index.html` as
+ * `service-worker.js` (`workers/dev/tools/offline.js`).
+ *
+ * A new build is fetched beside the old one. It takes over, and the old files go, when no page is open that may need
+ * them.
+ */
+declare const self: ServiceWorkerGlobalScope;
+
+/** Filled in by the build: its files, the page itself last, and a digest of their contents. */
+declare const NETSPLIT_BUILD: { readonly version: string; readonly files: readonly string[] };
+
+const build = NETSPLIT_BUILD;
+const { scope } = self.registration;
+/** Several folders of one host may each hold a Netsplit. */
+const prefix = `netsplit ${scope} `;
+
+self.addEventListener('install', (event) => event.waitUntil(fetchBuild()));
+self.addEventListener('activate', (event) => event.waitUntil(takeOver()));
+
+self.addEventListener('fetch', (event) => {
+  const { request } = event;
+  const { origin, pathname } = new URL(request.url);
+  const address = `${origin}${pathname}`;
+  if (request.method !== 'GET' || !address.startsWith(scope)) return;
+  const file = address.slice(scope.length).replace(/^index\.html$/, '');
+  if (file.startsWith('assets/')) event.respondWith(keptFirst(request, file));
+  else if (build.files.includes(file)) event.respondWith(networkFirst(request, file));
+});
+
+/** One file after another: whoever looks at the page meanwhile needs the network more. */
+async function fetchBuild(): Promise<void> {
+  const cache = await caches.open(prefix + build.version);
+  for (const file of build.files) {
+    // The name of an asset changes with its content; anything else may be an old copy.
+    await cache.add(new Request(scope + file, { cache: file.startsWith('assets/') ? 'default' : 'no-cache' }));
+  }
+}
+
+async function takeOver(): Promise<void> {
+  for (const name of await builds()) if (name !== prefix + build.version) await caches.delete(name);
+  await self.clients.claim();
+}
+
+/** The names of the builds that are kept, the newest first. */
+async function builds(): Promise<readonly string[]> {
+  return (await caches.keys()).filter((name) => name.startsWith(prefix)).reverse();
+}
+
+async function kept(file: string): Promise<Response | undefined> {
+  for (const name of await builds()) {
+    const found = await (await caches.open(name)).match(scope + file, { ignoreVary: true });
+    if (found) return found;
+  }
+  return undefined;
+}
+
+async function keptFirst(request: Request, file: string): Promise<Response> {
+  return (await kept(file)) ?? fetch(request);
+}
+
+async function networkFirst(request: Request, file: string): Promise<Response> {
+  try {
+    return await fetch(request, { cache: 'no-cache' });
+  } catch (error) {
+    const found = await kept(file);
+    if (found) return found;
+    throw error;
+  }
+}

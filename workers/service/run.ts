@@ -1,0 +1,258 @@
+/** One run: its scenario, and the tree of its branches, each with its tape. */
+import type {
+  BranchEdit,
+  BranchId,
+  BranchInfo,
+  Recorded,
+  Recording,
+  RecordedBranch,
+  RunFacts,
+  RunId,
+  RunInfo,
+} from './contract.ts';
+import { drawn } from '../io/scenarios/drawn.ts';
+import { InputError } from '../io/text/input-error.ts';
+import { changedProtocols, violationFindings, type Finding } from '../io/recordings/replay-report.ts';
+import { warningsOf } from '../io/scenarios/warnings.ts';
+import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
+import { edited, Tape, type Steps } from '../core/tape/tape.ts';
+import { behavioursOf } from '../core/kernel/folds.ts';
+import { compareAddresses, type Address, type AddressedIntervention } from '../core/model/intervention.ts';
+import { firstViolations } from '../core/model/invariant.ts';
+import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
+import { RECORDING_VERSION } from '../core/model/recording.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Nanoseconds } from '../core/model/time.ts';
+import { progressOf, progressUntil, type Track, untracked } from './tasks.ts';
+
+export type Branch = { info: BranchInfo; readonly tape: Tape; /** How far to compute ahead. */ wanted: Nanoseconds };
+
+export class Run {
+  readonly id: RunId;
+  readonly scenario: Scenario;
+  readonly #registry: Registry;
+  readonly #branches: Branch[];
+  /** What it was opened from, where that was a recording. */
+  readonly #recorded: Recorded | null;
+  readonly #keyframeBudget: number;
+  readonly #keyframes: KeyframeStore;
+  #edits = 0;
+
+  /**
+   * @param keyframeBudget Bytes of keyframes to keep, for all branches together.
+   * @param recording Where the run is opened from one; its branches are not made yet.
+   */
+  constructor(
+    id: RunId,
+    scenario: Scenario,
+    registry: Registry,
+    keyframeBudget: number = KEYFRAME_BUDGET,
+    recording?: Recording,
+  ) {
+    this.id = id;
+    this.scenario = scenario;
+    this.#registry = registry;
+    this.#keyframeBudget = keyframeBudget;
+    this.#keyframes = new KeyframeStore(keyframeBudget);
+    this.#recorded = recording ? recordedOf(recording, registry) : null;
+    const interventions = (recording ?? scenario).interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
+    const tape = Tape.start({ scenario, seed: scenario.seed, registry, interventions }, this.#keyframes);
+    const info: BranchInfo = { branch: 0, parent: null, forkEvent: 0, forkTime: 0, edit: null, interventions };
+    this.#branches = [{ info, tape, wanted: scenario.horizon }];
+  }
+
+  get info(): RunInfo {
+    const branches = this.#branches.map((branch) => branch.info);
+    return {
+      run: this.id,
+      branches,
+      ...this.#factsOf(this.scenario),
+      ...(this.#recorded && { recorded: this.#recorded }),
+    };
+  }
+
+  #factsOf(scenario: Scenario): RunFacts {
+    const protocols = new Set(scenario.processes.map(({ protocol }) => protocol));
+    const entries = this.#registry.filter(({ protocol }) => protocols.has(protocol.name));
+    const bugs = entries.flatMap((entry) => entry.bugs);
+    const configsOf = ({ protocol: { name } }: ProtocolEntry) =>
+      scenario.processes.filter(({ protocol }) => protocol === name).map(({ config }) => config);
+    const folds = entries.flatMap((entry) =>
+      (entry.charts ?? []).filter(
+        (fold) => !fold.concerns || configsOf(entry).some((config) => fold.concerns!(config)),
+      ),
+    );
+    const charts = folds.some(({ logs: ofLogs, activity: ofActivity, tracks }) => !ofLogs && !ofActivity && !tracks);
+    const logs = folds.some((fold) => fold.logs);
+    const activity = folds.some((fold) => fold.activity);
+    const loads = entries.some(
+      (entry) =>
+        entry.charts?.some((fold) => fold.loads) &&
+        scenario.processes.filter(({ protocol }) => protocol === entry.protocol.name).length > 1,
+    );
+    const figures = folds.some((fold) => fold.lately);
+    const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
+    const fixed = entries.some(({ view }) => view.recorded);
+    const behaviours = behavioursOf(scenario, this.#registry);
+    const warnings = warningsOf(scenario, this.#registry);
+    return {
+      scenario,
+      warnings,
+      ...(fixed && { fixed }),
+      bugs,
+      charts,
+      chartTabs,
+      figures,
+      logs,
+      activity,
+      loads,
+      behaviours,
+    };
+  }
+
+  /** Keeps no more keyframes than its part of a budget that so many runs share. */
+  shareBudget(runs: number): void {
+    this.#keyframes.limit(this.#keyframeBudget / runs);
+  }
+
+  get branches(): readonly Branch[] {
+    return this.#branches;
+  }
+
+  branch(id: BranchId): Branch | undefined {
+    return this.#branches[id];
+  }
+
+  /**
+   * Makes a branch, and computes it as far as the first event that may differ.
+   * @throws InputError where a message is changed into none of its protocol
+   */
+  *fork(parent: Branch, edit: BranchEdit, track = untracked): Steps<BranchInfo> {
+    if (edit.kind === 'draw') return this.#draw(parent, edit);
+    const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
+    const interventions = edited(parent.info.interventions, edit, id);
+    const tape = parent.tape.fork(interventions);
+    const at = edit.kind === 'add' ? edit.at : addressOf(parent.info.interventions, id);
+    const searched = edit.kind === 'remove' ? parent.tape : tape;
+    const event = yield* track(searched.eventOf(id, Infinity), () => progressUntil(searched, at.time));
+    const early = event === null && searched.nextTime !== null;
+    const { halt } = tape.head;
+    if (halt?.key === 'kernel.misfit' && !parent.tape.head.halt) throw new InputError(halt.key, halt.args);
+    const branch = this.#branches.length;
+    const info: BranchInfo = {
+      branch,
+      parent: parent.info.branch,
+      forkEvent: event ?? tape.events,
+      forkTime: at.time,
+      edit: { ...edit, id },
+      interventions,
+      ...(early && { early }),
+    };
+    this.#branches.push({ info, tape, wanted: Math.max(parent.wanted, at.time + tape.setup.scenario.horizon / 2) });
+    return info;
+  }
+
+  /** The same interventions on a changed scenario: no part of the tape is shared. @throws InputError */
+  #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>): BranchInfo {
+    const { setup } = parent.tape;
+    const scenario = drawn(setup.scenario, edit.do, this.#registry);
+    const tape = Tape.start({ ...setup, scenario }, this.#keyframes);
+    const { branch: from, interventions } = parent.info;
+    const info: BranchInfo = {
+      branch: this.#branches.length,
+      parent: from,
+      forkEvent: 0,
+      forkTime: 0,
+      edit,
+      interventions,
+      facts: this.#factsOf(scenario),
+    };
+    this.#branches.push({ info, tape, wanted: Math.max(parent.wanted, scenario.horizon) });
+    return info;
+  }
+
+  /** The id that an intervention wants, or a new one where that is taken or none is wanted. */
+  #idFor(parent: Branch, wanted: string | undefined): string {
+    const isTaken = (id: string): boolean => parent.info.interventions.some((intervention) => intervention.id === id);
+    if (wanted !== undefined && !isTaken(wanted)) return wanted;
+    let id: string;
+    do id = `i${++this.#edits}`;
+    while (isTaken(id));
+    return id;
+  }
+
+  /** The run as a file: it runs the same by itself. */
+  *record(branch: Branch, playhead: number, track: Track = untracked): Steps<Recording> {
+    const { scenario } = this;
+    const interventions = this.#branches[0]!.info.interventions;
+    const branches = this.#branches.flatMap(({ info: { parent, edit } }): RecordedBranch[] =>
+      parent === null || edit === null ? [] : [{ parent, edit }],
+    );
+    const events = Math.max(playhead + 1, Math.min(branch.tape.events, EVENTS_DIGESTED));
+    const digest = yield* track(branch.tape.digest(events), () => progressOf(branch.tape.digested, events));
+    const { behaviours } = this.#factsOf(branch.tape.setup.scenario);
+    const violations = firstViolations(branch.tape.head.world.violations);
+    return {
+      netsplit: RECORDING_VERSION,
+      scenario,
+      seed: scenario.seed,
+      interventions,
+      branches,
+      branch: branch.info.branch,
+      playhead,
+      behaviours,
+      events,
+      ...(digest !== null && { digest }),
+      violations,
+    };
+  }
+
+  /**
+   * What has become of the violations of the recording from which the run was opened. Computes its branch to the end.
+   */
+  *violationFindings(isSameTape: boolean): Steps<Finding[]> {
+    const branch = this.#recorded && this.branch(this.#recorded.branch);
+    if (!branch) return [];
+    const { tape } = branch;
+    // The recorded violation may lie beyond the horizon.
+    branch.wanted = Math.max(branch.wanted, ...(this.#recorded.violations ?? []).map(({ time }) => time));
+    yield* this.ahead(branch);
+    // A run too long to be computed ahead may still fail later.
+    if (tape.nextTime !== null && tape.nextTime <= branch.wanted) return [];
+    return violationFindings(this.#recorded.violations, tape.head.world.violations, isSameTape);
+  }
+
+  /** Computes a branch ahead, as far as it is wanted. */
+  *ahead(branch: Branch): Steps<null> {
+    for (let count = 1; branch.tape.events < EVENTS_AHEAD_MAX; count++) {
+      if (!branch.tape.advance(branch.wanted)) return null;
+      if (count % 16 === 0) yield;
+    }
+    return null;
+  }
+}
+
+function recordedOf(
+  {
+    netsplit: _version,
+    scenario: _scenario,
+    seed: _seed,
+    interventions: _interventions,
+    branches: _branches,
+    behaviours,
+    ...recorded
+  }: Recording,
+  registry: Registry,
+): Recorded {
+  return { ...recorded, changed: changedProtocols(behaviours, registry) };
+}
+
+/** So many events tell two tapes apart, and are computed again in a moment. */
+const EVENTS_DIGESTED = 50_000;
+
+/** The worker does not run ahead for ever: what lies further is computed when someone goes there. */
+const EVENTS_AHEAD_MAX = 5_000_000;
+
+function addressOf(interventions: readonly AddressedIntervention[], id: string): Address {
+  return interventions.find((intervention) => intervention.id === id)?.at ?? { time: 0, done: 0, order: 0 };
+}

@@ -1,0 +1,91 @@
+/** The open runs: begun, computed ahead of whoever looks at them, and closed. */
+import type { BranchId, Recording, RunId, RunInfo } from './contract.ts';
+import { checkMemory } from '../io/scenarios/size.ts';
+import { type Jobs, Urgency } from './jobs.ts';
+import type { Tape } from '../core/tape/tape.ts';
+import type { Registry } from '../core/model/protocol.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { type Branch, Run } from './run.ts';
+import type { Track } from './tasks.ts';
+
+export class Runs {
+  readonly #registry: Registry;
+  readonly #jobs: Jobs;
+  /** Bytes of keyframes that they keep together. */
+  readonly #keyframeBudget: number;
+  readonly #runs = new Map<RunId, Run>();
+  /** Branches being computed ahead. */
+  readonly #ahead = new Set<Branch>();
+  #opened = 0;
+
+  constructor(registry: Registry, jobs: Jobs, keyframeBudget: number) {
+    this.#registry = registry;
+    this.#jobs = jobs;
+    this.#keyframeBudget = keyframeBudget;
+  }
+
+  /** @throws InputError where the run cannot fit into memory */
+  start(scenario: Scenario, keyframeBudget = this.#keyframeBudget): RunInfo {
+    checkMemory(scenario, this.#registry, scenario.horizon);
+    const run = this.#open(scenario, keyframeBudget);
+    this.computeAhead(run, 0);
+    return run.info;
+  }
+
+  /** The same run with its branches, which get the numbers that they had. */
+  async reopen(recording: Recording, track: Track): Promise<RunInfo> {
+    const { scenario, seed, branches } = recording;
+    const run = this.#open({ ...scenario, seed }, this.#keyframeBudget, recording);
+    for (const { parent, edit } of branches) {
+      await this.#jobs.finish(Urgency.picture, run.fork(run.branch(parent)!, edit, track));
+    }
+    for (const branch of new Set([0, recording.branch])) this.computeAhead(run, branch);
+    return run.info;
+  }
+
+  #open(scenario: Scenario, keyframeBudget: number, recording?: Recording): Run {
+    const run = new Run(`run${++this.#opened}`, scenario, this.#registry, keyframeBudget, recording);
+    this.#runs.set(run.id, run);
+    this.#shareBudget();
+    return run;
+  }
+
+  /** Runs that are open side by side keep together what one of them may keep alone. */
+  #shareBudget(): void {
+    for (const run of this.#runs.values()) run.shareBudget(this.#runs.size);
+  }
+
+  find(run: RunId, branch: BranchId): { readonly run: Run; readonly branch: Branch } {
+    const found = this.#runs.get(run);
+    const inside = found?.branch(branch);
+    if (!found || !inside) throw new Error(`There is no branch ${branch} of ${run}`);
+    return { run: found, branch: inside };
+  }
+
+  /** For whoever may ask about a run that is just being closed. */
+  tape(run: RunId, branch: BranchId): Tape | undefined {
+    return this.#runs.get(run)?.branch(branch)?.tape;
+  }
+
+  /** Whatever is more urgent goes first: until that is done, the branch counts as being computed. */
+  computeAhead(run: Run, id: BranchId): void {
+    const branch = run.branch(id)!;
+    if (this.#ahead.has(branch)) return;
+    this.#ahead.add(branch);
+    const over = (): boolean => this.#ahead.delete(branch);
+    void this.#jobs.run(Urgency.background, run.ahead(branch)).done.then(over, over);
+  }
+
+  isAhead(branch: Branch): boolean {
+    return this.#ahead.has(branch);
+  }
+
+  /** @returns its tapes, which nobody reads any more */
+  close(run: RunId): readonly Tape[] {
+    const branches = this.#runs.get(run)?.branches ?? [];
+    for (const branch of branches) branch.wanted = -1;
+    this.#runs.delete(run);
+    this.#shareBudget();
+    return branches.map(({ tape }) => tape);
+  }
+}

@@ -1,0 +1,442 @@
+/** The simulator as a service: runs and their branches, for the page's worker and for Node alike. */
+import {
+  type Why,
+  CONTRACT_VERSION,
+  type Answer,
+  type Besides,
+  type BranchEdit,
+  type BranchId,
+  type BranchInfo,
+  type CaptureForm,
+  type Counterexample,
+  type Detours,
+  type Explored,
+  type ExploreRequest,
+  type FileSummary,
+  type HuntOutcome,
+  type HuntRequest,
+  type Inspection,
+  type MeasuredAt,
+  type Measures,
+  type Offer,
+  type OpenFileRequest,
+  type OpenRequest,
+  type OperationHistory,
+  type Problem,
+  type Recording,
+  type Reel,
+  type ReelPort,
+  type ReelRequest,
+  type ReelSlot,
+  type PacketDetail,
+  type PacketList,
+  type Progress,
+  type RunId,
+  type RunInfo,
+  type Simulator,
+  type TapeIndex,
+  type Task,
+  type Trial,
+} from './contract.ts';
+import { CausesReader } from '../analysis/causes/reader.ts';
+import { trialsOf } from '../analysis/causes/trials.ts';
+import { simulated } from '../io/captures/simulate/simulate.ts';
+import { decodeText } from '../io/text/decode.ts';
+import { drawn } from '../io/scenarios/drawn.ts';
+import { openFile, savedFile } from '../io/file.ts';
+import { readFilter } from '../io/scenarios/filter.ts';
+import { scenarioOf } from '../io/scenarios/graph-scenario.ts';
+import { summaryOf } from '../io/scenarios/graph-summary.ts';
+import { InputError } from '../io/text/input-error.ts';
+import { graphProtocolsOf, offersOf } from '../io/scenarios/placement.ts';
+import { readRecording } from '../io/recordings/recording.ts';
+import { scenarioFindings } from '../io/recordings/replay-report.ts';
+import { definitionAt } from '../io/recordings/revisions.ts';
+import { checkIntervention, namesOf, readScenario } from '../io/scenarios/scenario.ts';
+import { readLink, writeLink } from '../io/recordings/share.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { checkMemory } from '../io/scenarios/size.ts';
+import { detoursOf } from '../analysis/detours.ts';
+import { Follower } from './tape-follower.ts';
+import { Jobs, Urgency } from './jobs.ts';
+import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
+import { protocolsOf } from '../core/kernel/folds.ts';
+import { recordReel } from '../core/tape/event-chunk.ts';
+import { findNode } from '../core/kernel/world.ts';
+import type { AddressedIntervention } from '../core/model/intervention.ts';
+import type { Json } from '../core/util/json.ts';
+import type { Missing, Violation } from '../core/model/invariant.ts';
+import type { PacketId } from '../core/model/packet.ts';
+import type { Registry } from '../core/model/protocol.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Nanoseconds } from '../core/model/time.ts';
+import type { LinkId, NodeId } from '../core/model/topology.ts';
+import { OperationsReader } from '../analysis/operations.ts';
+import { partsOf, withoutLists } from './chunk-parts.ts';
+import { Runs } from './runs.ts';
+import { Searches } from './searches.ts';
+import { progressOf, progressUntil, Tasks } from './tasks.ts';
+import { captureOf } from '../io/packets/capture.ts';
+import { TrafficReader } from '../io/packets/reader.ts';
+
+/** User errors become answers; anything else is a fault of ours and goes up. */
+async function answered<Value>(work: () => Value | Promise<Value>): Promise<Answer<Value>> {
+  try {
+    return { ok: true, value: await work() };
+  } catch (error) {
+    if (error instanceof InputError) return { ok: false, problem: error.problem };
+    throw error;
+  }
+}
+
+/**
+ * @param registry The protocols that scenarios may name.
+ * @param builtin Scenarios that can be opened by id.
+ * @param keyframeBudget Bytes of keyframes that the open runs keep together, where its request does not say otherwise.
+ */
+export function createSimulator(
+  registry: Registry,
+  builtin: readonly Scenario[],
+  keyframeBudget = KEYFRAME_BUDGET,
+): Simulator {
+  return new Service(registry, builtin, keyframeBudget);
+}
+
+class Service implements Simulator {
+  readonly #registry: Registry;
+  readonly #builtin: readonly Scenario[];
+  readonly #jobs = new Jobs();
+  readonly #tasks = new Tasks();
+  readonly #runs: Runs;
+  /** Follow the branch whose clients' operations, or whose packets, somebody looks at. */
+  readonly #operations = new Follower((setup) => new OperationsReader(setup));
+  readonly #traffic = new Follower((setup) => new TrafficReader(setup));
+  readonly #searches: Searches;
+
+  constructor(registry: Registry, builtin: readonly Scenario[], keyframeBudget: number) {
+    this.#registry = registry;
+    this.#builtin = builtin;
+    this.#runs = new Runs(registry, this.#jobs, keyframeBudget);
+    this.#searches = new Searches({ registry, builtin, scenarioOf: (request) => this.#scenario(request) });
+  }
+
+  async hello(_version: number): Promise<{ readonly version: number }> {
+    return { version: CONTRACT_VERSION };
+  }
+
+  async open(request: OpenRequest): Promise<Answer<RunInfo>> {
+    return answered(async () => {
+      const { scenario, revision } = request;
+      const earlier =
+        typeof scenario === 'string' && revision !== undefined
+          ? await definitionAt(this.#findBuiltin(scenario), revision)
+          : null;
+      return this.#runs.start(this.#scenario({ ...request, scenario: earlier ?? scenario }), request.keyframeBudget);
+    });
+  }
+
+  /** The scenario that is asked for, with its settings. */
+  #scenario(request: OpenRequest): Scenario {
+    const named =
+      typeof request.scenario === 'string'
+        ? this.#findBuiltin(request.scenario)
+        : readScenario(request.scenario, this.#registry);
+    const scenario = request.runs
+      ? drawn(named, { kind: 'run', runs: request.runs, changes: [] }, this.#registry)
+      : named;
+    return applySettings(scenario, request, this.#registry);
+  }
+
+  #findBuiltin(id: string): Scenario {
+    const found = this.#builtin.find((scenario) => scenario.id === id);
+    if (!found) throw new InputError('scenario.unknown', { id });
+    return found;
+  }
+
+  async offers(): Promise<readonly Offer[]> {
+    return offersOf(this.#registry);
+  }
+
+  async readText(bytes: Uint8Array): Promise<Answer<string>> {
+    return answered(() => decodeText(bytes));
+  }
+
+  async summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>> {
+    return answered((): FileSummary => {
+      const opened = openFile(name, bytes, this.#registry);
+      if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(this.#registry));
+      const scenario = opened.kind === 'recording' ? opened.recording.scenario : opened.scenario;
+      return { kind: opened.kind, title: scenario.text.en.title };
+    });
+  }
+
+  async openFile(request: OpenFileRequest): Promise<Answer<RunInfo>> {
+    return answered(() => {
+      const opened = openFile(request.name, request.bytes, this.#registry);
+      if (opened.kind === 'recording') return this.#reopen(opened.recording);
+      return this.#runs.start(
+        opened.kind === 'graph' ? scenarioOf(opened.graph, request, this.#registry) : opened.scenario,
+      );
+    });
+  }
+
+  async openLink(link: string): Promise<Answer<RunInfo>> {
+    // Taken before the link is unpacked, so that a stop during that time counts.
+    const track = this.#tasks.stoppable('run');
+    return answered(async () => this.#runs.reopen(await readLink(link, this.#builtin, this.#registry), track));
+  }
+
+  async openRecording(recording: Json): Promise<Answer<RunInfo>> {
+    return answered(() => this.#reopen(readRecording(recording, this.#registry, false)));
+  }
+
+  async readRecording(recording: Json): Promise<Answer<Recording>> {
+    return answered(() => readRecording(recording, this.#registry, false));
+  }
+
+  async save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>> {
+    return answered(() => savedFile(document, this.#registry));
+  }
+
+  #reopen(recording: Recording): Promise<RunInfo> {
+    return this.#runs.reopen(recording, this.#tasks.stoppable('run'));
+  }
+
+  async reel(request: ReelRequest, slot: ReelSlot, port?: ReelPort): Promise<Reel | null> {
+    const { run, branch } = this.#runs.find(request.run, request.branch);
+    for (const other of run.branches) if (other !== branch) other.tape.rest();
+    const { tape } = branch;
+    const isFar = slot === 'current' && request.first > tape.events;
+    const steps = recordReel(tape, request);
+    const work = isFar ? this.#tasks.reported('run', steps, () => progressOf(tape.events, request.first)) : steps;
+    const recorded = this.#jobs.newest(
+      `${request.run}/reel/${slot}`,
+      slot === 'current' ? Urgency.picture : Urgency.ahead,
+      work,
+    );
+    if (isFar) this.#runs.computeAhead(run, request.branch);
+    const reel = await recorded;
+    if (!reel || !port) return reel;
+    for (const part of partsOf(reel)) port.postMessage(part);
+    port.postMessage(null);
+    return withoutLists(reel);
+  }
+
+  async locate(run: RunId, branch: BranchId, time: Nanoseconds): Promise<number> {
+    const found = this.#runs.find(run, branch);
+    const { tape } = found.branch;
+    const isFar = tape.nextTime !== null && tape.nextTime <= time;
+    const work = isFar
+      ? this.#tasks.reported('run', tape.locate(time), () => progressUntil(tape, time))
+      : tape.locate(time);
+    const located = this.#jobs.newest(`${run}/locate`, Urgency.picture, work);
+    if (isFar) this.#runs.computeAhead(found.run, branch);
+    return (await located) ?? tape.events - 1;
+  }
+
+  async interrupt(run: RunId): Promise<void> {
+    this.#jobs.callOff(`${run}/locate`);
+    this.#jobs.callOff(`${run}/reel/current`);
+  }
+
+  async progress(task: Task): Promise<Progress | null> {
+    return this.#tasks.progress(task);
+  }
+
+  async stop(task: Task): Promise<void> {
+    this.#tasks.stop(task);
+  }
+
+  async branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>> {
+    const found = this.#runs.find(run, parent);
+    if (
+      'id' in edit &&
+      edit.kind !== 'add' &&
+      !found.branch.info.interventions.some((intervention) => intervention.id === edit.id)
+    ) {
+      return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
+    }
+    const fits = await answered(() =>
+      this.#checkEdit(found.branch.tape.setup.scenario, found.branch.info.interventions, edit),
+    );
+    if (!fits.ok) return fits;
+    const track = this.#tasks.stoppable('run');
+    const made = await answered(() => this.#jobs.finish(Urgency.picture, found.run.fork(found.branch, edit, track)));
+    if (made.ok) this.#runs.computeAhead(found.run, made.value.branch);
+    return made;
+  }
+
+  /** An intervention from the page is validated like one in a file. */
+  #checkEdit(scenario: Scenario, interventions: readonly AddressedIntervention[], edit: BranchEdit): void {
+    if (protocolsOf(scenario, this.#registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
+    if (edit.kind === 'draw') {
+      const after = drawn(scenario, edit.do, this.#registry);
+      checkMemory(after, this.#registry, after.horizon);
+    } else if (edit.kind !== 'remove') {
+      checkIntervention(edit.do, namesOf(scenario, interventions, this.#registry), 'do');
+    }
+  }
+
+  async index(run: RunId, branch: BranchId): Promise<TapeIndex> {
+    const found = this.#runs.find(run, branch).branch;
+    return found.tape.index(branch, this.#runs.isAhead(found));
+  }
+
+  async computeTo(run: RunId, branch: BranchId, time: Nanoseconds): Promise<void> {
+    const found = this.#runs.find(run, branch);
+    found.branch.wanted = Math.max(found.branch.wanted, time);
+    this.#runs.computeAhead(found.run, branch);
+  }
+
+  async inspect(
+    run: RunId,
+    branch: BranchId,
+    event: number,
+    node: NodeId,
+    process: string,
+  ): Promise<Inspection | null> {
+    const { tape } = this.#runs.find(run, branch).branch;
+    const kernel = await this.#jobs.run(Urgency.answer, tape.kernelAt(event + 1)).done;
+    if (!kernel) return null;
+    const { world } = kernel;
+    const index = world.nodes[findNode(world, node)]?.processes.find(
+      (candidate) => world.processes[candidate]!.name === process,
+    );
+    const record = index === undefined ? undefined : world.processes[index]!;
+    tape.leave(world);
+    return record?.state === undefined
+      ? null
+      : { event, state: record.state, panels: record.entry.view.panels(record.state) };
+  }
+
+  async measure(run: RunId, branch: BranchId, event: number, where: MeasuredAt = 'playhead'): Promise<Measures | null> {
+    // The page may still poll a run that is being closed.
+    const tape = this.#runs.tape(run, branch);
+    if (!tape) return null;
+    const kernel = await this.#jobs.newest(`${run}/measure/${where}`, Urgency.answer, tape.kernelAt(event + 1));
+    if (!kernel) return null;
+    const { world, folds, look } = kernel;
+    tape.leave(world);
+    return {
+      branch,
+      event,
+      time: world.time,
+      metrics: folds.metricValues(world),
+      drops: world.drops,
+      ...folds.chartReading(world, look),
+    };
+  }
+
+  async detours(run: RunId, branch: BranchId, event: number, link: LinkId): Promise<Detours | null> {
+    const tape = this.#runs.tape(run, branch);
+    return tape ? this.#jobs.newest(`${run}/detours`, Urgency.answer, detoursOf(tape, event, link)) : null;
+  }
+
+  async why(run: RunId, branch: BranchId, event: number, missing: Missing | null): Promise<Why> {
+    const { tape } = this.#runs.find(run, branch).branch;
+    return this.#jobs.finish(Urgency.answer, new CausesReader(tape).why(event, missing));
+  }
+
+  async trials(run: RunId, branch: BranchId, loss: Violation, cause: number | null): Promise<readonly Trial[] | null> {
+    const tape = this.#runs.tape(run, branch);
+    return tape ? this.#jobs.newest(`${run}/trials`, Urgency.ahead, trialsOf(tape, loss, cause)) : null;
+  }
+
+  async operations(run: RunId, branch: BranchId): Promise<OperationHistory> {
+    const { tape } = this.#runs.find(run, branch).branch;
+    return this.#operations.ask(tape, (reader) => this.#jobs.finish(Urgency.answer, reader.read(tape.events)));
+  }
+
+  async packets(
+    run: RunId,
+    branch: BranchId,
+    text: string,
+    first: number,
+    fields: readonly string[] = [],
+  ): Promise<Answer<PacketList>> {
+    const { tape } = this.#runs.find(run, branch).branch;
+    const filter = await answered(() => (text.trim() === '' ? null : readFilter(text)));
+    return filter.ok
+      ? this.#traffic.ask(tape, (reader) =>
+          this.#jobs.finish(Urgency.answer, reader.list(tape.events, filter.value, first, fields)),
+        )
+      : filter;
+  }
+
+  async packet(run: RunId, branch: BranchId, packet: PacketId, event = Infinity): Promise<PacketDetail | null> {
+    const { tape } = this.#runs.find(run, branch).branch;
+    return this.#traffic.ask(
+      tape,
+      (reader) => this.#jobs.run(Urgency.answer, reader.detail(tape.events, packet, event)).done,
+    );
+  }
+
+  async simulate(run: RunId): Promise<Answer<Scenario>> {
+    return answered(() => simulated(this.#runs.find(run, 0).run.scenario, this.#registry));
+  }
+
+  async capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array | null> {
+    const { setup, events } = this.#runs.find(run, branch).branch.tape;
+    let written = 0;
+    const steps = captureOf(setup, events, form, (count) => (written = count));
+    const work = this.#tasks.stoppable('export')(steps, () => progressOf(written, events));
+    return this.#jobs.named(`${run}/`, Urgency.answer, work);
+  }
+
+  async digest(run: RunId, branch: BranchId, events?: number): Promise<string | null> {
+    const { tape, wanted } = this.#runs.find(run, branch).branch;
+    // Checks a recording while it is looked at: nobody waits for that, and the run must be able to play meanwhile.
+    if (events !== undefined) return this.#jobs.named(`${run}/`, Urgency.ahead, tape.digest(events));
+    const track = this.#tasks.stoppable('digest');
+    const last = await this.#jobs.named(
+      `${run}/`,
+      Urgency.answer,
+      track(tape.locate(wanted), () => progressUntil(tape, wanted)),
+    );
+    if (last === null) return null;
+    return this.#jobs.named(
+      `${run}/`,
+      Urgency.answer,
+      track(tape.digest(last + 1), () => progressOf(tape.digested, last + 1)),
+    );
+  }
+
+  async findings(id: RunId, isSameTape: boolean): Promise<readonly Problem[]> {
+    const { run } = this.#runs.find(id, 0);
+    const violations = await this.#jobs.newest(`${id}/findings`, Urgency.background, run.violationFindings(isSameTape));
+    return [...(violations ?? []), ...(await scenarioFindings(run.scenario, this.#builtin))];
+  }
+
+  async export(run: RunId, branch: BranchId, playhead: number, besides: Besides = {}): Promise<Recording> {
+    const found = this.#runs.find(run, branch);
+    const work = found.run.record(found.branch, playhead, this.#tasks.stoppable('digest'));
+    return { ...(await this.#jobs.finish(Urgency.answer, work)), ...besides };
+  }
+
+  async share(run: RunId, branch: BranchId, playhead: number, besides?: Besides): Promise<string | null> {
+    return writeLink(await this.export(run, branch, playhead, besides), this.#builtin);
+  }
+
+  async hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>> {
+    return answered(() => this.#searches.hunt(request, seeds));
+  }
+
+  async counterexample(request: HuntRequest, seed: number, small: boolean): Promise<Answer<Counterexample | null>> {
+    return answered(() => this.#searches.counterexample(request, seed, small));
+  }
+
+  async explore(request: ExploreRequest | null, states: number): Promise<Answer<Explored>> {
+    return answered(() => this.#searches.explore(request, states));
+  }
+
+  async exploredWay(): Promise<Counterexample | null> {
+    return this.#searches.exploredWay();
+  }
+
+  async close(run: RunId): Promise<void> {
+    this.#jobs.callOff(`${run}/`);
+    const tapes = this.#runs.close(run);
+    this.#operations.leave(tapes);
+    this.#traffic.leave(tapes);
+  }
+}

@@ -1,0 +1,28 @@
+import { expose } from 'comlink';
+import type { Alive } from './contract.ts';
+import { builtinScenarios, registry } from '../protocols/registry.ts';
+import { createSimulator } from './simulator.ts';
+
+/**
+ * A page has less to spare than a terminal: its engine lets garbage grow to four times what is kept. Much less than
+ * this costs more memory, not less: of the largest network one keyframe is three quarters of it, and without some
+ * between, replays are long.
+ */
+const KEYFRAME_BUDGET = 104 * 1024 * 1024;
+
+expose(createSimulator(registry, builtinScenarios, KEYFRAME_BUDGET));
+
+/** A browser may end a worker without a word to its page. */
+function holdLock(): void {
+  // Only pages from HTTPS or this machine have locks.
+  if (!('locks' in navigator)) return;
+  const alive: Alive = { lock: `netsplit ${crypto.randomUUID()}` };
+  const held = navigator.locks.request(alive.lock, () => {
+    postMessage(alive);
+    return new Promise(() => {});
+  });
+  // Refused, as in a sandbox: the page hears of errors only.
+  held.catch(() => {});
+}
+
+holdLock();

@@ -1,0 +1,30 @@
+import type { Tape } from '../core/tape/tape.ts';
+import type { Setup } from '../core/kernel/world.ts';
+
+/**
+ * Reads along the tape that somebody looks at. Questions are answered in turn, because they share the place up to which
+ * it has been read.
+ */
+export class Follower<Reader> {
+  readonly #readerOf: (setup: Setup) => Reader;
+  #following: { readonly tape: Tape; readonly reader: Reader; last: Promise<unknown> } | null = null;
+
+  constructor(readerOf: (setup: Setup) => Reader) {
+    this.#readerOf = readerOf;
+  }
+
+  async ask<Result>(tape: Tape, question: (reader: Reader) => Promise<Result>): Promise<Result> {
+    if (this.#following?.tape !== tape) {
+      this.#following = { tape, reader: this.#readerOf(tape.setup), last: Promise.resolve() };
+    }
+    const following = this.#following;
+    const answer = following.last.then(() => question(following.reader));
+    following.last = answer.catch(() => undefined);
+    return answer;
+  }
+
+  /** Forgets these tapes. */
+  leave(tapes: readonly Tape[]): void {
+    if (this.#following && tapes.includes(this.#following.tape)) this.#following = null;
+  }
+}

@@ -1,0 +1,64 @@
+/** How far the work has come that a person waits for, and how it is stopped. */
+import type { Progress, Task } from './contract.ts';
+import type { Steps, Tape } from '../core/tape/tape.ts';
+import type { Nanoseconds } from '../core/model/time.ts';
+
+/** Does work, and reports its progress. @returns null if it was stopped */
+export type Track = <Result>(work: Steps<Result>, progress: () => Progress) => Steps<Result | null>;
+
+/** For work that nobody watches. */
+export const untracked: Track = (work) => work;
+
+export class Tasks {
+  readonly #progress = new Map<Task, Progress>();
+  /** How often each was stopped: work ends when the count is no longer the one with which it began. */
+  readonly #stops = new Map<Task, number>();
+
+  /** Null while no such work is being done. */
+  progress(task: Task): Progress | null {
+    return this.#progress.get(task) ?? null;
+  }
+
+  stop(task: Task): void {
+    this.#stops.set(task, (this.#stops.get(task) ?? 0) + 1);
+  }
+
+  /** For all pieces of one request: the next `stop` ends them, also those that have not begun yet. */
+  stoppable(task: Task): Track {
+    const stops = this.#stops.get(task);
+    return (work, progress) => this.#track(task, work, progress, () => this.#stops.get(task) !== stops);
+  }
+
+  /** For work that ends only with its job. */
+  reported<Result>(task: Task, work: Steps<Result>, progress: () => Progress): Steps<Result | null> {
+    return this.#track(task, work, progress, () => false);
+  }
+
+  *#track<Result>(
+    task: Task,
+    work: Steps<Result>,
+    progress: () => Progress,
+    isStopped: () => boolean,
+  ): Steps<Result | null> {
+    try {
+      for (;;) {
+        const next = work.next();
+        if (next.done === true) return next.value;
+        if (isStopped()) return null;
+        this.#progress.set(task, progress());
+        yield;
+      }
+    } finally {
+      this.#progress.delete(task);
+    }
+  }
+}
+
+export function progressOf(done: number, events: number): Progress {
+  return { event: Math.max(0, done - 1), fraction: Math.min(1, done / Math.max(1, events)) };
+}
+
+/** Of a tape that is computed as far as a time. */
+export function progressUntil(tape: Tape, time: Nanoseconds): Progress {
+  return { event: Math.max(0, tape.events - 1), fraction: Math.min(1, tape.time / Math.max(1, time)) };
+}

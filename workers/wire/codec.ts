@@ -1,0 +1,91 @@
+import type { Json, JsonObject } from '../core/util/json.ts';
+import { Decoder } from './decoder.ts';
+import { Encoder } from './encoder.ts';
+import type { Field } from './field.ts';
+import type { Sender, Wire } from './wire.ts';
+import { WireError } from './wire-error.ts';
+
+/** The messages of a protocol, described once for both ways. */
+export interface Protocol<Conversation = Json> {
+  /** What a conversation begins with. */
+  readonly begin: Conversation;
+  /** Names the fields of the next message. */
+  message(wire: Wire<Conversation>): void;
+}
+
+/** What was said, and what the conversation has become by it. */
+export interface Decoded<Conversation> {
+  readonly fields: readonly Field[];
+  readonly conversation: Conversation;
+}
+
+export interface Encoded<Conversation> {
+  readonly bytes: Uint8Array;
+  readonly conversation: Conversation;
+}
+
+/** The fields of one whole message. @throws WireError that names the place where the bytes stop being one */
+export function decode<Conversation>(
+  protocol: Protocol<Conversation>,
+  bytes: Uint8Array,
+  sender: Sender,
+  conversation: Conversation = protocol.begin,
+): Decoded<Conversation> {
+  const wire = new Decoder(bytes, sender, conversation);
+  protocol.message(wire);
+  wire.finish();
+  return { fields: wire.fields, conversation: wire.conversation };
+}
+
+/** The first message of a stream, and how many bytes it takes. */
+export type First<Conversation> = Decoded<Conversation> & { readonly length: number };
+
+/**
+ * The first message of a stream; where it is not whole, how many bytes are missing at least. What comes in packets is a
+ * message each: for that there is `decode`.
+ * @throws WireError that names the place where the bytes stop being one
+ */
+export function decodeNext<Conversation>(
+  protocol: Protocol<Conversation>,
+  stream: Uint8Array,
+  sender: Sender,
+  conversation: Conversation = protocol.begin,
+): First<Conversation> | { readonly missing: number } {
+  const wire = new Decoder(stream, sender, conversation);
+  try {
+    protocol.message(wire);
+  } catch (error) {
+    if (error instanceof WireError && error.key === 'wire.short') {
+      return { missing: Math.max(1, Number(error.args['missing'])) };
+    }
+    throw error;
+  }
+  return { fields: wire.fields, conversation: wire.conversation, length: wire.position };
+}
+
+/** The same, or null where it is not whole. */
+export function decodeFirst<Conversation>(
+  protocol: Protocol<Conversation>,
+  stream: Uint8Array,
+  sender: Sender,
+  conversation: Conversation = protocol.begin,
+): First<Conversation> | null {
+  const found = decodeNext(protocol, stream, sender, conversation);
+  return 'missing' in found ? null : found;
+}
+
+/**
+ * The bytes of one message. Lengths, counts, checksums and names of numbers need not be given: they follow from the
+ * rest.
+ * @throws WireError that names a field that is missing or impossible
+ */
+export function encode<Conversation>(
+  protocol: Protocol<Conversation>,
+  values: JsonObject,
+  sender: Sender,
+  conversation: Conversation = protocol.begin,
+): Encoded<Conversation> {
+  const wire = new Encoder(values, sender, conversation);
+  protocol.message(wire);
+  return { bytes: wire.since(0), conversation: wire.conversation };
+}

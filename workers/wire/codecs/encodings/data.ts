@@ -1,0 +1,10 @@
+/** Bytes of which nobody has said what they mean. */
+import { octets } from '../../kinds/octets.ts';
+import type { Protocol } from '../../codec.ts';
+
+export const data: Protocol = {
+  begin: null,
+  message(wire) {
+    if (wire.more('data')) wire.field('data', octets);
+  },
+};

@@ -1,0 +1,26 @@
+/** The header of a datagram (RFC 768). */
+import { u16 } from '../../kinds/numbers.ts';
+import { hex } from '../../kinds/octets.ts';
+import type { Protocol } from '../../codec.ts';
+import { internetChecksum, pairsOf } from './internet-checksum.ts';
+
+/** What is summed up besides the header (addresses, protocol, length, data), and how many bytes of data there are. */
+export type BehindTransport = { readonly sum: number; readonly length: number };
+
+const HEAD_BYTES = 8;
+
+export const udp: Protocol<BehindTransport> = {
+  begin: { sum: 0, length: 0 },
+  message(wire) {
+    const start = wire.position;
+    wire.field('srcport', u16);
+    wire.field('dstport', u16);
+    wire.follows('length', u16, () => (HEAD_BYTES + wire.conversation.length) % 0x10000);
+    const settle = wire.computed('checksum', hex(2), '0x0000');
+    settle(() => {
+      const sum = internetChecksum(pairsOf(wire.since(start).subarray(0, 6)) + wire.conversation.sum);
+      // Zero says that nobody has summed up.
+      return sum === '0x0000' ? '0xffff' : sum;
+    });
+  },
+};

@@ -1,0 +1,175 @@
+/**
+ * ZooKeeper between servers: the packets of a leader and its learners (`QuorumPacket` in zookeeper.jute), and votes
+ * (`FastLeaderElection.buildMsg`).
+ */
+import { boolean, i32 } from '../../kinds/numbers.ts';
+import { hex, octets } from '../../kinds/octets.ts';
+import { bytesOf } from '../../kinds/utf8.ts';
+import type { Protocol } from '../../codec.ts';
+import { acl, buffer, longText, requests, vector, type KeeperWire } from './zookeeper.ts';
+import { errors, operations } from './zookeeper-names.ts';
+
+const packets = {
+  1: 'REQUEST',
+  2: 'PROPOSAL',
+  3: 'ACK',
+  4: 'COMMIT',
+  5: 'PING',
+  6: 'REVALIDATE',
+  7: 'SYNC',
+  8: 'INFORM',
+  10: 'NEWLEADER',
+  11: 'FOLLOWERINFO',
+  12: 'UPTODATE',
+  13: 'DIFF',
+  14: 'TRUNC',
+  15: 'SNAP',
+  16: 'OBSERVERINFO',
+  17: 'LEADERINFO',
+  18: 'ACKEPOCH',
+} as const;
+
+const session = (wire: KeeperWire): void => void wire.field('sessionId', hex(8));
+
+/** What a transaction does, by its type (`CreateTxn` and the like). */
+const changes: { readonly [type: number]: (wire: KeeperWire) => void } = {
+  [-10]: (wire) => void wire.field('timeOut', i32),
+  [-1]: (wire) => void wire.field('err', i32, errors),
+  1(wire) {
+    wire.field('path', buffer);
+    wire.field('data', buffer);
+    acl(wire);
+    wire.field('ephemeral', boolean);
+    wire.field('parentCVersion', i32);
+  },
+  2: (wire) => void wire.field('path', buffer),
+  5(wire) {
+    wire.field('path', buffer);
+    wire.field('data', buffer);
+    wire.field('version', i32);
+  },
+  14: (wire) =>
+    vector(wire, 'txns', () =>
+      wire.group('txn', () => {
+        const type = wire.field('type', i32, operations);
+        wire.sized(null, i32, () => changes[type]?.(wire));
+      }),
+    ),
+};
+
+function transaction(wire: KeeperWire): void {
+  session(wire);
+  wire.field('cxid', i32);
+  wire.field('txnZxid', longText);
+  wire.field('time', longText);
+  const type = wire.field('txnType', i32, operations);
+  changes[type]?.(wire);
+}
+
+function learnerInfo(wire: KeeperWire): void {
+  wire.field('serverid', longText);
+  wire.field('protocolVersion', i32);
+  wire.field('configVersion', longText);
+}
+
+/** What a packet has as its data, by its type; the others have none. */
+const contents: { readonly [type: number]: (wire: KeeperWire) => void } = {
+  1(wire) {
+    session(wire);
+    wire.field('cxid', i32);
+    const type = wire.field('requestType', i32, operations);
+    if (type === -10) wire.field('timeOut', i32);
+    else requests[type]?.(wire);
+  },
+  2: transaction,
+  5: (wire) =>
+    wire.list('sessions', () =>
+      wire.repeat('session', () =>
+        wire.group('session', () => {
+          session(wire);
+          wire.field('timeOut', i32);
+        }),
+      ),
+    ),
+  6(wire) {
+    session(wire);
+    // The leader answers with one byte.
+    if (wire.sender === 'client') wire.field('timeOut', i32);
+    else wire.field('valid', boolean);
+  },
+  7(wire) {
+    session(wire);
+    wire.field('cxid', i32);
+  },
+  8: transaction,
+  11: learnerInfo,
+  16: learnerInfo,
+  17: (wire) => void wire.field('protocolVersion', i32),
+  18: (wire) => void wire.field('epoch', i32),
+};
+
+/**
+ * The whole tree follows the packet (`DataTree.serialize`): sessions, access lists, nodes from the root on, and a word
+ * that ends it.
+ */
+function snapshot(wire: KeeperWire): void {
+  vector(wire, 'sessions', () =>
+    wire.group('session', () => {
+      session(wire);
+      wire.field('timeOut', i32);
+    }),
+  );
+  vector(wire, 'acls', () =>
+    wire.group('entry', () => {
+      wire.field('number', longText);
+      acl(wire);
+    }),
+  );
+  const end = [0, 0, 0, 1, 0x2f, 0, 0, 0, 10];
+  wire.list('nodes', () => {
+    while (wire.writing ? wire.more('node') : end.some((byte, at) => wire.peek(at) !== byte)) {
+      wire.group('node', () => {
+        wire.field('path', buffer);
+        wire.field('data', buffer);
+        wire.field('acl', longText);
+        for (const name of ['czxid', 'mzxid', 'ctime', 'mtime']) wire.field(name, longText);
+        for (const name of ['version', 'cversion', 'aversion']) wire.field(name, i32);
+        wire.field('ephemeralOwner', hex(8));
+        wire.field('pzxid', longText);
+      });
+    }
+  });
+  wire.literal(...end, ...bytesOf('BenWasHere'));
+}
+
+function packet(wire: KeeperWire): void {
+  const type = wire.field('type', i32, packets);
+  wire.field('zxid', longText);
+  const content = contents[type];
+  // A leader's own PING asks, and has nothing to say.
+  if (content && !(type === 5 && wire.sender === 'server')) wire.sized(null, i32, () => content(wire));
+  else wire.literal(0xff, 0xff, 0xff, 0xff);
+  // Nobody says who he is.
+  wire.literal(0xff, 0xff, 0xff, 0xff);
+  if (type === 15) snapshot(wire);
+}
+
+const standings = { 0: 'LOOKING', 1: 'FOLLOWING', 2: 'LEADING', 3: 'OBSERVING' } as const;
+
+function vote(wire: KeeperWire): void {
+  wire.sized('len', i32, () => {
+    wire.field('state', i32, standings);
+    for (const name of ['leader', 'zxid', 'electionEpoch', 'peerEpoch']) wire.field(name, longText);
+    wire.field('version', i32);
+    wire.sized('configLen', i32, () => void wire.field('config', octets));
+  });
+}
+
+export const zookeeperQuorum: Protocol<{ readonly asked: { readonly [xid: string]: number } }> = {
+  begin: { asked: {} },
+  message: packet,
+};
+export const zookeeperElection: Protocol<{ readonly asked: { readonly [xid: string]: number } }> = {
+  begin: { asked: {} },
+  message: vote,
+};

@@ -1,0 +1,117 @@
+/** The tables of HPACK (RFC 7541): headers that a number stands for. */
+import { bytesOfOctets, type Octets } from '../../kinds/octets.ts';
+
+export type Header = readonly [name: Octets, value: Octets];
+
+/** What one side has said, newest first, and how many bytes of it may be kept. */
+export type HeaderTable = { readonly headers: readonly Header[]; readonly maximum: number };
+
+/** SETTINGS_HEADER_TABLE_SIZE is 4,096 where nobody says otherwise (RFC 9113, section 6.5.2). */
+export const emptyTable: HeaderTable = { headers: [], maximum: 4096 };
+
+/** Appendix A. */
+const fixed: readonly Header[] = `:authority
+:method GET
+:method POST
+:path /
+:path /index.html
+:scheme http
+:scheme https
+:status 200
+:status 204
+:status 206
+:status 304
+:status 400
+:status 404
+:status 500
+accept-charset
+accept-encoding gzip, deflate
+accept-language
+accept-ranges
+accept
+access-control-allow-origin
+age
+allow
+authorization
+cache-control
+content-disposition
+content-encoding
+content-language
+content-length
+content-location
+content-range
+content-type
+cookie
+date
+etag
+expect
+expires
+from
+host
+if-match
+if-modified-since
+if-none-match
+if-range
+if-unmodified-since
+last-modified
+link
+location
+max-forwards
+proxy-authenticate
+proxy-authorization
+range
+referer
+refresh
+retry-after
+server
+set-cookie
+strict-transport-security
+transfer-encoding
+user-agent
+vary
+via
+www-authenticate`
+  .split('\n')
+  .map((line) => {
+    const [name = '', ...value] = line.split(' ');
+    return [name, value.join(' ')] as const;
+  });
+
+/** Numbers up to this one never change. */
+export const FIXED = fixed.length;
+
+const bytesIn = (text: Octets): number => bytesOfOctets(text)?.length ?? 0;
+
+/** Section 4.1. */
+const sizeOf = ([name, value]: Header): number => bytesIn(name) + bytesIn(value) + 32;
+
+/** The header of a number, counted from 1: first the fixed ones, then the newest. */
+export function headerAt({ headers }: HeaderTable, index: number): Header | undefined {
+  return index <= fixed.length ? fixed[index - 1] : headers[index - fixed.length - 1];
+}
+
+/** Drops the oldest until the rest fits (sections 4.3 and 4.4). */
+export function resized(headers: readonly Header[], maximum: number): HeaderTable {
+  let size = 0;
+  const kept = headers.findIndex((header) => (size += sizeOf(header)) > maximum);
+  return { headers: kept < 0 ? headers : headers.slice(0, kept), maximum };
+}
+
+export function withHeader({ headers, maximum }: HeaderTable, header: Header): HeaderTable {
+  return resized([header, ...headers], maximum);
+}
+
+const same = (one: Octets, other: Octets): boolean =>
+  one === other || (typeof one !== 'string' && typeof other !== 'string' && one.hex === other.hex);
+
+/** The number of a header, and else that of one with the same name; 0 is none. */
+export function indexOf(
+  { headers }: HeaderTable,
+  [name, value]: Header,
+): { readonly index: number; readonly whole: boolean } {
+  const all = [...fixed, ...headers];
+  const whole = all.findIndex((header) => same(header[0], name) && same(header[1], value));
+  return whole >= 0
+    ? { index: whole + 1, whole: true }
+    : { index: all.findIndex((header) => same(header[0], name)) + 1, whole: false };
+}
