@@ -20,7 +20,9 @@ type Snapshot = {
 };
 
 function snapshotsOf(release: string): readonly Snapshot[] {
-  return JSON.parse(readFileSync(new URL(`../src/run/persistence/fixtures/storage-${release}.json`, import.meta.url), 'utf8'));
+  return JSON.parse(
+    readFileSync(new URL(`../src/run/persistence/fixtures/storage-${release}.json`, import.meta.url), 'utf8'),
+  );
 }
 
 /** Fills the storage from a file of the same origin that runs no script. */

@@ -5,22 +5,22 @@ import { OpenFile } from '../dialogs/open/OpenFile.tsx';
 import type { SimulatorClient } from '../run/worker/client.ts';
 import { ScenarioScreen, Sorry } from './shell/ScenarioScreen.tsx';
 import { useSource } from './routing/useSource.ts';
-import { WaysContext } from './routing/navigation.ts';
+import { NavigationContext } from './routing/navigation.ts';
 
 /** Which screen the address names. The worker is one a page, whatever is open in it. */
 export function App({ client }: { readonly client: SimulatorClient }): ReactNode {
   const text = useText();
-  const { source, isMissing, number, ...ways } = useSource(client.simulator);
+  const { source, isMissing, number, ...navigation } = useSource(client.simulator);
   return (
-    <OpenFile simulator={client.simulator} open={ways.open}>
-      <WaysContext value={ways}>
+    <OpenFile simulator={client.simulator} open={navigation.open}>
+      <NavigationContext value={navigation}>
         {source === undefined ? (
           <main className="sorry" data-idle="false" aria-busy="true" aria-label={text('app.opening')} />
         ) : null}
         {isMissing ? <Sorry sentence={text('app.file-missing')} /> : null}
         {source === null && !isMissing ? <Gallery simulator={client.simulator} /> : null}
         {source ? <ScenarioScreen key={number} client={client} source={source} /> : null}
-      </WaysContext>
+      </NavigationContext>
     </OpenFile>
   );
 }

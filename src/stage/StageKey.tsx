@@ -7,7 +7,7 @@ import { Glyph } from '../base/protocols/Glyph.tsx';
 import { part } from '../base/ui/lazy-component.tsx';
 import { glyphOf, marksOf, messageName, seenOf, viewOf } from '../base/protocols/appearance.ts';
 import type { MessageGlyph, MessageMarks } from '../../workers/core/model/presentation/appearance.ts';
-import type { Reel } from '../../workers/service/contract.ts';
+import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Session } from '../run/state/types.ts';
 import { carriedOf } from './paint/glyphs.ts';
 import type { KeyLine } from './lanes/LaneKey.tsx';
@@ -20,9 +20,9 @@ const LaneKey = part(
   (module) => module.LaneKey,
 );
 
-const HearsayKey = part(
+const GossipKey = part(
   () => import('./overlays/gossip/GossipKey.tsx'),
-  (module) => module.HearsayKey,
+  (module) => module.GossipKey,
 );
 
 const SearchKey = part(
@@ -130,7 +130,7 @@ export function StageKey({
       ) : null}
       {hears ? (
         <Suspense fallback={null}>
-          <HearsayKey />
+          <GossipKey />
         </Suspense>
       ) : null}
     </div>
@@ -188,27 +188,27 @@ type Seen = {
 
 const nothing: Seen = { kinds: new Set(), empty: new Set(), replies: new Set(), refused: new Set(), news: false };
 
-/** Follows the reels: a kind that never occurs needs no line. */
+/** Follows the chunks: a kind that never occurs needs no line. */
 function useSeen(session: Session): Seen {
   const [seen, setSeen] = useState(nothing);
   useEffect(() => {
-    let last: Reel | null = null;
+    let last: EventChunk | null = null;
     let met = nothing;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const look = (): void => {
       timer = undefined;
-      const reel = session.player.reel();
-      if (!reel || reel === last) return;
-      last = reel;
+      const chunk = session.player.chunk();
+      if (!chunk || chunk === last) return;
+      last = chunk;
       const before = met;
-      met = withReel(before, reel);
-      // Not by a function of what is seen: React would keep it, and the reel with it, until this is drawn again.
+      met = withChunk(before, chunk);
+      // Not by a function of what is seen: React would keep it, and the chunk with it, until this is drawn again.
       if (met !== before) setSeen(met);
     };
     look();
-    // There is much in the reel of a large network: it is looked through beside the drawing, not while that waits.
+    // There is much in the chunk of a large network: it is looked through beside the drawing, not while that waits.
     const stop = session.player.onFrame(() => {
-      if (session.player.reel() !== last) timer ??= setTimeout(look);
+      if (session.player.chunk() !== last) timer ??= setTimeout(look);
     });
     return () => {
       stop();
@@ -218,13 +218,13 @@ function useSeen(session: Session): Seen {
   return seen;
 }
 
-function withReel(before: Seen, reel: Reel): Seen {
+function withChunk(before: Seen, chunk: EventChunk): Seen {
   const kinds = new Set(before.kinds);
   const empty = new Set(before.empty);
   const replies = new Set(before.replies);
   const refused = new Set(before.refused);
   let { news } = before;
-  const meet = (message: Reel['opening']['flights'][number]['message'], process: string): void => {
+  const meet = (message: EventChunk['opening']['flights'][number]['message'], process: string): void => {
     const kind = `${seenOf(message, process).process} ${messageName(message, process)}`;
     const isEmpty = marksOf(message, process).small === true && !glyphOf(message, process).hollow;
     (isEmpty ? empty : kinds).add(kind);
@@ -232,8 +232,8 @@ function withReel(before: Seen, reel: Reel): Seen {
     if (glyphOf(message, process).hollow) replies.add(kind);
     if (marksOf(message, process).refused) refused.add(messageName(message, process));
   };
-  for (const { message, process } of reel.opening.flights) meet(message, process);
-  for (const { process, effects } of reel.events) {
+  for (const { message, process } of chunk.opening.flights) meet(message, process);
+  for (const { process, effects } of chunk.events) {
     for (const effect of effects) if (effect.kind === 'send' && process !== null) meet(effect.message, process);
   }
   return kinds.size === before.kinds.size &&

@@ -1,10 +1,10 @@
 import { zoomIdentity, type ZoomTransform } from 'd3';
-import type { Reel } from '../../workers/service/contract.ts';
+import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
 import type { LinkSpec } from '../../workers/core/model/topology.ts';
 import type { Search } from '../../workers/core/model/presentation/view.ts';
-import { bringProblems } from '../base/i18n/text.ts';
-import { bring, insist } from '../base/util/lazy-import.ts';
+import { loadRemainingTexts } from '../base/i18n/text.ts';
+import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';
 import type { Camera } from './paint/camera.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX } from './layout/detail.ts';
@@ -36,7 +36,7 @@ export type ArrangementParts = {
   readonly layers: Layers;
   readonly camera: () => Camera;
   readonly frame: () => Frame | null;
-  readonly reel: () => Reel | null;
+  readonly chunk: () => EventChunk | null;
   readonly scenario: () => Scenario;
   /** Draws the first `count` marks of a scene. */
   readonly join: (scene: Scene, count: number) => void;
@@ -63,7 +63,7 @@ export class Arrangement {
   private placed: ZoomTransform = zoomIdentity;
   private drawSearch: ((search: Search | null) => SearchView | null) | null = null;
   private readonly parts: ArrangementParts;
-  private reel: Reel | null = null;
+  private chunk: EventChunk | null = null;
   private topology = -1;
   private set = '';
   private processes: Scenario['processes'] = [];
@@ -107,7 +107,7 @@ export class Arrangement {
     if (!isOther) return;
     this.known = new Map();
     this.set = '';
-    this.reel = null;
+    this.chunk = null;
   }
 
   /**
@@ -118,14 +118,14 @@ export class Arrangement {
     const found = searchIn(frame);
     if (found && this.drawSearch === null) {
       this.drawSearch = () => null;
-      void insist(async () => (await Promise.all([import('./overlays/search/kit.ts'), bringProblems()]))[0]).then(
-        ({ mountSearch }) => {
-          this.drawSearch = mountSearch(this.parts.layers);
-          const now = this.parts.frame();
-          if (now) this.follow(now);
-          this.parts.redraw();
-        },
-      );
+      void importWithRetry(
+        async () => (await Promise.all([import('./overlays/search/kit.ts'), loadRemainingTexts()]))[0],
+      ).then(({ mountSearch }) => {
+        this.drawSearch = mountSearch(this.parts.layers);
+        const now = this.parts.frame();
+        if (now) this.follow(now);
+        this.parts.redraw();
+      });
     }
     const began = this.search === null;
     this.search = this.drawSearch?.(found) ?? null;
@@ -134,11 +134,11 @@ export class Arrangement {
     if (this.parts.camera().fitted) this.fit();
   }
 
-  /** Topologies are numbered within a reel only. */
+  /** Topologies are numbered within a chunk only. */
   private isSame(frame: Frame): boolean {
-    const reel = this.parts.reel();
-    if (reel === this.reel && frame.topology === this.topology) return true;
-    this.reel = reel;
+    const chunk = this.parts.chunk();
+    if (chunk === this.chunk && frame.topology === this.topology) return true;
+    this.chunk = chunk;
     this.topology = frame.topology;
     const set = `${frame.nodes.map(({ spec }) => `${spec.id}\t${spec.label}`).join('\n')}\n\n${frame.links.map((link) => link.spec.id).join('\n')}`;
     if (set === this.set) return true;
@@ -152,7 +152,7 @@ export class Arrangement {
     const links = frame.links.map((link) => link.spec);
     const unplaced = nodes.filter((node) => !sheet.positions.has(node.id)).length;
     this.stops.layout();
-    this.known = kindsOf(frame.nodes, this.known, this.parts.reel(), this.parts.scenario());
+    this.known = kindsOf(frame.nodes, this.known, this.parts.chunk(), this.parts.scenario());
     if (this.awaitsKit()) return;
     if ((!sheet.moved || !sheet.lanes) && this.layLanes(links)) {
       sheet.restore();
@@ -200,7 +200,7 @@ export class Arrangement {
     this.stops.layout = () => {
       stopped = true;
     };
-    void insist(() => import('./lanes/kit.ts')).then((kit) => {
+    void importWithRetry(() => import('./lanes/kit.ts')).then((kit) => {
       this.kit = kit;
       const frame = this.parts.frame();
       if (!stopped && frame) this.rebuild(frame);
@@ -217,7 +217,7 @@ export class Arrangement {
         this.known,
         links,
         this.size,
-        this.kit.rowsIn(this.parts.frame(), this.parts.reel()),
+        this.kit.rowsIn(this.parts.frame(), this.parts.chunk()),
       ) ?? null;
     sheet.lanes = plan;
     this.tellWords();
@@ -275,7 +275,7 @@ export class Arrangement {
       stop();
     };
     // Where it cannot be had, the network is drawn without land under it.
-    void bring(() => import('./paint/land.ts')).then(
+    void lazyImport(() => import('./paint/land.ts')).then(
       ({ drawLand }) => {
         if (!stopped) stop = drawLand(places, (path) => layers.land.setAttribute('d', path));
       },
@@ -288,7 +288,7 @@ export class Arrangement {
     const { nodes = [] } = this.parts.frame() ?? {};
     const changed = nodes.filter((node, at) => node !== this.outlined[at]);
     this.outlined = nodes;
-    return giveKinds(this.scene, changed, this.known, this.parts.reel());
+    return giveKinds(this.scene, changed, this.known, this.parts.chunk());
   }
 
   /**

@@ -1,6 +1,6 @@
 import type { Frame, Session, SessionState } from '../run/state/types.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
-import { bringProblems, translate } from '../base/i18n/text.ts';
+import { loadRemainingTexts, translate } from '../base/i18n/text.ts';
 import { Arrangement } from './arrangement.ts';
 import type { StageContext } from './input/context.ts';
 import type { StageDescription } from './scene/description.ts';
@@ -11,7 +11,7 @@ import { contextOf } from './input/make-context.ts';
 import type { StageMenu } from './input/menu.ts';
 import type { News } from './scene/version-spread.ts';
 import { painterOf } from './paint/painter.ts';
-import { Picture } from './picture.ts';
+import { StagePicture } from './picture.ts';
 import { sheetOf } from './layout/positions.ts';
 import type { Scene } from './scene/scene.ts';
 import { mountViewport, type Viewport } from './paint/viewport.ts';
@@ -47,7 +47,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   const sheet = sheetOf(session);
   const layers = buildLayers(root);
   const redraw = (): void => painter.redraw();
-  const picture = new Picture({
+  const picture = new StagePicture({
     root,
     layers,
     heal: (group) => context.heal(group.key),
@@ -64,7 +64,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     redraw,
     camera: () => viewport.camera,
     frame: () => player.frame(),
-    reel: () => player.reel(),
+    chunk: () => player.chunk(),
     scenario: () => store.getState().info.scenario,
     join: (scene, count) => picture.join(scene, count),
     complete: () => focus.enterAt(entranceOf(arrangement.scene, player.frame(), focus.entrance)),
@@ -140,23 +140,23 @@ function entranceOf(scene: Scene, frame: Frame | null, before: NodeId | null): N
 }
 
 /** Whoever lays a hand on the network may cut it: what that needs is there before it is seen. */
-function loadAhead({ root, session: { store }, closed }: StageContext, picture: Picture): void {
-  const loadHands = (): void => {
+function loadAhead({ root, session: { store }, closed }: StageContext, picture: StagePicture): void {
+  const loadTools = (): void => {
     picture.loadCuts();
     // Only ahead of time: whoever needs it asks for it.
     for (const ahead of [
       import('./input/tools.ts'),
       import('./input/name-field.ts'),
       import('../base/ui/MenuList.tsx'),
-      bringProblems(),
+      loadRemainingTexts(),
     ]) {
       ahead.catch(() => {});
     }
   };
   const once = { once: true, signal: closed };
-  for (const sign of ['pointerenter', 'focusin']) root.addEventListener(sign, loadHands, once);
+  for (const sign of ['pointerenter', 'focusin']) root.addEventListener(sign, loadTools, once);
   // On a sheet the first thing that anybody does is to draw.
-  if (store.getState().info.scenario.runs) loadHands();
+  if (store.getState().info.scenario.runs) loadTools();
   root.addEventListener('pointerdown', () => picture.loadCuts(), once);
 }
 

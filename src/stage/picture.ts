@@ -4,7 +4,7 @@ import type { PacketId } from '../../workers/core/model/packet.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
 import type { View } from '../../workers/core/model/presentation/view.ts';
 import { currentLanguage, translate } from '../base/i18n/text.ts';
-import { insist } from '../base/util/lazy-import.ts';
+import { importWithRetry } from '../base/util/lazy-import.ts';
 import { packetName } from './scene/packet-name.ts';
 import type { Arrangement } from './arrangement.ts';
 import { watchColours } from './paint/colours.ts';
@@ -19,11 +19,11 @@ import { cornerOf, coveredBy, type Layers, type Size } from './paint/layers.ts';
 import { LateLayer } from './paint/lazy-layer.ts';
 import { letterer } from './paint/lettering.ts';
 import { mountLift } from './paint/lift.ts';
-import { LinkLooks } from './scene/link-appearance.ts';
+import { LinkAppearances } from './scene/link-appearance.ts';
 import { mountLinks } from './paint/links.ts';
-import { Looks } from './scene/appearance.ts';
+import { Appearance } from './scene/appearance.ts';
 import { News } from './scene/version-spread.ts';
-import { NodeLooks } from './scene/node-appearance.ts';
+import { NodeAppearances } from './scene/node-appearance.ts';
 import { mountNodes } from './paint/nodes.ts';
 import { mountOverlay } from './paint/overlay.ts';
 import { mountPackets } from './paint/packets.ts';
@@ -44,9 +44,9 @@ export type PictureParts = {
 };
 
 /** Draws all layers of a stage for one frame: only what differs from what was drawn before is written. */
-export class Picture {
+export class StagePicture {
   readonly news = new News();
-  readonly looks = new Looks();
+  readonly appearance = new Appearance();
   readonly nodes;
   readonly links;
   readonly packets;
@@ -64,9 +64,9 @@ export class Picture {
   private readonly parts: PictureParts;
   private readonly quorums;
   private readonly lifts;
-  private readonly nodeLooks = new NodeLooks(this.looks, this.news);
-  private readonly linkLooks = new LinkLooks(this.looks);
-  private readonly letter = letterer(this.looks);
+  private readonly nodeAppearances = new NodeAppearances(this.appearance, this.news);
+  private readonly linkAppearances = new LinkAppearances(this.appearance);
+  private readonly letter = letterer(this.appearance);
   private readonly findCulprits = culpritFinder();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly describe;
@@ -97,7 +97,7 @@ export class Picture {
     );
     this.hearsay = new LateLayer(
       ({ hearsay }) => hearsay !== undefined,
-      async () => (await import('./overlays/gossip/gossip.ts')).mountHearsay(layers.links),
+      async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links),
       parts.redraw,
     );
     this.links = mountLinks(layers.links);
@@ -146,7 +146,7 @@ export class Picture {
     const { scene, lanes, search } = arrangement;
     const culprits = this.findCulprits(frame, state);
     lanes?.update(frame, scene);
-    this.looks.update(frame, {
+    this.appearance.update(frame, {
       selection: state.selection,
       hover: state.hover,
       focus: focus.shown,
@@ -156,7 +156,7 @@ export class Picture {
       search,
       outlineChanged: this.reducedMotion.matches,
     });
-    if (this.looks.apart && !this.cuts) {
+    if (this.appearance.apart && !this.cuts) {
       this.loadCuts();
       return;
     }
@@ -174,9 +174,9 @@ export class Picture {
     this.describe(
       {
         spreads: this.news.spreading,
-        root: this.looks.root,
+        root: this.appearance.root,
         empty: frame.nodes.length === 0,
-        cluster: this.looks.islands !== null,
+        cluster: this.appearance.islands !== null,
         searches: search !== null,
         hears: this.hearsay.wanted,
       },
@@ -191,7 +191,7 @@ export class Picture {
   loadCuts(): void {
     if (this.loading) return;
     this.loading = true;
-    void insist(() => import('./paint/cut-layers.ts')).then(({ mountCuts }) => {
+    void importWithRetry(() => import('./paint/cut-layers.ts')).then(({ mountCuts }) => {
       this.cuts = mountCuts(this.parts.layers.links);
       this.parts.redraw();
     });
@@ -210,7 +210,7 @@ export class Picture {
       lookedAt,
       changed,
       epoch,
-    } = this.looks;
+    } = this.appearance;
     const from = [
       frame.links,
       frame.panels,
@@ -242,11 +242,11 @@ export class Picture {
 
   private drawMarks(frame: Frame, state: SessionState, arrangement: Arrangement): void {
     const { scene, version, size, lanes, search } = arrangement;
-    const { cuts, looks, opening } = this;
-    const splits = cuts?.find(frame, state, scene, version, looks, size) ?? unsplit;
+    const { cuts, appearance, opening } = this;
+    const splits = cuts?.find(frame, state, scene, version, appearance, size) ?? unsplit;
     // What is drawn of cuts is also taken away by the first frame without any.
-    const isApart = looks.apart || this.wasApart;
-    this.wasApart = looks.apart;
+    const isApart = appearance.apart || this.wasApart;
+    this.wasApart = appearance.apart;
     this.splits = splits;
     const covered = [...coveredBy(size, scene.detail), cornerOf(this.key, size), ...(lanes?.covered(scene) ?? [])];
     const pills = cuts?.pillsOf(frame, state, scene, splits, size, covered) ?? [];
@@ -261,7 +261,8 @@ export class Picture {
     const touched = this.touched(frame, arrangement);
     this.nodes.draw(
       scene,
-      (node) => this.nodeLooks.of(node, lettering.words.get(node.spec.id) ?? null, lettering.places.get(node.spec.id)),
+      (node) =>
+        this.nodeAppearances.of(node, lettering.words.get(node.spec.id) ?? null, lettering.places.get(node.spec.id)),
       frame.playhead.time,
       lettering.words.keys(),
       touched.nodes,
@@ -272,7 +273,7 @@ export class Picture {
     this.quorums.draw(scene, frame);
     this.links.draw(
       scene,
-      (link) => this.linkLooks.of(link, (id) => !splits.inSheet.has(id) && opening.delete(id)),
+      (link) => this.linkAppearances.of(link, (id) => !splits.inSheet.has(id) && opening.delete(id)),
       splits.inSheet,
       touched.links,
       until,
@@ -293,13 +294,13 @@ export class Picture {
     const onCrack = this.over.drawPills(pills, lettering.obstacles);
     cuts?.drawIslands(
       this.over.islands,
-      cuts.notesOf(looks.islands, splits, scene, size, onCrack, this.key),
+      cuts.notesOf(appearance.islands, splits, scene, size, onCrack, this.key),
       scene.detail !== 'full',
     );
   }
 
   private readonly viewOf = (node: NodeId, process: string): View | undefined =>
-    this.looks.nodeAt(node)?.processes.find((each) => each.process === process)?.view;
+    this.appearance.nodeAt(node)?.processes.find((each) => each.process === process)?.view;
 
   /** One packet at most is a real button: the one that is held, focused, pointed at or selected, in this order. */
   private drawPacketButton(frame: Frame, { hover, selection }: SessionState, scene: Scene, focus: Focus): void {

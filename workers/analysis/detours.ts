@@ -54,8 +54,8 @@ function carried(
 export function* detoursOf(tape: Tape, event: number, link: LinkId): Steps<Detours | null> {
   const kernel = yield* tape.kernelAt(event + 1);
   if (!kernel) return null;
-  const { world, folds, look } = kernel;
-  const streams = folds.chartReading(world, look).streams ?? [];
+  const { world, folds, worldView } = kernel;
+  const streams = folds.chartReading(world, worldView).streams ?? [];
   tape.leave(world);
   if (streams.length === 0) return null;
   const whole = yield* restOf(tape, world, null);

@@ -6,7 +6,7 @@ import { InputError } from '../io/text/input-error.ts';
 import { bench } from './commands/bench.ts';
 import { check } from './commands/check.ts';
 import type { CheckOptions } from './commands/check.ts';
-import { alone, type Crew } from './commands/worker-pool.ts';
+import { alone, type WorkerPool } from './commands/worker-pool.ts';
 import { decode } from './commands/decode.ts';
 import type { DecodeOptions } from './commands/decode.ts';
 import { explore, STATES_USUAL, type ExploreOptions } from './commands/explore.ts';
@@ -21,7 +21,7 @@ import type { RunOptions } from './commands/run.ts';
 import { serve, USUAL_PORT } from './commands/serve.ts';
 import type { ServeOptions } from './commands/serve.ts';
 import { faultKinds } from '../core/model/fault.ts';
-import { protocols } from '../wire/codecs.ts';
+import { codecs } from '../wire/codecs.ts';
 import { CommandError, oneLine } from './system/terminal.ts';
 import type { Terminal } from './system/terminal.ts';
 
@@ -59,14 +59,14 @@ export const examples: { readonly [command: string]: readonly string[] } = {
 type Adding = {
   readonly command: (usage: string, says: string) => Command;
   readonly terminal: Terminal;
-  readonly crew: () => Crew;
+  readonly workerPool: () => WorkerPool;
   readonly finished: (status: number) => void;
 };
 
 /** The commands. What one of them returns, the exit status, goes to `finished`. */
 export function program(
   terminal: Terminal,
-  crew: () => Crew = alone,
+  workerPool: () => WorkerPool = alone,
   finished: (status: number) => void = () => undefined,
 ): Command {
   const root = new Command('netsplit')
@@ -82,7 +82,7 @@ export function program(
       ? made.addHelpText('after', `\nExamples:\n${lines.map((line) => `  netsplit ${line}\n`).join('')}`)
       : made;
   };
-  for (const add of [addRunning, addChecking, addTools]) add({ command, terminal, crew, finished });
+  for (const add of [addRunning, addChecking, addTools]) add({ command, terminal, workerPool, finished });
   return root;
 }
 
@@ -135,7 +135,7 @@ function addRunning({ command, terminal, finished }: Adding): void {
     .action(async (graph: string, options: RoutesOptions) => finished(await routes(graph, options, terminal)));
 }
 
-function addChecking({ command, terminal, crew, finished }: Adding): void {
+function addChecking({ command, terminal, workerPool, finished }: Adding): void {
   command('hunt [scenario]', 'tries many seeds with random faults, on all cores')
     .option('--seeds <range>', 'the seeds to try', '1..100')
     .option('--faults <kinds>', `which may happen: ${faultKinds.join(', ')} (default: all but disk-lost)`)
@@ -151,7 +151,7 @@ function addChecking({ command, terminal, crew, finished }: Adding): void {
     .option('--out <file>', 'write the recording of the first failure')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string | undefined, options: HuntOptions) =>
-      finished(await hunt(scenario, options, terminal, crew)),
+      finished(await hunt(scenario, options, terminal, workerPool)),
     );
   command(
     'explore <scenario>',
@@ -188,7 +188,7 @@ function addChecking({ command, terminal, crew, finished }: Adding): void {
 function addTools({ command, terminal, finished }: Adding): void {
   command(
     'decode <protocol> <bytes>',
-    `prints the fields of messages and the bytes in which each stands. PROTOCOL is one of ${[...protocols.keys()].join(', ')}; BYTES is hexadecimal, or a file with a line a message in the order of the conversation, > or < and then the bytes`,
+    `prints the fields of messages and the bytes in which each stands. PROTOCOL is one of ${[...codecs.keys()].join(', ')}; BYTES is hexadecimal, or a file with a line a message in the order of the conversation, > or < and then the bytes`,
   )
     .option('--again', 'encode the fields again; exit status 1 if other bytes come out')
     .option('--json', 'print one JSON document')
@@ -218,11 +218,15 @@ function sentenceOf(error: unknown): string | null {
  * @param crew who does the work of a hunt
  * @returns the exit status: 0 fine, 1 an invariant was violated or a check failed, 2 bad input, 130 interrupted
  */
-export async function netsplit(args: readonly string[], terminal: Terminal, crew: () => Crew = alone): Promise<number> {
+export async function netsplit(
+  args: readonly string[],
+  terminal: Terminal,
+  workerPool: () => WorkerPool = alone,
+): Promise<number> {
   let status = 0;
   try {
     if (args.length === 0) throw new CommandError('a command is expected; `netsplit --help` names them');
-    await program(terminal, crew, (result) => (status = result)).parseAsync(args, { from: 'user' });
+    await program(terminal, workerPool, (result) => (status = result)).parseAsync(args, { from: 'user' });
     return status;
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return 0;

@@ -175,7 +175,7 @@ const isCompared = (process: string | null): boolean => process !== 'tcp';
 /** What the page is told of a run. Random draws are keyed by names: it takes those of the original scenario. */
 function observed(scenario: Scenario, original: Scenario): Json[] {
   const kernel = new Kernel(setupOf(scenario, registry));
-  const { world, folds, look } = kernel;
+  const { world, folds, worldView } = kernel;
   const keyed = new Kernel(setupOf(original, registry)).world;
   for (const kind of ['nodes', 'links', 'processes'] as const) {
     for (const [at, record] of world[kind].entries()) Object.assign(record, { words: keyed[kind][at]!.words });
@@ -199,7 +199,7 @@ function observed(scenario: Scenario, original: Scenario): Json[] {
       losses,
       metrics: folds.metricValues(world),
       panels,
-      ...folds.chartReading(world, look),
+      ...folds.chartReading(world, worldView),
     });
   }
   return seen;

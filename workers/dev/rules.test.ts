@@ -44,7 +44,7 @@ describe('layers', () => {
   });
 
   test.each([
-    ['src/run/session/a.ts', "import type { Reel } from '../../../workers/service/contract.ts'"],
+    ['src/run/session/a.ts', "import type { EventChunk } from '../../../workers/service/contract.ts'"],
     ['src/base/i18n/a.ts', "import { text } from '../../../workers/protocols/routing/link-state/text.zh.ts'"],
     ['src/run/session/a.ts', "import Simulator from '../../../workers/service/simulator.worker.ts?worker'"],
     ['workers/core/tape/digest.ts', "import { sha256 } from '@noble/hashes/sha2.js'"],

@@ -29,7 +29,7 @@ async function faultOf(open: () => Scenario | Promise<Scenario>): Promise<unknow
     });
     kernel.detail = { views: true, states: false };
     while (kernel.world.event < EVENTS && kernel.step());
-    kernel.folds.chartReading(kernel.world, kernel.look);
+    kernel.folds.chartReading(kernel.world, kernel.worldView);
     return kernel.halt?.key === 'kernel.fault' ? kernel.halt : null;
   } catch (error) {
     return error instanceof InputError ? null : error;

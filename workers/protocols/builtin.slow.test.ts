@@ -106,9 +106,9 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
       ),
     );
     eventsOf(kernel, time);
-    expect(kernel.look.nodes).toEqual([]);
+    expect(kernel.worldView.nodes).toEqual([]);
     expect(() => [
-      kernel.folds.chartReading(kernel.world, kernel.look),
+      kernel.folds.chartReading(kernel.world, kernel.worldView),
       kernel.folds.metricValues(kernel.world),
     ]).not.toThrow();
   });

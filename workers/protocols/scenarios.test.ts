@@ -84,7 +84,7 @@ test('NSFNET has 14 nodes and 21 links, the ARPANET of 1969 four and four at 50 
 test('in Abilene, Denver–Kansas City is cut: Denver becomes the long way round for Indianapolis, and the probes come through again', () => {
   const cut = named('routing-abilene').opening.time + 200 * MILLISECOND;
   const done = run(named('routing-abilene'), cut + 20 * SECOND, [at(cut, { kind: 'cut', link: 'DNVR-KSCY' })]);
-  const routes = done.kernel.look.routes('IPLS');
+  const routes = done.kernel.worldView.routes('IPLS');
   const cost = (to: string): number | undefined => tableGet(routes, to)?.cost;
   // By hand: IPLS–KSCY 548, KSCY–HSTN 902, HSTN–LOSA 1893, LOSA–SNVA 366, SNVA–DNVR 1295, SNVA–STTL 861.
   expect([cost('LOSA'), cost('SNVA'), cost('DNVR'), cost('STTL')]).toEqual([3343, 3709, 5004, 4570]);
@@ -97,7 +97,7 @@ test('in Abilene, Denver–Kansas City is cut: Denver becomes the long way round
 });
 
 test('in the grid most destinations have two next hops', () => {
-  const routes = run(named('routing-grid'), SECOND).kernel.look.routes('r11');
+  const routes = run(named('routing-grid'), SECOND).kernel.worldView.routes('r11');
   const doubled = tableKeys(routes).filter((to) => tableGet(routes, to)!.next.length === 2);
   expect(doubled).toEqual(['r22', 'r23', 'r24', 'r32', 'r33', 'r34', 'r42', 'r43', 'r44']);
 });

@@ -84,7 +84,7 @@ test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))(
         // Whatever state that has led to can be shown.
         for (const { protocol, view } of entriesOf(scenario)) {
           for (const node of nodesOf(scenario)) {
-            const state = kernel.look.state(node, protocol.name);
+            const state = kernel.worldView.state(node, protocol.name);
             if (state !== undefined) view.panels(state);
           }
         }

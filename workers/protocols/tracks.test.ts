@@ -23,7 +23,7 @@ function told(id: string, until: Nanoseconds, interventions?: readonly Addressed
   });
   const events: TapeEvent[] = [];
   while (kernel.nextTime !== null && kernel.nextTime <= until) events.push(kernel.step()!);
-  const { tracks = [] } = kernel.folds.chartReading(kernel.world, kernel.look);
+  const { tracks = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
   const track = (wanted: string): Track => tracks.find((each) => each.id === wanted)!;
   return {
     events,

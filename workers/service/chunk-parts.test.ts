@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { LinkFrame, Reel } from './contract.ts';
+import type { LinkFrame, EventChunk } from './contract.ts';
 import type { View } from '../core/model/presentation/view.ts';
 import { partsOf, withoutLists } from './chunk-parts.ts';
 
@@ -12,7 +12,7 @@ function linkFrame(index: number): LinkFrame {
   };
 }
 
-function reelOf(links: number, knows: number): Reel {
+function chunkOf(links: number, knows: number): EventChunk {
   const view = (badge: string): View => ({
     glyph: 'router',
     badge,
@@ -46,18 +46,19 @@ function reelOf(links: number, knows: number): Reel {
   };
 }
 
-describe('a reel in parts', () => {
+describe('a chunk in parts', () => {
   test('has all its items, in their order, and what is left of it has none', () => {
-    const reel = reelOf(3_000, 500);
-    const parts = partsOf(reel);
-    expect(parts.flatMap((part) => part.links)).toEqual(reel.opening.links);
-    expect(parts.flatMap((part) => part.events)).toEqual(reel.events);
-    expect(parts.flatMap((part) => part.panels)).toEqual(reel.panels);
-    expect(withoutLists(reel)).toEqual({ ...reel, opening: { ...reel.opening, links: [] }, events: [], panels: [] });
+    const chunk = chunkOf(3_000, 500);
+    const parts = partsOf(chunk);
+    expect(parts.flatMap((part) => part.links)).toEqual(chunk.opening.links);
+    expect(parts.flatMap((part) => part.events)).toEqual(chunk.events);
+    expect(parts.flatMap((part) => part.panels)).toEqual(chunk.panels);
+    expect(withoutLists(chunk)).toEqual({ ...chunk, opening: { ...chunk.opening, links: [] }, events: [], panels: [] });
   });
 
   test('is in more parts the more there is in it, however few its items', () => {
-    const events = (knows: number): number => partsOf(reelOf(0, knows)).filter((part) => part.events.length > 0).length;
+    const events = (knows: number): number =>
+      partsOf(chunkOf(0, knows)).filter((part) => part.events.length > 0).length;
     expect(events(1)).toBe(1);
     expect(events(500)).toBeGreaterThan(3);
   });

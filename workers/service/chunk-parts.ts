@@ -1,13 +1,13 @@
-/** Splits a reel into several messages: the page is blocked while it deserializes one. */
-import type { Reel, ReelPart } from './contract.ts';
+/** Splits a chunk into several messages: the page is blocked while it deserializes one. */
+import type { EventChunk, ChunkPart } from './contract.ts';
 
 /** Values in one part: read in a few milliseconds. */
 const PART_VALUES = 40_000;
 
-const empty: ReelPart = { nodes: [], links: [], flights: [], events: [], panels: [] };
+const empty: ChunkPart = { nodes: [], links: [], flights: [], events: [], panels: [] };
 
-/** The lists of a reel, in order, in parts of about one size. */
-export function partsOf({ opening: { nodes, links, flights }, events, panels }: Reel): ReelPart[] {
+/** The lists of a chunk, in order, in parts of about one size. */
+export function partsOf({ opening: { nodes, links, flights }, events, panels }: EventChunk): ChunkPart[] {
   return [
     ...portions(nodes).map((portion) => ({ ...empty, nodes: portion })),
     ...portions(links).map((portion) => ({ ...empty, links: portion })),
@@ -17,9 +17,9 @@ export function partsOf({ opening: { nodes, links, flights }, events, panels }: 
   ];
 }
 
-/** What is left of a reel without what its parts hold. */
-export function withoutLists(reel: Reel): Reel {
-  return { ...reel, opening: { ...reel.opening, nodes: [], links: [], flights: [] }, events: [], panels: [] };
+/** What is left of a chunk without what its parts hold. */
+export function withoutLists(chunk: EventChunk): EventChunk {
+  return { ...chunk, opening: { ...chunk.opening, nodes: [], links: [], flights: [] }, events: [], panels: [] };
 }
 
 function portions<Item>(items: readonly Item[]): Item[][] {

@@ -4,7 +4,7 @@ import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/c
 import type { OperationHistory } from '../core/contract/operations.ts';
 import type { CaptureForm, PacketDetail, PacketList } from '../core/contract/packets.ts';
 import type { Progress, Task } from '../core/contract/progress.ts';
-import type { Besides, Recording } from '../core/contract/recording.ts';
+import type { RecordingExtras, Recording } from '../core/contract/recording.ts';
 import type { BranchEdit, BranchId } from '../core/contract/branch.ts';
 import type { Answer, BranchInfo, Problem, RunId, RunInfo } from '../core/contract/run.ts';
 import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest } from '../core/contract/search.ts';
@@ -13,10 +13,10 @@ import type {
   Inspection,
   MeasuredAt,
   Measures,
-  Reel,
-  ReelPort,
-  ReelRequest,
-  ReelSlot,
+  EventChunk,
+  ChunkPort,
+  ChunkRequest,
+  ChunkSlot,
   TapeIndex,
 } from '../core/contract/tape.ts';
 import type { Trial, Why } from '../core/contract/why.ts';
@@ -38,7 +38,7 @@ export const CONTRACT_VERSION = 1;
 export type Alive = { readonly lock: string };
 
 /**
- * The worker's service. Long work runs in slices of about 10 ms, the newest reel first; a request that is no longer
+ * The worker's service. Long work runs in slices of about 10 ms, the newest chunk first; a request that is no longer
  * wanted is dropped by `cancel`. User errors come back as answers, never as exceptions.
  */
 export interface Simulator {
@@ -53,16 +53,16 @@ export interface Simulator {
   openFile(request: OpenFileRequest): Promise<Answer<RunInfo>>;
   /**
    * `null` when it was cancelled by a newer request of the same `slot`, or lies beyond the end. With a `port`, the
-   * lists come through it in parts, then null, and are empty in the answer: a large reel in one message would hold the
+   * lists come through it in parts, then null, and are empty in the answer: a large chunk in one message would hold the
    * page.
    */
-  reel(request: ReelRequest, slot: ReelSlot, port?: ReelPort): Promise<Reel | null>;
+  chunk(request: ChunkRequest, slot: ChunkSlot, port?: ChunkPort): Promise<EventChunk | null>;
   /**
    * The last event at or before this time (−1: none), computing the tape so far if need be. Called off by a newer
    * `locate` of the same run, or by `interrupt`, it answers with the last event computed so far.
    */
   locate(run: RunId, branch: BranchId, time: Nanoseconds): Promise<number>;
-  /** Calls off `locate` and the `current` reel of a run. */
+  /** Calls off `locate` and the `current` chunk of a run. */
   interrupt(run: RunId): Promise<void>;
   /** Null while no such work is being done, or where it cannot say how far it has come. */
   progress(task: Task): Promise<Progress | null>;
@@ -128,11 +128,11 @@ export interface Simulator {
   /**
    * The run with all its branches, as it is looked at: `branch` at `playhead`. `besides` is what only the page knows.
    */
-  export(run: RunId, branch: BranchId, playhead: number, besides?: Besides): Promise<Recording>;
+  export(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<Recording>;
   /**
    * The same as a link: the part of an address from `#` on. Null where it would be too long; then a file is the way.
    */
-  share(run: RunId, branch: BranchId, playhead: number, besides?: Besides): Promise<string | null>;
+  share(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<string | null>;
   /** Opens what such a link holds. */
   openLink(link: string): Promise<Answer<RunInfo>>;
   /** A scenario or a recording as a file; or why that file could not be opened again. */

@@ -19,7 +19,7 @@ async function opened(): Promise<{ simulator: Simulator; run: RunInfo['run'] }> 
   const simulator = createSimulator(chatterRegistry, [scenario]);
   return { simulator, run: valueOf(await simulator.open({ scenario: scenario.id })).run };
 }
-const reelRequest = (run: string, first: number, branch = 0) => ({ run, branch, first, length: 20, watch: 'a' });
+const chunkRequest = (run: string, first: number, branch = 0) => ({ run, branch, first, length: 20, watch: 'a' });
 
 describe('opening', () => {
   test('answers the handshake with its version', async () => {
@@ -58,9 +58,9 @@ describe('opening', () => {
 describe('measuring', () => {
   test('up to an event is the same whenever it is asked, and up to none is nothing', async () => {
     const { simulator, run } = await opened();
-    const reel = await simulator.reel(reelRequest(run, 10), 'current');
+    const chunk = await simulator.chunk(chunkRequest(run, 10), 'current');
     const early = await simulator.measure(run, 0, 10);
-    expect(early).toMatchObject({ branch: 0, event: 10, time: reel!.events[0]!.time });
+    expect(early).toMatchObject({ branch: 0, event: 10, time: chunk!.events[0]!.time });
     const late = await simulator.measure(run, 0, 60);
     expect(late!.time).toBeGreaterThan(early!.time);
     expect(await simulator.measure(run, 0, 10)).toEqual(early);
@@ -82,19 +82,19 @@ describe('measuring', () => {
 });
 
 describe('reading', () => {
-  test('a reel', async () => {
+  test('a chunk', async () => {
     const { simulator, run } = await opened();
-    const reel = await simulator.reel(reelRequest(run, 10), 'current');
-    expect(reel).toMatchObject({ run, branch: 0, watch: 'a', opening: { event: 9 } });
-    expect(reel!.events.map((event) => event.event)).toEqual(Array.from({ length: 20 }, (_, index) => index + 10));
+    const chunk = await simulator.chunk(chunkRequest(run, 10), 'current');
+    expect(chunk).toMatchObject({ run, branch: 0, watch: 'a', opening: { event: 9 } });
+    expect(chunk!.events.map((event) => event.event)).toEqual(Array.from({ length: 20 }, (_, index) => index + 10));
   });
 
   test('a newer request for the same slot calls the older off', async () => {
     const { simulator, run } = await opened();
     const [older, other, newer] = await Promise.all([
-      simulator.reel(reelRequest(run, 50), 'current'),
-      simulator.reel(reelRequest(run, 60), 'ahead'),
-      simulator.reel(reelRequest(run, 70), 'current'),
+      simulator.chunk(chunkRequest(run, 50), 'current'),
+      simulator.chunk(chunkRequest(run, 60), 'ahead'),
+      simulator.chunk(chunkRequest(run, 70), 'current'),
     ]);
     expect([older, other?.opening.event, newer?.opening.event]).toEqual([null, 59, 69]);
   });
@@ -102,9 +102,9 @@ describe('reading', () => {
   test('the event at a time, and the state of a process after it', async () => {
     const { simulator, run } = await opened();
     const event = await simulator.locate(run, 0, at.time);
-    const reel = await simulator.reel(reelRequest(run, event), 'current');
-    expect(reel!.events[0]!.time).toBeLessThanOrEqual(at.time);
-    expect(reel!.events[1]!.time).toBeGreaterThan(at.time);
+    const chunk = await simulator.chunk(chunkRequest(run, event), 'current');
+    expect(chunk!.events[0]!.time).toBeLessThanOrEqual(at.time);
+    expect(chunk!.events[1]!.time).toBeGreaterThan(at.time);
     expect(await simulator.inspect(run, 0, event, 'a', 'chatter')).toMatchObject({
       event,
       state: { lives: 1 },
@@ -131,7 +131,7 @@ describe('a long computation', () => {
   test('says how far it has got, and can be ended there', async () => {
     const { simulator, run } = await opened();
     const sought = simulator.locate(run, 0, week);
-    await simulator.reel(reelRequest(run, 500), 'current');
+    await simulator.chunk(chunkRequest(run, 500), 'current');
     const index = await simulator.index(run, 0);
     expect(index).toMatchObject({ computing: true, ended: false });
     expect(index.events).toBeGreaterThanOrEqual(500);
@@ -169,7 +169,7 @@ describe('branching', () => {
     expect(await simulator.digest(run, 1, info.forkEvent + 1)).not.toBe(
       await simulator.digest(run, 0, info.forkEvent + 1),
     );
-    expect((await simulator.reel(reelRequest(run, info.forkEvent, 1), 'current'))!.events[0]).toMatchObject({
+    expect((await simulator.chunk(chunkRequest(run, info.forkEvent, 1), 'current'))!.events[0]).toMatchObject({
       time: at.time,
       input: { kind: 'intervention' },
     });
@@ -216,7 +216,7 @@ describe('branching', () => {
 
   test('a run that was closed is not there any more', async () => {
     const { simulator, run } = await opened();
-    const reading = simulator.reel(reelRequest(run, 0), 'current');
+    const reading = simulator.chunk(chunkRequest(run, 0), 'current');
     await simulator.close(run);
     expect(await reading).toBeNull();
     await expect(simulator.index(run, 0)).rejects.toThrow(run);

@@ -3,7 +3,7 @@ import {
   type Why,
   CONTRACT_VERSION,
   type Answer,
-  type Besides,
+  type RecordingExtras,
   type BranchEdit,
   type BranchId,
   type BranchInfo,
@@ -24,10 +24,10 @@ import {
   type OperationHistory,
   type Problem,
   type Recording,
-  type Reel,
-  type ReelPort,
-  type ReelRequest,
-  type ReelSlot,
+  type EventChunk,
+  type ChunkPort,
+  type ChunkRequest,
+  type ChunkSlot,
   type PacketDetail,
   type PacketList,
   type Progress,
@@ -61,7 +61,7 @@ import { Follower } from './tape-follower.ts';
 import { Jobs, Urgency } from './jobs.ts';
 import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
 import { protocolsOf } from '../core/kernel/folds.ts';
-import { recordReel } from '../core/tape/event-chunk.ts';
+import { recordChunk } from '../core/tape/event-chunk.ts';
 import { findNode } from '../core/kernel/world.ts';
 import type { AddressedIntervention } from '../core/model/intervention.ts';
 import type { Json } from '../core/util/json.ts';
@@ -202,24 +202,24 @@ class Service implements Simulator {
     return this.#runs.reopen(recording, this.#tasks.stoppable('run'));
   }
 
-  async reel(request: ReelRequest, slot: ReelSlot, port?: ReelPort): Promise<Reel | null> {
+  async chunk(request: ChunkRequest, slot: ChunkSlot, port?: ChunkPort): Promise<EventChunk | null> {
     const { run, branch } = this.#runs.find(request.run, request.branch);
     for (const other of run.branches) if (other !== branch) other.tape.rest();
     const { tape } = branch;
     const isFar = slot === 'current' && request.first > tape.events;
-    const steps = recordReel(tape, request);
+    const steps = recordChunk(tape, request);
     const work = isFar ? this.#tasks.reported('run', steps, () => progressOf(tape.events, request.first)) : steps;
     const recorded = this.#jobs.newest(
-      `${request.run}/reel/${slot}`,
+      `${request.run}/chunk/${slot}`,
       slot === 'current' ? Urgency.picture : Urgency.ahead,
       work,
     );
     if (isFar) this.#runs.computeAhead(run, request.branch);
-    const reel = await recorded;
-    if (!reel || !port) return reel;
-    for (const part of partsOf(reel)) port.postMessage(part);
+    const chunk = await recorded;
+    if (!chunk || !port) return chunk;
+    for (const part of partsOf(chunk)) port.postMessage(part);
     port.postMessage(null);
-    return withoutLists(reel);
+    return withoutLists(chunk);
   }
 
   async locate(run: RunId, branch: BranchId, time: Nanoseconds): Promise<number> {
@@ -236,7 +236,7 @@ class Service implements Simulator {
 
   async interrupt(run: RunId): Promise<void> {
     this.#jobs.callOff(`${run}/locate`);
-    this.#jobs.callOff(`${run}/reel/current`);
+    this.#jobs.callOff(`${run}/chunk/current`);
   }
 
   async progress(task: Task): Promise<Progress | null> {
@@ -315,7 +315,7 @@ class Service implements Simulator {
     if (!tape) return null;
     const kernel = await this.#jobs.newest(`${run}/measure/${where}`, Urgency.answer, tape.kernelAt(event + 1));
     if (!kernel) return null;
-    const { world, folds, look } = kernel;
+    const { world, folds, worldView } = kernel;
     tape.leave(world);
     return {
       branch,
@@ -323,7 +323,7 @@ class Service implements Simulator {
       time: world.time,
       metrics: folds.metricValues(world),
       drops: world.drops,
-      ...folds.chartReading(world, look),
+      ...folds.chartReading(world, worldView),
     };
   }
 
@@ -407,14 +407,14 @@ class Service implements Simulator {
     return [...(violations ?? []), ...(await scenarioFindings(run.scenario, this.#builtin))];
   }
 
-  async export(run: RunId, branch: BranchId, playhead: number, besides: Besides = {}): Promise<Recording> {
+  async export(run: RunId, branch: BranchId, playhead: number, extras: RecordingExtras = {}): Promise<Recording> {
     const found = this.#runs.find(run, branch);
     const work = found.run.record(found.branch, playhead, this.#tasks.stoppable('digest'));
-    return { ...(await this.#jobs.finish(Urgency.answer, work)), ...besides };
+    return { ...(await this.#jobs.finish(Urgency.answer, work)), ...extras };
   }
 
-  async share(run: RunId, branch: BranchId, playhead: number, besides?: Besides): Promise<string | null> {
-    return writeLink(await this.export(run, branch, playhead, besides), this.#builtin);
+  async share(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<string | null> {
+    return writeLink(await this.export(run, branch, playhead, extras), this.#builtin);
   }
 
   async hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>> {

@@ -6,7 +6,7 @@ import type { Sender, Wire } from './wire.ts';
 import { WireError } from './wire-error.ts';
 
 /** The messages of a protocol, described once for both ways. */
-export interface Protocol<Conversation = Json> {
+export interface Codec<Conversation = Json> {
   /** What a conversation begins with. */
   readonly begin: Conversation;
   /** Names the fields of the next message. */
@@ -26,7 +26,7 @@ export interface Encoded<Conversation> {
 
 /** The fields of one whole message. @throws WireError that names the place where the bytes stop being one */
 export function decode<Conversation>(
-  protocol: Protocol<Conversation>,
+  protocol: Codec<Conversation>,
   bytes: Uint8Array,
   sender: Sender,
   conversation: Conversation = protocol.begin,
@@ -46,7 +46,7 @@ export type First<Conversation> = Decoded<Conversation> & { readonly length: num
  * @throws WireError that names the place where the bytes stop being one
  */
 export function decodeNext<Conversation>(
-  protocol: Protocol<Conversation>,
+  protocol: Codec<Conversation>,
   stream: Uint8Array,
   sender: Sender,
   conversation: Conversation = protocol.begin,
@@ -65,7 +65,7 @@ export function decodeNext<Conversation>(
 
 /** The same, or null where it is not whole. */
 export function decodeFirst<Conversation>(
-  protocol: Protocol<Conversation>,
+  protocol: Codec<Conversation>,
   stream: Uint8Array,
   sender: Sender,
   conversation: Conversation = protocol.begin,
@@ -80,7 +80,7 @@ export function decodeFirst<Conversation>(
  * @throws WireError that names a field that is missing or impossible
  */
 export function encode<Conversation>(
-  protocol: Protocol<Conversation>,
+  protocol: Codec<Conversation>,
   values: JsonObject,
   sender: Sender,
   conversation: Conversation = protocol.begin,

@@ -20,10 +20,10 @@ import { tls12, tls13 } from './codecs/web/tls.ts';
 import { zmtp } from './codecs/brokers/zmtp.ts';
 import { zookeeper } from './codecs/services/zookeeper.ts';
 import { zookeeperElection, zookeeperQuorum } from './codecs/services/zookeeper-quorum.ts';
-import type { Protocol } from './codec.ts';
+import type { Codec } from './codec.ts';
 
 /** The protocols whose messages can be read and written, by their ids. */
-export const protocols: ReadonlyMap<string, Protocol> = new Map<string, Protocol>([
+export const codecs: ReadonlyMap<string, Codec> = new Map<string, Codec>([
   ['amqp-0-9-1', amqp],
   ['bgp', bgp],
   ['bittorrent', bittorrentPeer],

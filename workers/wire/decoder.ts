@@ -3,7 +3,7 @@ import { shown } from '../core/util/shown.ts';
 import { hexText, readBits } from './bits.ts';
 import { fieldOf, type Field } from './field.ts';
 import { hexOf } from './kinds/hex.ts';
-import type { Input, Kind, Names } from './kinds/kind.ts';
+import type { Input, Kind, ValueNames } from './kinds/kind.ts';
 import type { Octets } from './kinds/octets.ts';
 import { bytesOf } from './kinds/utf8.ts';
 import type { Bits, Packing, Sender, Wire } from './wire.ts';
@@ -109,7 +109,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     return this.position;
   }
 
-  field<Value extends Json>(name: string, kind: Kind<Value>, names?: Names): Value {
+  field<Value extends Json>(name: string, kind: Kind<Value>, names?: ValueNames): Value {
     this.#begun = this.#enter(name);
     this.#skipped = 0;
     const value = kind.read(this);
@@ -165,7 +165,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     return [];
   }
 
-  derived(name: string, value: () => Json | undefined, start = this.position, names: Names = {}): void {
+  derived(name: string, value: () => Json | undefined, start = this.position, names: ValueNames = {}): void {
     const found = value();
     const meaning = typeof found === 'number' ? names[found] : undefined;
     if (found !== undefined) this.fields.push(fieldOf(name, found, meaning, start, this.position - start));

@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from '../core/util/json.ts';
 import { shown } from '../core/util/shown.ts';
 import { Given } from './given.ts';
-import { bytesBy, type Kind, type Names, type Output } from './kinds/kind.ts';
+import { bytesBy, type Kind, type ValueNames, type Output } from './kinds/kind.ts';
 import type { Octets } from './kinds/octets.ts';
 import type { Bits, Packing, Sender, Wire } from './wire.ts';
 import { WireError } from './wire-error.ts';
@@ -63,7 +63,7 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
       : new WireError('wire.field', { field, value: shown(given), expected: kind.expected });
   }
 
-  field<Value extends Json>(name: string, kind: Kind<Value>, _names?: Names): Value {
+  field<Value extends Json>(name: string, kind: Kind<Value>, _names?: ValueNames): Value {
     const value = this.#accepted(name, kind, this.#given.take(name));
     kind.write(this, value);
     return value;
@@ -108,7 +108,7 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
     return this.#given.names();
   }
 
-  derived(name: string, _value: () => Json | undefined, _start?: number, _names?: Names): void {
+  derived(name: string, _value: () => Json | undefined, _start?: number, _names?: ValueNames): void {
     this.#given.take(name);
   }
 

@@ -5,8 +5,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { JsonObject } from '../core/util/json.ts';
 import { placesOf, valuesOf } from './field.ts';
-import { decode, encode, type Protocol } from './codec.ts';
-import { protocols } from './codecs.ts';
+import { decode, encode, type Codec } from './codec.ts';
+import { codecs } from './codecs.ts';
 import { protobufOf } from './codecs/encodings/protobuf.ts';
 import { methods } from './codecs/services/services.ts';
 
@@ -37,7 +37,7 @@ const { object } = fc.letrec<{ object: JsonObject; list: readonly unknown[]; val
 }));
 
 test.each(judges)('%s: the library reads what we write, and we read what it writes', (id, write, read) => {
-  const protocol: Protocol = protocols.get(id)!;
+  const protocol: Codec = codecs.get(id)!;
   const property = fc.property(object, (value) => {
     const { bytes } = encode(protocol, value, 'client');
     expect(read(bytes)).toEqual(value);
@@ -48,8 +48,8 @@ test.each(judges)('%s: the library reads what we write, and we read what it writ
 
 test('an order in four encodings: how many bytes it takes, and where its quantity stands', () => {
   const order = { id: 7, sku: 'tea', qty: 300 };
-  const four: readonly (readonly [string, Protocol])[] = [
-    ...judges.map(([id]) => [id, protocols.get(id)!] as const),
+  const four: readonly (readonly [string, Codec])[] = [
+    ...judges.map(([id]) => [id, codecs.get(id)!] as const),
     ['protobuf', protobufOf(methods['/shop.Orders/Get']!.server)],
   ];
   const sizes = four.map(([id, protocol]) => {

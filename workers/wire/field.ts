@@ -53,7 +53,7 @@ export function valuesOf(fields: readonly Field[]): JsonObject {
 }
 
 /** Where a value of `valuesOf` stands in the bytes: `path` leads to it, key by key. */
-export interface Place {
+export interface FieldPosition {
   readonly path: readonly (string | number)[];
   readonly offset: number;
   readonly length: number;
@@ -61,7 +61,11 @@ export interface Place {
 }
 
 /** The places of all fields, each group before what is in it. */
-export function placesOf(fields: readonly Field[], list = false, around: Place['path'] = []): readonly Place[] {
+export function placesOf(
+  fields: readonly Field[],
+  list = false,
+  around: FieldPosition['path'] = [],
+): readonly FieldPosition[] {
   const counts = new Map<string, number>();
   for (const { name } of fields) counts.set(name, (counts.get(name) ?? 0) + 1);
   const seen = new Map<string, number>();

@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../core/util/json.ts';
 import { placesOf, valuesOf, type Field } from './field.ts';
 import { bytesOfHex, hexOf } from './kinds/hex.ts';
-import { decode, decodeFirst, encode, type Protocol } from './codec.ts';
-import { protocols } from './codecs.ts';
+import { decode, decodeFirst, encode, type Codec } from './codec.ts';
+import { codecs } from './codecs.ts';
 import { stated } from './testing/stated.ts';
 import type { Sender } from './wire.ts';
 import { WireError } from './wire-error.ts';
 
 const bytesOf = (message: string): Uint8Array => bytesOfHex(message.replace(/[<>\s]/g, '')) ?? new Uint8Array();
 const senderOf = (message: string): Sender => (message.startsWith('<') ? 'server' : 'client');
-const protocolOf = (id: string): Protocol => protocols.get(id)!;
+const protocolOf = (id: string): Codec => codecs.get(id)!;
 
 describe.each(stated)('%s: %s', (id, _, message, fields) => {
   const bytes = bytesOf(message);
@@ -56,7 +56,7 @@ test.each(inStreams)('%s, %s: in a stream, it is read when it is whole, and what
 });
 
 /** The fields of any bytes, or null where a sentence says why there are none. */
-function fieldsOf(protocol: Protocol, bytes: Uint8Array, sender: Sender): readonly Field[] | null {
+function fieldsOf(protocol: Codec, bytes: Uint8Array, sender: Sender): readonly Field[] | null {
   try {
     return decode(protocol, bytes, sender).fields;
   } catch (error) {
@@ -84,7 +84,7 @@ function twice(
     : { said, again: valuesOf(again) };
 }
 
-describe.each(Array.from(protocols.keys()))('%s', (id) => {
+describe.each(Array.from(codecs.keys()))('%s', (id) => {
   const senders = fc.constantFrom<Sender[]>('client', 'server');
   const known = stated.filter(([protocol]) => protocol === id).map(([, , message]) => message);
 

@@ -6,7 +6,7 @@ import type { Json, JsonObject } from '../core/util/json.ts';
 import { valuesOf, type Field } from './field.ts';
 import { bytesOfHex, hexOf } from './kinds/hex.ts';
 import { decode, encode } from './codec.ts';
-import { protocols } from './codecs.ts';
+import { codecs } from './codecs.ts';
 import type { Sender } from './wire.ts';
 
 type Recorded = {
@@ -67,7 +67,7 @@ function comparable(said: JsonObject, recordedFields: JsonObject, isOpen: boolea
 const conversationsOf = (id: string): string[] => [
   ...new Set(recorded.filter(({ protocol }) => protocol === id).map(({ conversation }) => conversation)),
 ];
-const conversations = Array.from(protocols).flatMap(([id, protocol]) =>
+const conversations = Array.from(codecs).flatMap(([id, protocol]) =>
   conversationsOf(id).map((conversation) => ({ id, protocol, conversation })),
 );
 

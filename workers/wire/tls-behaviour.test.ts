@@ -7,7 +7,7 @@ import type { Json } from '../core/util/json.ts';
 import { valuesOf } from './field.ts';
 import { bytesOfHex } from './kinds/hex.ts';
 import { decode } from './codec.ts';
-import { protocols } from './codecs.ts';
+import { codecs } from './codecs.ts';
 
 type Recorded = {
   readonly protocol: string;
@@ -33,7 +33,7 @@ function recordsOf(
     .filter((message) => message.conversation === conversation)
     .map(({ protocol, direction, hex }) => {
       const from = direction.startsWith('client') ? 'client' : 'server';
-      const description = protocols.get(protocol)!;
+      const description = codecs.get(protocol)!;
       const decoded = decode(description, bytesOfHex(hex)!, from, state ?? description.begin);
       state = decoded.conversation;
       const record = JSON.stringify(valuesOf(decoded.fields));

@@ -1,5 +1,5 @@
 import type { Json } from '../core/util/json.ts';
-import type { Kind, Names } from './kinds/kind.ts';
+import type { Kind, ValueNames } from './kinds/kind.ts';
 import type { Octets } from './kinds/octets.ts';
 
 /** Who sent a message: the one who opened the conversation, or the other. */
@@ -16,7 +16,7 @@ export interface Packing {
 
 /** Parts of bytes. A part that is not given is 0. */
 export interface Bits {
-  number(name: string, mask: number, names?: Names): number;
+  number(name: string, mask: number, names?: ValueNames): number;
   flag(name: string, mask: number): boolean;
   /** A part that is shown as `0x…`. */
   hex(name: string, mask: number): void;
@@ -37,7 +37,7 @@ export interface Wire<Conversation = unknown> {
   readonly writing: boolean;
 
   /** One value. */
-  field<Value extends Json>(name: string, kind: Kind<Value>, names?: Names): Value;
+  field<Value extends Json>(name: string, kind: Kind<Value>, names?: ValueNames): Value;
   /** Fields that belong together under one name. */
   group<Result>(name: string, body: () => Result): Result;
   /** A list: each field of the body is an element, whatever its name. */
@@ -63,7 +63,7 @@ export interface Wire<Conversation = unknown> {
   /** A key without a name that belongs to the field of the body: they have one place. */
   behind<Value extends Json>(key: Kind<Value>, value: () => Value, body: () => void): void;
   /** What follows from other fields. It has no bytes of its own; `start` is where those begin that tell it. */
-  derived(name: string, value: () => Json | undefined, start?: number, names?: Names): void;
+  derived(name: string, value: () => Json | undefined, start?: number, names?: ValueNames): void;
 
   /**
    * How many bytes the body takes, and then the body, which ends there. `besides` is what the number counts besides the

@@ -1,6 +1,6 @@
 /** What can be done with a run as a whole: its keys, the palette and the sheet of shortcuts all take it from here. */
 import { firstPage } from '../../panels/drawer/pages.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 import { nextSpeed } from '../../run/playback/speeds.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -89,7 +89,7 @@ function selectedNode({ store }: Session): string | undefined {
 
 /** Walking from effect to cause comes with the space–time diagram, which the first screen goes without. */
 async function walkTo(end: 'cause' | 'effect', session: Session): Promise<void> {
-  const { goToCause, goToEffect } = await insist(() => import('../../panels/spacetime/model/causes.ts'));
+  const { goToCause, goToEffect } = await importWithRetry(() => import('../../panels/spacetime/model/causes.ts'));
   if (end === 'cause') goToCause(session);
   else await goToEffect(session);
 }

@@ -6,12 +6,12 @@ import type { Story } from '../../../workers/core/model/presentation/story.ts';
 import { LanguageButton, ThemeButton } from '../shell/Choices.tsx';
 import { NewerPage } from '../shell/NewerPage.tsx';
 import { scenarioHash } from '../../run/persistence/route.ts';
-import { WaysContext } from '../routing/navigation.ts';
+import { NavigationContext } from '../routing/navigation.ts';
 import { newSheet } from '../../stage/editor/sheet.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { BrandMark, Icon } from '../../base/ui/icons.tsx';
-import { bringViews } from '../../base/protocols/appearance.ts';
+import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
 import { Hero } from './Hero.tsx';
 import type { RecentRun } from '../../run/persistence/types.ts';
@@ -37,7 +37,7 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
     document.title = 'Netsplit';
     let current = true;
     const load = async (): Promise<void> => {
-      const [found, told] = await Promise.all([loadFamilies(), loadStories(), bringViews()]);
+      const [found, told] = await Promise.all([loadFamilies(), loadStories(), loadAppearances()]);
       if (!current) return;
       setFamilies(found);
       setStories(told);
@@ -102,7 +102,7 @@ function HeroButtons({
 }): ReactNode {
   const text = useText();
   const openFile = use(OpenFileContext);
-  const { goOn } = use(WaysContext);
+  const { goOn } = use(NavigationContext);
   const [first] = scenarios;
   const [sheet] = useState(() => scenarioHash(newSheet()));
   return (

@@ -1,6 +1,6 @@
 import { use, useEffect, useRef, useState, type MouseEvent, type ReactNode } from 'react';
 import type { Opening, Recording } from '../../../workers/service/contract.ts';
-import { WaysContext } from '../routing/navigation.ts';
+import { NavigationContext } from '../routing/navigation.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import type { Names } from '../../base/i18n/names.ts';
@@ -58,7 +58,7 @@ type CardProps = {
 function RunCard({ run, kept, posters }: CardProps): ReactNode {
   const text = useText();
   const language = useLanguage();
-  const { goOn } = use(WaysContext);
+  const { goOn } = use(NavigationContext);
   const [renaming, setRenaming] = useState(false);
   const { scenario } = run.recording;
   const { title } = scenario.text[language];

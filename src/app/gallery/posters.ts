@@ -39,9 +39,9 @@ async function pictureOf(
   if (!opened.ok) return null;
   const { run } = opened.value;
   const { branch, event } = await where(opened.value);
-  const reel = await simulator.reel({ run, branch, first: event + 1, length: 1, watch: null }, 'ahead');
+  const chunk = await simulator.chunk({ run, branch, first: event + 1, length: 1, watch: null }, 'ahead');
   await simulator.close(run);
-  return reel && reel.opening;
+  return chunk && chunk.opening;
 }
 
 function posterOfScenario({ id, opening, horizon }: Scenario): Poster {

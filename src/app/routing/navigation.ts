@@ -1,8 +1,8 @@
 import { createContext } from 'react';
-import type { Ways } from './useSource.ts';
+import type { Navigation } from './useSource.ts';
 
 /** How what is open is exchanged for something else. */
-export const WaysContext = createContext<Ways>({
+export const NavigationContext = createContext<Navigation>({
   open: () => {},
   settle: () => {},
   startAfresh: () => {},

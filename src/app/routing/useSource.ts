@@ -19,7 +19,7 @@ type Place = {
   readonly number: number;
 };
 
-export type Ways = {
+export type Navigation = {
   readonly open: (file: OpenFileRequest) => void;
   /** Runs what is at this address anew, with other settings. */
   readonly settle: (request: OpenRequest) => void;
@@ -40,7 +40,7 @@ type Found = {
 };
 
 /** What the address names, as it was left. */
-export function useSource(simulator: Simulator): Ways & Found {
+export function useSource(simulator: Simulator): Navigation & Found {
   const hash = useHash();
   const file = useRef<OpenedFile | null>(null);
   const [place, setPlace] = useState(() => firstPlace(hash));

@@ -2,7 +2,7 @@ import { Suspense, use, useEffect, useEffectEvent, useState, type ReactNode } fr
 import { useStore } from 'zustand';
 import type { OpenRequest } from '../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
@@ -12,11 +12,11 @@ import { setPreference, usePreference } from '../../base/preferences/preferences
 import { useTheme } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
 import { CompareContext } from '../../run/state/compare-context.ts';
-import { elsewhere } from './open-menu-items.ts';
+import { openMenuItems } from './open-menu-items.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { useHistory } from '../commands/useHistory.ts';
 import type { Typed } from '../commands/useTypedAhead.ts';
-import { WaysContext } from '../routing/navigation.ts';
+import { NavigationContext } from '../routing/navigation.ts';
 
 const Palette = part(
   () => import('../palette/Palette.tsx'),
@@ -63,7 +63,7 @@ type Props = {
 const at = { x: Infinity, y: 48 };
 
 async function savePicture(session: Session, as: 'svg' | 'png'): Promise<void> {
-  const { save } = await insist(() => import('../../panels/export/save.ts'));
+  const { save } = await importWithRetry(() => import('../../panels/export/save.ts'));
   await save(session, as);
 }
 
@@ -84,7 +84,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   const large = usePreference('large');
   const phone = useMedia(PHONE);
   const { redo } = useHistory(session);
-  const { settle, startAfresh } = use(WaysContext);
+  const { settle, startAfresh } = use(NavigationContext);
   const openFile = use(OpenFileContext);
   const { pair, compare, separate } = use(CompareContext);
   const charts = useStore(session.store, (state) => state.info.charts === true);
@@ -130,7 +130,9 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   const runAnew = async (request: OpenRequest): Promise<void> => {
     const beside = session.store.getState().info.scenario.opening.beside !== undefined || pair !== null;
     settle(
-      beside ? (await insist(() => import('../../panels/compare/beside.ts'))).anew(pair, session, request) : request,
+      beside
+        ? (await importWithRetry(() => import('../../panels/compare/beside.ts'))).anew(pair, session, request)
+        : request,
     );
   };
   const items: readonly MenuItem[] = [
@@ -172,7 +174,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       icon: singleKeys ? 'close' : 'check',
       act: () => setPreference('singleKeys', !singleKeys),
     },
-    ...elsewhere(text, openFile),
+    ...openMenuItems(text, openFile),
   ];
   const shown: Readonly<Record<NonNullable<typeof asking>, ReactNode>> = {
     menu: <Menu title={text('app.more')} items={items} at={at} close={close} />,

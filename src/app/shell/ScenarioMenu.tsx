@@ -5,7 +5,7 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
-import { elsewhere } from './open-menu-items.ts';
+import { openMenuItems } from './open-menu-items.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
@@ -32,7 +32,7 @@ export function ScenarioMenu({ id, title }: { readonly id: string; readonly titl
       shortcut: keyName('K', 'command'),
       act: () => openMenu('palette'),
     },
-    ...elsewhere(text, openFile),
+    ...openMenuItems(text, openFile),
     ...ownFirst(families, id).flatMap(({ name, scenarios }) =>
       scenarios.map(({ id: scenario, text: words }, at) => ({
         id: scenario,

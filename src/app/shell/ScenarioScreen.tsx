@@ -26,7 +26,7 @@ import { Computing } from './Computing.tsx';
 import type { OpenedMenu } from './MoreMenu.tsx';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
-import { useAround } from './useDeferredUi.ts';
+import { useDeferredUi } from './useDeferredUi.ts';
 import { useSession } from './useSession.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
@@ -141,8 +141,8 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
     document.title = `${title} · Netsplit`;
   }, [title]);
   const warnings = useStore(session.store, (state) => state.info.warnings);
-  const around = useAround(session);
-  const { Bar, Caption, Drawer, DrawerOpener, Hello, Inspector, keepRun, showNow, StageTable, Transport } = around;
+  const deferredUi = useDeferredUi(session);
+  const { Bar, Caption, Drawer, DrawerOpener, Hello, Inspector, keepRun, showNow, StageTable, Transport } = deferredUi;
   // Before the keys that were pressed early are pressed again.
   useLayoutEffect(() => keepRun(first, pair), [keepRun, first, pair]);
   useEffect(() => (main.current ? showNow(main.current, session) : undefined), [showNow, session]);
@@ -155,7 +155,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
           <section className={classes('stage', { two: pair !== null })}>
             {stages.map((run) => (
               <Guard key={run.number}>
-                <StageOf run={run} pair={pair} focused={run === session} around={around} />
+                <StageOf run={run} pair={pair} focused={run === session} deferredUi={deferredUi} />
               </Guard>
             ))}
             {table ? <StageTable session={session} /> : null}
@@ -194,11 +194,11 @@ type StageProps = {
   readonly run: OpenSession;
   readonly pair: Pair | null;
   readonly focused: boolean;
-  readonly around: ComponentProps<typeof Stage>['around'];
+  readonly deferredUi: ComponentProps<typeof Stage>['deferredUi'];
 };
 
 /** The stage of one run. Whoever presses or tabs into it turns to that run. */
-function StageOf({ run, pair, focused, around }: StageProps): ReactNode {
+function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
   const text = useText();
   const focus = pair ? () => pair.focus(run) : undefined;
   const label = pair ? { role: 'group', 'aria-label': text('app.run', { run: run === pair.runs[0] ? 'A' : 'B' }) } : {};
@@ -211,7 +211,7 @@ function StageOf({ run, pair, focused, around }: StageProps): ReactNode {
       onPointerDownCapture={focus}
       onFocusCapture={focus}
     >
-      <Stage session={run} around={around}>
+      <Stage session={run} deferredUi={deferredUi}>
         {figures || pair ? (
           <Suspense>
             <RunHead session={run} />

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type * as Around from './deferred-ui.ts';
+import type * as DeferredUi from './deferred-ui.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
@@ -49,7 +49,10 @@ const unknown: StageDescription = {
 
 type Props = {
   readonly session: Session;
-  readonly around: Pick<typeof Around, 'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'StageTools'>;
+  readonly deferredUi: Pick<
+    typeof DeferredUi,
+    'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'StageTools'
+  >;
   /** Stands before the chips. */
   readonly children?: ReactNode;
 };
@@ -57,7 +60,7 @@ type Props = {
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
 export function Stage({
   session,
-  around: { mountGestures, mountKeyboard, StageChips, StageKey, StageTools },
+  deferredUi: { mountGestures, mountKeyboard, StageChips, StageKey, StageTools },
   children,
 }: Props): ReactNode {
   const language = useLanguage();

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { invariantText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { bringProblems, hasText, useText } from '../../base/i18n/text.ts';
+import { loadRemainingTexts, hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
@@ -20,19 +20,19 @@ const Warnings = part(
 
 // Only where something was lost.
 const Losses = part(
-  async () => (await Promise.all([import('../../panels/why/Losses.tsx'), bringProblems()]))[0],
+  async () => (await Promise.all([import('../../panels/why/Losses.tsx'), loadRemainingTexts()]))[0],
   (module) => module.Losses,
 );
 
 // Only where a capture is shown.
 const RecordedChips = part(
-  async () => (await Promise.all([import('../../dialogs/open/RecordedChips.tsx'), bringProblems()]))[0],
+  async () => (await Promise.all([import('../../dialogs/open/RecordedChips.tsx'), loadRemainingTexts()]))[0],
   (module) => module.RecordedChips,
 );
 
 // Only where messages are held.
 const Breakpoints = part(
-  async () => (await Promise.all([import('../../panels/packets/Breakpoints.tsx'), bringProblems()]))[0],
+  async () => (await Promise.all([import('../../panels/packets/Breakpoints.tsx'), loadRemainingTexts()]))[0],
   (module) => module.Breakpoints,
 );
 

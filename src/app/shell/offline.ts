@@ -1,4 +1,6 @@
-/** The page outlives its server: a service worker (`workers/service/offline.worker.ts`) keeps its files on this machine. */
+/**
+ * The page outlives its server: a service worker (`workers/service/offline.worker.ts`) keeps its files on this machine.
+ */
 import { createStore } from 'zustand/vanilla';
 
 /**

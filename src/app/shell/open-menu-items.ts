@@ -4,7 +4,7 @@ import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { scenarioHash } from '../../run/persistence/route.ts';
 
 /** The ways to another network, which both menus of the bar offer. */
-export function elsewhere(text: Translate, openFile: () => void): readonly MenuItem[] {
+export function openMenuItems(text: Translate, openFile: () => void): readonly MenuItem[] {
   return [
     {
       id: 'sheet',

@@ -3,7 +3,7 @@ import { useLanguage } from '../../base/i18n/text.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
-import type * as Around from './deferred-ui.ts';
+import type * as DeferredUi from './deferred-ui.ts';
 import { greets } from './greeting.ts';
 
 type Props = { readonly session: Session };
@@ -11,7 +11,7 @@ type Props = { readonly session: Session };
 const nothing = (): null => null;
 
 /** Keeps the places of what stands around the first picture, so that nothing moves when it comes. */
-export const blank: typeof Around = {
+export const blank: typeof DeferredUi = {
   Bar: () => <header className="bar" />,
   Caption: FirstWords,
   Drawer,

@@ -1,26 +1,26 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { bringSoon } from '../../base/i18n/text.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { loadDeferredUiTexts } from '../../base/i18n/text.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Session } from '../../run/state/types.ts';
-import type * as Around from './deferred-ui.ts';
+import type * as DeferredUi from './deferred-ui.ts';
 import { blank } from './placeholders.tsx';
 
-const parts = createStore<{ readonly around: typeof Around }>(() => ({ around: blank }));
+const parts = createStore<{ readonly deferredUi: typeof DeferredUi }>(() => ({ deferredUi: blank }));
 
 /**
  * What stands around the picture of a run. It is loaded when the first picture has been drawn: until then its places
  * are kept free.
  */
-export function useAround({ player, store }: Session): typeof Around {
-  const around = useStore(parts, (state) => state.around);
-  const isThere = around !== blank;
+export function useDeferredUi({ player, store }: Session): typeof DeferredUi {
+  const deferredUi = useStore(parts, (state) => state.deferredUi);
+  const isThere = deferredUi !== blank;
   useEffect(() => {
     if (isThere) return undefined;
     const load = async (): Promise<void> => {
-      const [loaded] = await Promise.all([insist(() => import('./deferred-ui.ts')), bringSoon()]);
-      parts.setState({ around: loaded });
+      const [loaded] = await Promise.all([importWithRetry(() => import('./deferred-ui.ts')), loadDeferredUiTexts()]);
+      parts.setState({ deferredUi: loaded });
     };
     // The stage hears of a picture first, and has drawn it when this task is over.
     let stop = (): void => {};
@@ -34,7 +34,7 @@ export function useAround({ player, store }: Session): typeof Around {
     return () => stop();
   }, [isThere, player, store]);
   useEarlyKeys(isThere);
-  return around;
+  return deferredUi;
 }
 
 /** Keys that are pressed before anything listens to them are pressed again as soon as it does. */

@@ -2,10 +2,10 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Answer, BranchId, Problem, Recorded } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs, Scenario } from '../../../workers/core/model/scenario.ts';
-import { bringProtocols } from '../../base/i18n/text.ts';
+import { loadProtocols } from '../../base/i18n/text.ts';
 import type * as Beside from '../../panels/compare/beside.ts';
 import { firstPage } from '../../panels/drawer/pages.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { SimulatorClient } from '../../run/worker/client.ts';
 import type { Pair } from '../../run/session/pair.ts';
 import { createSession, type OpenSession } from '../../run/session/session.ts';
@@ -50,15 +50,16 @@ export function useSession(
     const begin = async (): Promise<void> => {
       await client.restart();
       if (left) return;
-      const answer = await createSession(client, source, { bring: bringWordsOf });
-      if (answer.ok) await bringWordsOf(answer.value.store.getState().info.scenario);
+      const answer = await createSession(client, source, { loadProtocolsOf: loadTextsOf });
+      if (answer.ok) await loadTextsOf(answer.value.store.getState().info.scenario);
       if (!answer.ok) return setOpened({ kind: 'refused', problem: answer.problem });
       const session = answer.value;
       if (left) return session.close();
       current.current = session;
       rememberDrawer(session);
       const pair = await besideFrom(session, source);
-      const keeping = source.kind === 'file' ? await insist(() => import('../../run/persistence/kept-run.ts')) : null;
+      const keeping =
+        source.kind === 'file' ? await importWithRetry(() => import('../../run/persistence/kept-run.ts')) : null;
       if (!left) await keeping?.keepOpened(session, pair);
       if (stopped.current && !left) await session.stay();
       if (left) pair?.end(session);
@@ -130,8 +131,8 @@ function secondOf(recorded: Recorded, source: Source): Source | null {
 }
 
 /** What the protocols of a run say and how they look. */
-function bringWordsOf({ processes }: Scenario): Promise<void> {
-  return bringProtocols(processes.map(({ protocol }) => protocol));
+function loadTextsOf({ processes }: Scenario): Promise<void> {
+  return loadProtocols(processes.map(({ protocol }) => protocol));
 }
 
 /**
@@ -142,7 +143,7 @@ async function beside(
   session: OpenSession,
   open: (module: typeof Beside) => Promise<Answer<Pair>>,
 ): Promise<Pair | null> {
-  const module = await insist(() => import('../../panels/compare/beside.ts'));
+  const module = await importWithRetry(() => import('../../panels/compare/beside.ts'));
   try {
     const answer = await open(module);
     if (answer.ok) {
@@ -152,7 +153,7 @@ async function beside(
         answer.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
       }
       // It may run other protocols than the first.
-      await Promise.all(answer.value.runs.map(({ store }) => bringWordsOf(store.getState().info.scenario)));
+      await Promise.all(answer.value.runs.map(({ store }) => loadTextsOf(store.getState().info.scenario)));
       return answer.value;
     }
     session.store.setState({ problem: answer.problem });

@@ -2,7 +2,7 @@
  * All texts of the page: those of the general controls beside this file, and those that each feature, protocol and file
  * format keeps beside its own code (`text.en.ts`, `text.zh.ts`; every record that they export is taken).
  */
-import { insist } from '../util/lazy-import.ts';
+import { importWithRetry } from '../util/lazy-import.ts';
 import { merged, type TextModule, type Texts } from './merged.ts';
 
 const englishModules = import.meta.glob<TextModule>(['./en.ts', '/src/{app/shell,stage}/text.en.ts'], { eager: true });
@@ -12,20 +12,20 @@ const englishProtocols = import.meta.glob<TextModule>('/workers/protocols/**/tex
 type Loaders = { readonly [path: string]: () => Promise<TextModule> };
 
 async function loaded(modules: Loaders): Promise<Texts> {
-  return merged(await Promise.all(Object.values(modules).map(insist)));
+  return merged(await Promise.all(Object.values(modules).map(importWithRetry)));
 }
 
 /** What the first picture needs. */
 export const english: Texts = merged(Object.values(englishModules));
 
 /** What is said around it. */
-export async function loadSoon(): Promise<Texts> {
-  return (await insist(() => import('./deferred-ui-texts.ts'))).soon;
+export async function importDeferredUiTexts(): Promise<Texts> {
+  return (await importWithRetry(() => import('./deferred-ui-texts.ts'))).deferredUiTexts;
 }
 
 /** All that the page says besides, in one piece. */
-export async function loadProblems(): Promise<Texts> {
-  return (await insist(() => import('./remaining-texts.ts'))).later;
+export async function importRemainingTexts(): Promise<Texts> {
+  return (await importWithRetry(() => import('./remaining-texts.ts'))).remainingTexts;
 }
 
 /** The folder of a module: `/workers/protocols/routing/` of what stands in it. */
@@ -34,7 +34,7 @@ function folderOf(path: string): string {
 }
 
 /** The texts of these protocols, and of the families that they belong to. */
-export function loadProtocols(protocols: readonly string[]): Promise<Texts> {
+export function importProtocolTexts(protocols: readonly string[]): Promise<Texts> {
   const paths = Object.keys(englishProtocols);
   const own = paths.filter((path) => protocols.includes(path.split('/').at(-2) ?? ''));
   const wanted = paths.filter((path) => own.some((other) => other.startsWith(folderOf(path))));
@@ -43,5 +43,5 @@ export function loadProtocols(protocols: readonly string[]): Promise<Texts> {
 
 /** Loaded only when somebody reads Chinese, in one piece: the first screen stays small. */
 export async function loadChinese(): Promise<Texts> {
-  return (await insist(() => import('./chinese.ts'))).chinese;
+  return (await importWithRetry(() => import('./chinese.ts'))).chinese;
 }

@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { setPreference } from '../preferences/preferences.ts';
 import { slotText, type Names } from './names.ts';
-import { bringSoon, followLanguage, hasText, onLanguage, plainOf, setLanguage, translate } from './text.ts';
+import { loadDeferredUiTexts, followLanguage, hasText, onLanguage, plainOf, setLanguage, translate } from './text.ts';
 
 // Another file may have brought all texts already.
 vi.hoisted(() => void vi.resetModules());
 
-await bringSoon();
+await loadDeferredUiTexts();
 
 const names: Names = { node: (id) => ({ n1: 'DNVR', n2: 'KSCY' })[id] ?? id, link: () => 'Denver–Kansas City' };
 

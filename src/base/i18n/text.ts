@@ -2,8 +2,8 @@ import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { preferences, type Language } from '../preferences/preferences.ts';
-import { bringViews } from '../protocols/appearance.ts';
-import { english, loadChinese, loadProblems, loadProtocols, loadSoon } from './catalogue.ts';
+import { loadAppearances } from '../protocols/appearance.ts';
+import { english, loadChinese, importRemainingTexts, importProtocolTexts, importDeferredUiTexts } from './catalogue.ts';
 import { parseTemplate, type Piece } from './markup.ts';
 import type { Texts } from './merged.ts';
 import { plainNames, pluralText, slotText, type Names } from './names.ts';
@@ -56,8 +56,8 @@ export function onLanguage(changed: () => void): () => void {
 }
 
 /** Brings what these protocols say and how they look, before anything of their runs is shown. */
-export async function bringProtocols(protocols: readonly string[]): Promise<void> {
-  const [texts] = await Promise.all([loadProtocols(protocols), bringViews(protocols)]);
+export async function loadProtocols(protocols: readonly string[]): Promise<void> {
+  const [texts] = await Promise.all([importProtocolTexts(protocols), loadAppearances(protocols)]);
   addEnglish(texts);
 }
 
@@ -66,8 +66,8 @@ function addEnglish(texts: Texts): void {
 }
 
 /** Brings what is said around the first picture. */
-export async function bringSoon(): Promise<void> {
-  addEnglish(await loadSoon());
+export async function loadDeferredUiTexts(): Promise<void> {
+  addEnglish(await importDeferredUiTexts());
 }
 
 let problems: Promise<void> | null = null;
@@ -76,8 +76,8 @@ let problems: Promise<void> | null = null;
  * Brings the texts that the first screen does without. A drawing outside React waits for them; what React draws is
  * drawn again when they have come.
  */
-export function bringProblems(): Promise<void> {
-  problems ??= loadProblems().then(addEnglish);
+export function loadRemainingTexts(): Promise<void> {
+  problems ??= importRemainingTexts().then(addEnglish);
   return problems;
 }
 
@@ -119,7 +119,7 @@ export function template(key: string, args: NoteArgs = {}): readonly Piece[] {
   const text = written(names);
   // What is not there yet is looked for again: it may be on its way.
   if (text === undefined) {
-    void bringProblems();
+    void loadRemainingTexts();
     return [];
   }
   const pieces = parseTemplate(text);

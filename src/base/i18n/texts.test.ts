@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { filesUnder, isTest } from '../../../workers/dev/testing/sources.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
-import { english as firstTexts, loadChinese, loadProblems, loadProtocols } from './catalogue.ts';
+import { english as firstTexts, loadChinese, importRemainingTexts, importProtocolTexts } from './catalogue.ts';
 import { parseTemplate, slotsOf, type Piece } from './markup.ts';
 import type { Texts } from './merged.ts';
 
@@ -11,7 +11,7 @@ const chinese = await loadChinese();
 const protocols = Object.keys(import.meta.glob('/workers/protocols/**/text.en.ts')).map((path) =>
   path.split('/').at(-2)!,
 );
-const english: Texts = { ...firstTexts, ...(await loadProblems()), ...(await loadProtocols(protocols)) };
+const english: Texts = { ...firstTexts, ...(await importRemainingTexts()), ...(await importProtocolTexts(protocols)) };
 
 /** A plural's forms are one text: Chinese has no singular of its own. */
 const oneText = (key: string): string => key.replace(/_(one|other)$/, '');

@@ -11,10 +11,10 @@ const outlines: { readonly [shape in MessageGlyph['shape']]: ReactNode } = {
   dot: <circle r="3" />,
 };
 
-type Look = { readonly glyph: MessageGlyph; readonly marks?: MessageMarks };
+type WorldView = { readonly glyph: MessageGlyph; readonly marks?: MessageMarks };
 
 /** A kind of message in a legend, a list or a heading: shape and hue say what, hollow says that it answers. */
-export function Glyph({ glyph, marks = {}, size = 16 }: Look & { readonly size?: number }): ReactNode {
+export function Glyph({ glyph, marks = {}, size = 16 }: WorldView & { readonly size?: number }): ReactNode {
   return (
     <svg className="ig" width={size} height={size} viewBox="-8 -8 16 16" aria-hidden="true">
       <GlyphShape glyph={glyph} marks={marks} />
@@ -23,7 +23,7 @@ export function Glyph({ glyph, marks = {}, size = 16 }: Look & { readonly size?:
 }
 
 /** The same within a drawing, about (0, 0). */
-export function GlyphShape({ glyph, marks = {} }: Look): ReactNode {
+export function GlyphShape({ glyph, marks = {} }: WorldView): ReactNode {
   const bars = Math.min(3, marks.entries ?? 0);
   return (
     <g className={`msg k-${glyph.hue}`}>

@@ -2,35 +2,35 @@ import type { Json } from '../../../workers/core/util/json.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type {
-  AnyProtocolLooks,
+  AnyProtocolAppearance,
   MessageGlyph,
   MessageMarks,
   NodeKind,
   NoteKind,
 } from '../../../workers/core/model/presentation/appearance.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
-import { insist } from '../util/lazy-import.ts';
+import { importWithRetry } from '../util/lazy-import.ts';
 import { weakCache } from '../util/weak-cache.ts';
 
-type ViewModule = { readonly [name: string]: Partial<AnyProtocolLooks> };
+type ViewModule = { readonly [name: string]: Partial<AnyProtocolAppearance> };
 const modules = import.meta.glob<ViewModule>('/workers/protocols/**/view.ts');
 
 /** The protocol of a view: the name of its folder. */
 const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
 
 /** What each protocol shows of itself, as far as it has been brought. */
-const views = new Map<string, Partial<AnyProtocolLooks>>();
+const views = new Map<string, Partial<AnyProtocolAppearance>>();
 
 /**
  * Brings what these protocols show of themselves, before anything of their runs is drawn; without a list, that of all.
  */
-export async function bringViews(protocols?: readonly string[]): Promise<void> {
+export async function loadAppearances(protocols?: readonly string[]): Promise<void> {
   const wanted = Object.entries(modules).filter(
     ([path]) => !views.has(protocolOf(path)) && (!protocols || protocols.includes(protocolOf(path))),
   );
   await Promise.all(
     wanted.map(async ([path, load]) => {
-      const view = Object.values(await insist(load)).find(
+      const view = Object.values(await importWithRetry(load)).find(
         (candidate) => typeof candidate === 'object' && 'notes' in candidate,
       );
       if (view) views.set(protocolOf(path), view);
@@ -39,7 +39,7 @@ export async function bringViews(protocols?: readonly string[]): Promise<void> {
 }
 
 /** What a protocol shows of itself, as far as it is there. */
-export function viewOf(process: string): Partial<AnyProtocolLooks> | undefined {
+export function viewOf(process: string): Partial<AnyProtocolAppearance> | undefined {
   return views.get(process);
 }
 
@@ -139,6 +139,6 @@ export function marksOf(whole: Json, carrier: string): MessageMarks {
 
 export function glyphOf(whole: Json, carrier: string): MessageGlyph {
   const { message, process } = seenOf(whole, carrier);
-  const looks = views.get(process);
-  return looks?.glyph?.(message) ?? looks?.glyphs?.[messageName(message, process)] ?? plainGlyph;
+  const appearance = views.get(process);
+  return appearance?.glyph?.(message) ?? appearance?.glyphs?.[messageName(message, process)] ?? plainGlyph;
 }

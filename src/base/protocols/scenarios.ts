@@ -1,12 +1,12 @@
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { insist } from '../util/lazy-import.ts';
+import { importWithRetry } from '../util/lazy-import.ts';
 
 const modules = import.meta.glob<{ readonly family: Family }>('/workers/protocols/*/scenarios.ts');
 
 /** The families that have built-in scenarios, in the order in which they are learnt. */
 export async function loadFamilies(): Promise<readonly Family[]> {
-  const loaded = await Promise.all(Object.values(modules).map(insist));
+  const loaded = await Promise.all(Object.values(modules).map(importWithRetry));
   return loaded
     .map(({ family }) => family)
     .filter(({ scenarios }) => scenarios.length > 0)

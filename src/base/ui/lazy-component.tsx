@@ -1,7 +1,7 @@
 import { Component, createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../i18n/text.ts';
-import { awaited, bring, MissingPart, tryAgain } from '../util/lazy-import.ts';
+import { awaited, lazyImport, MissingPart, tryAgain } from '../util/lazy-import.ts';
 
 /**
  * A component that is loaded when it is first drawn. Where it cannot be had, that is said in its own place, and can be
@@ -11,7 +11,7 @@ export function part<Module, Props extends object>(
   load: () => Promise<Module>,
   pick: (module: Module) => ComponentType<Props>,
 ): ComponentType<Props> {
-  const begin = (): ComponentType<Props> => lazy(async () => ({ default: pick(await bring(load)) }));
+  const begin = (): ComponentType<Props> => lazy(async () => ({ default: pick(await lazyImport(load)) }));
   let newest = begin();
   return function Part(props) {
     const [Shown, show] = useState(() => newest);

@@ -1,5 +1,6 @@
 /**
- * What is read at most, as `workers/io/scenarios` has it: said beforehand, and larger files refused before they are read.
+ * What is read at most, as `workers/io/scenarios` has it: said beforehand, and larger files refused before they are
+ * read.
  */
 export const limits = {
   bytes: 20_000_000,

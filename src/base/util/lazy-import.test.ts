@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { awaited, bring, insist, MissingPart, tryAgain } from './lazy-import.ts';
+import { awaited, lazyImport, importWithRetry, MissingPart, tryAgain } from './lazy-import.ts';
 
 beforeEach(() => {
   vi.stubGlobal('location', { pathname: '/' });
@@ -11,14 +11,14 @@ afterEach(() => {
 
 test('a part that cannot be had says whether the server answers', async () => {
   const load = (): Promise<never> => Promise.reject(new TypeError('Importing a module script failed.'));
-  await expect(bring(load)).rejects.toMatchObject({ name: 'MissingPart', answers: true });
+  await expect(lazyImport(load)).rejects.toMatchObject({ name: 'MissingPart', answers: true });
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Load failed')));
-  await expect(bring(load)).rejects.toMatchObject({ name: 'MissingPart', answers: false });
+  await expect(lazyImport(load)).rejects.toMatchObject({ name: 'MissingPart', answers: false });
 });
 
-test('who insists waits until a person has had it tried again', async () => {
+test('an import with retry waits until a person has tried again', async () => {
   let server = false;
-  const wanted = insist(async () => {
+  const wanted = importWithRetry(async () => {
     if (!server) throw new TypeError('Importing a module script failed.');
     return 'the part';
   });

@@ -20,7 +20,7 @@ export class MissingPart extends Error {
 const tries = new Map<string, number>();
 
 /** @throws MissingPart; whoever asks again asks by another address */
-export async function bring<Module>(load: () => Promise<Module>): Promise<Module> {
+export async function lazyImport<Module>(load: () => Promise<Module>): Promise<Module> {
   try {
     return await load();
   } catch (error) {
@@ -53,10 +53,10 @@ export const awaited = createStore<readonly Awaited[]>(() => []);
  * For a part that has no place of its own: what is missing is said on the page, and the answer waits until it has been
  * had.
  */
-export async function insist<Module>(load: () => Promise<Module>): Promise<Module> {
+export async function importWithRetry<Module>(load: () => Promise<Module>): Promise<Module> {
   for (;;) {
     try {
-      return await bring(load);
+      return await lazyImport(load);
     } catch (error) {
       if (!(error instanceof MissingPart)) throw error;
       await new Promise<void>((again) => awaited.setState((before) => [...before, { part: error, again }], true));

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { FileSummary, OpenFileRequest, Problem, Simulator } from '../../../workers/service/contract.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
 import { formatCount } from '../../base/i18n/format.ts';
-import { bringProtocols, useText } from '../../base/i18n/text.ts';
+import { loadProtocols, useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { countOfRuns } from '../../run/persistence/runs-file.ts';
@@ -107,7 +107,7 @@ async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promis
     const bytes = new Uint8Array(await file.arrayBuffer());
     const answer = await simulator.summarize(file.name, bytes);
     if (answer.ok && answer.value.kind === 'graph') {
-      await bringProtocols(answer.value.protocols.map(({ name }) => name));
+      await loadProtocols(answer.value.protocols.map(({ name }) => name));
     }
     return answer.ok
       ? { kind: 'read', bytes, summary: answer.value, problem: null, opening: false }

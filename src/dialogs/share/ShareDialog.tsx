@@ -8,7 +8,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
-import { besidesOf, isBeyondRecording, sharedEvent } from '../../run/state/view-state.ts';
+import { extrasOf, isBeyondRecording, sharedEvent } from '../../run/state/view-state.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { LINK_LENGTH_MAX } from './limits.ts';
 import { saveRecording, saveScenario } from '../../run/saving/save.ts';
@@ -180,7 +180,7 @@ async function linkOf(runs: readonly RunOnPage[], comment: string): Promise<stri
   const [first, second] = runs.map((run) => run.session);
   if (!first) return null;
   const { info, branch } = first.store.getState();
-  return first.simulator.share(info.run, branch, sharedEvent(first), await besidesOf(first, second, comment));
+  return first.simulator.share(info.run, branch, sharedEvent(first), await extrasOf(first, second, comment));
 }
 
 /** @returns whether it is on the clipboard; a browser may refuse */

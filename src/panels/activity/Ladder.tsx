@@ -1,9 +1,14 @@
 import type { ReactNode } from 'react';
-import type { Band } from '../../../workers/core/model/presentation/chart.ts';
+import type { LadderPacket } from '../../../workers/core/model/presentation/chart.ts';
 import { widthOf } from '../charts/paper.ts';
 import type { Scale } from '../charts/scales.ts';
 
-type Props = { readonly bands: readonly Band[]; readonly x: Scale; readonly top: number; readonly height: number };
+type Props = {
+  readonly bands: readonly LadderPacket[];
+  readonly x: Scale;
+  readonly top: number;
+  readonly height: number;
+};
 
 /**
  * Packets between two rows. A band is as broad as its transmission takes, and its slope is the propagation; an answer
@@ -25,7 +30,7 @@ function Rung({
   x,
   height,
 }: {
-  readonly band: Band;
+  readonly band: LadderPacket;
   readonly x: Scale;
   readonly height: number;
 }): ReactNode {

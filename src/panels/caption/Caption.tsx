@@ -13,8 +13,8 @@ import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { ask } from '../why/ask.ts';
 import { useChallenges } from './Challenges.tsx';
-import type { Line } from '../../run/interventions/sentences.ts';
-import { describe, describeNext, type Scene, type Spoken } from './describe.ts';
+import type { Sentence } from '../../run/interventions/sentences.ts';
+import { describe, describeNext, type CaptionContext, type Spoken } from './describe.ts';
 import { keepHeight } from './keep-height.ts';
 import { LiveRegion, type SaidLines } from './LiveRegion.tsx';
 import { Say } from './Say.tsx';
@@ -42,7 +42,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const names = sessionNames(session);
   const topic = useTopic(session);
   const violations = useStore(session.store, (state) => state.index?.violations) ?? none;
-  const scene = useMemo(() => (topic ? sceneOf(session, topic.reel, topic.frame) : null), [session, topic]);
+  const scene = useMemo(() => (topic ? sceneOf(session, topic.chunk, topic.frame) : null), [session, topic]);
   const spoken = useMemo(() => speak(topic, scene), [topic, scene]);
   const event = topic?.event?.event;
   const broken = violations.find((candidate) => candidate.event === event) ?? null;
@@ -169,7 +169,7 @@ function Said({ said, broken }: { readonly said: Spoken | null; readonly broken:
 }
 
 /** The sentence about a topic; before the first event, that nothing has happened yet. */
-function speak(topic: Topic | null, scene: Scene | null): Spoken | null {
+function speak(topic: Topic | null, scene: CaptionContext | null): Spoken | null {
   if (!topic || !scene) return null;
   if (topic.event) return describe(topic.event, scene);
   return { sentence: { key: 'caption.before', args: {} }, why: null, weight: 0 };
@@ -178,7 +178,7 @@ function speak(topic: Topic | null, scene: Scene | null): Spoken | null {
 type NextProps = {
   readonly session: Session;
   readonly topic: Topic | null;
-  readonly scene: Scene | null;
+  readonly scene: CaptionContext | null;
   readonly lost: Violation | null;
 };
 
@@ -187,7 +187,7 @@ function Next({ session, topic, scene, lost }: NextProps): ReactNode {
   const playing = useStore(session.store, (state) => state.playing);
   if (!topic || !scene || topic.next === undefined) return null;
   if (topic.next === null) return <p className="nextb over">{text('caption.next.nothing')}</p>;
-  const line: Line = describeNext(topic.next, scene);
+  const line: Sentence = describeNext(topic.next, scene);
   const go = (): void => {
     session.player.pause();
     session.player.step(1);

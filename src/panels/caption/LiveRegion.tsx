@@ -2,11 +2,11 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Names } from '../../base/i18n/names.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
-import type { Line } from '../../run/interventions/sentences.ts';
+import type { Sentence } from '../../run/interventions/sentences.ts';
 
 /** What is said, line after line, of which run where there are two, and how much it matters (0 to 100). */
 export type SaidLines = {
-  readonly lines: readonly { readonly run: string | null; readonly line: Line }[];
+  readonly lines: readonly { readonly run: string | null; readonly line: Sentence }[];
   readonly weight: number;
 };
 

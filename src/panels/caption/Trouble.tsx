@@ -4,7 +4,7 @@ import type { Problem } from '../../../workers/service/contract.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -82,7 +82,7 @@ function sentenceOf({ key, args }: Problem, text: Translate): string {
 }
 
 async function save(session: Session, runs: readonly RunOnPage[]): Promise<void> {
-  const { saveRecording } = await insist(() => import('../../run/saving/save.ts'));
+  const { saveRecording } = await importWithRetry(() => import('../../run/saving/save.ts'));
   const because = await saveRecording(runs);
   if (because) session.store.setState({ problem: { key: 'share.not-saved', args: {}, because } });
 }

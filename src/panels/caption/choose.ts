@@ -1,4 +1,4 @@
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
@@ -17,7 +17,7 @@ const CARRIER_SHARE = 1 / 4;
 const ROUTINE_MAX = 64;
 
 /**
- * Whether a run is about the messages that its connections carry. The scenario tells: the first reel opens before any
+ * Whether a run is about the messages that its connections carry. The scenario tells: the first chunk opens before any
  * process has started.
  */
 export function isCarried({ processes }: Pick<Scenario, 'processes'>): boolean {
@@ -34,15 +34,16 @@ export function isRoutine(event: TapeEvent): boolean {
 }
 
 /**
- * The weightiest of the events `first` to `last` of a reel, the latest of equals; null where the reel has none of them.
+ * The weightiest of the events `first` to `last` of a chunk, the latest of equals; null where the chunk has none of
+ * them.
  */
-export function chooseWeightiest(reel: Reel, first: number, last: number, carried = false): TapeEvent | null {
-  const start = reel.opening.event + 1;
+export function chooseWeightiest(chunk: EventChunk, first: number, last: number, carried = false): TapeEvent | null {
+  const start = chunk.opening.event + 1;
   let best: TapeEvent | null = null;
   let bestWeight = -1;
   const from = Math.max(first, last - WEIGHED_MAX + 1, start);
   for (let index = from - start; index <= last - start; index++) {
-    const event = reel.events[index];
+    const event = chunk.events[index];
     if (!event) break;
     const weight = weigh(event) * (carried && isCarrier(event) ? CARRIER_SHARE : 1);
     if (weight < bestWeight) continue;

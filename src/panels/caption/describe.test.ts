@@ -1,21 +1,26 @@
 // One sentence and one line of arithmetic for every kind of event.
 import { describe as group, expect, test } from 'vitest';
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, Input, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { DropReason } from '../../../workers/core/model/packet.ts';
 import { defaultDirection, DEFAULT_DETECTION, type LinkSpec } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
-import { english as firstTexts, loadChinese, loadProblems, loadProtocols } from '../../base/i18n/catalogue.ts';
+import {
+  english as firstTexts,
+  loadChinese,
+  importRemainingTexts,
+  importProtocolTexts,
+} from '../../base/i18n/catalogue.ts';
 import { slotsOf } from '../../base/i18n/markup.ts';
-import { bringProblems, bringProtocols, translate } from '../../base/i18n/text.ts';
-import type { Line } from '../../run/interventions/sentences.ts';
-import { describe, describeNext, type Scene } from './describe.ts';
+import { loadRemainingTexts, loadProtocols, translate } from '../../base/i18n/text.ts';
+import type { Sentence } from '../../run/interventions/sentences.ts';
+import { describe, describeNext, type CaptionContext } from './describe.ts';
 
 const chinese = await loadChinese();
 const protocols = ['link-state', 'dijkstra', 'probe'];
-const english = { ...firstTexts, ...(await loadProblems()), ...(await loadProtocols(protocols)) };
-await Promise.all([bringProblems(), bringProtocols(protocols)]);
+const english = { ...firstTexts, ...(await importRemainingTexts()), ...(await importProtocolTexts(protocols)) };
+await Promise.all([loadRemainingTexts(), loadProtocols(protocols)]);
 
 const link: LinkSpec = {
   id: 'a-b',
@@ -48,7 +53,7 @@ function event(number: number, input: Input, rest: Partial<TapeEvent> = {}): Tap
 }
 
 const first = event(0, { kind: 'start', reason: 'boot' }, { effects: [sent] });
-const reel: Reel = {
+const chunk: EventChunk = {
   run: 'r',
   branch: 0,
   watch: null,
@@ -67,8 +72,8 @@ const frame: Frame = {
   links: [{ spec: link, state: { cut: [0.5, 0.5], directions: link.directions } }],
   flights: [{ packet: 'a.1', process: 'link-state', to: 'b', bytes: 76, message: { kind: 'LSA' }, flight, sent: 0 }],
 };
-const scene: Scene = {
-  reel,
+const scene: CaptionContext = {
+  chunk,
   frame,
   ttl: 64,
   who: ({ id }) => translate(id === 'scripted' ? 'caption.who.scenario' : 'caption.who.you'),
@@ -187,7 +192,7 @@ const every = Object.values(inputs).flat();
 const titled = every.map((input, index) => [`${input.kind} ${index}`, input] as const);
 
 /** Texts of a line in both languages, and the slots that nothing fills. */
-function written({ key, args }: Line): {
+function written({ key, args }: Sentence): {
   readonly texts: readonly (string | undefined)[];
   readonly unfilled: readonly string[];
 } {
@@ -272,7 +277,7 @@ group('who did it', () => {
 
 test('a carrier event that an administrator caused tells the new cost', () => {
   const cause = event(0, intervention(actions['set-link']));
-  const withCause: Scene = { ...scene, reel: { ...reel, events: [cause] } };
+  const withCause: CaptionContext = { ...scene, chunk: { ...chunk, events: [cause] } };
   const { sentence } = describe(event(1, { kind: 'link', link: 'a-b', up: true, cost: 7 }, { cause: 0 }), withCause);
   expect(translate(sentence.key, sentence.args)).toBe('a is told that a-b now costs 7.');
 });

@@ -1,4 +1,4 @@
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
@@ -9,7 +9,7 @@ import { formatBandwidth, formatBytes, formatDuration, formatInstant, formatPerc
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { messageName, viewOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../../run/state/types.ts';
-import { actionLabel, actionSentence, type Line } from '../../run/interventions/sentences.ts';
+import { actionLabel, actionSentence, type Sentence } from '../../run/interventions/sentences.ts';
 import { inputWeight } from './choose.ts';
 import { heaviestNote } from './notes.ts';
 import { packetsOf } from './packets.ts';
@@ -18,11 +18,11 @@ import { packetsOf } from './packets.ts';
  * What is said about an event: who did what and because of what, the same in numbers, and how much it matters (0 to
  * 100).
  */
-export type Spoken = { readonly sentence: Line; readonly why: Line | null; readonly weight: number };
+export type Spoken = { readonly sentence: Sentence; readonly why: Sentence | null; readonly weight: number };
 
 /** Where the event stands. */
-export type Scene = {
-  readonly reel: Reel;
+export type CaptionContext = {
+  readonly chunk: EventChunk;
   /** The picture after the event; null where it is not the one under the playhead: then some arithmetic is left out. */
   readonly frame: Frame | null;
   /** Hops that a packet may make. */
@@ -33,10 +33,10 @@ export type Scene = {
    */
   readonly who: (intervention: AddressedIntervention) => string;
   /** An intervention in a few words. */
-  readonly label: (line: Line) => string;
+  readonly label: (line: Sentence) => string;
 };
 
-export function describe(event: TapeEvent, scene: Scene): Spoken {
+export function describe(event: TapeEvent, scene: CaptionContext): Spoken {
   const plain = { ...describeInput(event, scene), weight: inputWeight(event) };
   const heaviest = heaviestNote(event);
   if (!heaviest || !hasText(`${heaviest.note.key}.sentence`)) return plain;
@@ -55,7 +55,7 @@ export function describe(event: TapeEvent, scene: Scene): Spoken {
  * What comes next, in a few words. A timer says what it is for, if its protocol has written that; so may what the next
  * event notes (`KEY.soon`). Otherwise it is named by what sets it off.
  */
-export function describeNext(next: TapeEvent, scene: Scene): Line {
+export function describeNext(next: TapeEvent, scene: CaptionContext): Sentence {
   const { input } = next;
   const timer = input.kind === 'timer' ? timerLine({ ...next, timer: input.timer }, 'next') : null;
   if (timer) return timer;
@@ -74,7 +74,7 @@ type Said = Omit<Spoken, 'weight'>;
 export function timerLine(
   { node, process, timer }: { readonly node: NodeId | null; readonly process: string | null; readonly timer: string },
   part: 'sentence' | 'next',
-): Line | null {
+): Sentence | null {
   const [name = '', ...rest] = timer.split(':');
   const link = rest.join(':');
   const key = `${process ?? ''}.timer.${name}.${part}`;
@@ -85,7 +85,7 @@ export function timerLine(
  * Without a sentence of its own, a timer is told by its purpose; but only where it has sent something, since it may
  * have found nothing to do.
  */
-function timerSentence(event: TapeEvent, timer: string, scene: Scene): Line | null {
+function timerSentence(event: TapeEvent, timer: string, scene: CaptionContext): Sentence | null {
   const purpose = event.effects.some(({ kind }) => kind === 'send') ? timerLine({ ...event, timer }, 'next') : null;
   return (
     timerLine({ ...event, timer }, 'sentence') ??
@@ -93,7 +93,7 @@ function timerSentence(event: TapeEvent, timer: string, scene: Scene): Line | nu
   );
 }
 
-function describeInput(event: TapeEvent, scene: Scene): Said {
+function describeInput(event: TapeEvent, scene: CaptionContext): Said {
   const { input } = event;
   const args: NoteArgs = { node: event.node, ...inputArgs(event, scene) };
   switch (input.kind) {
@@ -131,7 +131,7 @@ function toldKey({ layer, data }: Extract<TapeEvent['input'], { kind: 'told' }>)
 }
 
 /** What fills the slots of sentences about an input. */
-function inputArgs({ process, input }: TapeEvent, scene: Scene): NoteArgs {
+function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteArgs {
   const named = protocolName(process ?? '');
   switch (input.kind) {
     case 'start':
@@ -168,8 +168,8 @@ function short(data: Json): string {
   return text.length <= SHORT ? text : `${text.slice(0, SHORT - 1)}…`;
 }
 
-function nameOf(packet: string, { reel }: Scene): string {
-  const facts = packetsOf(reel).get(packet);
+function nameOf(packet: string, { chunk }: CaptionContext): string {
+  const facts = packetsOf(chunk).get(packet);
   return facts ? messageName(facts.message, facts.process) : packet;
 }
 
@@ -180,8 +180,8 @@ function nameOf(packet: string, { reel }: Scene): string {
 function delays(
   input: Extract<TapeEvent['input'], { kind: 'receive' }>,
   node: NodeId | null,
-  { frame }: Scene,
-): Line | null {
+  { frame }: CaptionContext,
+): Sentence | null {
   if (input.link === null) return null;
   const { queueing, transmission, propagation, bytes, from } = input;
   const link = frame?.links.find(({ spec }) => spec.id === input.link);
@@ -208,11 +208,11 @@ function delays(
     : { key: 'caption.receive.why', args };
 }
 
-function eventAt(event: number | null, { reel }: Scene): TapeEvent | undefined {
-  return event === null ? undefined : reel.events[event - reel.opening.event - 1];
+function eventAt(event: number | null, { chunk }: CaptionContext): TapeEvent | undefined {
+  return event === null ? undefined : chunk.events[event - chunk.opening.event - 1];
 }
 
-function waited(event: TapeEvent, scene: Scene): Line | null {
+function waited(event: TapeEvent, scene: CaptionContext): Sentence | null {
   const cause = eventAt(event.cause, scene);
   if (!cause || event.time === cause.time) return null;
   const timer = event.input.kind === 'timer' ? event.input.timer : null;
@@ -227,7 +227,7 @@ function waited(event: TapeEvent, scene: Scene): Line | null {
   };
 }
 
-function carrier(event: TapeEvent, args: NoteArgs, scene: Scene): Said {
+function carrier(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said {
   const cause = eventAt(event.cause, scene);
   const set = cause?.input.kind === 'intervention' && cause.input.intervention.do.kind === 'set-link';
   if (set) return { sentence: { key: 'caption.link.cost', args }, why: null };
@@ -239,14 +239,14 @@ function carrier(event: TapeEvent, args: NoteArgs, scene: Scene): Said {
   return { sentence: { key: up ? 'caption.link.up' : 'caption.link.down', args }, why };
 }
 
-function dropped(event: TapeEvent, args: NoteArgs, scene: Scene): Said {
+function dropped(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said {
   const { input } = event;
   if (input.kind !== 'drop') throw new Error('Only a drop is told as a drop');
   const sentence = {
     key: `caption.drop.${input.reason}${input.reason === 'receiver-down' && endsAt(input.link, input.to, scene) ? '.itself' : ''}`,
     args,
   };
-  const facts = packetsOf(scene.reel).get(input.packet);
+  const facts = packetsOf(scene.chunk).get(input.packet);
   const position = input.position === undefined ? null : formatPercent(Math.round(input.position * 100) / 100);
   switch (input.reason) {
     case 'loss': {
@@ -277,16 +277,20 @@ function dropped(event: TapeEvent, args: NoteArgs, scene: Scene): Said {
 }
 
 /** Whether a link leads to a packet's destination itself: then no router on the way is meant. */
-function endsAt(link: LinkId | undefined, to: NodeId, { frame }: Scene): boolean {
+function endsAt(link: LinkId | undefined, to: NodeId, { frame }: CaptionContext): boolean {
   return frame?.links.find(({ spec }) => spec.id === link)?.spec.ends.includes(to) ?? false;
 }
 
-function lossOn(link: LinkId | undefined, from: string | null, { frame }: Scene): number | null {
+function lossOn(link: LinkId | undefined, from: string | null, { frame }: CaptionContext): number | null {
   const found = frame?.links.find(({ spec }) => spec.id === link);
   return found ? found.state.directions[found.spec.ends[1] === from ? 1 : 0].loss : null;
 }
 
-function done(input: Extract<TapeEvent['input'], { kind: 'intervention' }>, event: TapeEvent, scene: Scene): Said {
+function done(
+  input: Extract<TapeEvent['input'], { kind: 'intervention' }>,
+  event: TapeEvent,
+  scene: CaptionContext,
+): Said {
   const action = input.intervention.do;
   if (!input.applied) {
     return { sentence: { key: 'caption.no-effect', args: { action: scene.label(actionLabel(action)) } }, why: null };
@@ -296,7 +300,7 @@ function done(input: Extract<TapeEvent['input'], { kind: 'intervention' }>, even
   return { sentence: { key, args: named }, why: doneWhy(action, event, scene) };
 }
 
-function doneWhy(action: Intervention, event: TapeEvent, { frame }: Scene): Line | null {
+function doneWhy(action: Intervention, event: TapeEvent, { frame }: CaptionContext): Sentence | null {
   if (action.kind === 'cut' || action.kind === 'partition') {
     const cut = new Set(action.kind === 'cut' ? [action.link] : action.cuts.map(({ link }) => link));
     const args = frame && caught(cut, frame);

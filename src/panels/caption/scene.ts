@@ -1,13 +1,13 @@
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
-import type { Scene } from './describe.ts';
+import type { CaptionContext } from './describe.ts';
 
 /**
  * What the sentences about a session's events need to know. `frame`: the picture after the event, where it is at hand.
  */
-export function sceneOf(session: Session, reel: Reel, frame: Frame | null): Scene {
+export function sceneOf(session: Session, chunk: EventChunk, frame: Frame | null): CaptionContext {
   const { scenario, branches, recorded } = session.store.getState().info;
   const scripted = new Set(scenario.interventions.map(({ id }) => id));
   const brought = new Set(
@@ -15,7 +15,7 @@ export function sceneOf(session: Session, reel: Reel, frame: Frame | null): Scen
   );
   const names = sessionNames(session);
   return {
-    reel,
+    chunk,
     frame,
     ttl: scenario.ttl,
     who: ({ id }) =>

@@ -38,10 +38,10 @@ export function useOpening(
       if (session.store.getState().reading) session.store.setState({ reading: false });
     };
     const passed = (event: number): boolean => {
-      const reel = session.player.reel();
+      const chunk = session.player.chunk();
       const weightiest =
-        reel && event > last
-          ? chooseWeightiest(reel, last + 1, event, isCarried(session.store.getState().info.scenario))
+        chunk && event > last
+          ? chooseWeightiest(chunk, last + 1, event, isCarried(session.store.getState().info.scenario))
           : null;
       last = event;
       return weightiest !== null && weigh(weightiest) >= WEIGHTY;

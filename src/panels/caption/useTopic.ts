@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { MOMENT_WEIGHT } from '../../../workers/core/model/presentation/appearance.ts';
@@ -8,7 +8,7 @@ import { chooseWeightiest, isCarried, isRoutine, weigh } from './choose.ts';
 /** The event that the caption speaks of, and the picture it was taken from. */
 export type Topic = {
   readonly event: TapeEvent | null;
-  readonly reel: Reel;
+  readonly chunk: EventChunk;
   /** The picture after that event; null where the playhead has gone on since. */
   readonly frame: Frame | null;
   /** What comes after it; null where nothing more will happen, undefined where it has not been loaded. */
@@ -41,28 +41,28 @@ export function useTopic(session: Session): Topic | null {
     };
     const showWeightiest = (): void => {
       const { playhead } = session.player;
-      const reel = session.player.reel();
+      const chunk = session.player.chunk();
       const carried = isCarried(session.store.getState().info.scenario);
       const event =
-        reel && playhead.event > spoken ? chooseWeightiest(reel, spoken + 1, playhead.event, carried) : null;
+        chunk && playhead.event > spoken ? chooseWeightiest(chunk, spoken + 1, playhead.event, carried) : null;
       if (carried && event && isRoutine(event)) {
         // The last sentence stays until there is something to say.
         timer = undefined;
         spoken = playhead.event;
         return;
       }
-      show(reel && event ? topicOf(session, reel, event) : topicAtPlayhead(session));
+      show(chunk && event ? topicOf(session, chunk, event) : topicAtPlayhead(session));
     };
     const look = (): void => {
-      const changed = session.player.playhead.event !== spoken || session.player.reel() !== shownReel;
+      const changed = session.player.playhead.event !== spoken || session.player.chunk() !== shownChunk;
       if (!changed || timer !== undefined) return;
-      shownReel = session.player.reel();
+      shownChunk = session.player.chunk();
       if (!session.store.getState().playing) return show(topicAtPlayhead(session));
       const wait = last + reading - performance.now();
       if (wait <= 0) showWeightiest();
       else timer = setTimeout(showWeightiest, wait);
     };
-    let shownReel: Reel | null = null;
+    let shownChunk: EventChunk | null = null;
     look();
     const stopFrames = session.player.onFrame(look);
     // Who pauses wants to know what has just happened, at once.
@@ -79,19 +79,19 @@ export function useTopic(session: Session): Topic | null {
 }
 
 function topicAtPlayhead(session: Session): Topic | null {
-  const reel = session.player.reel();
+  const chunk = session.player.chunk();
   const frame = session.player.frame();
-  return reel && frame ? topicOf(session, reel, frame.current) : null;
+  return chunk && frame ? topicOf(session, chunk, frame.current) : null;
 }
 
-function topicOf(session: Session, reel: Reel, event: TapeEvent | null): Topic {
+function topicOf(session: Session, chunk: EventChunk, event: TapeEvent | null): Topic {
   const frame = session.player.frame();
   const number = event?.event ?? session.player.playhead.event;
-  const next = reel.events[number - reel.opening.event];
-  const ended = number >= reel.opening.event + reel.events.length && reel.nextTime === null;
+  const next = chunk.events[number - chunk.opening.event];
+  const ended = number >= chunk.opening.event + chunk.events.length && chunk.nextTime === null;
   return {
     event,
-    reel,
+    chunk,
     frame: frame?.playhead.event === number ? frame : null,
     next: next ?? (ended ? null : undefined),
   };

@@ -12,7 +12,7 @@ import { stretchAt, type LengthOf } from './stretch.ts';
 function lastEvent(session: Session, lengthOf: LengthOf): number {
   const { player } = session;
   const { playhead } = player;
-  const events = player.reel()?.events ?? [];
+  const events = player.chunk()?.events ?? [];
   const { until } = stretchAt(playhead.time, lengthOf(session));
   let [low, high] = [0, events.length];
   while (low < high) {

@@ -20,7 +20,7 @@ function sessionOf(playing: boolean) {
       get playhead() {
         return playhead;
       },
-      reel: () => ({ run: 'run1', branch: 0 }),
+      chunk: () => ({ run: 'run1', branch: 0 }),
       onFrame: (draw) => {
         frames.add(draw);
         return () => frames.delete(draw);

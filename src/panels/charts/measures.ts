@@ -5,7 +5,7 @@ import type {
   BranchInfo,
   MeasuredAt,
   Measures,
-  Reel,
+  EventChunk,
   RunId,
   RunInfo,
   Simulator,
@@ -31,7 +31,7 @@ export type Measurable = {
   readonly simulator: Pick<Simulator, 'measure'>;
   readonly player: {
     readonly playhead: Playhead;
-    reel(): Pick<Reel, 'run' | 'branch'> | null;
+    chunk(): Pick<EventChunk, 'run' | 'branch'> | null;
     onFrame(draw: () => void): () => void;
   };
   readonly store: {
@@ -82,17 +82,17 @@ class RunMeasures implements MeasuresStore {
 
   /** Where the playhead is, unless its run is gone: a worker that is asked for one dies. */
   private place(): Place | null {
-    const reel = this.session.player.reel();
+    const chunk = this.session.player.chunk();
     const { info, branches, stoppedAt } = this.session.store.getState();
     if (
-      !reel ||
+      !chunk ||
       stoppedAt !== null ||
-      reel.run !== info.run ||
-      !branches.some(({ branch }) => branch === reel.branch)
+      chunk.run !== info.run ||
+      !branches.some(({ branch }) => branch === chunk.branch)
     ) {
       return null;
     }
-    return { run: reel.run, branch: reel.branch, event: this.eventNow() };
+    return { run: chunk.run, branch: chunk.branch, event: this.eventNow() };
   }
 
   private look(): void {

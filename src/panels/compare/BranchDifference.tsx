@@ -1,5 +1,5 @@
 import { use, useEffect, useState, type ReactNode } from 'react';
-import type { BranchId, Measures, Reel } from '../../../workers/service/contract.ts';
+import type { BranchId, Measures, EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import { CompareContext } from '../../run/state/compare-context.ts';
 import { describe } from '../caption/describe.ts';
@@ -11,7 +11,7 @@ import { divergence } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 
 /** A branch at the first event that differs, and what it measures at the time under the playhead. */
-type Side = { readonly reel: Reel; readonly event: TapeEvent | null; readonly measures: Measures | null };
+type Side = { readonly chunk: EventChunk; readonly event: TapeEvent | null; readonly measures: Measures | null };
 type Found = { readonly sides: readonly [Side, Side] };
 
 type Props = {
@@ -49,10 +49,10 @@ export function BranchDifference({ session, branches: [own, other], names }: Pro
           : text('drawer.branches.alike')}
       </p>
       <dl>
-        {sides.map(({ reel, event }, at) => {
-          const line = event && describe(event, sceneOf(session, reel, null)).sentence;
+        {sides.map(({ chunk, event }, at) => {
+          const line = event && describe(event, sceneOf(session, chunk, null)).sentence;
           return (
-            <div key={reel.branch}>
+            <div key={chunk.branch}>
               <dt>{names[at]}</dt>
               <dd>{line ? <Text id={line.key} args={line.args} /> : text('caption.next.nothing')}</dd>
             </div>
@@ -65,7 +65,7 @@ export function BranchDifference({ session, branches: [own, other], names }: Pro
             <tr>
               <th scope="col">{text('drawer.branches.by', { time: formatInstant(sides[0].measures?.time ?? 0) })}</th>
               {names.map((name, at) => (
-                <th key={sides[at]!.reel.branch} scope="col" className="n">
+                <th key={sides[at]!.chunk.branch} scope="col" className="n">
                   {name}
                 </th>
               ))}
@@ -76,7 +76,7 @@ export function BranchDifference({ session, branches: [own, other], names }: Pro
               <tr key={name}>
                 <th scope="row">{hasText(`metric.${name}`) ? text(`metric.${name}`) : name}</th>
                 {values.map((value, at) => (
-                  <td key={sides[at]!.reel.branch} className="n">
+                  <td key={sides[at]!.chunk.branch} className="n">
                     {value === null ? '–' : formatNumber(value, 3)}
                   </td>
                 ))}
@@ -95,22 +95,22 @@ export function BranchDifference({ session, branches: [own, other], names }: Pro
 }
 
 async function differenceOf(session: Session, own: BranchId, other: BranchId): Promise<Found> {
-  const { simulator, player, store, reelLength } = session;
+  const { simulator, player, store, chunkLength } = session;
   const {
     info: { run },
     branches,
   } = store.getState();
   const fork = divergence(branches, own, other).event;
-  const first = Math.floor(fork / reelLength) * reelLength;
+  const first = Math.floor(fork / chunkLength) * chunkLength;
   const sides: Side[] = [];
   const { time } = player.playhead;
   for (const branch of [own, other]) {
-    const reel = await simulator.reel({ run, branch, first, length: reelLength, watch: null }, 'window');
-    if (!reel) throw new Error('The work was called off');
+    const chunk = await simulator.chunk({ run, branch, first, length: chunkLength, watch: null }, 'window');
+    if (!chunk) throw new Error('The work was called off');
     const event = branch === own ? player.playhead.event : await simulator.locate(run, branch, time);
     sides.push({
-      reel,
-      event: reel.events.find((each) => each.event === fork) ?? null,
+      chunk,
+      event: chunk.events.find((each) => each.event === fork) ?? null,
       measures: await simulator.measure(run, branch, event),
     });
   }

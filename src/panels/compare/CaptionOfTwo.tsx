@@ -84,13 +84,13 @@ function say(spoken: readonly Spoken[], session: Session): SaidOfTwo {
   const event = lead?.topic.event;
   if (!event) return { sentences: [{ run: null, line: { key: 'caption.before', args: {} } }], whys: [], weight: 0 };
   const told = spoken.flatMap(({ run, topic }): Told[] => {
-    const twin = run === lead.run ? event : twinOf(event, topic.reel, run.session.player.playhead.event);
+    const twin = run === lead.run ? event : twinOf(event, topic.chunk, run.session.player.playhead.event);
     return twin
       ? [
           {
             run: run.letter ?? '',
             event: twin,
-            scene: sceneOf(run.session, topic.reel, run === lead.run ? topic.frame : null),
+            scene: sceneOf(run.session, topic.chunk, run === lead.run ? topic.frame : null),
           },
         ]
       : [];
@@ -119,7 +119,7 @@ function NextOfTwo({
   if (!lead || next === undefined) return null;
   if (next === null) return <p className="nextb over">{text('caption.next.nothing')}</p>;
   const { run, topic } = lead;
-  const line = describeNext(next, sceneOf(run.session, topic.reel, topic.frame));
+  const line = describeNext(next, sceneOf(run.session, topic.chunk, topic.frame));
   const go = (): void => {
     run.session.player.pause();
     run.session.player.step(1);

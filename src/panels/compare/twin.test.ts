@@ -1,11 +1,11 @@
 // The mock of load balancing: what A and B did with the same request.
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
-import { bringProtocols } from '../../base/i18n/text.ts';
+import { loadProtocols } from '../../base/i18n/text.ts';
 import { describeBoth, twinOf } from './twin.ts';
 
-beforeAll(() => bringProtocols(['balance']));
+beforeAll(() => loadProtocols(['balance']));
 
 function picked(event: number, request: number, args: NoteArgs = {}, among: readonly string[] = []): TapeEvent {
   const note = {
@@ -33,7 +33,7 @@ function picked(event: number, request: number, args: NoteArgs = {}, among: read
   };
 }
 
-function reelOf(...events: readonly TapeEvent[]): Reel {
+function chunkOf(...events: readonly TapeEvent[]): EventChunk {
   return {
     run: 'r',
     branch: 0,
@@ -62,26 +62,26 @@ function crashed(event: number): TapeEvent {
 }
 
 describe('the twin of an event', () => {
-  const reel = reelOf(picked(0, 7), picked(1, 8), picked(2, 7, { attempt: 2 }), crashed(3));
+  const chunk = chunkOf(picked(0, 7), picked(1, 8), picked(2, 7, { attempt: 2 }), crashed(3));
 
   test('is what the other run made of the same attempt at the same request', () => {
-    expect(twinOf(picked(5, 7), reel, 3)?.event).toBe(0);
-    expect(twinOf(picked(5, 7, { attempt: 2 }), reel, 3)?.event).toBe(2);
-    expect(twinOf(picked(5, 9), reel, 3)).toBeNull();
+    expect(twinOf(picked(5, 7), chunk, 3)?.event).toBe(0);
+    expect(twinOf(picked(5, 7, { attempt: 2 }), chunk, 3)?.event).toBe(2);
+    expect(twinOf(picked(5, 9), chunk, 3)).toBeNull();
   });
 
   test('has happened already', () => {
-    expect(twinOf(picked(5, 8), reel, 0)).toBeNull();
+    expect(twinOf(picked(5, 8), chunk, 0)).toBeNull();
   });
 
   test('is the same action at the same time', () => {
-    expect(twinOf(crashed(9), reel, 3)?.event).toBe(3);
-    expect(twinOf({ ...crashed(9), time: 71 }, reel, 3)).toBeNull();
+    expect(twinOf(crashed(9), chunk, 3)?.event).toBe(3);
+    expect(twinOf({ ...crashed(9), time: 71 }, chunk, 3)).toBeNull();
   });
 });
 
 describe('what is said of two runs', () => {
-  const scene = { reel: reelOf(), frame: null, ttl: 64, who: () => 'You', label: () => '' };
+  const scene = { chunk: chunkOf(), frame: null, ttl: 64, who: () => 'You', label: () => '' };
   const told = (run: string, event: TapeEvent) => ({ run, event, scene });
 
   test('names the request once, then what each made of it', () => {

@@ -1,8 +1,8 @@
 /** What two runs side by side make of the same thing. Pure. */
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
-import { describe, type Scene } from '../caption/describe.ts';
-import type { Line } from '../../run/interventions/sentences.ts';
+import { describe, type CaptionContext } from '../caption/describe.ts';
+import type { Sentence } from '../../run/interventions/sentences.ts';
 import { heaviestNote } from '../caption/notes.ts';
 import { hasText } from '../../base/i18n/text.ts';
 import { noteKindOf } from '../../base/protocols/appearance.ts';
@@ -31,11 +31,11 @@ function isSameAction(a: TapeEvent, b: TapeEvent): boolean {
  * The event of another run, the latest up to `last`, that is the same action or tells of the same; null where there is
  * none.
  */
-export function twinOf(event: TapeEvent, reel: Reel, last: number): TapeEvent | null {
+export function twinOf(event: TapeEvent, chunk: EventChunk, last: number): TapeEvent | null {
   const own = heaviestNote(event)?.note;
-  const from = last - reel.opening.event - 1;
+  const from = last - chunk.opening.event - 1;
   for (let at = from; at >= Math.max(0, from - LOOKED_AT); at--) {
-    const other = reel.events[at];
+    const other = chunk.events[at];
     if (!other) continue;
     const note = heaviestNote(other)?.note;
     if (isSameAction(event, other) || (own && note && isAboutTheSame(own, note))) return other;
@@ -44,10 +44,10 @@ export function twinOf(event: TapeEvent, reel: Reel, last: number): TapeEvent | 
 }
 
 /** One of two runs, and what happened in it. */
-export type Told = { readonly run: string; readonly event: TapeEvent; readonly scene: Scene };
+export type Told = { readonly run: string; readonly event: TapeEvent; readonly scene: CaptionContext };
 
 /** What is said, and of which run; of both where none is named. */
-export type Part = { readonly run: string | null; readonly line: Line };
+export type Part = { readonly run: string | null; readonly line: Sentence };
 
 export type SaidOfTwo = {
   readonly sentences: readonly Part[];
@@ -78,11 +78,11 @@ export function describeBoth(told: readonly Told[]): SaidOfTwo {
   if (phrases.length < spoken.length || phrases.length === 0) {
     return { sentences: spoken.map(({ run, sentence }) => ({ run, line: sentence })), whys: whys(true), weight };
   }
-  const about: Line = { key: `${heaviestNote(first.event)?.note.key}.both`, args: first.sentence.args };
+  const about: Sentence = { key: `${heaviestNote(first.event)?.note.key}.both`, args: first.sentence.args };
   return { sentences: [about, ...phrases].map((line) => ({ run: null, line })), whys: whys(true), weight };
 }
 
-function saysTheSame(a: Line, b: Line): boolean {
+function saysTheSame(a: Sentence, b: Sentence): boolean {
   return a.key === b.key && JSON.stringify(a.args) === JSON.stringify(b.args);
 }
 
@@ -90,7 +90,7 @@ function saysTheSame(a: Line, b: Line): boolean {
  * What a run makes of what both were asked, where its protocol has written that. Where nothing else was looked at, it
  * may have written so.
  */
-function phraseOf(run: string, event: TapeEvent): Line | null {
+function phraseOf(run: string, event: TapeEvent): Sentence | null {
   const note = heaviestNote(event)?.note;
   const each = note && noteKindOf(note.key)?.each;
   if (!note || each === undefined) return null;

@@ -33,7 +33,7 @@ function doneInBranch(session: Session): string {
   const { branches, branch } = session.store.getState();
   const interventions = findBranch(branches, branch)?.interventions ?? [];
   const { playhead } = session.player;
-  return `${branch}:${interventions.length === 0 ? 0 : doneAt(interventions, playhead, session.player.reel())}`;
+  return `${branch}:${interventions.length === 0 ? 0 : doneAt(interventions, playhead, session.player.chunk())}`;
 }
 
 function doneCount(done: string): number {

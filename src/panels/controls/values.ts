@@ -1,7 +1,7 @@
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import { misfitOf, saidWith } from '../../../workers/core/model/setting.ts';
-import type { Line } from '../../run/interventions/sentences.ts';
+import type { Sentence } from '../../run/interventions/sentences.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { readValue, showValue } from '../../run/settings/values.ts';
 
@@ -22,7 +22,7 @@ export function showSetting(parameter: Parameter, value: Json): string {
  * Why a value does not fit, said with the name that stands beside its field; null where it does.
  * @param name how the setting is called
  */
-export function misfit(parameter: Parameter, value: Json, name: string): Line | null {
+export function misfit(parameter: Parameter, value: Json, name: string): Sentence | null {
   const wrong = misfitOf(parameter, value, name, null);
   if (!wrong) return null;
   // What is no value of the type stands in the field as it was typed, without quotes.
@@ -38,7 +38,7 @@ export function readSetting(
   parameter: Parameter,
   typed: string,
   name: string,
-): { readonly value: Json } | { readonly wrong: Line } {
+): { readonly value: Json } | { readonly wrong: Sentence } {
   const value = readValue(parameter, typed);
   const wrong = misfit(parameter, value, name);
   return wrong ? { wrong } : { value };

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { describe, type Scene } from '../caption/describe.ts';
+import { describe, type CaptionContext } from '../caption/describe.ts';
 import { sceneOf } from '../caption/scene.ts';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -19,17 +19,17 @@ const ROW = 26;
 export function Events({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
-  const reel = session.player.reel();
+  const chunk = session.player.chunk();
   // Empty: all nodes, as the value of its option.
   const [only, setOnly] = useState<NodeId>('');
   const events = useMemo(
-    () => (reel ? reel.events.filter((event) => only === '' || event.node === only) : []),
-    [reel, only],
+    () => (chunk ? chunk.events.filter((event) => only === '' || event.node === only) : []),
+    [chunk, only],
   );
   // Hundreds of nodes, and a new picture ten times a second: the choices change with the network only.
   const topology = frame?.topology;
   const options = useMemo(() => nodeOptions(session, topology), [session, topology]);
-  if (!reel || !frame) return <section className="drawerpage" aria-label={text('drawer.events')} />;
+  if (!chunk || !frame) return <section className="drawerpage" aria-label={text('drawer.events')} />;
   return (
     <section className="drawerpage" aria-label={text('drawer.events')}>
       <div className="eventbar">
@@ -44,29 +44,29 @@ export function Events({ session }: { readonly session: Session }): ReactNode {
             {options}
           </select>
         </label>
-        <span className="muted">{range(reel, text)}</span>
+        <span className="muted">{range(chunk, text)}</span>
         <span className="grow" />
         <button
           type="button"
           className="btn ghost small"
-          disabled={reel.opening.event < 0}
-          onClick={() => session.player.seekEvent(reel.opening.event)}
+          disabled={chunk.opening.event < 0}
+          onClick={() => session.player.seekEvent(chunk.opening.event)}
         >
           {text('drawer.events.earlier')}
         </button>
         <button
           type="button"
           className="btn ghost small"
-          disabled={reel.nextTime === null}
-          onClick={() => session.player.seekEvent(reel.opening.event + reel.events.length + 1)}
+          disabled={chunk.nextTime === null}
+          onClick={() => session.player.seekEvent(chunk.opening.event + chunk.events.length + 1)}
         >
           {text('drawer.events.later')}
         </button>
       </div>
       <EventList
-        key={`${only} ${reel.opening.event}`}
+        key={`${only} ${chunk.opening.event}`}
         session={session}
-        reel={reel}
+        chunk={chunk}
         events={events}
         now={frame.playhead.event}
       />
@@ -84,24 +84,24 @@ function nodeOptions(session: Session, topology: number | undefined): ReactNode 
   ));
 }
 
-function range(reel: Reel, text: ReturnType<typeof useText>): string {
-  const first = reel.opening.event + 1;
+function range(chunk: EventChunk, text: ReturnType<typeof useText>): string {
+  const first = chunk.opening.event + 1;
   return text('drawer.events.range', {
     first: formatCount(first),
-    last: formatCount(first + Math.max(0, reel.events.length - 1)),
+    last: formatCount(first + Math.max(0, chunk.events.length - 1)),
   });
 }
 
 type ListProps = {
   readonly session: Session;
-  readonly reel: Reel;
+  readonly chunk: EventChunk;
   readonly events: readonly TapeEvent[];
   readonly now: number;
 };
 
-function EventList({ session, reel, events, now }: ListProps): ReactNode {
+function EventList({ session, chunk, events, now }: ListProps): ReactNode {
   const text = useText();
-  const scene = useMemo(() => sceneOf(session, reel, null), [session, reel]);
+  const scene = useMemo(() => sceneOf(session, chunk, null), [session, chunk]);
   const current = currentOf(events.length, (index) => events[index]!.event, now);
   const { box, first, last, onScroll } = useRowWindow({ count: events.length, current, height: ROW });
 
@@ -154,7 +154,7 @@ function EventList({ session, reel, events, now }: ListProps): ReactNode {
 
 type RowProps = {
   readonly event: TapeEvent;
-  readonly scene: Scene;
+  readonly scene: CaptionContext;
   readonly position: number;
   readonly size: number;
   readonly now: number;

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { TapeIndex } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import { actionText, type Line } from '../../run/interventions/sentences.ts';
+import { actionText, type Sentence } from '../../run/interventions/sentences.ts';
 import { brokenLine } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';
@@ -17,7 +17,7 @@ type Item = {
   readonly event: number;
   readonly time: Nanoseconds;
   readonly kind: 'note' | 'hand' | 'wrong';
-  readonly line: Line | null;
+  readonly line: Sentence | null;
   readonly action: string;
 };
 

@@ -12,13 +12,13 @@ const GAP = 8;
 /** Dots a px: sharp on paper and on a projector. */
 const DENSITY = 2;
 
-export type Picture = { readonly text: string; readonly width: number; readonly height: number };
+export type SvgImage = { readonly text: string; readonly width: number; readonly height: number };
 
 /** What lies over the regions to be used, not to be seen. */
 const CONTROLS = '.tools, .opener, .hints, .tablist, .tabs .ib, .seg, .stagetip, .stageexit, .stzoom, .cutpill button';
 
 /** @param below stands under the title */
-export function pictureOf(title: string, below: string): Picture {
+export function pictureOf(title: string, below: string): SvgImage {
   const stage = document.querySelector('.stage');
   // With the sheet that it lies on, and its key.
   const diagram = document.querySelector('.spacetime')?.closest('.drawer') ?? null;
@@ -48,7 +48,7 @@ export function pictureOf(title: string, below: string): Picture {
 }
 
 /** The same in dots. */
-export async function dotsOf({ text, width, height }: Picture): Promise<Blob> {
+export async function dotsOf({ text, width, height }: SvgImage): Promise<Blob> {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
   await image.decode();

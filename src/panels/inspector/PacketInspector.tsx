@@ -119,10 +119,10 @@ function WayBar({ flying, time }: { readonly flying: PacketInFlight; readonly ti
   );
 }
 
-/** What is known of a packet: from where the reel tells that it was sent, else from the hop that it is on. */
+/** What is known of a packet: from where the chunk tells that it was sent, else from the hop that it is on. */
 function factsOf(session: Session, packet: PacketId, flying: PacketInFlight | undefined): PacketFacts | undefined {
-  const reel = session.player.reel();
-  const sent = reel ? packetsOf(reel).get(packet) : undefined;
+  const chunk = session.player.chunk();
+  const sent = chunk ? packetsOf(chunk).get(packet) : undefined;
   // A hand may have changed it since it was sent.
   return flying ? { ...flying, from: sent?.from ?? flying.flight.from } : sent;
 }

@@ -1,6 +1,6 @@
 import { useEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
@@ -41,8 +41,8 @@ function stopAtBreakpoints(session: Session): () => void {
   const { player, store } = session;
   let before = player.playhead.event;
   return player.onFrame(({ playhead }) => {
-    const reel = player.reel();
-    const found = store.getState().playing && reel ? heldBetween(reel, before, playhead.event) : null;
+    const chunk = player.chunk();
+    const found = store.getState().playing && chunk ? heldBetween(chunk, before, playhead.event) : null;
     before = playhead.event;
     if (!found) return;
     before = found.event;
@@ -54,7 +54,7 @@ function stopAtBreakpoints(session: Session): () => void {
 
 /** The first message that a breakpoint held after one event, up to another. */
 function heldBetween(
-  { opening, events }: Reel,
+  { opening, events }: EventChunk,
   after: number,
   until: number,
 ): { readonly event: number; readonly packet: string } | null {

@@ -52,5 +52,5 @@ function valueOf(scenario: Scope, actions: readonly AddressedIntervention[], pro
 export function setByHand({ store, player }: Session): JsonObject {
   const { info, branches, branch } = store.getState();
   const interventions = findBranch(branches, branch)?.interventions ?? [];
-  return parametersSet(info.scenario, interventions.slice(0, doneAt(interventions, player.playhead, player.reel())));
+  return parametersSet(info.scenario, interventions.slice(0, doneAt(interventions, player.playhead, player.chunk())));
 }

@@ -17,7 +17,7 @@ import { Pointer } from './input/pointer.ts';
 import { mountSurface, type Surface } from './paint/surface.ts';
 import { mountTips, type Tips } from './input/tooltips.ts';
 import { remembered, Viewer, type Shape, type View } from './model/view.ts';
-import { Words } from './words.ts';
+import { LifelineNames } from './words.ts';
 
 /** The same list each time: another one would be painted anew. */
 const nothingHidden: readonly string[] = [];
@@ -34,7 +34,7 @@ export class Diagram implements KeyActs {
   readonly #surface: Surface;
   readonly #lifelines: Lifelines;
   readonly #nameOf: (node: NodeId) => string;
-  readonly #words = new Words();
+  readonly #words = new LifelineNames();
   readonly #gutter = remembered<number>();
   readonly #litChain = remembered<Lit>();
   #shape: Shape = { vertical: false, width: 0, height: 0, gutter: 44 };
@@ -70,7 +70,7 @@ export class Diagram implements KeyActs {
     if (width === 0 || height === 0) return;
     this.#shape = {
       ...this.#shape,
-      gutter: this.#gutter([vertical, frame.topology, this.session.player.reel()], () => gutterOf(frame, vertical)),
+      gutter: this.#gutter([vertical, frame.topology, this.session.player.chunk()], () => gutterOf(frame, vertical)),
     };
     const view = this.viewer.at(frame, this.#shape);
     this.view = view;

@@ -4,7 +4,7 @@ import { currentLanguage, hasText, translate } from '../../base/i18n/text.ts';
 import type { NodeAt } from '../../run/state/types.ts';
 import type { LifelineWords } from './lifelines.ts';
 
-export class Words {
+export class LifelineNames {
   private readonly known = new Map<NodeId, { readonly key: string; readonly words: LifelineWords }>();
 
   /** Its name, and its role or that it has crashed. */

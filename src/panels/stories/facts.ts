@@ -1,7 +1,7 @@
 /** What stories and tasks ask of a run, judged on its picture: pure. */
 import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import type { Action, Fact, StoryMoment } from '../../../workers/core/model/presentation/story.ts';
+import type { StoryAction, Fact, StoryMoment } from '../../../workers/core/model/presentation/story.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { messageName } from '../../base/protocols/appearance.ts';
 import { joins } from '../../run/frames/connection.ts';
@@ -69,7 +69,7 @@ export function slotsAt({ note, slots = {} }: StoryMoment, event: TapeEvent | nu
 }
 
 /** What a hand does, of this very run; null where whom it means is not there. */
-export function actionIn(action: Action, { nodes, flights }: Frame): Intervention | null {
+export function actionIn(action: StoryAction, { nodes, flights }: Frame): Intervention | null {
   switch (action.kind) {
     case 'crash-role': {
       const node = nodes.find((each) => hasRole(each, action.role));

@@ -1,5 +1,5 @@
 /** Finds the moments of a story on a tape. */
-import type { BranchId, Reel } from '../../../workers/service/contract.ts';
+import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { StoryMoment, StoryPlace } from '../../../workers/core/model/presentation/story.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -7,38 +7,45 @@ import { eventAt, frameAt } from '../../run/frames/frame.ts';
 import { lastEvent } from '../../run/frames/chunk-cache.ts';
 import { holds, slotsAt } from './facts.ts';
 
-/** A branch to read: its reels by their numbers (null: beyond the end), and what hands have done in it up to a time. */
+/**
+ * A branch to read: its chunks by their numbers (null: beyond the end), and what hands have done in it up to a time.
+ */
 export type Tape = {
   readonly branch: BranchId;
-  readonly reelLength: number;
-  readonly read: (number: number) => Promise<Reel | null>;
+  readonly chunkLength: number;
+  readonly read: (number: number) => Promise<EventChunk | null>;
   readonly actionsUntil: (time: Nanoseconds) => readonly Intervention[];
 };
 
-/** A moment further on than so many reels is not waited for. */
-const REELS_MAX = 40;
+/** A moment further on than so many chunks is not waited for. */
+const CHUNKS_MAX = 40;
 
 /** The first place after an event at which a moment is so; null where it does not come. */
 export async function findMoment(tape: Tape, moment: StoryMoment, after: number): Promise<StoryPlace | null> {
-  const first = Math.floor(Math.max(0, after + 1) / tape.reelLength);
-  for (let number = first; number < first + REELS_MAX; number++) {
-    const reel = await tape.read(number);
-    if (!reel) return null;
-    for (let event = Math.max(after + 1, reel.opening.event + 1); event <= lastEvent(reel); event++) {
-      const place = placeAt(tape, moment, reel, event);
+  const first = Math.floor(Math.max(0, after + 1) / tape.chunkLength);
+  for (let number = first; number < first + CHUNKS_MAX; number++) {
+    const chunk = await tape.read(number);
+    if (!chunk) return null;
+    for (let event = Math.max(after + 1, chunk.opening.event + 1); event <= lastEvent(chunk); event++) {
+      const place = placeAt(tape, moment, chunk, event);
       if (place) return place;
     }
-    if (reel.nextTime === null) return null;
+    if (chunk.nextTime === null) return null;
   }
   return null;
 }
 
-function placeAt({ branch, actionsUntil }: Tape, moment: StoryMoment, reel: Reel, number: number): StoryPlace | null {
-  const event = eventAt(reel, number);
+function placeAt(
+  { branch, actionsUntil }: Tape,
+  moment: StoryMoment,
+  chunk: EventChunk,
+  number: number,
+): StoryPlace | null {
+  const event = eventAt(chunk, number);
   if (!event || event.time < (moment.time ?? 0) || !slotsAt(moment, event)) return null;
-  const next = eventAt(reel, number + 1)?.time ?? reel.nextTime ?? Infinity;
+  const next = eventAt(chunk, number + 1)?.time ?? chunk.nextTime ?? Infinity;
   // What comes within that while is passed over: the picture stays that of this event.
   const time = Math.min(next, event.time + (moment.after ?? 0));
-  const standing = { frame: frameAt(reel, { event: number, time }), actions: actionsUntil(time) };
+  const standing = { frame: frameAt(chunk, { event: number, time }), actions: actionsUntil(time) };
   return (moment.facts ?? []).every((fact) => holds(fact, standing)) ? { branch, event: number, time } : null;
 }

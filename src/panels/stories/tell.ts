@@ -74,8 +74,8 @@ async function placeOf(session: Session, { steps }: Story, { step, told }: Story
   if (!when) return { branch, ...playhead };
   const tape = {
     branch,
-    reelLength: session.reelLength,
-    read: (number: number) => session.readReel(branch, number, 'sought'),
+    chunkLength: session.chunkLength,
+    read: (number: number) => session.readChunk(branch, number, 'sought'),
     actionsUntil: (time: Nanoseconds) => actionsUntil(session, time),
   };
   const fork = findBranch(branches, branch)?.forkEvent ?? 0;
@@ -90,8 +90,8 @@ export async function slotsOf(
   { branch, event }: StoryPlace,
 ): Promise<NoteArgs> {
   if (when?.note === undefined) return {};
-  const reel = await session.readReel(branch, Math.floor(Math.max(0, event) / session.reelLength), 'sought');
-  return (reel && slotsAt(when, eventAt(reel, event))) ?? {};
+  const chunk = await session.readChunk(branch, Math.floor(Math.max(0, event) / session.chunkLength), 'sought');
+  return (chunk && slotsAt(when, eventAt(chunk, event))) ?? {};
 }
 
 /** Does a task for whoever wants to be shown, from where its sentence was told. */

@@ -1,12 +1,12 @@
 /** What the list of causes and the drawing of its layers share. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { BranchId, Reason, Reel, Why as Answer } from '../../../workers/service/contract.ts';
+import type { BranchId, Reason, EventChunk, Why as Answer } from '../../../workers/service/contract.ts';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
-import { describe, type Scene, type Spoken } from '../caption/describe.ts';
+import { describe, type CaptionContext, type Spoken } from '../caption/describe.ts';
 import { sceneOf } from '../caption/scene.ts';
 import { brokenLine } from '../../run/checks/violations.ts';
-import { actionText, type Line } from '../../run/interventions/sentences.ts';
+import { actionText, type Sentence } from '../../run/interventions/sentences.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { seenOf, viewOf } from '../../base/protocols/appearance.ts';
@@ -72,25 +72,25 @@ export function wayIn({ missing, happened }: Answer): readonly Reason[] {
 }
 
 /** @param violation what the step says, where it is a loss */
-export function sayingOf(session: Session, reason: Reason, violation?: Violation): Line | string {
+export function sayingOf(session: Session, reason: Reason, violation?: Violation): Sentence | string {
   const { input } = reason.event;
   if (input.kind === 'intervention') return actionText(input.intervention.do, sessionNames(session));
   return violation ? brokenLine(violation) : lineOf(session, reason);
 }
 
-function lineOf(session: Session, reason: Reason): Line {
+function lineOf(session: Session, reason: Reason): Sentence {
   return spokenOf(session, reason)?.sentence ?? { key: 'caption.before', args: {} };
 }
 
-/** What the caption says of a step. What it names is in no reel that is loaded, so it brings its packet. */
+/** What the caption says of a step. What it names is in no chunk that is loaded, so it brings its packet. */
 export function spokenOf(session: Session, { event, packet }: Reason): Spoken | null {
-  const reel = session.player.reel();
-  if (!reel) return null;
-  const own: Reel = {
-    ...reel,
-    opening: { ...reel.opening, event: event.event, flights: packet ? [packet] : [] },
+  const chunk = session.player.chunk();
+  if (!chunk) return null;
+  const own: EventChunk = {
+    ...chunk,
+    opening: { ...chunk.opening, event: event.event, flights: packet ? [packet] : [] },
     events: [],
   };
-  const scene: Scene = sceneOf(session, own, null);
+  const scene: CaptionContext = sceneOf(session, own, null);
   return describe(event, scene);
 }

@@ -1,16 +1,16 @@
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
-import type { Line } from '../interventions/sentences.ts';
+import type { Sentence } from '../interventions/sentences.ts';
 
 /** The name of an invariant in words, where its protocol has written one. */
-export function invariantLine(name: string): Line {
+export function invariantLine(name: string): Sentence {
   const key = `invariant.${name}`;
   return hasText(key) ? { key, args: {} } : { key: 'invariant.unnamed', args: { name } };
 }
 
 /** What is wrong, in a sentence. */
-export function brokenLine({ invariant, args }: Violation): Line {
+export function brokenLine({ invariant, args }: Violation): Sentence {
   const key = `invariant.${invariant}.broken`;
   return hasText(key) ? { key, args } : { key: 'invariant.broken', args: { name: invariant } };
 }

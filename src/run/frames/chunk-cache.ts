@@ -1,7 +1,7 @@
 /**
- * The few reels that the page holds: the one under the playhead, and what lies ahead of it in the direction of travel.
+ * The few chunks that the page holds: the one under the playhead, and what lies ahead of it in the direction of travel.
  */
-import type { BranchId, Reel, ReelRequest, RunId, Simulator } from '../../../workers/service/contract.ts';
+import type { BranchId, EventChunk, ChunkRequest, RunId, Simulator } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { eventAt, prepare } from './frame.ts';
@@ -9,22 +9,22 @@ import { lastIndexWhere } from './binary-search.ts';
 
 type Slot = 'current' | 'ahead';
 
-export type ReelsOptions = {
+export type ChunkCacheOptions = {
   readonly run: RunId;
-  readonly ask: Simulator['reel'];
-  /** Events a reel. All reels begin at multiples of it, so that a playhead needs one reel only. */
+  readonly ask: Simulator['chunk'];
+  /** Events a chunk. All chunks begin at multiples of it, so that a playhead needs one chunk only. */
   readonly length: number;
-  /** Reels that are kept; the ones that were looked at longest ago go first. */
+  /** Chunks that are kept; the ones that were looked at longest ago go first. */
   readonly keep: number;
-  /** A reel has come, or it is known that there is none. */
+  /** A chunk has come, or it is known that there is none. */
   readonly changed: () => void;
 };
 
-export class Reels {
-  private readonly options: ReelsOptions;
+export class ChunkCache {
+  private readonly options: ChunkCacheOptions;
   /** By branch and number; in the order in which they were looked at. */
-  private readonly loaded = new Map<string, Reel>();
-  private readonly asked: { [slot in Slot]: ReelRequest | null } = { current: null, ahead: null };
+  private readonly loaded = new Map<string, EventChunk>();
+  private readonly asked: { [slot in Slot]: ChunkRequest | null } = { current: null, ahead: null };
   /** For each branch, the first event that is known not to exist. */
   private readonly ends = new Map<BranchId, number>();
   /** Whoever waits for the next answer, whatever it is. */
@@ -32,7 +32,7 @@ export class Reels {
   private run: RunId;
   private watch: NodeId | null = null;
 
-  constructor(options: ReelsOptions) {
+  constructor(options: ChunkCacheOptions) {
     this.options = options;
     this.run = options.run;
   }
@@ -52,18 +52,19 @@ export class Reels {
   }
 
   /**
-   * Waits no longer for the reel under the playhead: the worker's answer, null, does not mean that the tape ends there.
+   * Waits no longer for the chunk under the playhead: the worker's answer, null, does not mean that the tape ends
+   * there.
    */
   giveUp(): void {
     this.asked.current = null;
     for (const { resolve } of this.waiting.splice(0)) resolve();
   }
 
-  /** The reel that holds this event, from the worker if need be. */
-  async load(branch: BranchId, event: number): Promise<Reel> {
+  /** The chunk that holds this event, from the worker if need be. */
+  async load(branch: BranchId, event: number): Promise<EventChunk> {
     for (;;) {
-      const reel = this.get(branch, event);
-      if (reel) return reel;
+      const chunk = this.get(branch, event);
+      if (chunk) return chunk;
       this.request('current', branch, this.number(event));
       await new Promise<void>((resolve, reject) => this.waiting.push({ resolve, reject }));
     }
@@ -74,26 +75,26 @@ export class Reels {
     this.watch = node;
   }
 
-  /** The reel that holds this event (−1: the one that opens before the first), if it is there. */
-  get(branch: BranchId, event: number): Reel | null {
+  /** The chunk that holds this event (−1: the one that opens before the first), if it is there. */
+  get(branch: BranchId, event: number): EventChunk | null {
     const key = this.key(branch, this.number(event));
-    const reel = this.loaded.get(key);
-    if (!reel || event > lastEvent(reel)) return null;
+    const chunk = this.loaded.get(key);
+    if (!chunk || event > lastEvent(chunk)) return null;
     this.loaded.delete(key);
-    this.loaded.set(key, reel);
-    return reel;
+    this.loaded.set(key, chunk);
+    return chunk;
   }
 
   /** When an event happens (the beginning is event −1, at 0); null where it is not loaded, or where there is none. */
   timeOf(branch: BranchId, event: number): Nanoseconds | null {
-    const reel = this.get(branch, event);
-    return reel && (eventAt(reel, event)?.time ?? reel.opening.time);
+    const chunk = this.get(branch, event);
+    return chunk && (eventAt(chunk, event)?.time ?? chunk.opening.time);
   }
 
   /** When the one after this event happens; null where that is unknown, or where there is none. */
   timeAfter(branch: BranchId, event: number): Nanoseconds | null {
-    const reel = this.get(branch, event);
-    return reel && (eventAt(reel, event + 1)?.time ?? reel.nextTime);
+    const chunk = this.get(branch, event);
+    return chunk && (eventAt(chunk, event + 1)?.time ?? chunk.nextTime);
   }
 
   /**
@@ -106,23 +107,23 @@ export class Reels {
     direction: 1 | -1,
   ): { readonly event: number; readonly found: boolean } {
     for (let event = from + direction; ; event += direction) {
-      const reel = event < 0 ? null : this.get(branch, event);
-      if (!reel) return { event, found: false };
-      if (eventAt(reel, event)?.node === node) return { event, found: true };
+      const chunk = event < 0 ? null : this.get(branch, event);
+      if (!chunk) return { event, found: false };
+      if (eventAt(chunk, event)?.node === node) return { event, found: true };
     }
   }
 
-  /** The last event at or before this time (−1: none), if a loaded reel can tell; otherwise null. */
+  /** The last event at or before this time (−1: none), if a loaded chunk can tell; otherwise null. */
   locate(branch: BranchId, time: Nanoseconds): number | null {
-    for (const reel of this.loaded.values()) {
-      if (reel.branch !== branch || !covers(reel, time)) continue;
-      return reel.opening.event + 1 + lastIndexWhere(reel.events, (event) => event.time <= time);
+    for (const chunk of this.loaded.values()) {
+      if (chunk.branch !== branch || !covers(chunk, time)) continue;
+      return chunk.opening.event + 1 + lastIndexWhere(chunk.events, (event) => event.time <= time);
     }
     return null;
   }
 
   /**
-   * Makes sure that the reel under a playhead at `event` comes, and the one after it in the direction of travel.
+   * Makes sure that the chunk under a playhead at `event` comes, and the one after it in the direction of travel.
    * @returns whether the first of them is there as it should be.
    */
   want(branch: BranchId, event: number, direction: 1 | -1): boolean {
@@ -158,8 +159,8 @@ export class Reels {
   }
 
   private fresh(branch: BranchId, number: number): boolean {
-    const reel = this.loaded.get(this.key(branch, number));
-    return reel !== undefined && reel.watch === this.watch;
+    const chunk = this.loaded.get(this.key(branch, number));
+    return chunk !== undefined && chunk.watch === this.watch;
   }
 
   private isAsked(slot: Slot, branch: BranchId, number: number): boolean {
@@ -171,10 +172,10 @@ export class Reels {
     // What is on its way in the other slot need not be asked for again.
     if (this.isAsked('current', branch, number) || this.isAsked('ahead', branch, number)) return;
     const { length, ask } = this.options;
-    const request: ReelRequest = { run: this.run, branch, first: number * length, length, watch: this.watch };
+    const request: ChunkRequest = { run: this.run, branch, first: number * length, length, watch: this.watch };
     this.asked[slot] = request;
     ask(request, slot).then(
-      (reel) => this.receive(slot, request, reel),
+      (chunk) => this.receive(slot, request, chunk),
       // A worker that dies is reported by its client; the picture stays as it is.
       (reason: unknown) => {
         for (const { reject } of this.waiting.splice(0)) reject(reason);
@@ -182,18 +183,18 @@ export class Reels {
     );
   }
 
-  private receive(slot: Slot, request: ReelRequest, reel: Reel | null): void {
+  private receive(slot: Slot, request: ChunkRequest, chunk: EventChunk | null): void {
     // A newer request took its place: whatever this is, nobody waits for it any more.
     if (this.asked[slot] !== request) return;
     this.asked[slot] = null;
-    if (reel) {
-      prepare(reel);
-      const key = this.key(reel.branch, this.number(request.first));
+    if (chunk) {
+      prepare(chunk);
+      const key = this.key(chunk.branch, this.number(request.first));
       this.loaded.delete(key);
-      this.loaded.set(key, reel);
-      // A short reel is the last one.
-      if (reel.nextTime === null || reel.events.length < request.length) {
-        this.ends.set(reel.branch, lastEvent(reel) + 1);
+      this.loaded.set(key, chunk);
+      // A short chunk is the last one.
+      if (chunk.nextTime === null || chunk.events.length < request.length) {
+        this.ends.set(chunk.branch, lastEvent(chunk) + 1);
       }
     } else {
       this.ends.set(request.branch, Math.min(request.first, this.ends.get(request.branch) ?? Infinity));
@@ -206,14 +207,14 @@ export class Reels {
   }
 }
 
-/** The number of the last event that a reel holds. */
-export function lastEvent(reel: Reel): number {
-  return reel.opening.event + reel.events.length;
+/** The number of the last event that a chunk holds. */
+export function lastEvent(chunk: EventChunk): number {
+  return chunk.opening.event + chunk.events.length;
 }
 
-/** Whether the last event at or before this time is one of this reel (or lies before the first event of all). */
-function covers(reel: Reel, time: Nanoseconds): boolean {
-  const first = reel.events[0];
-  const from = reel.opening.event === -1 ? 0 : (first?.time ?? Infinity);
-  return time >= from && (reel.nextTime === null || time < reel.nextTime);
+/** Whether the last event at or before this time is one of this chunk (or lies before the first event of all). */
+function covers(chunk: EventChunk, time: Nanoseconds): boolean {
+  const first = chunk.events[0];
+  const from = chunk.opening.event === -1 ? 0 : (first?.time ?? Infinity);
+  return time >= from && (chunk.nextTime === null || time < chunk.nextTime);
 }

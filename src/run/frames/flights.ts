@@ -1,5 +1,5 @@
-/** Packets on their way through one reel: from which event to which each of them flies, and where it is meanwhile. */
-import type { PacketInFlight, Reel } from '../../../workers/service/contract.ts';
+/** Packets on their way through one chunk: from which event to which each of them flies, and where it is meanwhile. */
+import type { PacketInFlight, EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { DropReason, Flight, PacketId } from '../../../workers/core/model/packet.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -28,7 +28,7 @@ export type FlightIndex = {
   readonly losses: readonly Loss[];
 };
 
-/** Follows the packets through the events of a reel. */
+/** Follows the packets through the events of a chunk. */
 class FlightRecorder {
   readonly spans: Span[] = [];
   readonly losses: Loss[] = [];
@@ -112,22 +112,22 @@ class FlightRecorder {
   }
 }
 
-export function indexFlights(reel: Reel): FlightIndex {
+export function indexFlights(chunk: EventChunk): FlightIndex {
   const recorder = new FlightRecorder();
-  const first = reel.opening.event + 1;
-  // By age, so that the order of drawing does not change where one reel hands over to the next.
-  for (const packet of [...reel.opening.flights].sort((a, b) => a.sent - b.sent)) {
-    recorder.depart(packet, reel.opening.event);
+  const first = chunk.opening.event + 1;
+  // By age, so that the order of drawing does not change where one chunk hands over to the next.
+  for (const packet of [...chunk.opening.flights].sort((a, b) => a.sent - b.sent)) {
+    recorder.depart(packet, chunk.opening.event);
   }
   const startsBefore: number[] = [];
-  for (const event of reel.events) {
+  for (const event of chunk.events) {
     startsBefore.push(recorder.spans.length);
     recorder.input(event);
     for (const effect of event.effects) recorder.effect(effect, event);
   }
   startsBefore.push(recorder.spans.length);
   const index = { first, spans: recorder.spans, startsBefore, losses: recorder.losses };
-  return { ...index, checkpoints: checkpointsOf(index, reel.events.length) };
+  return { ...index, checkpoints: checkpointsOf(index, chunk.events.length) };
 }
 
 function checkpointsOf(index: Omit<FlightIndex, 'checkpoints'>, events: number): readonly (readonly Span[])[] {

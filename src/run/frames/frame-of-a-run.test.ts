@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { BranchId, Reel, Simulator } from '../../../workers/service/contract.ts';
+import type { BranchId, EventChunk, Simulator } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { defaultDirection } from '../../../workers/core/model/topology.ts';
@@ -32,23 +32,23 @@ const actions: readonly Intervention[] = [
 const START = 100 * MILLISECOND;
 const LENGTH = 3_000;
 
-async function reelFrom(
+async function chunkFrom(
   simulator: Simulator,
   run: string,
   branch: BranchId,
   from: number,
   length: number,
-): Promise<Reel> {
-  const reel = await simulator.reel({ run, branch, first: from, length, watch: router }, 'current');
-  if (!reel) throw new Error(`There are no events from ${from} on`);
-  return reel;
+): Promise<EventChunk> {
+  const chunk = await simulator.chunk({ run, branch, first: from, length, watch: router }, 'current');
+  if (!chunk) throw new Error(`There are no events from ${from} on`);
+  return chunk;
 }
 
 describe('the picture of a run', () => {
   const simulator = createSimulator(registry, builtinScenarios);
   let run = '';
   let branch: BranchId = 0;
-  let whole: Reel;
+  let whole: EventChunk;
 
   beforeAll(async () => {
     const opened = await simulator.open({ scenario: scenario.id });
@@ -65,8 +65,8 @@ describe('the picture of a run', () => {
     }
     // Packets that are really on their way are dropped, held and doubled, too.
     for (const kind of ['drop', 'delay', 'duplicate'] as const) {
-      const reel = await reelFrom(simulator, run, branch, 0, LENGTH);
-      const sends = reel.events.flatMap((event) =>
+      const chunk = await chunkFrom(simulator, run, branch, 0, LENGTH);
+      const sends = chunk.events.flatMap((event) =>
         event.effects.flatMap((effect) => (effect.kind === 'send' && effect.flight ? [effect] : [])),
       );
       const { packet, flight } = sends[Math.floor(sends.length / 3)]!;
@@ -79,7 +79,7 @@ describe('the picture of a run', () => {
       if (!made.ok) throw new Error(made.problem.key);
       branch = made.value.branch;
     }
-    whole = await reelFrom(simulator, run, branch, 0, LENGTH);
+    whole = await chunkFrom(simulator, run, branch, 0, LENGTH);
     await simulator.close(run);
   }, 60_000);
 
@@ -92,11 +92,11 @@ describe('the picture of a run', () => {
     );
   });
 
-  test('is the same wherever a reel was opened', async () => {
+  test('is the same wherever a chunk was opened', async () => {
     const again = await simulator.open({ scenario: { ...scenario, interventions: interventionsOf(whole) } });
     if (!again.ok) throw new Error(again.problem.key);
     for (let from = 1; from < LENGTH; from += 37) {
-      const { opening } = await reelFrom(simulator, again.value.run, 0, from, 1);
+      const { opening } = await chunkFrom(simulator, again.value.run, 0, from, 1);
       const frame = frameAt(whole, { event: from - 1, time: opening.time });
       expect(frame.nodes).toEqual(opening.nodes);
       expect(frame.links).toEqual(opening.links);
@@ -108,6 +108,6 @@ describe('the picture of a run', () => {
 });
 
 /** What was done, as a scenario holds it. */
-function interventionsOf(reel: Reel) {
-  return reel.events.flatMap(({ input }) => (input.kind === 'intervention' ? [input.intervention] : []));
+function interventionsOf(chunk: EventChunk) {
+  return chunk.events.flatMap(({ input }) => (input.kind === 'intervention' ? [input.intervention] : []));
 }

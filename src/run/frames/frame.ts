@@ -1,5 +1,5 @@
-/** The picture at a playhead: a pure function of (reel, playhead), fast enough for every animation frame. */
-import type { Reel } from '../../../workers/service/contract.ts';
+/** The picture at a playhead: a pure function of (chunk, playhead), fast enough for every animation frame. */
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import { indexFlights, packetsAfter, tornAt, type FlightIndex } from './flights.ts';
 import { indexNetwork, networkAfter, type NetworkIndex } from './network-index.ts';
@@ -9,27 +9,27 @@ type Still = Pick<Frame, 'topology' | 'nodes' | 'links' | 'flights' | 'panels' |
   readonly event: number;
 };
 
-type ReelIndex = {
+type ChunkIndex = {
   readonly network: NetworkIndex;
   readonly flights: FlightIndex;
   /** What does not move between two events, at the event that was asked for last. */
   still: Still | null;
 };
 
-/** Made once a reel, gone with it. */
-const indices = new WeakMap<Reel, ReelIndex>();
+/** Made once a chunk, gone with it. */
+const indices = new WeakMap<EventChunk, ChunkIndex>();
 
-function indexOf(reel: Reel): ReelIndex {
-  const known = indices.get(reel);
+function indexOf(chunk: EventChunk): ChunkIndex {
+  const known = indices.get(chunk);
   if (known) return known;
-  const index: ReelIndex = { network: indexNetwork(reel), flights: indexFlights(reel), still: null };
-  indices.set(reel, index);
+  const index: ChunkIndex = { network: indexNetwork(chunk), flights: indexFlights(chunk), still: null };
+  indices.set(chunk, index);
   return index;
 }
 
-/** Makes ready what pictures of this reel need, so that the first of them takes no longer than the others. */
-export function prepare(reel: Reel): void {
-  indexOf(reel);
+/** Makes ready what pictures of this chunk need, so that the first of them takes no longer than the others. */
+export function prepare(chunk: EventChunk): void {
+  indexOf(chunk);
 }
 
 /**
@@ -42,7 +42,7 @@ function reuse<Item>(previous: readonly Item[] | undefined, next: readonly Item[
     : next;
 }
 
-function stillAt(index: ReelIndex, reel: Reel, event: number): Still {
+function stillAt(index: ChunkIndex, chunk: EventChunk, event: number): Still {
   const previous = index.still;
   if (previous?.event === event) return previous;
   const { topology, nodes, links, panels } = networkAfter(index.network, event);
@@ -52,25 +52,25 @@ function stillAt(index: ReelIndex, reel: Reel, event: number): Still {
     nodes: reuse(previous?.nodes, nodes),
     links: reuse(previous?.links, links),
     panels: reuse(previous?.panels, panels),
-    current: eventAt(reel, event),
+    current: eventAt(chunk, event),
     flights: packetsAfter(index.flights, event),
   };
   index.still = still;
   return still;
 }
 
-/** The event of that number, if the reel holds it. */
-export function eventAt(reel: Reel, event: number): TapeEvent | null {
-  return reel.events[event - reel.opening.event - 1] ?? null;
+/** The event of that number, if the chunk holds it. */
+export function eventAt(chunk: EventChunk, event: number): TapeEvent | null {
+  return chunk.events[event - chunk.opening.event - 1] ?? null;
 }
 
 /**
- * The picture after `playhead.event` at `playhead.time`. The event must be the reel's opening one or one of its own,
+ * The picture after `playhead.event` at `playhead.time`. The event must be the chunk's opening one or one of its own,
  * the time at or after it and not after the next one's.
  */
-export function frameAt(reel: Reel, playhead: Playhead): Frame {
-  const index = indexOf(reel);
-  const { topology, nodes, links, panels, current, flights } = stillAt(index, reel, playhead.event);
+export function frameAt(chunk: EventChunk, playhead: Playhead): Frame {
+  const index = indexOf(chunk);
+  const { topology, nodes, links, panels, current, flights } = stillAt(index, chunk, playhead.event);
   return {
     playhead: { event: playhead.event, time: playhead.time },
     topology,

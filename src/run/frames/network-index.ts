@@ -1,8 +1,8 @@
 /**
- * Nodes, links and processes through one reel: what each of them is after any event, found by a search instead of an
+ * Nodes, links and processes through one chunk: what each of them is after any event, found by a search instead of an
  * inverse.
  */
-import type { ProcessPanels, Reel } from '../../../workers/service/contract.ts';
+import type { ProcessPanels, EventChunk } from '../../../workers/service/contract.ts';
 import { clockOf, isTrue, type Clock } from '../../../workers/core/model/clock.ts';
 import type { Effect, LinkState, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -69,7 +69,7 @@ function withClock(node: NodeAt, clock: Clock): NodeAt {
   return isTrue(clock) ? rest : { ...rest, clock };
 }
 
-/** Follows the network through the events of a reel. */
+/** Follows the network through the events of a chunk. */
 class NetworkRecorder {
   private readonly nodes = new Map<NodeId, Track<NodeAt>>();
   private readonly links = new Map<LinkId, Track<LinkAt>>();
@@ -154,7 +154,7 @@ class NetworkRecorder {
 }
 
 /** Events after which the watched node's processes are gone: it crashed, or was removed. */
-function endsOfWatched({ watch, events }: Reel): readonly number[] {
+function endsOfWatched({ watch, events }: EventChunk): readonly number[] {
   const ends = (effect: Effect): boolean =>
     effect.kind === 'node' && !effect.up
       ? effect.node === watch
@@ -162,10 +162,10 @@ function endsOfWatched({ watch, events }: Reel): readonly number[] {
   return events.filter(({ effects }) => effects.some(ends)).map(({ event }) => event);
 }
 
-function indexPanels(reel: Reel): Track<ProcessPanels | null>[] {
-  const tracks = reel.opening.panels.map((panels) => startTrack<ProcessPanels | null>(reel.opening.event, panels));
-  const trackOf = new Map(reel.opening.panels.map(({ process }, at) => [process, tracks[at]!]));
-  const changes = [...reel.panels, ...endsOfWatched(reel).map((event) => ({ event, panels: null }))].sort(
+function indexPanels(chunk: EventChunk): Track<ProcessPanels | null>[] {
+  const tracks = chunk.opening.panels.map((panels) => startTrack<ProcessPanels | null>(chunk.opening.event, panels));
+  const trackOf = new Map(chunk.opening.panels.map(({ process }, at) => [process, tracks[at]!]));
+  const changes = [...chunk.panels, ...endsOfWatched(chunk).map((event) => ({ event, panels: null }))].sort(
     (a, b) => a.event - b.event,
   );
   for (const { event, panels } of changes) {
@@ -180,24 +180,24 @@ function indexPanels(reel: Reel): Track<ProcessPanels | null>[] {
   return tracks;
 }
 
-export function indexNetwork(reel: Reel): NetworkIndex {
+export function indexNetwork(chunk: EventChunk): NetworkIndex {
   const recorder = new NetworkRecorder();
-  const { opening } = reel;
+  const { opening } = chunk;
   for (const node of opening.nodes) recorder.addNode(opening.event, node);
   for (const link of opening.links) recorder.addLink(opening.event, link);
   recorder.closeEpoch(opening.event);
-  for (const event of reel.events) recorder.event(event);
+  for (const event of chunk.events) recorder.event(event);
   return {
     epochs: recorder.epochs.map(({ event, nodes, links }) => ({
       event,
       nodes: readingOf(nodes),
       links: readingOf(links),
     })),
-    panels: indexPanels(reel),
+    panels: indexPanels(chunk),
   };
 }
 
-/** Within a reel most of a large network stays as it is: only the rest is searched. */
+/** Within a chunk most of a large network stays as it is: only the rest is searched. */
 function readingOf<Value>(tracks: readonly Track<Value>[]): Reading<Value> {
   const last = tracks.map(latest);
   const changing = [...tracks.keys()].filter((at) => tracks[at]!.values.length > 1);

@@ -11,7 +11,7 @@ import { viewOf } from '../../base/protocols/appearance.ts';
 import type { Names } from '../../base/i18n/names.ts';
 
 /** A text by its key, with what fills its slots. */
-export type Line = { readonly key: string; readonly args: NoteArgs };
+export type Sentence = { readonly key: string; readonly args: NoteArgs };
 
 /** What is done at the playhead, or to what the run begins with. */
 type Action = Intervention | Drawing;
@@ -90,7 +90,7 @@ function actionArgs(action: Action): NoteArgs {
 }
 
 /** A few words for what was done: `Cut Denver–Kansas City`. They label branches and undo. */
-export function actionLabel(action: Action): Line {
+export function actionLabel(action: Action): Sentence {
   return { key: `action.${kindOf(action)}`, args: actionArgs(action) };
 }
 
@@ -100,7 +100,7 @@ export function actionText(action: Action, names: Names): string {
 }
 
 /** The sentence that says who did it and that later steps are recalculated. */
-export function actionSentence(action: Intervention, who: string): Line {
+export function actionSentence(action: Intervention, who: string): Sentence {
   return { key: `caption.did.${kindOf(action)}`, args: { ...actionArgs(action), who } };
 }
 

@@ -4,12 +4,12 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Setting } from '../../../workers/core/model/setting.ts';
 import { balanceSettings } from '../../../workers/protocols/balancing/balance/settings.ts';
-import { balanceLooks } from '../../../workers/protocols/balancing/balance/view.ts';
+import { balanceAppearance } from '../../../workers/protocols/balancing/balance/view.ts';
 import { plainNames } from '../../base/i18n/names.ts';
-import { bringProblems, bringProtocols, translate } from '../../base/i18n/text.ts';
+import { loadRemainingTexts, loadProtocols, translate } from '../../base/i18n/text.ts';
 import { actionSentence, actionText } from './sentences.ts';
 
-await Promise.all([bringProblems(), bringProtocols(['balance'])]);
+await Promise.all([loadRemainingTexts(), loadProtocols(['balance'])]);
 
 const set = (values: JsonObject, node?: string, place?: number): Intervention => ({
   kind: 'configure',
@@ -27,7 +27,7 @@ test('what is told as a time is declared as one', () => {
   const times = Object.entries(balanceSettings).flatMap(([name, { type, live }]: [string, Setting]) =>
     type === 'duration' && live ? [name] : [],
   );
-  expect(balanceLooks.times?.toSorted()).toEqual(times.toSorted());
+  expect(balanceAppearance.times?.toSorted()).toEqual(times.toSorted());
 });
 
 describe('a setting', () => {

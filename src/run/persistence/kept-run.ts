@@ -8,7 +8,7 @@ import { RECORDING_VERSION } from '../../../workers/core/model/recording.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Pair } from '../session/pair.ts';
 import type { OpenSession } from '../session/session.ts';
-import { sightOf } from '../state/view-state.ts';
+import { viewStateOf } from '../state/view-state.ts';
 import type { Session, SessionState } from '../state/types.ts';
 import { noteFailedWrite } from './failed-writes.ts';
 import { outlined, setKey, sizeOf } from './outline.ts';
@@ -43,7 +43,7 @@ function recordingOf(session: Session, second?: Session): Recording {
     behaviours: info.behaviours,
     events: playhead + 1,
     violations: firstViolations(index?.violations ?? []),
-    ...sightOf(session),
+    ...viewStateOf(session),
     ...(comment && { comment }),
     ...(second && { beside: recordingOf(second) }),
   };

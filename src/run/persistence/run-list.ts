@@ -1,6 +1,6 @@
 /** The page's way to the recent runs: their code is loaded on first use, and requests are served in order. */
 import type { Simulator } from '../../../workers/service/contract.ts';
-import { bring } from '../../base/util/lazy-import.ts';
+import { lazyImport } from '../../base/util/lazy-import.ts';
 import type * as RecentRuns from './recent-runs.ts';
 import type { KeptRun, RecentRun } from './types.ts';
 
@@ -8,7 +8,7 @@ let last: Promise<unknown> = Promise.resolve();
 
 /** Does something with the recent runs, after all that was asked for before: who reads them finds what was written. */
 export function withRecent<Value>(work: (recent: typeof RecentRuns) => Promise<Value>): Promise<Value> {
-  const done = last.then(async () => work(await bring(() => import('./recent-runs.ts'))));
+  const done = last.then(async () => work(await lazyImport(() => import('./recent-runs.ts'))));
   last = done.catch(() => {});
   return done;
 }

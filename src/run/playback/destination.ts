@@ -1,6 +1,6 @@
 /**
  * Where the runs on one clock are to go. Some have stops of their own, the others go along; the last picture stays
- * until all reels are there.
+ * until all chunks are there.
  */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -41,7 +41,7 @@ export class Destination {
     return this.stops.size > 0;
   }
 
-  /** Where each run arrives, if all their reels are there; otherwise asks for them. */
+  /** Where each run arrives, if all their chunks are there; otherwise asks for them. */
   reached(runs: readonly Screen[], direction: 1 | -1): readonly Arrival[] | null {
     const times = [...this.stops].map(([run, stop]) => this.reach(run, stop, direction));
     if (times.includes(null)) return null;
@@ -54,26 +54,26 @@ export class Destination {
     return [...this.stops].flatMap(([run, { branch, event }]) => {
       if (event === null) return [];
       // After the last event of all time goes on, and nothing changes.
-      const until = run.reels.timeAfter(branch, event) ?? Infinity;
+      const until = run.chunks.timeAfter(branch, event) ?? Infinity;
       return [
         {
           run,
           branch,
-          playhead: { event, time: Math.min(until, Math.max(run.reels.timeOf(branch, event) ?? 0, time)) },
+          playhead: { event, time: Math.min(until, Math.max(run.chunks.timeOf(branch, event) ?? 0, time)) },
         },
       ];
     });
   }
 
-  /** When a stop is, as soon as its reel is there; until then it is asked for. */
+  /** When a stop is, as soon as its chunk is there; until then it is asked for. */
   private reach(run: Screen, { branch, event, time }: Stop, direction: 1 | -1): Nanoseconds | null {
     if (event === null) return null;
-    const { reels } = run;
-    const end = reels.end(branch);
+    const { chunks } = run;
+    const end = chunks.end(branch);
     const there = Math.max(-1, end === null ? event : Math.min(event, end - 1));
     this.stops.set(run, { branch, event: there, time });
-    if (reels.get(branch, there)) return time ?? reels.timeOf(branch, there) ?? 0;
-    reels.want(branch, there, direction);
+    if (chunks.get(branch, there)) return time ?? chunks.timeOf(branch, there) ?? 0;
+    chunks.want(branch, there, direction);
     return null;
   }
 
@@ -89,7 +89,7 @@ export class Destination {
 
   /** Makes the last event at or before `until` the stop of a run; it is to be shown at `time`. */
   private locate(run: Screen, branch: BranchId, until: Nanoseconds, time: Nanoseconds): void {
-    const event = until < 0 ? -1 : run.reels.locate(branch, until);
+    const event = until < 0 ? -1 : run.chunks.locate(branch, until);
     this.stops.set(run, { branch, event, time });
     if (event !== null) return;
     this.ask(run.locate(branch, until), (found) => {

@@ -3,14 +3,14 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Road } from './travel.ts';
 
 /** How far each tape has been played: the number of its last event (−1: none). */
-export type Place = readonly number[];
+export type MergedPosition = readonly number[];
 
 /**
  * Whose event comes next after a place, and when: at one instant the earlier tape's. Null where none is known to come.
  */
 export function nextAfter(
   roads: readonly Road[],
-  place: Place,
+  place: MergedPosition,
 ): { readonly tape: number; readonly time: Nanoseconds } | null {
   let next: { tape: number; time: Nanoseconds } | null = null;
   for (const [tape, road] of roads.entries()) {
@@ -21,7 +21,7 @@ export function nextAfter(
 }
 
 /** When the last event of a place happens (0 at the beginning); null where that is not loaded. */
-export function timeOfPlace(roads: readonly Road[], place: Place): Nanoseconds | null {
+export function timeOfPlace(roads: readonly Road[], place: MergedPosition): Nanoseconds | null {
   let last = 0;
   for (const [tape, road] of roads.entries()) {
     const time = road.timeOf(place[tape] ?? -1);
@@ -34,13 +34,13 @@ export function timeOfPlace(roads: readonly Road[], place: Place): Nanoseconds |
 /** The road from a place on: its event 0 is that place, and each further one the next event of any tape. */
 export class MergedRoad implements Road {
   private readonly roads: readonly Road[];
-  private readonly from: Place;
+  private readonly from: MergedPosition;
   /** As far as has been looked: the place, whose event each step passed, and its number and time. */
   private readonly place: number[];
   private readonly passed: { readonly tape: number; readonly event: number }[] = [];
   private readonly times: (Nanoseconds | null)[];
 
-  constructor(roads: readonly Road[], from: Place) {
+  constructor(roads: readonly Road[], from: MergedPosition) {
     this.roads = roads;
     this.from = from;
     this.place = [...from];
@@ -63,7 +63,7 @@ export class MergedRoad implements Road {
     return passed !== undefined && (this.roads[passed.tape]?.stopsAt(passed.event) ?? false);
   }
 
-  placeAt(step: number): Place {
+  placeAt(step: number): MergedPosition {
     const place = [...this.from];
     for (const { tape, event } of this.passed.slice(0, step)) place[tape] = event;
     return place;

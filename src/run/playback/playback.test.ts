@@ -5,19 +5,19 @@ import type { RunInfo } from '../../../workers/service/contract.ts';
 import { ringScenario } from '../../../workers/dev/testing/ring.ts';
 import { MergedRoad } from './merge.ts';
 import { TapePlayer } from './player.ts';
-import { Reels } from '../frames/chunk-cache.ts';
+import { ChunkCache } from '../frames/chunk-cache.ts';
 import { FakeClock } from '../testing/fake-clock.ts';
-import { FakeReels, settle } from '../testing/fake-simulator.ts';
+import { FakeChunkCache, settle } from '../testing/fake-simulator.ts';
 import { drawsFrom, makeTape, type Tape } from '../testing/tapes.ts';
 import type { Road } from './travel.ts';
 import type { Playhead, SessionState } from '../state/types.ts';
 
-type Track = { readonly player: TapePlayer; readonly fake: FakeReels; readonly tape: Tape };
+type Track = { readonly player: TapePlayer; readonly fake: FakeChunkCache; readonly tape: Tape };
 
 const info: RunInfo = { run: 'run', scenario: ringScenario(3), branches: [], behaviours: {} };
 
 function track(tape: Tape, clock: FakeClock, reducedMotion: boolean): Track {
-  const fake = new FakeReels(new Map([[0, tape]]));
+  const fake = new FakeChunkCache(new Map([[0, tape]]));
   const store = createStore<SessionState>(() => ({
     info,
     branches: [],
@@ -34,16 +34,16 @@ function track(tape: Tape, clock: FakeClock, reducedMotion: boolean): Track {
     problem: null,
     stoppedAt: null,
   }));
-  const reels = new Reels({
+  const chunks = new ChunkCache({
     run: 'run',
     ask: fake.ask,
     length: 50,
     keep: 6,
-    changed: () => player.playback.reelsChanged(),
+    changed: () => player.playback.chunksChanged(),
   });
   const locate = (_branch: number, time: number): Promise<number> =>
     Promise.resolve(tape.events.filter((event) => event.time <= time).length - 1);
-  const player = new TapePlayer({ clock, store, reels, locate, reducedMotion: () => reducedMotion });
+  const player = new TapePlayer({ clock, store, chunks, locate, reducedMotion: () => reducedMotion });
   return { player, fake, tape };
 }
 
@@ -182,7 +182,7 @@ describe('two runs on one clock', () => {
     ]);
   });
 
-  test('wait for each other’s reels: while one is not there, none moves', async () => {
+  test('wait for each other’s chunks: while one is not there, none moves', async () => {
     const { clock, a, b, heads } = await opened(5, 6, false);
     for (const { player } of [a, b]) player.screen.store.setState({ speed: 5 });
     a.player.play();
@@ -193,7 +193,7 @@ describe('two runs on one clock', () => {
     }
     const [first, second] = heads();
     expect(first.time).toBe(second.time);
-    // The reels from 0 and from 50 are there; the one from 100 is not.
+    // The chunks from 0 and from 50 are there; the one from 100 is not.
     expect(second.event).toBe(99);
     expect(first.event).toBeLessThan(129);
     expect(a.player.screen.store.getState()).toMatchObject({ playing: true, idle: false });

@@ -3,7 +3,7 @@ import type { BranchId } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { Destination } from './destination.ts';
-import { timeOfPlace, type Place } from './merge.ts';
+import { timeOfPlace, type MergedPosition } from './merge.ts';
 import { nearestMarks, placeWith, standing, type Stop } from './shared-clock.ts';
 import { stepDuration, tweenAt } from './motion.ts';
 import { advance, type Played } from './playing.ts';
@@ -40,7 +40,7 @@ export class Playback {
   private arrivals: (() => void)[] = [];
   private readonly options: PlaybackOptions;
   private runs: readonly Screen[];
-  /** Where the runs are to go as soon as all their reels are there. A run that is not named goes along. */
+  /** Where the runs are to go as soon as all their chunks are there. A run that is not named goes along. */
   private target: Destination | null = null;
   private readonly steps = new Steps({
     runs: () => this.runs,
@@ -200,8 +200,8 @@ export class Playback {
     }
   }
 
-  /** A reel of one of the runs has come, or is known not to exist. */
-  reelsChanged(): void {
+  /** A chunk of one of the runs has come, or is known not to exist. */
+  chunksChanged(): void {
     this.steps.goOnSearching();
     if (this.target) return this.arrive();
     for (const run of this.runs) if (run.branch !== null) this.show(run, run.branch, run.playhead);
@@ -225,7 +225,7 @@ export class Playback {
     for (const { store } of this.runs) store.setState(state);
   }
 
-  /** Shows the target if all its reels are there; otherwise the last picture stays. */
+  /** Shows the target if all its chunks are there; otherwise the last picture stays. */
   private arrive(): void {
     const arrivals = this.target?.reached(this.runs, this.direction);
     if (arrivals) {
@@ -243,7 +243,7 @@ export class Playback {
     this.steps.stopSearching();
   }
 
-  private stepTowards(place: Place, atOnce: boolean): void {
+  private stepTowards(place: MergedPosition, atOnce: boolean): void {
     const time =
       timeOfPlace(
         this.runs.map((run) => run.road()),
@@ -253,7 +253,7 @@ export class Playback {
   }
 
   /** Goes to a place all of which is loaded, with a tween of so many ms. */
-  private moveTo(place: Place, time: Nanoseconds, duration: number): void {
+  private moveTo(place: MergedPosition, time: Nanoseconds, duration: number): void {
     const from = this.runs.map((run) => run.playhead);
     const to = place.map((event) => ({ event, time }));
     if (duration === 0 || this.options.reducedMotion()) this.showAll(to);
@@ -293,7 +293,7 @@ export class Playback {
     const playheads = this.runs.map((run, at) => {
       const here = run.playhead;
       return tweenAt({ from: from[at] ?? here, to: to[at] ?? here, began, duration }, now, (time) =>
-        run.reels.locate(run.branch ?? 0, time),
+        run.chunks.locate(run.branch ?? 0, time),
       );
     });
     if (playheads.every(({ done }) => done)) this.glide = null;

@@ -6,9 +6,9 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { frameAt } from '../frames/frame.ts';
 import { STEP_LONGEST, STEP_SHORTEST, stepDuration } from './motion.ts';
 import { TapePlayer } from './player.ts';
-import { Reels } from '../frames/chunk-cache.ts';
+import { ChunkCache } from '../frames/chunk-cache.ts';
 import { FakeClock } from '../testing/fake-clock.ts';
-import { FakeReels, settle } from '../testing/fake-simulator.ts';
+import { FakeChunkCache, settle } from '../testing/fake-simulator.ts';
 import { drawsFrom, makeTape, type Tape } from '../testing/tapes.ts';
 import type { Frame, SessionState } from '../state/types.ts';
 
@@ -48,7 +48,7 @@ const emptyIndex: TapeIndex = {
 
 type Bench = {
   readonly clock: FakeClock;
-  readonly fake: FakeReels;
+  readonly fake: FakeChunkCache;
   readonly player: TapePlayer;
   readonly state: () => SessionState;
   readonly set: (state: Partial<SessionState>) => void;
@@ -57,7 +57,7 @@ type Bench = {
 
 function bench(tape: Tape, reducedMotion = false): Bench {
   const clock = new FakeClock();
-  const fake = new FakeReels(new Map([[0, tape]]));
+  const fake = new FakeChunkCache(new Map([[0, tape]]));
   const store = createStore<SessionState>(() => ({
     info: { run: 'run', scenario, branches: [], behaviours: {} },
     branches: [],
@@ -74,16 +74,16 @@ function bench(tape: Tape, reducedMotion = false): Bench {
     problem: null,
     stoppedAt: null,
   }));
-  const reels = new Reels({
+  const chunks = new ChunkCache({
     run: 'run',
     ask: fake.ask,
     length: 100,
     keep: 6,
-    changed: () => player.playback.reelsChanged(),
+    changed: () => player.playback.chunksChanged(),
   });
   const locate = (_branch: number, time: number): Promise<number> =>
     Promise.resolve(tape.events.filter((event) => event.time <= time).length - 1);
-  const player: TapePlayer = new TapePlayer({ clock, store, reels, locate, reducedMotion: () => reducedMotion });
+  const player: TapePlayer = new TapePlayer({ clock, store, chunks, locate, reducedMotion: () => reducedMotion });
   const drawn: Frame[] = [];
   player.onFrame((frame) => drawn.push(frame));
   return { clock, fake, player, state: () => store.getState(), set: (state) => store.setState(state), drawn };
@@ -145,7 +145,7 @@ describe('stepping', () => {
     expect(player.playhead.event).toBe(somewhere + 1);
   });
 
-  test('walks out of a loaded reel into the next, and back again', async () => {
+  test('walks out of a loaded chunk into the next, and back again', async () => {
     const { clock, fake, player } = await opened(tape, 98);
     for (let count = 0; count < 5; count++) player.step(1);
     await fake.answerAll();
@@ -169,7 +169,7 @@ describe('stepping', () => {
     expect(player.playhead).toEqual({ event: -1, time: 0 });
   });
 
-  test("goes to a node's next event, through reels that have to be fetched", async () => {
+  test("goes to a node's next event, through chunks that have to be fetched", async () => {
     const rare = tape.events.findLast((event) => event.node?.startsWith('m'))?.node ?? 'n1';
     const events = tape.events.filter((event) => event.node === rare).map((event) => event.event);
     const { clock, fake, player } = await opened(tape, 0);
@@ -196,7 +196,7 @@ describe('seeking', () => {
     expect(state().idle).toBe(true);
   });
 
-  test('keeps the last picture until the reel has come', async () => {
+  test('keeps the last picture until the chunk has come', async () => {
     const { clock, fake, player, state, drawn } = await opened(tape, 10);
     const before = player.frame();
     player.seekEvent(320);
@@ -219,7 +219,7 @@ describe('seeking', () => {
     expect(player.playhead.time).toBe(timeOf(340));
   });
 
-  test('after any walk the picture is that of a fresh reel', async () => {
+  test('after any walk the picture is that of a fresh chunk', async () => {
     const walk = fc.array(fc.oneof(fc.constantFrom('forward', 'back', 'wait'), fc.integer({ min: -1, max: 349 })), {
       maxLength: 30,
     });
@@ -231,8 +231,8 @@ describe('seeking', () => {
           else if (move === 'wait') clock.run(60);
           else player.step(move === 'forward' ? 1 : -1);
           await fake.answerAll();
-          const reel = player.reel();
-          expect(player.frame()).toEqual(reel && frameAt(structuredClone(reel), player.playhead));
+          const chunk = player.chunk();
+          expect(player.frame()).toEqual(chunk && frameAt(structuredClone(chunk), player.playhead));
         }
       }),
       { numRuns: 20 },
@@ -273,12 +273,12 @@ describe('playing', () => {
     expect(state().playing).toBe(false);
   });
 
-  test('waits for a reel that is not there, without running ahead, and goes on when it comes', async () => {
+  test('waits for a chunk that is not there, without running ahead, and goes on when it comes', async () => {
     const { clock, fake, player, set, state } = await opened(tape, 95);
     set({ speed: 10 });
     player.play();
     clock.run(1_000);
-    // The reels from 0 and from 100 are there; the one from 200 has been asked for, and is not answered.
+    // The chunks from 0 and from 100 are there; the one from 200 has been asked for, and is not answered.
     expect(player.playhead.event).toBe(199);
     expect(state()).toMatchObject({ playing: true, idle: false });
     await fake.answerAll();

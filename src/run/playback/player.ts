@@ -1,5 +1,5 @@
 /** One run's controls: what a person does to its playhead goes to the playback, which moves all runs on its clock. */
-import type { BranchId, Reel } from '../../../workers/service/contract.ts';
+import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { Playback, type PlaybackOptions } from './playback.ts';
@@ -35,8 +35,8 @@ export class TapePlayer implements Player {
     return this.screen.frame();
   }
 
-  reel(): Reel | null {
-    return this.screen.reel();
+  chunk(): EventChunk | null {
+    return this.screen.chunk();
   }
 
   onFrame(draw: (frame: Frame) => void): () => void {

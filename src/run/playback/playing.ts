@@ -1,5 +1,5 @@
 /** How far runs on one clock come while they play. */
-import { MergedRoad, nextAfter, type Place } from './merge.ts';
+import { MergedRoad, nextAfter, type MergedPosition } from './merge.ts';
 import { paced, type Pace } from './pace.ts';
 import type { Screen } from './screen.ts';
 import type { Playhead } from '../state/types.ts';
@@ -8,7 +8,7 @@ import type { Playhead } from '../state/types.ts';
 export type Played = { at: number } & Pace;
 
 /**
- * Where they are afterwards. `starved`: the next reel of one run is not there yet, and the clock stands until it is.
+ * Where they are afterwards. `starved`: the next chunk of one run is not there yet, and the clock stands until it is.
  */
 export type Advance = { readonly playheads: readonly Playhead[]; readonly halt: 'starved' | 'stopped' | null };
 
@@ -40,8 +40,8 @@ export function advance(runs: readonly Screen[], played: Played, now: number, st
   return { playheads, halt: halt === 'edge' && waits(runs, place) ? 'starved' : 'stopped' };
 }
 
-/** Has the reel of the next event fetched. @returns whether there is such an event */
-function waits(runs: readonly Screen[], place: Place): boolean {
+/** Has the chunk of the next event fetched. @returns whether there is such an event */
+function waits(runs: readonly Screen[], place: MergedPosition): boolean {
   const next = nextAfter(
     runs.map((run) => run.road()),
     place,
@@ -49,7 +49,7 @@ function waits(runs: readonly Screen[], place: Place): boolean {
   const run = next && runs[next.tape];
   if (!run || run.branch === null) return false;
   const event = (place[next.tape] ?? -1) + 1;
-  if (run.reels.isBeyondEnd(run.branch, event)) return false;
-  run.reels.want(run.branch, event, 1);
+  if (run.chunks.isBeyondEnd(run.branch, event)) return false;
+  run.chunks.want(run.branch, event, 1);
   return true;
 }

@@ -1,35 +1,35 @@
-/** What is shown of one run: the reel and the picture under its playhead. A playback moves it. */
+/** What is shown of one run: the chunk and the picture under its playhead. A playback moves it. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { BranchId, Reel } from '../../../workers/service/contract.ts';
+import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { frameAt } from '../frames/frame.ts';
-import type { Reels } from '../frames/chunk-cache.ts';
+import type { ChunkCache } from '../frames/chunk-cache.ts';
 import type { Road } from './travel.ts';
 import type { Frame, Playhead, SessionState } from '../state/types.ts';
 
 export type ScreenOptions = {
   readonly store: StoreApi<SessionState>;
-  readonly reels: Reels;
+  readonly chunks: ChunkCache;
   /** The worker's answer to which event is the last at or before a time. */
   readonly locate: (branch: BranchId, time: Nanoseconds) => Promise<number>;
 };
 
-type Shown = { readonly branch: BranchId; readonly playhead: Playhead; readonly reel: Reel };
+type Shown = { readonly branch: BranchId; readonly playhead: Playhead; readonly chunk: EventChunk };
 
 export class Screen {
   readonly store: StoreApi<SessionState>;
-  readonly reels: Reels;
+  readonly chunks: ChunkCache;
   readonly locate: ScreenOptions['locate'];
   private readonly listeners = new Set<(frame: Frame) => void>();
   private shown: Shown | null = null;
   private picture: Frame | null = null;
   private drawn: Frame | null = null;
-  /** Whether the reel under the playhead is the one that was asked for: with what the watched node shows. */
+  /** Whether the chunk under the playhead is the one that was asked for: with what the watched node shows. */
   private fresh = true;
 
-  constructor({ store, reels, locate }: ScreenOptions) {
+  constructor({ store, chunks, locate }: ScreenOptions) {
     this.store = store;
-    this.reels = reels;
+    this.chunks = chunks;
     this.locate = locate;
   }
 
@@ -37,18 +37,18 @@ export class Screen {
     return this.shown?.playhead ?? { event: -1, time: 0 };
   }
 
-  /** The branch under the playhead: until its first reel has come, still the one before. */
+  /** The branch under the playhead: until its first chunk has come, still the one before. */
   get branch(): BranchId | null {
     return this.shown?.branch ?? null;
   }
 
   frame(): Frame | null {
-    if (this.shown) this.picture ??= frameAt(this.shown.reel, this.shown.playhead);
+    if (this.shown) this.picture ??= frameAt(this.shown.chunk, this.shown.playhead);
     return this.picture;
   }
 
-  reel(): Reel | null {
-    return this.shown?.reel ?? null;
+  chunk(): EventChunk | null {
+    return this.shown?.chunk ?? null;
   }
 
   onFrame(draw: (frame: Frame) => void): () => void {
@@ -61,12 +61,12 @@ export class Screen {
     this.listeners.clear();
   }
 
-  /** Keeps neither the reel nor the picture: nobody asks for them any more. */
+  /** Keeps neither the chunk nor the picture: nobody asks for them any more. */
   forget(): void {
     this.shown = null;
     this.picture = null;
     this.drawn = null;
-    this.reels.forget();
+    this.chunks.forget();
   }
 
   /** Whether what was asked for is there, and, where nothing moves by itself, has been drawn. */
@@ -77,20 +77,20 @@ export class Screen {
   }
 
   /**
-   * Shows the picture at a playhead, if its reel is there, and has what follows fetched.
+   * Shows the picture at a playhead, if its chunk is there, and has what follows fetched.
    * @returns whether it is another picture
    */
   show(branch: BranchId, playhead: Playhead, direction: 1 | -1): boolean {
-    const reel = this.reels.get(branch, playhead.event);
-    if (!reel) return false;
+    const chunk = this.chunks.get(branch, playhead.event);
+    if (!chunk) return false;
     const before = this.shown;
     const same =
-      before?.reel === reel && before.playhead.event === playhead.event && before.playhead.time === playhead.time;
+      before?.chunk === chunk && before.playhead.event === playhead.event && before.playhead.time === playhead.time;
     if (!same) {
-      this.shown = { branch, playhead, reel };
+      this.shown = { branch, playhead, chunk };
       this.picture = null;
     }
-    this.fresh = this.reels.want(branch, playhead.event, direction);
+    this.fresh = this.chunks.want(branch, playhead.event, direction);
     return !same;
   }
 
@@ -104,10 +104,10 @@ export class Screen {
 
   /** What is loaded of the tape under the playhead. */
   road(branch = this.branch ?? 0): Road {
-    const { reels } = this;
+    const { chunks } = this;
     return {
-      timeOf: (event) => reels.timeOf(branch, event),
-      timeAfter: (event) => reels.timeAfter(branch, event),
+      timeOf: (event) => chunks.timeOf(branch, event),
+      timeAfter: (event) => chunks.timeAfter(branch, event),
       stopsAt: (event) => this.stopsAt(event),
     };
   }

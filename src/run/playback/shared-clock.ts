@@ -1,7 +1,7 @@
 /** Where several runs on one clock stand when one of them stands somewhere. */
 import type { BranchId, Mark } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { Place } from './merge.ts';
+import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
 
 /** Where a playhead is to go: an event of null is still being located, a time of null is its event's. */
@@ -23,19 +23,24 @@ export function passedUntil(runs: readonly Screen[], run: Screen, { lead, branch
   // Before everything are all of them before everything.
   if (event === -1 && time === 0) return -1;
   const isBefore = runs.indexOf(run) < runs.indexOf(lead);
-  return isBefore || lead.reels.timeAfter(branch, event) !== time ? time : time - 1;
+  return isBefore || lead.chunks.timeAfter(branch, event) !== time ? time : time - 1;
 }
 
 /** The place of all runs when one of them stands on an event; null where that is not loaded. */
-export function placeWith(runs: readonly Screen[], lead: Screen, branch: BranchId, event: number): Place | null {
-  const time = lead.reels.timeOf(branch, event);
+export function placeWith(
+  runs: readonly Screen[],
+  lead: Screen,
+  branch: BranchId,
+  event: number,
+): MergedPosition | null {
+  const time = lead.chunks.timeOf(branch, event);
   if (time === null) return null;
   const place: number[] = [];
   for (const run of runs) {
     if (run.branch === null) return null;
     const until = passedUntil(runs, run, { lead, branch, event, time });
-    const at = run === lead ? event : until < 0 ? -1 : run.reels.locate(run.branch, until);
-    if (at === null || !run.reels.get(run.branch, at)) return null;
+    const at = run === lead ? event : until < 0 ? -1 : run.chunks.locate(run.branch, until);
+    if (at === null || !run.chunks.get(run.branch, at)) return null;
     place.push(at);
   }
   return place;

@@ -2,17 +2,17 @@
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Destination } from './destination.ts';
-import type { Place } from './merge.ts';
+import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
 import { placeWith, type Stop } from './shared-clock.ts';
 
 /** What moves the runs. */
 export type Mover = {
   readonly runs: () => readonly Screen[];
-  /** Where they are to go as soon as their reels are there. */
+  /** Where they are to go as soon as their chunks are there. */
   readonly target: () => Destination | null;
   /** To a place all of which is loaded. */
-  readonly stepTowards: (place: Place, atOnce: boolean) => void;
+  readonly stepTowards: (place: MergedPosition, atOnce: boolean) => void;
   readonly goTo: (stops: ReadonlyMap<Screen, Stop>) => void;
 };
 
@@ -20,7 +20,7 @@ export class Steps {
   private readonly mover: Mover;
   /** Steps of a run that were asked for while a target was waited for. */
   private owed: { readonly run: Screen; readonly steps: number } | null = null;
-  /** A search for a node's next event that has left the loaded reels. */
+  /** A search for a node's next event that has left the loaded chunks. */
   private search: {
     readonly run: Screen;
     readonly node: NodeId;
@@ -54,18 +54,18 @@ export class Steps {
     }
   }
 
-  /** Looks for the searched node's event in reel after reel, until it is found or the tape ends. */
+  /** Looks for the searched node's event in chunk after chunk, until it is found or the tape ends. */
   goOnSearching(): void {
     if (!this.search) return;
     const { run, node, direction, from } = this.search;
-    const { branch, reels } = run;
+    const { branch, chunks } = run;
     if (branch === null) return;
-    const { event, found } = reels.findOf(branch, node, from, direction);
+    const { event, found } = chunks.findOf(branch, node, from, direction);
     this.search = null;
     if (found) this.go(run, branch, event, false);
-    else if (event >= 0 && !reels.isBeyondEnd(branch, event)) {
+    else if (event >= 0 && !chunks.isBeyondEnd(branch, event)) {
       this.search = { run, node, direction, from: event - direction };
-      reels.want(branch, event, direction);
+      chunks.want(branch, event, direction);
     }
   }
 
@@ -85,9 +85,9 @@ export class Steps {
   }
 
   private walk(run: Screen, direction: 1 | -1, atOnce: boolean): void {
-    const { branch, reels } = run;
+    const { branch, chunks } = run;
     const event = run.playhead.event + direction;
-    if (branch !== null && event >= -1 && !reels.isBeyondEnd(branch, event)) this.go(run, branch, event, atOnce);
+    if (branch !== null && event >= -1 && !chunks.isBeyondEnd(branch, event)) this.go(run, branch, event, atOnce);
   }
 
   private go(run: Screen, branch: BranchId, event: number, atOnce: boolean): void {

@@ -1,7 +1,7 @@
 import type { Problem } from '../../../workers/service/contract.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { download } from '../../base/ui/download.ts';
-import { besidesOf, sharedEvent } from '../state/view-state.ts';
+import { extrasOf, sharedEvent } from '../state/view-state.ts';
 import type { RunOnPage } from '../state/runs.ts';
 import type { Session } from '../state/types.ts';
 
@@ -17,7 +17,7 @@ export async function saveRecording(runs: readonly RunOnPage[], comment = ''): P
     info.run,
     branch,
     sharedEvent(first),
-    await besidesOf(first, second, comment),
+    await extrasOf(first, second, comment),
   );
   return saveJson(first, recording, `${recording.scenario.id}.recording.json`);
 }

@@ -3,7 +3,7 @@
  * moves no playhead.
  */
 import type { StoreApi } from 'zustand/vanilla';
-import type { BranchEdit, BranchId, BranchInfo, Reel, Simulator } from '../../../workers/service/contract.ts';
+import type { BranchEdit, BranchId, BranchInfo, EventChunk, Simulator } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -15,9 +15,9 @@ import type { SessionState } from '../state/types.ts';
 export type HistoryOptions = {
   readonly simulator: Simulator;
   readonly screen: Screen;
-  readonly load: (branch: BranchId, event: number) => Promise<Reel>;
+  readonly load: (branch: BranchId, event: number) => Promise<EventChunk>;
   /** Brings what the protocols of a scenario say, before anything of their run is shown. */
-  readonly bring: ((scenario: Scenario) => Promise<void>) | undefined;
+  readonly loadProtocolsOf: ((scenario: Scenario) => Promise<void>) | undefined;
 };
 
 /** Something else that runs has a speed of its own at which it can be followed. */
@@ -62,11 +62,11 @@ export class RunHistory {
   async act(intervention: Intervention): Promise<Stop | null> {
     const { screen, load } = this.options;
     const { branch, playhead } = screen;
-    const reel = screen.reel();
-    if (this.closed || !reel || branch === null) return null;
+    const chunk = screen.chunk();
+    if (this.closed || !chunk || branch === null) return null;
     const drawing = playhead.event === -1 ? drawingOf(intervention, this.state.info.scenario) : null;
     if (drawing) return this.makeBranch(this.trunk(branch), { kind: 'draw', do: drawing });
-    const at = await addressAt(reel, playhead, (event) => load(branch, event));
+    const at = await addressAt(chunk, playhead, (event) => load(branch, event));
     return this.makeBranch(trunkAt(this.state.branches, branch, at), { kind: 'add', at, do: intervention });
   }
 
@@ -113,7 +113,7 @@ export class RunHistory {
   }
 
   private async makeBranch(parent: BranchId, edit: BranchEdit): Promise<Stop | null> {
-    const { simulator, bring } = this.options;
+    const { simulator, loadProtocolsOf } = this.options;
     const answer = await simulator.branch(this.state.info.run, parent, edit);
     if (this.closed) return null;
     if (!answer.ok) {
@@ -121,7 +121,7 @@ export class RunHistory {
       return null;
     }
     const info = answer.value;
-    if (info.facts) await bring?.(info.facts.scenario);
+    if (info.facts) await loadProtocolsOf?.(info.facts.scenario);
     this.turnTo(info.branch, { branches: [...this.state.branches, info], undone: [], problem: null, ...paceOf(info) });
     return this.stopAt(info);
   }

@@ -66,13 +66,13 @@ afterEach(() => {
 const cut = (link: string) => ({ kind: 'cut', link }) as const;
 const current = (session: Session) => session.player.frame()?.current;
 
-test('a reel is read for whoever draws more than the playhead needs, and the playhead stays', async () => {
+test('a chunk is read for whoever draws more than the playhead needs, and the playhead stays', async () => {
   const { session } = await sessionAt(2);
-  const { reelLength } = session;
-  const [first, second] = [await session.readReel(0, 0), await session.readReel(0, 1)];
+  const { chunkLength } = session;
+  const [first, second] = [await session.readChunk(0, 0), await session.readChunk(0, 1)];
   expect(first?.opening.event).toBe(-1);
-  expect(first?.events).toHaveLength(reelLength);
-  expect(second?.opening.event).toBe(reelLength - 1);
+  expect(first?.events).toHaveLength(chunkLength);
+  expect(second?.opening.event).toBe(chunkLength - 1);
   expect(session.player.playhead.event).toBe(2);
 });
 
@@ -300,11 +300,11 @@ describe('a shared run', () => {
   }
 });
 
-test('a closed session keeps neither a reel nor a picture, whoever keeps the session', async () => {
+test('a closed session keeps neither a chunk nor a picture, whoever keeps the session', async () => {
   const { session } = await sessionAt(2);
-  expect(session.player.reel()).not.toBeNull();
+  expect(session.player.chunk()).not.toBeNull();
   session.close();
   // Whoever leaves the page still writes down where it stood.
   expect(session.player.frame()).not.toBeNull();
-  await vi.waitFor(() => expect([session.player.frame(), session.player.reel()]).toEqual([null, null]));
+  await vi.waitFor(() => expect([session.player.frame(), session.player.chunk()]).toEqual([null, null]));
 });

@@ -6,9 +6,9 @@ import type {
   BranchId,
   BranchInfo,
   Recorded,
-  Reel,
-  ReelRequest,
-  ReelSlot,
+  EventChunk,
+  ChunkRequest,
+  ChunkSlot,
   RunInfo,
   Simulator,
   Task,
@@ -18,14 +18,14 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { senderOf } from '../../../workers/core/model/packet.ts';
 import type { StoryAt } from '../../../workers/core/model/presentation/story.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { factsOf, findBranch, isDrawn } from '../state/branches.ts';
 import type { SimulatorClient } from '../worker/client.ts';
 import { RunHistory } from './history.ts';
 import { IndexWatch } from '../state/index-watch.ts';
 import type { AnimationClock } from '../playback/playback.ts';
 import { TapePlayer } from '../playback/player.ts';
-import { Reels } from '../frames/chunk-cache.ts';
+import { ChunkCache } from '../frames/chunk-cache.ts';
 import type { ScreenOptions } from '../playback/screen.ts';
 import { openRun, type Source } from '../state/source.ts';
 import type { Stop } from '../playback/shared-clock.ts';
@@ -38,11 +38,11 @@ export type SessionOptions = {
   /** It is put where it belongs by whoever opens it, instead of playing from its opening. */
   readonly waits?: boolean;
   /** Brings what the protocols of a scenario say, before anything of their run is shown. */
-  readonly bring?: (scenario: Scenario) => Promise<void>;
+  readonly loadProtocolsOf?: (scenario: Scenario) => Promise<void>;
 };
 
-/** Events a reel, and reels that are kept: fewer in a large network, where each picture and each event is larger. */
-function reelSize(nodes: number): { readonly length: number; readonly keep: number } {
+/** Events a chunk, and chunks that are kept: fewer in a large network, where each picture and each event is larger. */
+function chunkSize(nodes: number): { readonly length: number; readonly keep: number } {
   return { length: 1_024, keep: nodes <= 100 ? 6 : 2 };
 }
 
@@ -113,7 +113,7 @@ export class OpenSession implements Session {
   readonly store: StoreApi<SessionState>;
   readonly player: TapePlayer;
   readonly history: RunHistory;
-  readonly reelLength: number;
+  readonly chunkLength: number;
   readonly client: SimulatorClient;
   readonly options: SessionOptions;
   readonly source: Source;
@@ -122,7 +122,7 @@ export class OpenSession implements Session {
   /** The two runs of which it is one, where another stands beside it. */
   pair: Together | null = null;
   closed = false;
-  private readonly reels: Reels;
+  private readonly chunks: ChunkCache;
   private readonly unsubscribe: readonly (() => void)[];
   private readonly index: IndexWatch;
 
@@ -161,28 +161,28 @@ export class OpenSession implements Session {
       problem: null,
       stoppedAt: null,
     }));
-    const size = reelSize(topology.nodes.length);
-    this.reelLength = size.length;
-    this.reels = new Reels({
+    const size = chunkSize(topology.nodes.length);
+    this.chunkLength = size.length;
+    this.chunks = new ChunkCache({
       run: info.run,
-      ask: (request, slot) => this.askReel(request, slot),
+      ask: (request, slot) => this.askChunk(request, slot),
       ...size,
-      changed: () => this.player.playback.reelsChanged(),
+      changed: () => this.player.playback.chunksChanged(),
     });
     const locate: ScreenOptions['locate'] = (branch, time) => this.simulator.locate(this.run, branch, time);
-    this.player = new TapePlayer({ clock, store: this.store, reels: this.reels, locate, reducedMotion });
+    this.player = new TapePlayer({ clock, store: this.store, chunks: this.chunks, locate, reducedMotion });
     this.history = new RunHistory({
       simulator: this.simulator,
       screen: this.player.screen,
-      load: (branch, event) => this.reels.load(branch, event),
-      bring: options.bring,
+      load: (branch, event) => this.chunks.load(branch, event),
+      loadProtocolsOf: options.loadProtocolsOf,
     });
     this.index = new IndexWatch(this.simulator, this.store);
     this.unsubscribe = [
       client.onDeath(() => this.stop()),
       this.store.subscribe((now, before) => this.stateChanged(now, before)),
     ];
-    this.reels.setWatch(this.watched(this.store.getState()));
+    this.chunks.setWatch(this.watched(this.store.getState()));
     this.select(recorded?.selection === undefined ? opened : recorded.selection);
     if (recorded) this.standWhereRecorded(recorded);
     else if (!waits && !story) this.playFromOpening(info.scenario);
@@ -202,7 +202,7 @@ export class OpenSession implements Session {
   private standWhereRecorded(recorded: Recorded): void {
     this.player.goTo(recorded.branch, recorded.playhead, recorded.time ?? null);
     const report = async (): Promise<void> => {
-      const { reportChanges } = await insist(() => import('./replay-report.ts'));
+      const { reportChanges } = await importWithRetry(() => import('./replay-report.ts'));
       await reportChanges(this, recorded, () => this.closed);
     };
     // The death of the worker is reported by `onDeath`.
@@ -210,12 +210,12 @@ export class OpenSession implements Session {
   }
 
   /**
-   * Waits until a branch has been computed as far as the reel of an event, or to its end: after Stop, nothing shall
+   * Waits until a branch has been computed as far as the chunk of an event, or to its end: after Stop, nothing shall
    * compute it unasked.
    */
   private whenComputed(branch: BranchId, event: number, work: () => void): void {
     const unsubscribe = this.store.subscribe(({ index }) => {
-      if (index?.branch !== branch || (index.events + this.reelLength <= event && !index.ended)) return;
+      if (index?.branch !== branch || (index.events + this.chunkLength <= event && !index.ended)) return;
       unsubscribe();
       work();
     });
@@ -240,7 +240,7 @@ export class OpenSession implements Session {
     if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(intervention)) return null;
     // Two runs have one clock: where one has to begin again, both do.
     const processes = this.runs.flatMap((run) => run.state.info.scenario.processes);
-    return (await insist(() => import('../actions/newcomers.ts'))).restartWith(
+    return (await importWithRetry(() => import('../actions/newcomers.ts'))).restartWith(
       intervention,
       { ...scenario, processes },
       frame,
@@ -266,7 +266,7 @@ export class OpenSession implements Session {
   }
 
   async stay(): Promise<void> {
-    const { stay } = await insist(() => import('./stay.ts'));
+    const { stay } = await importWithRetry(() => import('./stay.ts'));
     if (!this.closed) await this.survive(stay(this.runs));
   }
 
@@ -290,11 +290,11 @@ export class OpenSession implements Session {
     this.store.setState({ selection, asked: null });
   }
 
-  async readReel(branch: BranchId, number: number, slot: ReelSlot = 'window'): Promise<Reel | null> {
-    const first = number * this.reelLength;
+  async readChunk(branch: BranchId, number: number, slot: ChunkSlot = 'window'): Promise<EventChunk | null> {
+    const first = number * this.chunkLength;
     return (
-      this.reels.get(branch, first) ??
-      this.askReel({ run: this.run, branch, first, length: this.reelLength, watch: null }, slot)
+      this.chunks.get(branch, first) ??
+      this.askChunk({ run: this.run, branch, first, length: this.chunkLength, watch: null }, slot)
     );
   }
 
@@ -315,7 +315,7 @@ export class OpenSession implements Session {
     for (const stop of this.unsubscribe) stop();
     this.player.dispose();
     // A browser keeps single elements long after they are gone, and with them the session that their handlers know: it
-    // holds no reels then. Whoever closes a page still writes down where it stood, so that is later. Nobody is left to
+    // holds no chunks then. Whoever closes a page still writes down where it stood, so that is later. Nobody is left to
     // be told that the worker died while saying goodbye.
     const forget = (): void => this.player.screen.forget();
     this.simulator.close(this.run).then(forget, forget);
@@ -325,8 +325,8 @@ export class OpenSession implements Session {
    * A closed run is asked for nothing more: the worker has forgotten it, and an answer to `locate` may still be on its
    * way here.
    */
-  private askReel(request: ReelRequest, slot: ReelSlot): Promise<Reel | null> {
-    return this.closed ? new Promise(() => {}) : this.simulator.reel(request, slot);
+  private askChunk(request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
+    return this.closed ? new Promise(() => {}) : this.simulator.chunk(request, slot);
   }
 
   private inTurn(work: () => Promise<void>): Promise<void> {
@@ -368,7 +368,7 @@ export class OpenSession implements Session {
       const answer = await this.simulator.branch(info.run, parent, edit);
       if (answer.ok) made.push(answer.value);
     }
-    this.reels.reopen(info.run);
+    this.chunks.reopen(info.run);
     this.store.setState({
       info: { ...info, ...factsOf(made, branch) },
       branches: made,
@@ -396,8 +396,8 @@ export class OpenSession implements Session {
 
   private stateChanged(now: SessionState, before: SessionState): void {
     if (now.selection !== before.selection || now.story?.id !== before.story?.id) {
-      this.reels.setWatch(this.watched(now));
-      this.player.playback.reelsChanged();
+      this.chunks.setWatch(this.watched(now));
+      this.player.playback.chunksChanged();
     }
     if (now.branch !== before.branch) this.store.setState({ index: null, interrupted: null });
     if (now.branch !== before.branch || (now.playing && !before.playing)) this.index.poll();

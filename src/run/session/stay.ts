@@ -19,7 +19,7 @@ export async function stay(runs: readonly OpenSession[]): Promise<void> {
   if (!refuge) return;
   const interrupted = { event: Math.max(0, refuge.stop.event ?? 0), resume: () => resume(computed) };
   for (const { store, player, simulator } of runs) {
-    player.screen.reels.giveUp();
+    player.screen.chunks.giveUp();
     simulator.interrupt(store.getState().info.run).catch(() => {});
     store.setState({ interrupted });
   }

@@ -1,6 +1,6 @@
 // What is set is a function of scenario, branch and playhead: the same forward and back.
 import { describe, expect, test } from 'vitest';
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Control } from '../../../workers/core/model/presentation/control.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
@@ -78,7 +78,7 @@ describe('what was done at the playhead', () => {
     effects: [],
     input: { kind: 'intervention' as const, intervention, applied: true },
   }));
-  const reel: Reel = {
+  const chunk: EventChunk = {
     run: 'r',
     branch: 0,
     watch: null,
@@ -96,7 +96,7 @@ describe('what was done at the playhead', () => {
     [5, 29, 2],
     [6, 30, 3],
   ])('after event %i, at %i ns, are %i of the interventions', (event, time, count) => {
-    expect(doneAt([first, second, third], { event, time }, reel)).toBe(count);
+    expect(doneAt([first, second, third], { event, time }, chunk)).toBe(count);
   });
 });
 

@@ -4,7 +4,7 @@ import type { AddressedIntervention, Intervention } from '../../../workers/core/
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Playhead } from '../state/types.ts';
 
 /**
@@ -15,15 +15,15 @@ export const OPEN_MAX = 9;
 
 /**
  * How many of a branch's interventions have been done at the playhead. They are in the order of the tape.
- * @param reel the one under the playhead: at an instant with several events it says which of them are ahead
+ * @param chunk the one under the playhead: at an instant with several events it says which of them are ahead
  */
 export function doneAt(
   interventions: readonly AddressedIntervention[],
   { event, time }: Playhead,
-  reel: Reel | null,
+  chunk: EventChunk | null,
 ): number {
   const ahead = (id: string): boolean =>
-    reel?.events.some(
+    chunk?.events.some(
       (other) =>
         other.event > event &&
         other.time === time &&

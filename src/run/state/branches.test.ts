@@ -4,7 +4,7 @@ import type { BranchInfo } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import { addressAt, divergence, momentIn, trunkAt } from './branches.ts';
-import { reelOf, type Tape, makeTape, drawsFrom } from '../testing/tapes.ts';
+import { chunkOf, type Tape, makeTape, drawsFrom } from '../testing/tapes.ts';
 
 const opening = makeTape(2, 0, drawsFrom(1)).opening;
 
@@ -31,9 +31,9 @@ function tapeOf(...happenings: readonly (readonly ['t' | 'i', number])[]): Tape 
 
 const tape = tapeOf(['t', 0], ['t', 0], ['t', 0], ['t', 5], ['i', 5], ['i', 5], ['t', 5], ['t', 9]);
 
-function address(event: number, time: number, reelFirst = 0, length = 100): Promise<unknown> {
-  return addressAt(reelOf(tape, reelFirst, length), { event, time }, (last) =>
-    Promise.resolve(reelOf(tape, Math.max(0, last - 1), 2)),
+function address(event: number, time: number, chunkFirst = 0, length = 100): Promise<unknown> {
+  return addressAt(chunkOf(tape, chunkFirst, length), { event, time }, (last) =>
+    Promise.resolve(chunkOf(tape, Math.max(0, last - 1), 2)),
   );
 }
 
@@ -58,7 +58,7 @@ describe('the address of an action', () => {
     expect(await address(6, 5)).toEqual({ time: 5, done: 2, order: 0 });
   });
 
-  test('does not depend on where reels are cut', async () => {
+  test('does not depend on where chunks are cut', async () => {
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 0, max: 7 }), fc.nat(7), async (event, back) => {
         const { time } = tape.events[event]!;

@@ -1,5 +1,5 @@
 /** Where something that a person does is to happen, and in which branch. */
-import type { BranchId, BranchInfo, Reel, RunFacts } from '../../../workers/service/contract.ts';
+import type { BranchId, BranchInfo, EventChunk, RunFacts } from '../../../workers/service/contract.ts';
 import {
   compareAddresses,
   type Address,
@@ -12,18 +12,18 @@ import type { Playhead } from './types.ts';
 /**
  * The place right after the playhead: at its time, after as many of that instant's events as lie before it, and after
  * the interventions among them.
- * @param before gives the reel that ends with an event: an instant can begin in an earlier reel (754 routers boot at
+ * @param before gives the chunk that ends with an event: an instant can begin in an earlier chunk (754 routers boot at
  *   once).
  */
 export async function addressAt(
-  reel: Reel,
+  chunk: EventChunk,
   playhead: Playhead,
-  before: (event: number) => Promise<Reel>,
+  before: (event: number) => Promise<EventChunk>,
 ): Promise<Address> {
   const { time } = playhead;
   let done = 0;
   let order = 0;
-  let piece = reel;
+  let piece = chunk;
   for (let event = playhead.event; event >= 0; event--) {
     if (event === piece.opening.event) {
       if (piece.opening.time !== time) break;

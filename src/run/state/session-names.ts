@@ -1,4 +1,4 @@
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import type { Session } from './types.ts';
 import { isolated } from '../../base/i18n/isolate.ts';
@@ -29,11 +29,11 @@ export function sessionNames(session: Session): SessionNames {
 }
 
 function makeNames(session: Session): SessionNames {
-  // Kept with the reel, and gone with it.
-  const directories = new WeakMap<Reel | Session, Directory>();
+  // Kept with the chunk, and gone with it.
+  const directories = new WeakMap<EventChunk | Session, Directory>();
   const look = (): Directory => {
     const frame = session.player.frame();
-    const key = session.player.reel() ?? session;
+    const key = session.player.chunk() ?? session;
     const before = directories.get(key);
     if (before && before.topology === (frame?.topology ?? -1)) return before;
     const topology = session.store.getState().info.scenario.topology;

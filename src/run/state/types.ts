@@ -7,11 +7,11 @@ import type {
   NodeFrame,
   PacketInFlight,
   Problem,
-  Reel,
-  ReelSlot,
+  EventChunk,
+  ChunkSlot,
   RunInfo,
   Selection,
-  Sight,
+  ViewState,
   Simulator,
   TapeIndex,
   Task,
@@ -44,12 +44,12 @@ export type TornPacket = {
 export type NodeAt = NodeFrame;
 export type LinkAt = LinkFrame;
 
-/** The picture at a playhead: a pure function of (reel, playhead). Arrays are in the order of the network. */
+/** The picture at a playhead: a pure function of (chunk, playhead). Arrays are in the order of the network. */
 export type Frame = {
   readonly playhead: Playhead;
   /**
    * Changes when the set of nodes or links does: only then the drawing joins anew. Same number, same set (within a
-   * reel).
+   * chunk).
    */
   readonly topology: number;
   readonly nodes: readonly NodeAt[];
@@ -96,7 +96,7 @@ export type SessionState = {
   readonly speed: Speed;
   readonly selection: Selection | null;
   /** Where nodes were put by hand. */
-  readonly positions: NonNullable<Sight['positions']>;
+  readonly positions: NonNullable<ViewState['positions']>;
   /** What whoever shared the run says of it; empty when it has been read. */
   readonly comment?: string;
   /** Somebody asks why this happened, or why this was lost. */
@@ -156,11 +156,11 @@ export type SessionState = {
 export interface Player {
   readonly playhead: Playhead;
   /**
-   * The picture under the playhead; null until the first reel has come. The same object until the playhead or reel
+   * The picture under the playhead; null until the first chunk has come. The same object until the playhead or chunk
    * changes.
    */
   frame(): Frame | null;
-  reel(): Reel | null;
+  chunk(): EventChunk | null;
   /** Called at most once an animation frame, when the picture changed. @returns unsubscribes. */
   onFrame(draw: (frame: Frame) => void): () => void;
   /**
@@ -170,7 +170,7 @@ export interface Player {
   inNextFrame(work: () => void): () => void;
   play(): void;
   pause(): void;
-  /** One event forward or back; immediate when it is in a loaded reel. With `node`, to that node's next event. */
+  /** One event forward or back; immediate when it is in a loaded chunk. With `node`, to that node's next event. */
   step(direction: 1 | -1, node?: NodeId): void;
   seekTime(time: Nanoseconds): void;
   /** @param time after the event and before the next; the event's own where none is given */
@@ -189,14 +189,14 @@ export interface Session {
   readonly simulator: Simulator;
   readonly store: StoreApi<SessionState>;
   readonly player: Player;
-  /** Events a reel: all reels begin at multiples of it. */
-  readonly reelLength: number;
+  /** Events a chunk: all chunks begin at multiples of it. */
+  readonly chunkLength: number;
   /**
-   * The reel of this number (0 begins with the first event), for a drawing of more than the playhead needs, or for a
+   * The chunk of this number (0 begins with the first event), for a drawing of more than the playhead needs, or for a
    * search. One at a time: a newer request for the same calls the older one off. @returns null when it was called off,
    * or lies beyond the end.
    */
-  readReel(branch: BranchId, number: number, slot?: ReelSlot): Promise<Reel | null>;
+  readChunk(branch: BranchId, number: number, slot?: ChunkSlot): Promise<EventChunk | null>;
   /** Does something to the run at the playhead: makes a branch and goes on in it. */
   act(intervention: Intervention): Promise<void>;
   edit(edit: BranchEdit): Promise<void>;

@@ -8,21 +8,21 @@ const INTERVAL = 100;
 const LARGE = 100;
 
 /**
- * The picture under the playhead, for words and panels: a new one when the event under the playhead, the reel, or what
+ * The picture under the playhead, for words and panels: a new one when the event under the playhead, the chunk, or what
  * the watched node shows has changed; at most every 100 ms while playing.
  */
 export function useFrame(session: Session, interval = INTERVAL): Frame | null {
   const [frame, setFrame] = useState<Frame | null>(() => session.player.frame());
   useEffect(() => {
     let shown: Frame | null = null;
-    let shownReel = session.player.reel();
+    let shownChunk = session.player.chunk();
     let last = -Infinity;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const show = (): void => {
       timer = undefined;
       last = performance.now();
       shown = session.player.frame();
-      shownReel = session.player.reel();
+      shownChunk = session.player.chunk();
       const next = shown;
       // The words about a large network are many: they follow the drawing in a moment, and never hold it.
       if (next && next.nodes.length > LARGE) startTransition(() => setFrame(next));
@@ -32,7 +32,7 @@ export function useFrame(session: Session, interval = INTERVAL): Frame | null {
       shown === null ||
       next.playhead.event !== shown.playhead.event ||
       next.panels !== shown.panels ||
-      session.player.reel() !== shownReel;
+      session.player.chunk() !== shownChunk;
     show();
     const stop = session.player.onFrame((next) => {
       if (timer !== undefined || !changed(next)) return;

@@ -1,9 +1,9 @@
-import type { Besides, Sight } from '../../../workers/service/contract.ts';
+import type { RecordingExtras, ViewState } from '../../../workers/service/contract.ts';
 import { EVENTS_MAX } from '../../../workers/core/model/recording-limits.ts';
 import type { Session } from './types.ts';
 
 /** How a run is before somebody's eyes, as far as that is not how its scenario opens. */
-export function sightOf({ store, player }: Session): Sight {
+export function viewStateOf({ store, player }: Session): ViewState {
   const { info, selection, speed, positions, undone = [], story } = store.getState();
   const { opening } = info.scenario;
   const { time } = player.playhead;
@@ -32,8 +32,8 @@ export function isBeyondRecording(session: Session): boolean {
   return sharedEvent(session) < session.player.playhead.event;
 }
 
-function sharedSight(session: Session): Sight {
-  const sight = sightOf(session);
+function sharedSight(session: Session): ViewState {
+  const sight = viewStateOf(session);
   const { time: _time, ...timeless } = sight;
   return isBeyondRecording(session) ? timeless : sight;
 }
@@ -43,12 +43,12 @@ function sharedSight(session: Session): Sight {
  * @param second the session that stands beside it
  * @param comment a sentence of whoever passes it on
  */
-export async function besidesOf(first: Session, second: Session | undefined, comment: string): Promise<Besides> {
-  const besides = { ...sharedSight(first), ...(comment.trim() !== '' && { comment: comment.trim() }) };
-  if (!second) return besides;
+export async function extrasOf(first: Session, second: Session | undefined, comment: string): Promise<RecordingExtras> {
+  const extras = { ...sharedSight(first), ...(comment.trim() !== '' && { comment: comment.trim() }) };
+  if (!second) return extras;
   const { info, branch } = second.store.getState();
   return {
-    ...besides,
+    ...extras,
     beside: await second.simulator.export(info.run, branch, sharedEvent(second), sharedSight(second)),
   };
 }

@@ -1,14 +1,14 @@
-/** Cuts reels from a tape made by hand, and answers when the test says so. */
-import type { BranchId, Reel, ReelRequest } from '../../../workers/service/contract.ts';
-import { reelOf, type Tape } from './tapes.ts';
+/** Cuts chunks from a tape made by hand, and answers when the test says so. */
+import type { BranchId, EventChunk, ChunkRequest } from '../../../workers/service/contract.ts';
+import { chunkOf, type Tape } from './tapes.ts';
 
 type Waiting = {
-  readonly request: ReelRequest;
+  readonly request: ChunkRequest;
   readonly slot: 'current' | 'ahead';
-  readonly answer: (reel: Reel | null) => void;
+  readonly answer: (chunk: EventChunk | null) => void;
 };
 
-export class FakeReels {
+export class FakeChunkCache {
   readonly requests: { readonly first: number; readonly slot: 'current' | 'ahead' }[] = [];
   waiting: Waiting[] = [];
   private readonly tapes: ReadonlyMap<BranchId, Tape>;
@@ -17,7 +17,7 @@ export class FakeReels {
     this.tapes = tapes;
   }
 
-  readonly ask = (request: ReelRequest, slot: 'current' | 'ahead'): Promise<Reel | null> => {
+  readonly ask = (request: ChunkRequest, slot: 'current' | 'ahead'): Promise<EventChunk | null> => {
     this.requests.push({ first: request.first, slot });
     // As the worker does: an older request of the same slot is dropped.
     for (const older of this.waiting.filter((entry) => entry.slot === slot)) older.answer(null);
@@ -31,15 +31,15 @@ export class FakeReels {
     while (this.waiting.length > 0) {
       const entries = this.waiting;
       this.waiting = [];
-      for (const { request, answer } of entries) answer(this.reel(request));
+      for (const { request, answer } of entries) answer(this.chunk(request));
       await settle();
     }
   }
 
-  private reel({ run, branch, first, length, watch }: ReelRequest): Reel | null {
+  private chunk({ run, branch, first, length, watch }: ChunkRequest): EventChunk | null {
     const tape = this.tapes.get(branch);
     if (!tape || first >= tape.events.length) return null;
-    return { ...reelOf(tape, first, length), run, branch, watch };
+    return { ...chunkOf(tape, first, length), run, branch, watch };
   }
 }
 

@@ -3,7 +3,7 @@
  * delayed and dropped, links are cut, nodes crash, come and go. `pictureAfter` folds events one by one into the
  * picture; it shares nothing with the index that is tested against it.
  */
-import type { Opening, PacketInFlight, Reel } from '../../../workers/service/contract.ts';
+import type { Opening, PacketInFlight, EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, Input, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { defaultDirection, type LinkSpec, type NodeSpec } from '../../../workers/core/model/topology.ts';
@@ -107,7 +107,7 @@ export function pictureAfter(tape: Tape, event: number): Opening {
 }
 
 /** The piece of tape from event `first` on, as the worker would cut it. */
-export function reelOf(tape: Tape, first: number, length: number): Reel {
+export function chunkOf(tape: Tape, first: number, length: number): EventChunk {
   const events = tape.events.slice(first, first + length);
   return {
     run: 'run',

@@ -2,7 +2,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { CONTRACT_VERSION, type Simulator } from '../../../workers/service/contract.ts';
 import { WorkerDied, connect } from './client.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';
-import { drawsFrom, makeTape, reelOf } from '../testing/tapes.ts';
+import { drawsFrom, makeTape, chunkOf } from '../testing/tapes.ts';
 
 const hello: Simulator['hello'] = () => Promise.resolve({ version: CONTRACT_VERSION });
 const never = new Promise<never>(() => {});
@@ -28,12 +28,12 @@ describe('connect', () => {
     client.close();
   });
 
-  test('puts a reel together from the parts that come before it, in their order', async () => {
+  test('puts a chunk together from the parts that come before it, in their order', async () => {
     const empty = { nodes: [], links: [], flights: [], events: [], panels: [] };
-    const whole = reelOf(makeTape(4, 3, drawsFrom(1)), 0, 3);
+    const whole = chunkOf(makeTape(4, 3, drawsFrom(1)), 0, 3);
     const worker = new FakeWorker({
       hello,
-      async reel(_request, _slot, port) {
+      async chunk(_request, _slot, port) {
         port?.postMessage({ ...empty, nodes: whole.opening.nodes, events: whole.events.slice(0, 2) });
         port?.postMessage({ ...empty, events: whole.events.slice(2) });
         port?.postMessage(null);
@@ -41,7 +41,7 @@ describe('connect', () => {
       },
     });
     const client = connect(() => worker);
-    const got = await client.simulator.reel({ run: 'r', branch: 0, first: 0, length: 3, watch: null }, 'current');
+    const got = await client.simulator.chunk({ run: 'r', branch: 0, first: 0, length: 3, watch: null }, 'current');
     expect(got).toEqual(whole);
     client.close();
   });

@@ -14,10 +14,10 @@ import {
   type HuntOutcome,
   type PacketList,
   type Recording,
-  type Reel,
-  type ReelPart,
-  type ReelRequest,
-  type ReelSlot,
+  type EventChunk,
+  type ChunkPart,
+  type ChunkRequest,
+  type ChunkSlot,
   type RunInfo,
   type Simulator,
 } from '../../../workers/service/contract.ts';
@@ -110,22 +110,22 @@ class Connection {
   }
 }
 
-/** A reel, put together from the parts in which it comes. */
-async function gather(remote: Remote<Simulator>, request: ReelRequest, slot: ReelSlot): Promise<Reel | null> {
+/** A chunk, put together from the parts in which it comes. */
+async function gather(remote: Remote<Simulator>, request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
   const { port1, port2 } = new MessageChannel();
   const parts = partsFrom(port1);
   try {
-    const reel = await remote.reel(request, slot, transfer(port2, [port2]));
-    return reel && joined(reel, await parts);
+    const chunk = await remote.chunk(request, slot, transfer(port2, [port2]));
+    return chunk && joined(chunk, await parts);
   } finally {
     port1.close();
   }
 }
 
-function partsFrom(port: MessagePort): Promise<readonly ReelPart[]> {
-  const parts: ReelPart[] = [];
+function partsFrom(port: MessagePort): Promise<readonly ChunkPart[]> {
+  const parts: ChunkPart[] = [];
   return new Promise((resolve) => {
-    port.addEventListener('message', ({ data }: MessageEvent<ReelPart | null>) => {
+    port.addEventListener('message', ({ data }: MessageEvent<ChunkPart | null>) => {
       if (data) parts.push(data);
       else resolve(parts);
     });
@@ -133,18 +133,18 @@ function partsFrom(port: MessagePort): Promise<readonly ReelPart[]> {
   });
 }
 
-function joined(reel: Reel, parts: readonly ReelPart[]): Reel {
-  const { opening } = reel;
+function joined(chunk: EventChunk, parts: readonly ChunkPart[]): EventChunk {
+  const { opening } = chunk;
   return {
-    ...reel,
+    ...chunk,
     opening: {
       ...opening,
       nodes: [...opening.nodes, ...parts.flatMap((part) => part.nodes)],
       links: [...opening.links, ...parts.flatMap((part) => part.links)],
       flights: [...opening.flights, ...parts.flatMap((part) => part.flights)],
     },
-    events: [...reel.events, ...parts.flatMap((part) => part.events)],
-    panels: [...reel.panels, ...parts.flatMap((part) => part.panels)],
+    events: [...chunk.events, ...parts.flatMap((part) => part.events)],
+    panels: [...chunk.panels, ...parts.flatMap((part) => part.panels)],
   };
 }
 
@@ -183,7 +183,7 @@ export function connect(start: () => Worker): SimulatorClient {
       readText: (bytes) => ask<Answer<string>>((remote) => remote.readText(bytes)),
       summarize: (name, bytes) => ask<Answer<FileSummary>>((remote) => remote.summarize(name, bytes)),
       openFile: (request) => askToOpen((remote) => remote.openFile(request)),
-      reel: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
+      chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
       locate: (run, branch, time) => askOf(run, (remote) => remote.locate(run, branch, time)),
       interrupt: (run) => askOf(run, (remote) => remote.interrupt(run)),
       progress: (task) => ask((remote) => remote.progress(task)),
@@ -205,8 +205,8 @@ export function connect(start: () => Worker): SimulatorClient {
       capture: (run, branch, form) => askOf(run, (remote) => remote.capture(run, branch, form)),
       digest: (run, branch, events) => askOf(run, (remote) => remote.digest(run, branch, events)),
       findings: (run, isSameTape) => askOf(run, (remote) => remote.findings(run, isSameTape)),
-      export: (run, branch, playhead, besides) => askOf(run, (remote) => remote.export(run, branch, playhead, besides)),
-      share: (run, branch, playhead, besides) => askOf(run, (remote) => remote.share(run, branch, playhead, besides)),
+      export: (run, branch, playhead, extras) => askOf(run, (remote) => remote.export(run, branch, playhead, extras)),
+      share: (run, branch, playhead, extras) => askOf(run, (remote) => remote.share(run, branch, playhead, extras)),
       openLink: (link) => askToOpen((remote) => remote.openLink(link)),
       openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
       readRecording: (recording) => ask<Answer<Recording>>((remote) => remote.readRecording(recording)),

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { sheetOf } from '../../../workers/core/model/sheet.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
-import { bringViews } from '../../base/protocols/appearance.ts';
+import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { listOf, readList } from './list.ts';
 import { changesBetween, planned, renamedIn, type Plan } from './network.ts';
 import { restartWith } from '../../run/actions/newcomers.ts';
@@ -106,7 +106,7 @@ test.each([
   ['raft', true],
   ['link-state', false],
 ])('a node is drawn while %s runs. It begins again: %s', async (protocol, again) => {
-  await bringViews();
+  await loadAppearances();
   const scenario = {
     ...sheetOf('sheet', { en: '', zh: '' }, undefined, { what: protocol }),
     processes: [{ protocol, nodes: 'all', config: {} } as const],

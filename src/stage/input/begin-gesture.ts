@@ -1,5 +1,5 @@
 /** Which gesture a press begins: it depends on the tool, and on what is pressed. */
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Gesture, StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';
@@ -14,11 +14,13 @@ export function begin(
 ): Gesture {
   const tool = context.tool();
   if (tool === 'scissors' || (shift && !thing)) {
-    return coming(insist(() => import('./tools.ts')).then(({ drawPen }) => drawPen(context, thing, at, finger)));
+    return coming(
+      importWithRetry(() => import('./tools.ts')).then(({ drawPen }) => drawPen(context, thing, at, finger)),
+    );
   }
   if (thing?.kind === 'rim' || (tool === 'add' && thing?.kind === 'node')) {
     const { id } = thing;
-    return coming(insist(() => import('./tools.ts')).then(({ drawWire }) => drawWire(context, id)));
+    return coming(importWithRetry(() => import('./tools.ts')).then(({ drawWire }) => drawWire(context, id)));
   }
   const node = thing?.kind === 'node' ? context.scene().node(thing.id) : undefined;
   if (node) return dragNode(context, node, at);
@@ -26,7 +28,7 @@ export function begin(
     // Time stops at once, whatever has to come first.
     context.session.player.pause();
     const { id } = thing;
-    return coming(insist(() => import('./tools.ts')).then(({ grabPacket }) => grabPacket(context, id)));
+    return coming(importWithRetry(() => import('./tools.ts')).then(({ grabPacket }) => grabPacket(context, id)));
   }
   return {
     move: () => {},

@@ -4,7 +4,7 @@ import type { PacketId } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Camera } from '../paint/camera.ts';
 import type { Point } from '../layout/geometry.ts';
-import type { Looks } from '../scene/appearance.ts';
+import type { Appearance } from '../scene/appearance.ts';
 import type { Overlay } from '../paint/overlay.ts';
 import type { PacketLayer } from '../paint/packets.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
@@ -16,7 +16,7 @@ export type StageContext = {
   /** Aborted when the stage is taken down. A listener that outlived it would keep the whole run in memory. */
   readonly closed: AbortSignal;
   readonly camera: Camera;
-  readonly looks: Looks;
+  readonly appearance: Appearance;
   readonly packets: PacketLayer;
   readonly over: Overlay;
   readonly scene: () => Scene;

@@ -3,7 +3,7 @@ import type { Selection } from '../../run/state/types.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
 import { freshLink, freshNode } from '../../run/actions/fresh.ts';
 import type { Coming } from './name-field.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { StageContext } from './context.ts';
 import type { Sheet } from '../layout/positions.ts';
 
@@ -17,7 +17,7 @@ export function editsOf(
 
   /** @param coming what has just been drawn, and is written before it is there */
   function write(target: Selection, coming?: Coming): void {
-    void insist(() => import('./name-field.ts')).then(({ openField }) => {
+    void importWithRetry(() => import('./name-field.ts')).then(({ openField }) => {
       if (!stage().closed.aborted) openField(stage(), target, coming);
     });
   }
@@ -44,6 +44,7 @@ export function editsOf(
       );
     },
     write,
-    join: (from) => void insist(() => import('./link-by-keys.ts')).then(({ beginLink }) => beginLink(stage(), from)),
+    join: (from) =>
+      void importWithRetry(() => import('./link-by-keys.ts')).then(({ beginLink }) => beginLink(stage(), from)),
   };
 }

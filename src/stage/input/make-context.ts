@@ -1,7 +1,7 @@
 import type { Session } from '../../run/state/types.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Arrangement } from '../arrangement.ts';
 import type { Camera } from '../paint/camera.ts';
 import { healAction } from '../scene/cuts.ts';
@@ -10,7 +10,7 @@ import { editsOf } from './edits.ts';
 import type { Focus } from './focus.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { StageMenu } from './menu.ts';
-import type { Picture } from '../picture.ts';
+import type { StagePicture } from '../picture.ts';
 import type { Sheet } from '../layout/positions.ts';
 import type { NodeMark } from '../scene/scene.ts';
 
@@ -20,7 +20,7 @@ export type ContextParts = {
   readonly closed: AbortSignal;
   readonly sheet: Sheet;
   readonly camera: Camera;
-  readonly picture: Picture;
+  readonly picture: StagePicture;
   readonly arrangement: Arrangement;
   readonly focus: Focus;
   readonly redraw: () => void;
@@ -61,7 +61,7 @@ export function contextOf({
     camera,
     act,
     ...editsOf(sheet, () => context),
-    looks: picture.looks,
+    appearance: picture.appearance,
     packets: picture.packets,
     over: picture.over,
     scene: () => arrangement.scene,
@@ -93,7 +93,7 @@ export function contextOf({
       // Opened by a key, the pointer is anywhere: the menu opens at what it is about.
       const { width, height } = arrangement.size;
       const inside = at.x > 0 && at.y > 0 && at.x < width && at.y < height;
-      void insist(() => import('./menu.ts')).then(({ menuOf, middleOf }) => {
+      void importWithRetry(() => import('./menu.ts')).then(({ menuOf, middleOf }) => {
         const place = target && !inside ? middleOf(context, target) : at;
         const menu = closed.aborted ? null : menuOf(context, target, place);
         const box = root.getBoundingClientRect();

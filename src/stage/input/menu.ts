@@ -113,7 +113,7 @@ function verbOf(context: StageContext, { id, icon, shortcut, action, cuts }: Act
 }
 
 function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
-  const at = context.looks.nodeAt(node);
+  const at = context.appearance.nodeAt(node);
   const offers = offersAt(context.session.store.getState().info.scenario, node).map(({ id, name, action }): Verb => ({
     id,
     name,
@@ -132,7 +132,7 @@ function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
 
 function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[] {
   const mark = context.scene().link(id);
-  const link = context.looks.linkAt(id);
+  const link = context.appearance.linkAt(id);
   if (!mark || !link) return [];
   const { fraction } = nearestOn(mark.curve, at);
   // The end that is nearer can no longer send; the other one still can.

@@ -91,12 +91,12 @@ function focusWhenDrawn({ session, scene, focusOn }: StageContext, target: Selec
   give();
 }
 
-function writtenAt({ scene, looks }: StageContext, { kind, id }: Selection): Coming | null {
+function writtenAt({ scene, appearance }: StageContext, { kind, id }: Selection): Coming | null {
   const there = Promise.resolve();
   const node = kind === 'node' ? scene().node(id) : undefined;
   if (node) return { at: node.box, value: node.spec.label, there };
   const link = kind === 'link' ? scene().link(id) : undefined;
-  const cost = looks.linkAt(id)?.state.directions[0].cost;
+  const cost = appearance.linkAt(id)?.state.directions[0].cost;
   return link && cost !== undefined ? { at: pointAt(link.curve, 0.5), value: String(cost), there } : null;
 }
 

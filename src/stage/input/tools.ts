@@ -117,7 +117,7 @@ function parts(context: StageContext, [one, other]: NonNullable<Stroke['sides']>
 }
 
 function isWhollyCut(context: StageContext, link: LinkId): boolean {
-  const state = context.looks.linkAt(link)?.state;
+  const state = context.appearance.linkAt(link)?.state;
   return state !== undefined && cutOf(state)?.oneWay === null;
 }
 
@@ -132,7 +132,7 @@ function snip(context: StageContext, thing: Under, at: Point): void {
   }
   const link = context.scene().link(thing.id);
   if (!link) return;
-  const state = context.looks.linkAt(thing.id)?.state;
+  const state = context.appearance.linkAt(thing.id)?.state;
   if (state && cutOf(state)) context.act({ kind: 'restore', link: thing.id });
   else {
     context.act({ kind: 'cut', link: thing.id, position: cutPosition(nearestOn(link.curve, at).fraction) }, [thing.id]);

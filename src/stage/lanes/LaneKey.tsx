@@ -24,7 +24,7 @@ export function LaneKey({
   lines,
   waits,
   chooses,
-  looksAround,
+  appearanceAround,
   watches,
   ref,
 }: LanesDescription & { readonly lines: readonly KeyLine[]; readonly ref: Ref<HTMLDivElement> }): ReactNode {
@@ -80,7 +80,7 @@ export function LaneKey({
           {text('stage.key.pick')}
         </span>
       ) : null}
-      {looksAround ? (
+      {appearanceAround ? (
         <span>
           <svg className="ig" width="24" height="10" aria-hidden="true">
             <g className="ln cand">

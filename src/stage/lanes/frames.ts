@@ -1,5 +1,5 @@
 /** Room for frames: nodes that hold queues, wider and higher than any other mark. */
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
 import type { Size } from '../paint/layers.ts';
@@ -85,9 +85,9 @@ export function placeFrames(
 }
 
 /** How many queues each node has, or will have when it has started. */
-export function rowsIn(frame: Frame | null, reel: Reel | null): ReadonlyMap<NodeId, number> {
+export function rowsIn(frame: Frame | null, chunk: EventChunk | null): ReadonlyMap<NodeId, number> {
   const rows = new Map<NodeId, number>();
-  for (const { node, view } of reel?.events ?? []) {
+  for (const { node, view } of chunk?.events ?? []) {
     if (node !== null && view?.queues && !rows.has(node)) rows.set(node, view.queues.length);
   }
   for (const { spec, processes } of frame?.nodes ?? []) {

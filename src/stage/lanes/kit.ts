@@ -3,7 +3,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, NodeAt } from '../../run/state/types.ts';
-import type { Line } from '../../../workers/core/model/presentation/view.ts';
+import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
 import type { Box, Curve } from '../layout/geometry.ts';
 import type { Kinds } from '../scene/kinds.ts';
 import type { Size } from '../paint/layers.ts';
@@ -54,7 +54,7 @@ export type LaneView = {
   covered(scene: Scene): readonly Box[];
   roleOf(link: LinkMark): LaneRole | null;
   /** A balancer looked at servers that it did not take. */
-  readonly looksAround: boolean;
+  readonly appearanceAround: boolean;
   readonly chooses: boolean;
   readonly waits: boolean;
   readonly watches: boolean;
@@ -104,7 +104,7 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
     get chooses() {
       return choices.balancers > 0;
     },
-    get looksAround() {
+    get appearanceAround() {
       return [...choices.roles.values()].some((lanes) => [...lanes.values()].includes('cand'));
     },
     outText: (node) => outText(choices, node),
@@ -138,7 +138,7 @@ export function putLines(
 
 /** Those who wait at a server, and what their place depends on. */
 type Waiting = {
-  readonly line: Line | null;
+  readonly line: RequestQueue | null;
   readonly said: string;
   readonly box: Box;
   readonly lane: Curve | undefined;

@@ -5,7 +5,7 @@ import type { NodeKind } from '../../../workers/core/model/presentation/appearan
 import type { LaneChoice, View } from '../../../workers/core/model/presentation/view.ts';
 import type { NodeAt } from '../../run/state/types.ts';
 import { pointAt } from '../layout/geometry.ts';
-import { balanceLooks } from '../../../workers/protocols/balancing/balance/view.ts';
+import { balanceAppearance } from '../../../workers/protocols/balancing/balance/view.ts';
 import { Scene } from '../scene/scene.ts';
 import { link, mesh, node } from '../testing/network.ts';
 import { choicesOf, laneRole, outText } from './choices.ts';
@@ -18,9 +18,9 @@ import { shadeOf, slotsOf } from './slots.ts';
 const wide = { width: 1424, height: 456 };
 const phone = { width: 378, height: 310 };
 
-const clientKind = balanceLooks.nodes!['client']!;
-const balancerKind = balanceLooks.nodes!['balancer']!;
-const serverKind = balanceLooks.nodes!['server']!;
+const clientKind = balanceAppearance.nodes!['client']!;
+const balancerKind = balanceAppearance.nodes!['balancer']!;
+const serverKind = balanceAppearance.nodes!['server']!;
 
 function kinds(clients: number, balancers: number, servers: number): Map<string, NodeKind> {
   const some = (letter: string, count: number, kind: NodeKind): [string, NodeKind][] =>

@@ -2,7 +2,7 @@ import { select } from 'd3';
 import { ownTime } from '../../../workers/core/model/clock.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Line } from '../../../workers/core/model/presentation/view.ts';
+import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Box } from '../layout/geometry.ts';
@@ -40,7 +40,12 @@ type Parts = {
   readonly count: SVGTextElement;
   readonly out: SVGTextElement;
   /** What was drawn before. */
-  still: { readonly slots: Slots; readonly box: Box; readonly line: Line | null; readonly language: string } | null;
+  still: {
+    readonly slots: Slots;
+    readonly box: Box;
+    readonly line: RequestQueue | null;
+    readonly language: string;
+  } | null;
   readonly widths: string[];
   readonly shades: string[];
 };
@@ -144,7 +149,13 @@ function drawServer(
 }
 
 /** What stays as it is while time goes on and nothing happens at the server. */
-function drawStill(element: SVGGElement, parts: Parts, { box }: NodeMark, slots: Slots, line: Line | null): void {
+function drawStill(
+  element: SVGGElement,
+  parts: Parts,
+  { box }: NodeMark,
+  slots: Slots,
+  line: RequestQueue | null,
+): void {
   const wide = 2 * box.halfWidth >= WIDE;
   const high = 2 * box.halfHeight >= HIGH;
   put(element, 'class', 2 * box.halfHeight < SMALL ? 'line tiny' : 'line');
@@ -176,17 +187,22 @@ function rateText(rate: number, wide: boolean): string {
   return wide ? translate('stage.lane.rate', { rate: Math.round(rate) }) : String(Math.round(rate));
 }
 
-export function lineOf({ processes }: NodeAt): Line | null {
+export function lineOf({ processes }: NodeAt): RequestQueue | null {
   return processes.findLast(({ view }) => view.line !== undefined)?.view.line ?? null;
 }
 
 /** Whoever came last waits for a second and more, on average. */
-export function isLong({ length, rate }: Line): boolean {
+export function isLong({ length, rate }: RequestQueue): boolean {
   return rate !== null && length >= rate;
 }
 
 /** How far each worker has come with what it is at; many workers are one strip, as broad as they are busy. */
-function drawStrips({ strips: group, widths }: Parts, line: Line | null, { box }: NodeMark, now: Nanoseconds): void {
+function drawStrips(
+  { strips: group, widths }: Parts,
+  line: RequestQueue | null,
+  { box }: NodeMark,
+  now: Nanoseconds,
+): void {
   const shares =
     line === null
       ? []
@@ -228,7 +244,7 @@ function drawSlots(
 /** A slot is the darker the longer it has waited; one that comes in with this very event has an outline. */
 function drawShades(
   { slots: { children }, shades }: Parts,
-  line: Line | null,
+  line: RequestQueue | null,
   now: Nanoseconds,
   current: boolean,
 ): void {

@@ -14,9 +14,14 @@ import { NARROW, type LanePlan } from './plan.ts';
  * The frame of the line (px): its edges, its height, and how far its lower edge is above the middle of those who stand
  * in it.
  */
-export type Band = { readonly left: number; readonly right: number; readonly height: number; readonly above: number };
+export type TicketRow = {
+  readonly left: number;
+  readonly right: number;
+  readonly height: number;
+  readonly above: number;
+};
 
-export type RowPlan = Pick<LanePlan, 'positions' | 'narrow' | 'frames' | 'words'> & { readonly band: Band };
+export type RowPlan = Pick<LanePlan, 'positions' | 'narrow' | 'frames' | 'words'> & { readonly band: TicketRow };
 
 /** What stays free at the edges of the stage, the gap between frames, a disc, and the room for its ring (px). */
 const wide = { edge: 26, top: 66, bottom: 54, between: 44, disc: 19, ring: 8 };

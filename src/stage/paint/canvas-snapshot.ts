@@ -2,7 +2,7 @@
  * Whenever anything on the page is painted, Chromium copies each 2D canvas that is visible, touched or not. A bitmap it
  * does not copy: one stands in for a canvas that stays the same.
  */
-export type Freezer = {
+export type CanvasSnapshotter = {
   /** The canvas shows in this frame what it showed in the last one. */
   rests(): void;
   /** It is about to be painted. */
@@ -12,7 +12,7 @@ export type Freezer = {
 /** After so many frames without a change, more of them are likely. */
 const FRAMES = 10;
 
-export function freezerOf(canvas: HTMLCanvasElement): Freezer {
+export function snapshotterOf(canvas: HTMLCanvasElement): CanvasSnapshotter {
   let rested = 0;
   let standIn: HTMLCanvasElement | null = null;
 

@@ -5,12 +5,12 @@ import type { MessageGlyph } from '../../../workers/core/model/presentation/appe
 import type { LinkId } from '../../../workers/core/model/topology.ts';
 import { glyphOf } from '../../base/protocols/appearance.ts';
 import type { Colours } from './colours.ts';
-import { freezerOf } from './canvas-snapshot.ts';
+import { snapshotterOf } from './canvas-snapshot.ts';
 import { lineOf, traceCurve, type Curve } from '../layout/geometry.ts';
 import type { Scene } from '../scene/scene.ts';
 
 /** The traffic of one link; its width in px. */
-export type Band = {
+export type DensityBand = {
   readonly link: LinkId;
   readonly curve: Curve;
   readonly hue: MessageGlyph['hue'];
@@ -41,9 +41,9 @@ const ALPHA = 0.6;
 
 /** @param moving the layer of links that are being dragged */
 export function mountDensity(canvas: HTMLCanvasElement, moving: SVGSVGElement): Density {
-  const freezer = freezerOf(canvas);
+  const snapshotter = snapshotterOf(canvas);
   const drawMoving = mountMovingBands(moving);
-  let bands: readonly Band[] = [];
+  let bands: readonly DensityBand[] = [];
   /** In which colours the canvas shows these bands and nothing else. */
   let shown: Colours | null = null;
   return {
@@ -57,22 +57,22 @@ export function mountDensity(canvas: HTMLCanvasElement, moving: SVGSVGElement): 
       const same = alone && shown === colours && areAlike(bands, next);
       bands = next;
       shown = alone ? colours : null;
-      if (same) freezer.rests();
-      else freezer.thaw();
+      if (same) snapshotter.rests();
+      else snapshotter.thaw();
       return same;
     },
     paint: (context, colours) => paintBands(context, bands, colours),
     leave() {
       drawMoving([], {});
       shown = null;
-      freezer.thaw();
+      snapshotter.thaw();
     },
   };
 }
 
 /** One for each link that carries anything, in the order of the scene. */
-export function bandsOf(flights: readonly Carried[], scene: Pick<Scene, 'links'>): readonly Band[] {
-  const busy = new Map<LinkId, { hue: Band['hue']; lead: number; count: number }>();
+export function bandsOf(flights: readonly Carried[], scene: Pick<Scene, 'links'>): readonly DensityBand[] {
+  const busy = new Map<LinkId, { hue: DensityBand['hue']; lead: number; count: number }>();
   for (const { flight, message, process } of flights) {
     const { hue } = glyphOf(message, process);
     const votes = busy.get(flight.link);
@@ -84,7 +84,7 @@ export function bandsOf(flights: readonly Carried[], scene: Pick<Scene, 'links'>
       votes.count += 1;
     }
   }
-  const bands: Band[] = [];
+  const bands: DensityBand[] = [];
   for (const { spec, curve } of scene.links) {
     const votes = busy.get(spec.id);
     if (votes) {
@@ -95,7 +95,7 @@ export function bandsOf(flights: readonly Carried[], scene: Pick<Scene, 'links'>
 }
 
 /** Whether both give the same picture. */
-export function areAlike(some: readonly Band[], others: readonly Band[]): boolean {
+export function areAlike(some: readonly DensityBand[], others: readonly DensityBand[]): boolean {
   return (
     some.length === others.length &&
     some.every(
@@ -105,7 +105,7 @@ export function areAlike(some: readonly Band[], others: readonly Band[]): boolea
   );
 }
 
-function paintBands(context: CanvasRenderingContext2D, bands: readonly Band[], colours: Colours): void {
+function paintBands(context: CanvasRenderingContext2D, bands: readonly DensityBand[], colours: Colours): void {
   context.globalAlpha = ALPHA;
   context.lineCap = 'butt';
   // One stroke a link: a single path of a thousand broad lines that cross each other takes seconds to fill.
@@ -123,14 +123,16 @@ function paintBands(context: CanvasRenderingContext2D, bands: readonly Band[], c
  * Draws the bands of links that are being dragged into their layer, so that the canvas with all others can stay as it
  * is.
  */
-function mountMovingBands(layer: SVGSVGElement): (bands: readonly Band[], hues: Partial<Colours['hues']>) => void {
+function mountMovingBands(
+  layer: SVGSVGElement,
+): (bands: readonly DensityBand[], hues: Partial<Colours['hues']>) => void {
   const group = select(layer).append('g').attr('fill', 'none').attr('stroke-opacity', ALPHA);
-  let drawn: { readonly bands: readonly Band[]; readonly looks: string } = { bands: [], looks: '' };
+  let drawn: { readonly bands: readonly DensityBand[]; readonly appearance: string } = { bands: [], appearance: '' };
   let lines: readonly (SVGElement | null)[] = [];
   return (bands, hues) => {
     if (areAlike(bands, drawn.bands)) return;
-    const looks = bands.map(({ curve, hue, width }) => `${curve.straight} ${hues[hue]} ${width}`).join();
-    if (looks !== drawn.looks) {
+    const appearance = bands.map(({ curve, hue, width }) => `${curve.straight} ${hues[hue]} ${width}`).join();
+    if (appearance !== drawn.appearance) {
       group.selectChildren().remove();
       lines = bands.map(({ curve, hue, width }) =>
         group
@@ -140,7 +142,7 @@ function mountMovingBands(layer: SVGSVGElement): (bands: readonly Band[], hues: 
           .node(),
       );
     }
-    drawn = { bands, looks };
+    drawn = { bands, appearance };
     bands.forEach(({ curve }, at) => {
       const { attribute, value } = lineOf(curve);
       lines[at]?.setAttribute(attribute, value);

@@ -9,7 +9,7 @@ const carriedBy = weakCache<readonly Version[]>();
 /** The versions that a message carries; kept with the message, which never changes. */
 export function carriedOf(process: string, message: Json): readonly Version[] {
   if (typeof message !== 'object' || message === null) return [];
-  return carriedBy(message, () => viewOf(process)?.carries?.(message) ?? []);
+  return carriedBy(message, () => viewOf(process)?.versionsIn?.(message) ?? []);
 }
 
 /** Corners of the shapes about (0, 0), pointing to the right, for a radius of 1. The round ones are not here. */

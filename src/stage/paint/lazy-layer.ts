@@ -1,5 +1,5 @@
 import type { View } from '../../../workers/core/model/presentation/view.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Frame } from '../../run/state/types.ts';
 import type { Scene } from '../scene/scene.ts';
 
@@ -32,7 +32,7 @@ export class LateLayer {
       return;
     }
     this.wanted = true;
-    void insist(this.load).then((layer) => {
+    void importWithRetry(this.load).then((layer) => {
       this.layer = layer;
       this.redraw();
     });

@@ -4,11 +4,11 @@ import { chords, lengthOf, overlap, pointAt, textWidth, type Box, type Point } f
 import { placeBeside, placeOn, type Beside, type Obstacles } from './labels.ts';
 import { crackScale, type LinkText } from './links.ts';
 import { costText } from '../scene/link-appearance.ts';
-import type { Looks } from '../scene/appearance.ts';
+import type { Appearance } from '../scene/appearance.ts';
 import { BLOCK_HALF_HEIGHT, BLOCK_LOWER, BLOCK_WIDTH, type Block } from '../scene/roles.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
-import { Words, type NodeWords } from '../scene/accessible-names.ts';
+import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
 
 /** Letters of costs (px). */
 const COST_SIZE = 11;
@@ -31,7 +31,7 @@ export type Lettering = {
  * where the sheet is `cracked`.
  */
 export function letterer(
-  looks: Looks,
+  appearance: Appearance,
 ): (
   scene: Scene,
   version: number,
@@ -41,20 +41,22 @@ export function letterer(
 ) => Lettering {
   let key = '';
   let lettering: Lettering | null = null;
-  const spoken = new Words(looks);
+  const spoken = new AccessibleNames(appearance);
   return (scene, version, size, taken, cracked) => {
     const words = new Map<NodeId, NodeWords>();
-    for (const node of labelsAll(scene.detail) ? scene.nodes : looks.lookedAt.flatMap((id) => scene.node(id) ?? [])) {
+    for (const node of labelsAll(scene.detail)
+      ? scene.nodes
+      : appearance.lookedAt.flatMap((id) => scene.node(id) ?? [])) {
       const said = spoken.of(node, scene.detail);
       if (said) words.set(node.spec.id, said);
     }
     const roomy =
       scene.detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
-    const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, looks) : [];
-    const nextKey = `${version}|${looks.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${widthOf(block)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, looks)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
+    const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, appearance) : [];
+    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${widthOf(block)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
     if (lettering && nextKey === key) return { ...lettering, words };
     key = nextKey;
-    lettering = write(scene, looks, words, priced, { ...size, taken: [...taken, ...cracked] });
+    lettering = write(scene, appearance, words, priced, { ...size, taken: [...taken, ...cracked] });
     return lettering;
   };
 }
@@ -70,35 +72,35 @@ function widthOf({ says }: Block): number {
 type Price = { readonly link: LinkMark; readonly text: string; readonly strong: boolean };
 
 /** What links cost and lose; where each hop costs one, that goes without saying. */
-function pricesOf(scene: Scene, looks: Looks): readonly Price[] {
+function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
   const states = scene.links.flatMap((link) => {
-    const state = looks.linkAt(link.spec.id)?.state;
+    const state = appearance.linkAt(link.spec.id)?.state;
     return state ? [{ link, state }] : [];
   });
   const allAlike = states.every(({ state }) => state.directions.every((direction) => direction.cost === 1));
   return states.flatMap(({ link, state }) => {
     // A cut link costs nothing, and what is being tried has its cost in the sum.
-    if (cutOf(state)?.oneWay === null || looks.search?.classOfLink(link.spec.id) === 'trying') return [];
+    if (cutOf(state)?.oneWay === null || appearance.search?.classOfLink(link.spec.id) === 'trying') return [];
     const loss = Math.max(...state.directions.map((direction) => direction.loss));
     const parts = [
-      looks.search?.sumOf(link.spec, state.directions) ??
+      appearance.search?.sumOf(link.spec, state.directions) ??
         (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
       loss > 0 ? `${Math.round(loss * 100)}%` : '',
     ];
     const text = parts.filter((part) => part !== '').join(', ');
-    return text ? [{ link, text, strong: looks.isOnWay(link.spec.id) }] : [];
+    return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
   });
 }
 
-function cracksKey(scene: Scene, looks: Looks): string {
+function cracksKey(scene: Scene, appearance: Appearance): string {
   return !labelsAll(scene.detail) || scene.links.length > 400
     ? ''
-    : scene.links.map(({ spec }) => looks.linkAt(spec.id)?.state.cut.join() ?? '').join(';');
+    : scene.links.map(({ spec }) => appearance.linkAt(spec.id)?.state.cut.join() ?? '').join(';');
 }
 
 function write(
   scene: Scene,
-  looks: Looks,
+  appearance: Appearance,
   words: ReadonlyMap<NodeId, NodeWords>,
   priced: readonly Price[],
   room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] },
@@ -107,8 +109,8 @@ function write(
   const segments = scene.links.flatMap(segmentsOf);
   const boxes = [
     ...scene.nodes.map((node) => padded(node.box, 3)),
-    ...scene.nodes.flatMap((node) => placesOf(node, looks)),
-    ...cracks(scene, looks),
+    ...scene.nodes.flatMap((node) => placesOf(node, appearance)),
+    ...cracks(scene, appearance),
     ...room.taken,
   ];
   const spoken = scene.nodes.flatMap((node) => {
@@ -118,7 +120,7 @@ function write(
   const beside = placeBeside(
     // The ring of the selected node needs room as well.
     spoken.map(({ node, said }) => ({
-      node: looks.selectedNode === node.spec.id ? padded(node.box, 5) : node.box,
+      node: appearance.selectedNode === node.spec.id ? padded(node.box, 5) : node.box,
       width: textWidth(`${said.text} `, 12) + textWidth(said.value, 12, true),
       block: said.block
         ? {
@@ -162,8 +164,9 @@ function isClear(text: Box, { nodes }: Scene): boolean {
 /** Who has messages in places at its right keeps them clear of its label (px). */
 const PLACES = { halfWidth: 60, halfHeight: 20 };
 
-function placesOf({ spec, box, outline }: NodeMark, looks: Looks): readonly Box[] {
-  const has = outline !== 'frame' && looks.nodeAt(spec.id)?.processes.some(({ view }) => view.queues !== undefined);
+function placesOf({ spec, box, outline }: NodeMark, appearance: Appearance): readonly Box[] {
+  const has =
+    outline !== 'frame' && appearance.nodeAt(spec.id)?.processes.some(({ view }) => view.queues !== undefined);
   return has ? [{ ...PLACES, x: box.x + box.halfWidth + 12 + PLACES.halfWidth, y: box.y }] : [];
 }
 
@@ -208,10 +211,10 @@ function padded(box: Box, by: number): Box {
   return { ...box, halfWidth: box.halfWidth + by, halfHeight: box.halfHeight + by };
 }
 
-function cracks(scene: Scene, looks: Looks): Box[] {
+function cracks(scene: Scene, appearance: Appearance): Box[] {
   const scale = crackScale(scene);
   return scene.links.flatMap((link) => {
-    const state = looks.linkAt(link.spec.id)?.state;
+    const state = appearance.linkAt(link.spec.id)?.state;
     const cut = state ? cutOf(state) : null;
     if (!cut) return [];
     const place = pointAt(link.curve, cut.at);

@@ -16,7 +16,7 @@ import { Portions } from './portions.ts';
 import type { LinkMark, Scene } from '../scene/scene.ts';
 
 /** How a link looks just now. */
-export type LinkLook = {
+export type LinkAppearance = {
   readonly className: string;
   /** Its accessible name. */
   readonly name: string;
@@ -41,7 +41,7 @@ export type LinkText = {
 };
 
 type Written = {
-  readonly look: LinkLook;
+  readonly look: LinkAppearance;
   readonly curve: Curve;
   readonly scale: number;
   readonly inSheet: number | null;
@@ -59,7 +59,7 @@ export type LinkLayer = {
    */
   draw(
     scene: Scene,
-    lookOf: (link: LinkMark) => LinkLook,
+    appearanceOf: (link: LinkMark) => LinkAppearance,
     inSheet: ReadonlyMap<LinkId, number>,
     touched: ReadonlySet<string> | null,
     deadline: number,
@@ -95,10 +95,10 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
       links.classed('dense', scene.links.length >= DENSE * scene.nodes.length);
       marks.join(scene.links.slice(0, count), scene);
     },
-    draw(scene, lookOf, sheet, touched, deadline) {
+    draw(scene, appearanceOf, sheet, touched, deadline) {
       const scale = crackScale(scene);
       marks.draw(scene, touched, deadline, (element, link) => {
-        const look = lookOf(link);
+        const look = appearanceOf(link);
         const before = written.get(element);
         const inSheet = sheet.get(link.spec.id) ?? null;
         const until = link.line?.until ?? 1;
@@ -160,7 +160,7 @@ function drawBody(
   element: SVGGElement,
   curve: Curve,
   until: number,
-  look: LinkLook,
+  look: LinkAppearance,
   scale: number,
   crack: 'opening' | 'open' | null,
 ): void {

@@ -2,7 +2,7 @@ import { select } from 'd3';
 import { ownTime, type Clock } from '../../../workers/core/model/clock.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { RoleLook } from '../../../workers/core/model/presentation/appearance.ts';
+import type { RoleAppearance } from '../../../workers/core/model/presentation/appearance.ts';
 import type { Ring } from '../../../workers/core/model/presentation/view.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
 import { textWidth, type Box } from '../layout/geometry.ts';
@@ -12,7 +12,7 @@ import { drawBlock, moveRing, type Block, type Moving } from '../scene/roles.ts'
 import { RIM, type NodeMark, type Scene } from '../scene/scene.ts';
 
 /** How a node looks just now. */
-export type NodeLook = {
+export type NodeAppearance = {
   readonly className: string;
   /** Its accessible name. */
   readonly name: string;
@@ -27,14 +27,14 @@ export type NodeLook = {
     readonly block: Block | null;
     readonly place: Beside;
   } | null;
-  readonly role: RoleLook['look'] | null;
+  readonly role: RoleAppearance['look'] | null;
   /** A timer that runs out around it, and the clock by which it runs where that is not virtual time. */
   readonly ring: Ring | null;
   readonly clock: Clock | null;
 };
 
 type Written = {
-  readonly look: NodeLook;
+  readonly look: NodeAppearance;
   readonly box: Box;
   readonly detail: Detail;
   readonly body: string;
@@ -52,7 +52,7 @@ export type NodeLayer = {
    */
   draw(
     scene: Scene,
-    lookOf: (node: NodeMark) => NodeLook,
+    appearanceOf: (node: NodeMark) => NodeAppearance,
     time: Nanoseconds,
     worded: Iterable<NodeId>,
     touched: ReadonlySet<string> | null,
@@ -73,23 +73,23 @@ export function mountNodes(svg: SVGSVGElement, above: SVGSVGElement): NodeLayer 
   );
   const words = select(above).append('g').attr('aria-hidden', 'true');
   const written = new WeakMap<SVGGElement, Written>();
-  const said = new WeakMap<SVGGElement, NodeLook['beside']>();
+  const said = new WeakMap<SVGGElement, NodeAppearance['beside']>();
   let hadWords = false;
 
   return {
     join(scene, count) {
       marks.join(scene.nodes.slice(0, count), scene);
     },
-    draw(scene, lookOf, time, worded, touched, until) {
+    draw(scene, appearanceOf, time, worded, touched, until) {
       const spoken = labelsAll(scene.detail)
         ? []
         : [...worded].flatMap((id) => {
             const node = scene.node(id);
-            const beside = node && lookOf(node).beside;
+            const beside = node && appearanceOf(node).beside;
             return beside ? [{ node, beside }] : [];
           });
       marks.draw(scene, touched, until, (element, node) => {
-        const look = lookOf(node);
+        const look = appearanceOf(node);
         const before = written.get(element);
         const same = before?.look === look && before.box === node.box && before.detail === scene.detail;
         const now = same ? before : write(element, node, scene.detail, look, before);
@@ -130,7 +130,7 @@ function write(
   element: SVGGElement,
   node: NodeMark,
   detail: Detail,
-  look: NodeLook,
+  look: NodeAppearance,
   before: Written | undefined,
 ): Written {
   const { box } = node;
@@ -177,7 +177,7 @@ function ringRadius({ disc }: NodeMark): number {
   return disc + (disc > 24 ? 6 : 4.5);
 }
 
-function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, look: NodeLook): void {
+function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, look: NodeAppearance): void {
   const { halfWidth, halfHeight } = node.box;
   const { disc } = node;
   const group = select(element);
@@ -274,7 +274,7 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
 }
 
 /** A timer that runs out, or the halo of who leads. */
-function drawAround(element: SVGGElement, { role, ring }: NodeLook, radius: number): void {
+function drawAround(element: SVGGElement, { role, ring }: NodeAppearance, radius: number): void {
   const group = select(element);
   if (ring) {
     group.append('circle').attr('class', 'timer-rail').attr('r', radius);
@@ -285,7 +285,7 @@ function drawAround(element: SVGGElement, { role, ring }: NodeLook, radius: numb
 function drawWords(
   element: SVGGElement,
   className: string,
-  { text, value, block, place }: NonNullable<NodeLook['beside']>,
+  { text, value, block, place }: NonNullable<NodeAppearance['beside']>,
 ): void {
   if (block) {
     drawBlock(element, text, block, place);

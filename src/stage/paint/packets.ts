@@ -1,6 +1,6 @@
 import type { Frame, TornPacket } from '../../run/state/types.ts';
 import { TORN_FOR } from '../../run/frames/flights.ts';
-import { insist } from '../../base/util/lazy-import.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { glyphOf, marksOf } from '../../base/protocols/appearance.ts';
 import { isHeld, isWaiting, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
@@ -58,7 +58,7 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
   let density: Density | null = null;
   let loading: Promise<void> | undefined;
   const loadDensity = async (): Promise<void> => {
-    density = (await insist(() => import('./density.ts'))).mountDensity(canvas, moving);
+    density = (await importWithRetry(() => import('./density.ts'))).mountDensity(canvas, moving);
     redraw();
   };
 

@@ -1,5 +1,5 @@
 import type { Player } from '../../run/state/types.ts';
-import type { Picture } from '../picture.ts';
+import type { StagePicture } from '../picture.ts';
 
 /** Says when a picture is drawn: at once, and of thousands of marks that the camera has moved, some in each frame. */
 export type Painter = {
@@ -12,7 +12,7 @@ export type Painter = {
 
 export function painterOf(
   player: Pick<Player, 'inNextFrame'>,
-  picture: Pick<Picture, 'isLate' | 'catchUp'>,
+  picture: Pick<StagePicture, 'isLate' | 'catchUp'>,
   draw: () => void,
 ): Painter {
   let drawing = false;

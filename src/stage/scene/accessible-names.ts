@@ -4,7 +4,7 @@ import { capital } from '../../base/i18n/format.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { SearchView } from '../overlays/search/kit.ts';
 import type { Detail } from '../layout/detail.ts';
-import type { Looks } from './appearance.ts';
+import type { Appearance } from './appearance.ts';
 import { roleOf, roleText, type Block } from './roles.ts';
 import { saysOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
@@ -20,20 +20,20 @@ const SHORT_BADGE = 5;
 export type NodeWords = { readonly text: string; readonly value: string; readonly block: Block | null };
 
 /** Finds what is written beside nodes. */
-export class Words {
-  private readonly looks: Looks;
+export class AccessibleNames {
+  private readonly appearance: Appearance;
   private readonly blocks = new Map<NodeId, { readonly at: NodeAt; readonly key: string; readonly block: Block }>();
 
-  constructor(looks: Looks) {
-    this.looks = looks;
+  constructor(appearance: Appearance) {
+    this.appearance = appearance;
   }
 
   /** The words beside a node, if any are to be seen. */
   of(node: NodeMark, detail: Detail): NodeWords | null {
     const { id } = node.spec;
-    const at = this.looks.nodeAt(id);
+    const at = this.appearance.nodeAt(id);
     if (at && node.inside && node.outline === 'disc') return this.ofRole(at, detail);
-    const { search, attention } = this.looks;
+    const { search, attention } = this.appearance;
     if (attention.lanes) return this.inLane(node, at, detail);
     return search?.costSize ? onFace(id, search) : this.plain(node, detail);
   }
@@ -41,13 +41,13 @@ export class Words {
   /** Its name, and how far it is or what it says of itself. */
   private plain(node: NodeMark, detail: Detail): NodeWords | null {
     const { id, label, name } = node.spec;
-    const distance = this.looks.search?.distance(id) ?? this.looks.distanceTo(id);
-    const badge = node.outline === 'disc' ? undefined : this.looks.badgeOf(id);
+    const distance = this.appearance.search?.distance(id) ?? this.appearance.distanceTo(id);
+    const badge = node.outline === 'disc' ? undefined : this.appearance.badgeOf(id);
     const value = String(distance ?? badge ?? '');
     const text = node.inside ? (name === undefined || name === label ? '' : name) : label;
     const isShort = distance === undefined && value.length <= SHORT_BADGE;
     // Beside a label, the 0 of the root would read as a part of it.
-    const shown = detail === 'compact' && !isShort && (distance === 0 || !this.looks.isLookedAt(id)) ? '' : value;
+    const shown = detail === 'compact' && !isShort && (distance === 0 || !this.appearance.isLookedAt(id)) ? '' : value;
     return text || shown ? { text, value: shown, block: null } : null;
   }
 
@@ -58,18 +58,20 @@ export class Words {
   private inLane(node: NodeMark, at: NodeAt | undefined, detail: Detail): NodeWords | null {
     const { id, label } = node.spec;
     const text =
-      node.inside || (label.length <= SHORT_LABEL && node.disc < CROWDED && !this.looks.isLookedAt(id)) ? '' : label;
+      node.inside || (label.length <= SHORT_LABEL && node.disc < CROWDED && !this.appearance.isLookedAt(id))
+        ? ''
+        : label;
     // Who has queues has them beside it, with what is said of them.
     const hasQueues = node.outline === 'frame' || at?.processes.some(({ view }) => view.queues !== undefined);
     // On a small stage the lines to their tickets tell enough of those who only wait.
     const isTold =
       detail !== 'full' &&
       !roleOf(at) &&
-      !this.looks.isLookedAt(id) &&
+      !this.appearance.isLookedAt(id) &&
       at?.processes.some(({ view }) => view.ticket !== undefined);
     const value =
       at?.up && node.outline !== 'box' && !hasQueues && !isTold
-        ? saysOf(at, this.looks.names) || (this.looks.badgeOf(id) ?? '')
+        ? saysOf(at, this.appearance.names) || (this.appearance.badgeOf(id) ?? '')
         : '';
     return text || value ? { text, value, block: null } : null;
   }
@@ -87,12 +89,12 @@ export class Words {
   /** The same object until something in it changes. */
   private blockOf(at: NodeAt): Block {
     const { id } = at.spec;
-    const weak = this.looks.isPowerless(id);
+    const weak = this.appearance.isPowerless(id);
     const key = `${weak} ${currentLanguage()}`;
     const last = this.blocks.get(id);
     if (last?.at === at && last.key === key) return last.block;
     const strip = at.processes.findLast(({ view }) => view.strip !== undefined)?.view.strip ?? null;
-    const block: Block = { strip, says: weak ? translate('stage.node.powerless') : saysOf(at, this.looks.names) };
+    const block: Block = { strip, says: weak ? translate('stage.node.powerless') : saysOf(at, this.appearance.names) };
     this.blocks.set(id, { at, key, block });
     return block;
   }

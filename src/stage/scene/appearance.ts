@@ -48,7 +48,7 @@ const nobody: Attention = {
 };
 
 /** What the run says and what somebody looks at, found by id: all looks of nodes and links follow from it. */
-export class Looks {
+export class Appearance {
   attention: Attention = nobody;
   /** Goes up when anything has changed that the looks of all nodes depend on: then each is looked at again. */
   epoch = 0;

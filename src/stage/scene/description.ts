@@ -24,7 +24,7 @@ export type LanesDescription = {
   /** Somebody chooses among several lanes. */
   readonly chooses: boolean;
   /** A balancer has looked at servers that it did not take. */
-  readonly looksAround: boolean;
+  readonly appearanceAround: boolean;
   /** Somebody watches a ticket. */
   readonly watches: boolean;
 };
@@ -35,15 +35,15 @@ export function describer(
 ): (seen: Omit<StageDescription, 'lanes'>, lanes: LaneView | null) => void {
   let last = '';
   let chooses = false;
-  let looksAround = false;
+  let appearanceAround = false;
   let watches = false;
   return (seen, lanes) => {
     chooses ||= lanes?.chooses ?? false;
-    looksAround ||= lanes?.looksAround ?? false;
+    appearanceAround ||= lanes?.appearanceAround ?? false;
     watches ||= lanes?.watches ?? false;
     const description: StageDescription = {
       ...seen,
-      lanes: lanes && { waits: lanes.waits, chooses, looksAround, watches },
+      lanes: lanes && { waits: lanes.waits, chooses, appearanceAround, watches },
     };
     const next = JSON.stringify(description);
     if (next === last) return;

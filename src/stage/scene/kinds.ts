@@ -1,5 +1,5 @@
 /** What kind of node each is drawn as, also before anything runs on it. */
-import type { Reel } from '../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
@@ -13,9 +13,9 @@ export type Kinds = ReadonlyMap<NodeId, NodeKind>;
  * What each node is, by what runs on it, or is to run on it, or starts in what is loaded: that may be its lowest layer
  * alone.
  */
-export function kindsOf(nodes: readonly NodeAt[], known: Kinds, reel: Reel | null, scenario: Scenario): Kinds {
+export function kindsOf(nodes: readonly NodeAt[], known: Kinds, chunk: EventChunk | null, scenario: Scenario): Kinds {
   const starting = new Map(
-    (reel?.events ?? []).flatMap(({ process, view, node }): [NodeId, NodeKind][] => {
+    (chunk?.events ?? []).flatMap(({ process, view, node }): [NodeId, NodeKind][] => {
       const kind = view && process !== null && kindOf({ process, view });
       return kind && node !== null ? [[node, kind]] : [];
     }),
@@ -33,7 +33,7 @@ export function kindsOf(nodes: readonly NodeAt[], known: Kinds, reel: Reel | nul
 }
 
 /** Gives the marks of these nodes their kinds. @returns whether one of them has got another. */
-export function giveKinds(scene: Scene, nodes: readonly NodeAt[], known: Kinds, reel: Reel | null): boolean {
+export function giveKinds(scene: Scene, nodes: readonly NodeAt[], known: Kinds, chunk: EventChunk | null): boolean {
   let changed = false;
   for (const at of nodes) {
     const mark = scene.node(at.spec.id);
@@ -42,7 +42,7 @@ export function giveKinds(scene: Scene, nodes: readonly NodeAt[], known: Kinds, 
       at.processes.length > 0
         ? kindOfNode(at.processes)
         : mark?.kind === plainNode
-          ? (known.get(at.spec.id) ?? firstKind(reel))
+          ? (known.get(at.spec.id) ?? firstKind(chunk))
           : mark?.kind;
     if (!mark || !kind || mark.kind === kind) continue;
     mark.kind = kind;
@@ -52,7 +52,7 @@ export function giveKinds(scene: Scene, nodes: readonly NodeAt[], known: Kinds, 
 }
 
 /** What the first node is that starts in what is loaded. */
-function firstKind(reel: Reel | null): NodeKind {
-  const first = reel?.events.find((event) => event.view);
+function firstKind(chunk: EventChunk | null): NodeKind {
+  const first = chunk?.events.find((event) => event.view);
   return (first?.view && first.process !== null && kindOf({ process: first.process, view: first.view })) || plainNode;
 }

@@ -5,8 +5,8 @@ import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { classes } from './classes.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { LaneRole } from '../lanes/choices.ts';
-import type { LinkLook } from '../paint/links.ts';
-import type { Looks } from './appearance.ts';
+import type { LinkAppearance } from '../paint/links.ts';
+import type { Appearance } from './appearance.ts';
 import type { LinkMark } from './scene.ts';
 
 /** What a link's look follows from. */
@@ -30,18 +30,18 @@ function sameFacts(a: LinkFacts, b: LinkFacts): boolean {
 }
 
 /** Finds how links look, besides their places. What has not changed is the same object as before. */
-export class LinkLooks {
-  private readonly looks: Looks;
+export class LinkAppearances {
+  private readonly appearance: Appearance;
   private readonly known = new Map<
     LinkId,
-    { readonly key: string; readonly look: LinkLook; readonly link: LinkMark; readonly facts: LinkFacts }
+    { readonly key: string; readonly look: LinkAppearance; readonly link: LinkMark; readonly facts: LinkFacts }
   >();
 
-  constructor(looks: Looks) {
-    this.looks = looks;
+  constructor(appearance: Appearance) {
+    this.appearance = appearance;
   }
 
-  of(link: LinkMark, opening: (id: LinkId) => boolean): LinkLook {
+  of(link: LinkMark, opening: (id: LinkId) => boolean): LinkAppearance {
     const { id } = link.spec;
     const last = this.known.get(id);
     const facts = this.factsOf(link);
@@ -51,7 +51,7 @@ export class LinkLooks {
     const costs = state?.directions.map((direction) => direction.cost) ?? [];
     const lossy = state?.directions.some((direction) => direction.loss > 0) ?? false;
     const key = JSON.stringify([endsOf(link), cut, costs, lossy, lane, search, flags]);
-    const look: LinkLook =
+    const look: LinkAppearance =
       last?.key === key
         ? last.look
         : {
@@ -82,18 +82,18 @@ export class LinkLooks {
       spec: { id },
       ends,
     } = link;
-    const { looks } = this;
+    const { appearance } = this;
     return {
-      state: looks.linkAt(id)?.state,
-      ...looks.attentionTo('link', id),
-      preview: looks.attention.preview.has(id),
-      tree: looks.search ? false : looks.onTree(id),
-      search: looks.search?.classOfLink(id) ?? '',
+      state: appearance.linkAt(id)?.state,
+      ...appearance.attentionTo('link', id),
+      preview: appearance.attention.preview.has(id),
+      tree: appearance.search ? false : appearance.onTree(id),
+      search: appearance.search?.classOfLink(id) ?? '',
       // What clients say and hear is not what holds a cluster together.
       faint:
         ends.some(({ kind }) => kind.end) &&
-        (looks.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc')),
-      lane: looks.attention.lanes?.roleOf(link) ?? null,
+        (appearance.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc')),
+      lane: appearance.attention.lanes?.roleOf(link) ?? null,
       language: currentLanguage(),
     };
   }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { SearchView } from '../overlays/search/kit.ts';
-import { Looks } from './appearance.ts';
+import { Appearance } from './appearance.ts';
 import { News } from './version-spread.ts';
-import { NodeLooks } from './node-appearance.ts';
+import { NodeAppearances } from './node-appearance.ts';
 import { Scene } from './scene.ts';
 import { frameOf, node, nodeKnowing } from '../testing/network.ts';
 
@@ -25,11 +25,11 @@ function searchAt(distance: number): SearchView {
 
 test('a node is named by its new distance, also after a jump between two steps at which it looks the same', () => {
   const [mark] = new Scene([node('w')], [], new Map()).nodes;
-  const looks = new Looks();
-  const nodeLooks = new NodeLooks(looks, new News());
+  const appearance = new Appearance();
+  const nodeAppearances = new NodeAppearances(appearance, new News());
   const nameAt = (distance: number): string => {
-    looks.update(frameOf([nodeKnowing('w', [])], []), { ...looks.attention, search: searchAt(distance) });
-    return nodeLooks.of(mark!, null, undefined).name;
+    appearance.update(frameOf([nodeKnowing('w', [])], []), { ...appearance.attention, search: searchAt(distance) });
+    return nodeAppearances.of(mark!, null, undefined).name;
   };
   expect(nameAt(5)).toContain('distance 5');
   expect(nameAt(4)).toContain('distance 4');

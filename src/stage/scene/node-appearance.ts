@@ -1,14 +1,14 @@
 import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { NodeKind, RoleLook } from '../../../workers/core/model/presentation/appearance.ts';
+import type { NodeKind, RoleAppearance } from '../../../workers/core/model/presentation/appearance.ts';
 import type { Ring } from '../../../workers/core/model/presentation/view.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { classes } from './classes.ts';
 import { termNameOf, termOf } from '../../base/protocols/appearance.ts';
 import type { Beside } from '../paint/labels.ts';
-import type { Looks } from './appearance.ts';
+import type { Appearance } from './appearance.ts';
 import type { News } from './version-spread.ts';
-import type { NodeLook } from '../paint/nodes.ts';
+import type { NodeAppearance } from '../paint/nodes.ts';
 import { roleOf, roleText, type Block } from './roles.ts';
 import { saysOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
@@ -49,7 +49,7 @@ type NodeFacts = {
   readonly fresh: boolean;
   readonly culprit: boolean;
   readonly role: string;
-  readonly look: RoleLook | null;
+  readonly look: RoleAppearance | null;
   readonly term: string | null;
   readonly says: string;
   readonly line: string;
@@ -68,20 +68,20 @@ function sameInputs(a: NodeInputs, b: NodeInputs): boolean {
 }
 
 /** Finds how nodes look, besides their places. What has not changed is the same object as before. */
-export class NodeLooks {
-  private readonly looks: Looks;
+export class NodeAppearances {
+  private readonly appearance: Appearance;
   private readonly news: News;
   private readonly known = new Map<
     NodeId,
-    { readonly key: string; readonly look: NodeLook; readonly seen: NodeInputs }
+    { readonly key: string; readonly look: NodeAppearance; readonly seen: NodeInputs }
   >();
 
-  constructor(looks: Looks, news: News) {
-    this.looks = looks;
+  constructor(appearance: Appearance, news: News) {
+    this.appearance = appearance;
     this.news = news;
   }
 
-  of(node: NodeMark, words: NodeWords | null, place: Beside | undefined): NodeLook {
+  of(node: NodeMark, words: NodeWords | null, place: Beside | undefined): NodeAppearance {
     const { id } = node.spec;
     const seen = this.inputsOf(node, words, place);
     const { at } = seen;
@@ -97,10 +97,10 @@ export class NodeLooks {
       beside,
       ring,
       clock,
-      this.looks.distanceTo(id),
+      this.appearance.distanceTo(id),
       currentLanguage(),
     ]);
-    const look: NodeLook =
+    const look: NodeAppearance =
       last?.key === key
         ? last.look
         : {
@@ -120,8 +120,8 @@ export class NodeLooks {
 
   private inputsOf(node: NodeMark, words: NodeWords | null, place: Beside | undefined): NodeInputs {
     const { id } = node.spec;
-    const at = this.looks.nodeAt(id);
-    const out = this.looks.attention.lanes?.outText(id) ?? '';
+    const at = this.appearance.nodeAt(id);
+    const out = this.appearance.attention.lanes?.outText(id) ?? '';
     return {
       at,
       node,
@@ -133,12 +133,12 @@ export class NodeLooks {
       block: words?.block ?? null,
       kind: node.kind,
       outline: node.outline,
-      ...this.looks.attentionTo('node', id),
-      culprit: this.looks.attention.culprits?.has(id) ?? false,
-      changed: this.looks.isChanged(id),
-      cuts: this.looks.cutsAt(id),
-      distance: this.looks.distanceTo(id),
-      epoch: this.looks.epoch,
+      ...this.appearance.attentionTo('node', id),
+      culprit: this.appearance.attention.culprits?.has(id) ?? false,
+      changed: this.appearance.isChanged(id),
+      cuts: this.appearance.cutsAt(id),
+      distance: this.appearance.distanceTo(id),
+      epoch: this.appearance.epoch,
     };
   }
 
@@ -157,16 +157,16 @@ export class NodeLooks {
       culprit,
       changed,
       fresh,
-      search: this.looks.search?.classOfNode(id) ?? '',
-      searched: this.looks.search?.said(id) ?? '',
+      search: this.appearance.search?.classOfNode(id) ?? '',
+      searched: this.appearance.search?.said(id) ?? '',
       down: at?.up === false,
       role: role?.name ?? '',
       look: role?.look ?? null,
       term: at ? termOfNode(at) : null,
-      says: at ? saysOf(at, this.looks.names) : '',
+      says: at ? saysOf(at, this.appearance.names) : '',
       line: at?.up ? lineText(at) : '',
       out,
-      badge: node.outline === 'disc' ? (this.looks.badgeOf(id) ?? '') : '',
+      badge: node.outline === 'disc' ? (this.appearance.badgeOf(id) ?? '') : '',
       links: node.links.length,
       cuts,
     };
@@ -174,7 +174,7 @@ export class NodeLooks {
 
   private nameOf(node: NodeMark, facts: NodeFacts): string {
     const { id, label, name } = node.spec;
-    const distance = this.looks.distanceTo(id);
+    const distance = this.appearance.distanceTo(id);
     return [
       label,
       facts.down ? translate('stage.node.crashed') : roleName(facts),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { bringViews } from '../../base/protocols/appearance.ts';
+import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { arcPath, isHot, remaining, roleOf } from './roles.ts';
 
 const ring = { from: 100, until: 300 };
@@ -31,7 +31,7 @@ describe('a timer that runs out', () => {
 });
 
 test('a follower that is in neither half of the configuration is no member; a leader that removes itself still leads', async () => {
-  await bringViews(['raft']);
+  await loadAppearances(['raft']);
   const nameOf = (id: string, role: string) =>
     roleOf({
       spec: { id, label: id },

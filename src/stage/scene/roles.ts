@@ -1,7 +1,7 @@
 import { select } from 'd3';
 import type { NodeAt } from '../../run/state/types.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { RoleLook } from '../../../workers/core/model/presentation/appearance.ts';
+import type { RoleAppearance } from '../../../workers/core/model/presentation/appearance.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Ring, Strip, View } from '../../../workers/core/model/presentation/view.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
@@ -11,13 +11,13 @@ import { textWidth } from '../layout/geometry.ts';
 import type { Beside } from '../paint/labels.ts';
 
 /** What a node plays, and how that is drawn. */
-export type Role = { readonly name: string; readonly look: RoleLook };
+export type Role = { readonly name: string; readonly look: RoleAppearance };
 
 /** What stands beside a node that has a role, below the role's name. */
 export type Block = { readonly strip: Strip | null; readonly says: string };
 
 /** How a role looks whose protocol has drawn none: as everybody. */
-const plainLook: RoleLook = { look: 'open', hue: 'slate' };
+const plainAppearance: RoleAppearance = { look: 'open', hue: 'slate' };
 
 /** A server that is not among the voters it knows of: it has not been added yet, or has been removed. */
 function isOutside(node: NodeId, { voters, votersOld = [] }: View): boolean {
@@ -29,7 +29,7 @@ export function roleOf(at: NodeAt | undefined): Role | null {
   const found = at?.up ? at.processes.findLast(({ view }) => view.role !== undefined) : undefined;
   const name = found?.view.role;
   if (!at || !found || name === undefined) return null;
-  const look = viewOf(found.process)?.roles?.[name] ?? plainLook;
+  const look = viewOf(found.process)?.roles?.[name] ?? plainAppearance;
   return { name: look.look === 'open' && isOutside(at.spec.id, found.view) ? 'non-member' : name, look };
 }
 

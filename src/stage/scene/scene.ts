@@ -13,7 +13,7 @@ import {
   type Curve,
   type Point,
 } from '../layout/geometry.ts';
-import type { Band } from '../lanes/rows.ts';
+import type { TicketRow } from '../lanes/rows.ts';
 
 /** A node as it is drawn. */
 export type NodeMark = {
@@ -74,7 +74,7 @@ export type Lanes = {
   /** Radius of a message's glyph (px). */
   readonly radius: number;
   /** Where nodes stand in rows: the line above them. */
-  readonly band?: Band;
+  readonly band?: TicketRow;
 };
 
 /** Distance between parallel links (px). */

@@ -1,11 +1,11 @@
 import { zoomIdentity } from 'd3';
 import { describe, expect, test } from 'vitest';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
-import { raftLooks } from '../../../workers/protocols/consensus/raft/view.ts';
+import { raftAppearance } from '../../../workers/protocols/consensus/raft/view.ts';
 import { meshLayout } from '../layout/mesh.ts';
 import { overlap } from '../layout/geometry.ts';
 import { cornerOf } from '../paint/layers.ts';
-import { Looks } from './appearance.ts';
+import { Appearance } from './appearance.ts';
 import { Scene } from './scene.ts';
 import { islandNotes, pillOn, splitter, type Splits } from './split.ts';
 import { frameOf, linkAt, mesh, node, server } from '../testing/network.ts';
@@ -28,7 +28,7 @@ function drawn(ids: readonly string[]): { readonly splits: Splits; readonly note
       new Set(),
     ) ?? new Map<string, never>(),
   );
-  for (const mark of scene.nodes) mark.kind = raftLooks.nodes!['disc']!;
+  for (const mark of scene.nodes) mark.kind = raftAppearance.nodes!['disc']!;
   scene.place(zoomIdentity.translate(520, 220).scale(1.6));
   // Left of the middle, so that all cuts lie on one upright line.
   const at = (id: string): number => {
@@ -40,8 +40,8 @@ function drawn(ids: readonly string[]): { readonly splits: Splits; readonly note
     links.map((spec) => linkAt(spec, ids.includes(spec.id) ? [at(spec.id), 1 - at(spec.id)] : [null, null])),
     10,
   );
-  const looks = new Looks();
-  looks.update(frame, {
+  const appearance = new Appearance();
+  appearance.update(frame, {
     selection: null,
     hover: null,
     focus: null,
@@ -61,11 +61,14 @@ function drawn(ids: readonly string[]): { readonly splits: Splits; readonly note
       { id: 'i1', at: { time: 5, done: 0, order: 0 }, do: { kind: 'partition', cuts: ids.map((link) => ({ link })) } },
     ],
   };
-  const splits = splitter()(frame, { branches: [branch], branch: 0 }, scene, 0, looks, size);
+  const splits = splitter()(frame, { branches: [branch], branch: 0 }, scene, 0, appearance, size);
   const crack = splits.list[0]?.crack;
   return {
     splits,
-    notes: islandNotes(looks.islands, splits, scene, size, crack ? pillOn(crack, size) : null, { width: 0, height: 0 }),
+    notes: islandNotes(appearance.islands, splits, scene, size, crack ? pillOn(crack, size) : null, {
+      width: 0,
+      height: 0,
+    }),
   };
 }
 

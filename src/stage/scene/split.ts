@@ -5,7 +5,7 @@ import { cutGroups, type CutGroup } from './cuts.ts';
 import { anyOverlap, crossing, distance, overlap, pointAt, type Box, type Point } from '../layout/geometry.ts';
 import type { Island, Islands } from './islands.ts';
 import type { Size } from '../paint/layers.ts';
-import type { Looks } from './appearance.ts';
+import type { Appearance } from './appearance.ts';
 import { betweenRows } from './row-crack.ts';
 import type { LinkMark, NodeMark, Scene } from './scene.ts';
 import { cutOf, joins, partsOf } from '../../run/frames/connection.ts';
@@ -37,19 +37,19 @@ export function splitter(): (
   state: Pick<SessionState, 'branches' | 'branch'>,
   scene: Scene,
   version: number,
-  looks: Looks,
+  appearance: Appearance,
   size: Size,
 ) => Splits {
   let seen: readonly unknown[] = [];
   let splits = none;
-  return (frame, state, scene, version, looks, size) => {
+  return (frame, state, scene, version, appearance, size) => {
     const branch = state.branches.find((each) => each.branch === state.branch);
     // Islands are found anew at each event, and are nearly always the same.
-    const apart = looks.islands?.list.map(({ voters }) => voters.join()).join(' ') ?? '';
+    const apart = appearance.islands?.list.map(({ voters }) => voters.join()).join(' ') ?? '';
     const inputs = [frame.links, branch, scene, version, apart, size];
     if (inputs.every((input, at) => input === seen[at])) return splits;
     seen = inputs;
-    splits = looks.apart ? splitsOf(cutGroups(frame, branch), frame, scene, looks.islands, size) : none;
+    splits = appearance.apart ? splitsOf(cutGroups(frame, branch), frame, scene, appearance.islands, size) : none;
     return splits;
   };
 }

@@ -119,7 +119,7 @@ class Spread {
     if (after) this.told.set(node, after);
     else this.told.delete(node);
     if (before && after && before.telling === after.telling) {
-      // Another reel says the same in other words.
+      // Another chunk says the same in other words.
       if (isSame(before.knows, after.knows)) return false;
       // Forward something is learnt, back it is unlearnt.
       const forward = inBoth(before.knows, after.knows);

@@ -17,14 +17,14 @@ import type { Step } from './explore.ts';
 /**
  * What belongs to a run that tells such a way: requests come in their turn, so the scenario asks for none by itself.
  */
-export type Retold = {
+export type ReplayedCounterexample = {
   readonly scenario: Scenario;
   readonly interventions: readonly AddressedIntervention[];
   /** Events up to the end of the way. */
   readonly events: number;
 };
 
-class Retelling {
+class CounterexampleReplay {
   readonly interventions: AddressedIntervention[] = [];
   readonly #kernel: Kernel;
   readonly #pause: Nanoseconds;
@@ -137,11 +137,15 @@ function nameOf({ process, from, to, message }: Extract<Step, { readonly message
 }
 
 /** @returns null where the simulator cannot go that way, as when another timeout of the same node must come first */
-export function retell(scenario: Scenario, registry: Registry, steps: readonly Step[]): Retold | null {
+export function replayCounterexample(
+  scenario: Scenario,
+  registry: Registry,
+  steps: readonly Step[],
+): ReplayedCounterexample | null {
   const quiet: Scenario = { ...scenario, workload: [] };
-  const retelling = new Retelling(quiet, registry);
-  retelling.begin();
-  return steps.every((step) => retelling.take(step))
-    ? { scenario: quiet, interventions: retelling.interventions, events: retelling.events }
+  const replay = new CounterexampleReplay(quiet, registry);
+  replay.begin();
+  return steps.every((step) => replay.take(step))
+    ? { scenario: quiet, interventions: replay.interventions, events: replay.events }
     : null;
 }

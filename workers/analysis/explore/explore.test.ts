@@ -7,7 +7,7 @@ import { paxosBugs } from '../../protocols/paxos/paxos/bugs.ts';
 import { registry } from '../../protocols/registry.ts';
 import { Explorer, type Exploration } from './explore.ts';
 import { recordWay } from './record.ts';
-import { retell } from './counterexample-replay.ts';
+import { replayCounterexample } from './counterexample-replay.ts';
 
 const whole = { losses: 0, duplicates: 0, crashes: 0 };
 const everything = { states: 1_000_000, depth: Infinity };
@@ -45,7 +45,7 @@ describe.each(paxosBugs.map(({ name }) => name))('without the rule “%s”', (b
   });
 
   test('that way is an ordinary run, in which the same check fails, and it opens there', () => {
-    const told = retell(scenario, registry, broken!.steps)!;
+    const told = replayCounterexample(scenario, registry, broken!.steps)!;
     const kernel = new Kernel({ ...told, seed: 1, registry });
     while (kernel.step());
     expect(kernel.world.violations.map(({ invariant }) => invariant)).toContain('paxos.agreement');

@@ -2,7 +2,7 @@
  * Visits every state that a small system can reach, whatever order its messages, timeouts and faults come in, breadth
  * first: the first state that breaks a rule is the nearest one.
  */
-import type { Look } from '../../core/model/invariant.ts';
+import type { WorldView } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -66,7 +66,7 @@ const faultKinds = ['losses', 'duplicates', 'crashes'] as const;
 /** A step is only spelt out where a way is told. */
 type Visit = (step: () => Step, numbers: readonly number[], notes: readonly string[]) => void;
 
-type Statement = { readonly name: string; readonly wrong: (look: Look) => NoteArgs | null };
+type Statement = { readonly name: string; readonly wrong: (worldView: WorldView) => NoteArgs | null };
 
 export class Explorer {
   readonly #system: System;
@@ -89,10 +89,10 @@ export class Explorer {
     this.#allowance = allowance;
     const invariants = protocolsOf(scenario, registry).flatMap((entry) => entry.invariants);
     this.#always = invariants.flatMap((each) =>
-      each.wrong ? [{ name: each.name, wrong: (look) => each.wrong!(look) }] : [],
+      each.wrong ? [{ name: each.name, wrong: (worldView) => each.wrong!(worldView) }] : [],
     );
     this.#atRest = invariants.flatMap((each) =>
-      each.settled ? [{ name: each.name, wrong: (look) => each.settled!(look, undefined) }] : [],
+      each.settled ? [{ name: each.name, wrong: (worldView) => each.settled!(worldView, undefined) }] : [],
     );
     this.#reach(this.#beginning(scenario), -1);
   }
@@ -173,9 +173,9 @@ export class Explorer {
 
   #judge(statements: readonly Statement[], numbers: readonly number[], state: number): void {
     if (statements.length === 0) return;
-    const look = this.#system.look(numbers.slice(FAULTS));
+    const worldView = this.#system.worldView(numbers.slice(FAULTS));
     for (const { name, wrong } of statements) {
-      const args = this.#broken.has(name) ? null : wrong(look);
+      const args = this.#broken.has(name) ? null : wrong(worldView);
       if (args) {
         this.#broken.set(name, { invariant: name, depth: this.#depths[state]!, args, steps: this.#wayTo(state) });
       }

@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { recorded } from '../hunt/counterexample.ts';
 import type { Broken } from './explore.ts';
-import { retell } from './counterexample-replay.ts';
+import { replayCounterexample } from './counterexample-replay.ts';
 
 /**
  * The way to a violation as an ordinary run that ends there, and when that is; null where the simulator cannot go that
@@ -16,7 +16,7 @@ export function recordWay(
   registry: Registry,
   { steps, invariant }: Broken,
 ): { readonly recording: Recording; readonly time: Nanoseconds } | null {
-  const told = retell(scenario, registry, steps);
+  const told = replayCounterexample(scenario, registry, steps);
   if (!told) return null;
   const kernel = new Kernel({ ...told, seed: scenario.seed, registry });
   // Checks that need the past of a run are not judged in exploring, and one of them may fail earlier on the way.

@@ -50,7 +50,7 @@ export class ExploringSelf implements Self<Json, Json, string> {
   map(): Topology {
     return this.#topology;
   }
-  carries(): boolean {
+  isLinkUsable(): boolean {
     return true;
   }
   bug(name: string): boolean {

@@ -1,6 +1,6 @@
 /** The system that is explored: its processes, what can happen to each, and what comes of it. */
 import { protocolsOf } from '../../core/kernel/folds.ts';
-import type { Look } from '../../core/model/invariant.ts';
+import type { WorldView } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { AnyProtocol, Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -125,7 +125,7 @@ export class System {
   }
 
   /** The world as a check may see it. */
-  look(figures: readonly number[]): Look {
+  worldView(figures: readonly number[]): WorldView {
     const { members } = this;
     const processOf = (node: NodeId, name: string): number => this.processOf(node, name);
     const stateOf = (process: number): Json | undefined =>
@@ -136,7 +136,7 @@ export class System {
       links: this.links,
       traffic: [],
       isUp: (node) => members.some((member, process) => member.node === node && stateOf(process) !== undefined),
-      carries: () => true,
+      isLinkUsable: () => true,
       state: (node, name) => stateOf(processOf(node, name)),
       config: (node, name) => members[processOf(node, name)]?.config,
       routes: () => emptyTable(),

@@ -5,7 +5,7 @@
  * Every draw is keyed by (seed, fault, what it is for), and no draw of a run has such a key: faults change no other
  * draw.
  */
-import { drawFraction, nameWords, seedKey, type Words } from '../../core/kernel/draws.ts';
+import { drawFraction, nameWords, seedKey, type DrawWords } from '../../core/kernel/draws.ts';
 import type { World } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { faultKinds, type FaultKind } from '../../core/model/fault.ts';
@@ -19,7 +19,7 @@ import { oldNews } from './stale-messages.ts';
 const ofNodes: readonly FaultKind[] = ['crash', 'skew', 'disk-lost'];
 
 /** An intervention, made at once or `after` some time, and the repair that follows it. */
-export type Action = {
+export type FaultAction = {
   readonly do: Intervention;
   readonly after?: Nanoseconds;
   readonly mend?: { readonly after: Nanoseconds; readonly do: Intervention };
@@ -35,7 +35,7 @@ export type Step = {
   /** Not before this time. */
   readonly time: Nanoseconds;
   /** Chooses the intervention for the present state; null: not yet, ask again after the next event. */
-  readonly choose: (moment: Moment) => Action | null;
+  readonly choose: (moment: Moment) => FaultAction | null;
 };
 
 /** The steps of one fault. */
@@ -92,7 +92,7 @@ const WHOSE = nameWords('hunt');
 
 /** The draws of one fault (or, with number −1, of the seed as a whole). */
 class Dice {
-  readonly #key: Words;
+  readonly #key: DrawWords;
   readonly #fault: number;
 
   constructor(seed: number, fault: number) {
@@ -219,7 +219,7 @@ function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): r
 type Pair = readonly [breaks: Intervention, mends: Intervention];
 
 function during({ begin, end }: Span, ...[breaks, mends]: Pair): Step {
-  const action: Action = { do: breaks, mend: { after: end - begin, do: mends } };
+  const action: FaultAction = { do: breaks, mend: { after: end - begin, do: mends } };
   return { time: begin, choose: () => action };
 }
 
@@ -325,7 +325,7 @@ function packets(
 /** Packets on links, in the order in which they were sent. */
 function packetsOf(world: World): string[] {
   const found: { readonly sequence: number; readonly packet: string }[] = [];
-  for (const { sequence, work } of world.agenda.entries()) {
+  for (const { sequence, work } of world.eventQueue.entries()) {
     if (work.kind === 'transit') found.push({ sequence, packet: work.packet.id });
   }
   return found.sort((a, b) => a.sequence - b.sequence).map(({ packet }) => packet);

@@ -67,11 +67,11 @@ describe('faults', () => {
       expect(interventions.every(({ at }) => at.time <= scenario.horizon * 0.6)).toBe(true);
       expect(kernel.world.intervention).toBe(interventions.length);
       expect(
-        kernel.look.nodes.every((node) => kernel.look.isUp(node)),
+        kernel.worldView.nodes.every((node) => kernel.worldView.isUp(node)),
         `seed ${seed}`,
       ).toBe(true);
       expect(kernel.world.links.map((link) => link.cut)).toEqual(scenario.topology.links.map(() => [null, null]));
-      expect(kernel.look.links).toEqual(scenario.topology.links);
+      expect(kernel.worldView.links).toEqual(scenario.topology.links);
     }
   });
 

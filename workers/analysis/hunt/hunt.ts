@@ -12,7 +12,7 @@ import type { Violation } from '../../core/model/invariant.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { calmAfter, drawFaults, type Action, type Step } from './faults.ts';
+import { calmAfter, drawFaults, type FaultAction, type Step } from './faults.ts';
 
 /** What is hunted in: the scenario with its settings and bug switches, and the kinds of fault that may be on. */
 export type Hunt = { readonly scenario: Scenario; readonly registry: Registry; readonly faults: readonly FaultKind[] };
@@ -93,7 +93,7 @@ class Course {
   }
 
   #place(
-    { after = 0, ...action }: Action,
+    { after = 0, ...action }: FaultAction,
     fault: number,
     { time, done }: { readonly time: Nanoseconds; readonly done: number },
   ): void {
@@ -114,7 +114,7 @@ class Course {
   }
 
   /** Schedules a later intervention, at the latest for the end of all faults. */
-  #plan(action: Action, fault: number, time: Nanoseconds): void {
+  #plan(action: FaultAction, fault: number, time: Nanoseconds): void {
     const at = Math.max(this.kernel.world.time + 1, Math.min(this.#calm, time));
     insertBefore(this.#pending, { fault, step: { time: at, choose: () => action } }, (other) => other.step.time > at);
   }

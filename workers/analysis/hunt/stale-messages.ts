@@ -8,7 +8,7 @@ import type { TapeEvent } from '../../core/model/event.ts';
 import type { PacketId } from '../../core/model/packet.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
-import type { Action, Step } from './faults.ts';
+import type { FaultAction, Step } from './faults.ts';
 
 /**
  * What is left to chance: which message of several (a fraction), how many from a third are let pass, and how late the
@@ -29,14 +29,14 @@ export function oldNews(
   let third: { readonly node: NodeId; readonly lostAt: Nanoseconds } | null = null;
   let { passed } = luck;
 
-  const holdBack = (event: TapeEvent): Action | null => {
+  const holdBack = (event: TapeEvent): FaultAction | null => {
     const told = toldIn(event);
     if (told.length < 2) return null;
     old = told[Math.floor(luck.which * told.length)]!;
     const { packet } = old;
     return { do: { kind: 'hold', packet }, mend: { after: length, do: { kind: 'release', packet } } };
   };
-  const loseThird = ({ node, input, time }: TapeEvent): Action | null => {
+  const loseThird = ({ node, input, time }: TapeEvent): FaultAction | null => {
     if (!old || node !== old.to || input.kind !== 'receive' || input.from === old.from || passed-- > 0) return null;
     third = { node: input.from, lostAt: time };
     return cutBetween(links, old.to, third.node, length);
@@ -46,8 +46,8 @@ export function oldNews(
    * before the rest.
    */
   const whenGoneOn =
-    (action: (old: Old, third: NodeId) => Action | null) =>
-    (event: TapeEvent): Action | null => {
+    (action: (old: Old, third: NodeId) => FaultAction | null) =>
+    (event: TapeEvent): FaultAction | null => {
       if (!old || !third || event.node !== old.to || sendsOf(event).length < 2) return null;
       const found = action(old, third.node);
       return found && { ...found, after: Math.ceil((event.time - third.lostAt) * luck.late) };
@@ -60,7 +60,7 @@ export function oldNews(
   }));
 }
 
-function cutBetween(links: readonly LinkSpec[], a: NodeId, b: NodeId, length: Nanoseconds): Action | null {
+function cutBetween(links: readonly LinkSpec[], a: NodeId, b: NodeId, length: Nanoseconds): FaultAction | null {
   const link = links.find(({ ends }) => ends.includes(a) && ends.includes(b))?.id;
   return link === undefined
     ? null

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { nearest } from '../../io/text/nearest.ts';
 import { shown } from '../../core/util/shown.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
-import { placesOf, valuesOf, type Field, type Place } from '../../wire/field.ts';
+import { placesOf, valuesOf, type Field, type FieldPosition } from '../../wire/field.ts';
 import { bytesOfHex, hexOf } from '../../wire/kinds/hex.ts';
-import { decode as decodeMessage, encode, type Protocol } from '../../wire/codec.ts';
-import { protocols } from '../../wire/codecs.ts';
+import { decode as decodeMessage, encode, type Codec } from '../../wire/codec.ts';
+import { codecs } from '../../wire/codecs.ts';
 import type { Sender } from '../../wire/wire.ts';
 import { WireError } from '../../wire/wire-error.ts';
 import { inFile } from '../system/input.ts';
@@ -22,17 +22,17 @@ type Result = {
   readonly direction: '>' | '<';
   readonly bytes: string;
   readonly fields: JsonObject;
-  readonly places: readonly Place[];
+  readonly places: readonly FieldPosition[];
   /** The bytes that the fields make, or what they lack. */
   readonly again?: string;
   readonly same?: boolean;
 };
 
-function protocolOf(name: string): Protocol {
-  const protocol = protocols.get(name);
+function protocolOf(name: string): Codec {
+  const protocol = codecs.get(name);
   if (protocol) return protocol;
-  const known = [...protocols.keys()].join(', ');
-  const meant = nearest(name, protocols.keys());
+  const known = [...codecs.keys()].join(', ');
+  const meant = nearest(name, codecs.keys());
   throw new CommandError('{name} is not built; {known} are{meant}', {
     name: shown(name),
     known,
@@ -77,7 +77,7 @@ function withPlace<Value>(place: string, read: () => Value): Value {
 
 /** What the fields of a message make, encoded again. */
 function againOf(
-  protocol: Protocol,
+  protocol: Codec,
   { sender, bytes }: Line,
   fields: JsonObject,
   conversation: Json,

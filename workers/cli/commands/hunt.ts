@@ -7,7 +7,7 @@ import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { registry } from '../../protocols/registry.ts';
 import { faultKinds, survivableFaults, type FaultKind } from '../../core/model/fault.ts';
 import { SECOND } from '../../core/model/time.ts';
-import type { Crew, Hunting } from './worker-pool.ts';
+import type { WorkerPool, Hunting } from './worker-pool.ts';
 import { merged, rate, readResult, SEEDS_MAX, tally, type HuntResult } from './hunt-result.ts';
 import { findScenario, inputsOf } from '../system/input.ts';
 import { interruptedStatus, unlessInterrupted } from '../system/interrupt.ts';
@@ -81,18 +81,22 @@ function share(
 const BATCH_MAX = 16;
 
 /** What a hunt needs besides its scenario. */
-type Context = { readonly terminal: Terminal; readonly newCrew: () => Crew; readonly signal: AbortSignal | undefined };
+type Context = {
+  readonly terminal: Terminal;
+  readonly newWorkerPool: () => WorkerPool;
+  readonly signal: AbortSignal | undefined;
+};
 
 /** Has a crew of its own do some work. @returns undefined when the command was interrupted */
-async function withCrew<Value>(
-  { newCrew, signal }: Context,
-  work: (crew: Crew) => Promise<Value>,
+async function withWorkerPool<Value>(
+  { newWorkerPool, signal }: Context,
+  work: (workerPool: WorkerPool) => Promise<Value>,
 ): Promise<Value | undefined> {
-  const crew = newCrew();
+  const workerPool = newWorkerPool();
   try {
-    return await unlessInterrupted(signal, async () => work(crew));
+    return await unlessInterrupted(signal, async () => work(workerPool));
   } finally {
-    await crew.end();
+    await workerPool.end();
   }
 }
 
@@ -108,14 +112,16 @@ async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Con
     showProgress();
   };
   let next = 0;
-  const work = async (crew: Crew): Promise<void> => {
-    const batch = Math.max(1, Math.min(BATCH_MAX, Math.floor(seeds.length / (4 * crew.size))));
+  const work = async (workerPool: WorkerPool): Promise<void> => {
+    const batch = Math.max(1, Math.min(BATCH_MAX, Math.floor(seeds.length / (4 * workerPool.size))));
     while (next < seeds.length && !context.signal?.aborted) {
-      await crew.hunt(hunting, seeds.slice(next, (next += batch)), report);
+      await workerPool.hunt(hunting, seeds.slice(next, (next += batch)), report);
     }
   };
   showProgress();
-  await withCrew(context, async (crew) => Promise.all(Array.from({ length: crew.size }, async () => work(crew))));
+  await withWorkerPool(context, async (workerPool) =>
+    Promise.all(Array.from({ length: workerPool.size }, async () => work(workerPool))),
+  );
   return outcomes;
 }
 
@@ -129,12 +135,16 @@ async function recordSeed(
   const { terminal } = context;
   if (shrink) {
     terminal.progress?.(`making seed ${seed} small`);
-    const small = await withCrew(context, async (crew) => crew.record(hunting, seed, true));
+    const small = await withWorkerPool(context, async (workerPool) => workerPool.record(hunting, seed, true));
     if (small !== undefined) return small;
     terminal.fail(`netsplit: seed ${seed} was not made small; --seeds ${seed} --shrink does that`);
   }
   terminal.progress?.(`recording seed ${seed}`);
-  return (await withCrew({ ...context, signal: undefined }, async (crew) => crew.record(hunting, seed, false))) ?? null;
+  return (
+    (await withWorkerPool({ ...context, signal: undefined }, async (workerPool) =>
+      workerPool.record(hunting, seed, false),
+    )) ?? null
+  );
 }
 
 async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
@@ -209,7 +219,7 @@ export async function hunt(
   name: string | undefined,
   options: HuntOptions,
   terminal: Terminal,
-  newCrew: () => Crew,
+  newWorkerPool: () => WorkerPool,
 ): Promise<number> {
   if (options.merge && name !== undefined) {
     throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
@@ -219,7 +229,7 @@ export async function hunt(
   const signal = options.merge ? undefined : terminal.catchInterrupt?.();
   const result = options.merge
     ? merged(options.merge.map((file) => [file, readResult(file)] as const))
-    : await hunted(name ?? '', options, { terminal, newCrew, signal });
+    : await hunted(name ?? '', options, { terminal, newWorkerPool, signal });
   try {
     if (options.out !== undefined && result.recording) writeFile(options.out, writeRecording(result.recording));
   } finally {

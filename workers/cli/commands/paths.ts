@@ -1,4 +1,4 @@
-import type { Look } from '../../core/model/invariant.ts';
+import type { WorldView } from '../../core/model/invariant.ts';
 import type { Routes } from '../../core/model/protocol.ts';
 import { tableForEach } from '../../core/util/table.ts';
 import { addCosts, costScale } from '../../protocols/routing/shortest-path/cost-unit.ts';
@@ -21,15 +21,15 @@ export class PathFinder {
   readonly #neighbours: readonly (readonly Neighbour[])[];
   readonly #scale: number;
 
-  constructor(ids: readonly string[], look: Look) {
+  constructor(ids: readonly string[], worldView: WorldView) {
     this.#ids = ids;
     this.#indices = new Map(ids.map((id, index) => [id, index]));
-    this.#scale = costScale(look.nodes.length, look.links);
+    this.#scale = costScale(worldView.nodes.length, worldView.links);
     const cheapest = ids.map(() => new Map<number, number>());
-    for (const { id, ends, directions } of look.links) {
+    for (const { id, ends, directions } of worldView.links) {
       for (const side of [0, 1] as const) {
         const [from, to] = [this.#index(ends[side]), this.#index(ends[1 - side] ?? '')];
-        if (from === to || !look.carries(id, ends[side])) continue;
+        if (from === to || !worldView.isLinkUsable(id, ends[side])) continue;
         const { cost } = directions[side];
         cheapest[from]?.set(to, Math.min(cost, cheapest[from].get(to) ?? Infinity));
       }

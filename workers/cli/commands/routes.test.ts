@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { settingsFor } from '../testing/check-routes.ts';
 import { expectedLines, oracleOf } from '../testing/oracle.ts';
-import type { Line } from '../testing/oracle.ts';
+import type { RouteLine } from '../testing/oracle.ts';
 import { say, temporaryFile } from '../testing/terminal.ts';
 
 // Many runs: a busy machine takes its time.
@@ -90,7 +90,7 @@ test('0.1 + 0.2 is as long as 0.3: both ways are kept, and the sums are shown as
     JSON.stringify({ nodes: ['a', 'b', 'c', 'd'].map((id) => ({ id })), links }),
   );
   const { status, out } = await say(['routes', file, '--cost', 'w', '--from', 'a', '--json']);
-  expect([status, (JSON.parse(out) as { readonly routes: readonly Line[] }).routes.at(-1)]).toEqual([
+  expect([status, (JSON.parse(out) as { readonly routes: readonly RouteLine[] }).routes.at(-1)]).toEqual([
     0,
     { from: 'a', to: 'd', cost: 0.3, next: ['b', 'c', 'd'], path: ['a', 'b', 'd'] },
   ]);
@@ -102,7 +102,7 @@ test('a directed edge that is used both ways is said on standard error, and the 
     '{"directed":true,"nodes":["a","b","c"],"links":[["a","b",1],["b","a",4],["c","b",9]]}',
   );
   const { status, out, error } = await say(['routes', file, '--cost', 'weight', '--json']);
-  const { routes: found } = JSON.parse(out) as { readonly routes: readonly Line[] };
+  const { routes: found } = JSON.parse(out) as { readonly routes: readonly RouteLine[] };
   expect([status, error]).toEqual([0, 'netsplit: 1 edge is one-way in the file; it is used in both directions\n']);
   expect(found.map(({ from, to, cost }) => `${from}${to}${cost}`)).toEqual([
     'ab1',
@@ -153,7 +153,7 @@ test.each(['dijkstra', 'link-state', 'distance-vector', 'path-vector'])(
                   ...args,
                 ])
               ).out,
-            ) as { readonly routes: readonly Line[] }
+            ) as { readonly routes: readonly RouteLine[] }
           ).routes;
         expect(await lines()).toEqual([...expectedLines(oracleOf(ids, edges))]);
         const [a, b] = edges[cut]?.ends ?? [0, 0];

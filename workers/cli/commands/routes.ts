@@ -140,14 +140,14 @@ function* routeLines(
   const ids = graph.nodes.map((node) => node.id);
   let done = 0;
   for (const part of runsOf(scenario, sources)) {
-    const { look, world } = converged(part.scenario, cuts, totals, terminal);
+    const { worldView, world } = converged(part.scenario, cuts, totals, terminal);
     broken.push(...world.violations);
-    const finder = new PathFinder(ids, look);
+    const finder = new PathFinder(ids, worldView);
     for (const source of part.sources) {
       // Once nobody reads the routes, the runs go on for the exit status alone.
       if (terminal.isClosed?.()) break;
       terminal.progress?.(`routes of ${done++} of ${sources.length} nodes`);
-      yield finder.lines(source, look.routes(source));
+      yield finder.lines(source, worldView.routes(source));
     }
   }
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { grown } from '../../io/scenarios/grown.ts';
-import { put } from '../../io/scenarios/placement.ts';
+import { place } from '../../io/scenarios/placement.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -22,7 +22,7 @@ function tree(what: string, size: number, parent: Parent): Scenario {
   const ids = Array.from({ length: size }, (_item, at) => `n${at}`);
   const links = ids.slice(1).map((id, at) => link(`n${parent(at + 1)}`, id));
   const sheet = sheetOf('tree', { en: 'Tree', zh: '树' }, { nodes: nodesOf(ids), links }, { what });
-  return put(sheet, sheet, registry);
+  return place(sheet, sheet, registry);
 }
 
 const fileOf = (scenario: Scenario): string => temporaryFile('large.json', JSON.stringify(scenario));

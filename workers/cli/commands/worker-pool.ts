@@ -13,7 +13,7 @@ export type Hunting = { readonly scenario: Scenario; readonly faults: readonly F
 
 type Report = (outcome: HuntOutcome) => void;
 
-export interface Crew {
+export interface WorkerPool {
   /** How many work at the same time. */
   readonly size: number;
   /** @param report hears of each seed as soon as it is tried, so that an interrupted hunt loses none */
@@ -33,7 +33,7 @@ const methods = {
 };
 
 /** Everything in this thread. */
-export function alone(): Crew {
+export function alone(): WorkerPool {
   return {
     size: 1,
     hunt: async (...args) => methods.hunt(...args),
@@ -43,7 +43,7 @@ export function alone(): Crew {
 }
 
 /** @param script the bundle that calls `serve` where it does not run as the main thread */
-export function threads(script: string): Crew {
+export function threads(script: string): WorkerPool {
   const size = availableParallelism();
   const pool = workerpool.pool(script, { workerType: 'thread', maxWorkers: size });
   return {

@@ -12,7 +12,7 @@ import { CommandError } from '../system/terminal.ts';
 export type Value = JsonWith<bigint>;
 
 /** What a line of a history says. */
-export type Entry = Pick<HistoryEvent, 'type' | 'client' | 'op' | 'request'> & {
+export type HistoryEntry = Pick<HistoryEvent, 'type' | 'client' | 'op' | 'request'> & {
   /** Null where the line names none. */
   readonly key: string | null;
   readonly value: Value;
@@ -98,7 +98,7 @@ function assertNamed(fields: ReadonlyMap<string, Value>, field: Field): void {
  * What one line, or one item of a list, says; null where it is of no client.
  * @throws InputError or CommandError that names the field
  */
-export function entryOf(document: Value): Entry | null {
+export function entryOf(document: Value): HistoryEntry | null {
   if (typeof document !== 'object' || document === null || isList(document)) throw noOperation(document);
   const fields = new Map(Object.entries(document).map(([name, value]) => [name.toLowerCase(), value]));
   const field = (name: Field): Value | undefined =>

@@ -10,7 +10,7 @@ import { InputError, shown } from '../../io/text/input-error.ts';
 import { time, validated } from '../../io/text/validate.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { Json } from '../../core/util/json.ts';
-import { entryOf, isList, type Entry, type Value } from './entry.ts';
+import { entryOf, isList, type HistoryEntry, type Value } from './entry.ts';
 import { withKeys, type KeyedEntry } from './keys.ts';
 import { byTime, overlapping, type Placed } from './order.ts';
 import { documentsIn, isBlank } from './text.ts';
@@ -53,7 +53,7 @@ const tapeEventSchema = v.object({
 });
 
 /** What clients did in one event of a tape. */
-function entriesOfTape(document: Value): Entry[] {
+function entriesOfTape(document: Value): HistoryEntry[] {
   const event = validated(tapeEventSchema, document, 'the line');
   return event.effects.flatMap(({ kind, key, args }) => {
     const found = kind === 'note' && key !== undefined && args ? historyEventOf(key, args, event.time) : null;
@@ -130,7 +130,7 @@ export type HistoryFile = {
 };
 
 /** The value of an entry by its number; of a compare-and-set by two. */
-function numbered({ type, op, value }: Entry, values: Values): Json {
+function numbered({ type, op, value }: HistoryEntry, values: Values): Json {
   if (op !== 'cas' || type !== 'invoke') return values.numberOf(value);
   if (!isList(value) || value.length !== 2) {
     throw new CommandError('value is {value}; [expected, new] is expected', { value: shown(value) });

@@ -1,11 +1,11 @@
 /** Which register each line of a history speaks of. */
 import { canonicalText } from '../../io/text/canonical.ts';
 import { shown } from '../../io/text/input-error.ts';
-import { isList, type Entry, type Value } from './entry.ts';
+import { isList, type HistoryEntry, type Value } from './entry.ts';
 import type { Placed } from './order.ts';
 import { CommandError } from '../system/terminal.ts';
 
-export type KeyedEntry = Entry & { readonly key: string };
+export type KeyedEntry = HistoryEntry & { readonly key: string };
 
 /** Jepsen's `independent` tests write the key into the value, and a read begins as `[key, null]`. */
 function isTuple(value: Value): value is readonly [Value, Value] {

@@ -1,11 +1,11 @@
 /** In which order the lines of a history happened. */
 import type { HistoryOperation } from '../../core/linearizability/history.ts';
-import type { Entry } from './entry.ts';
+import type { HistoryEntry } from './entry.ts';
 import { CommandError } from '../system/terminal.ts';
 
-export type Placed<Item = Entry> = { readonly entry: Item; readonly line: number };
+export type Placed<Item = HistoryEntry> = { readonly entry: Item; readonly line: number };
 
-type Timed = Pick<Entry, 'time' | 'type'>;
+type Timed = Pick<HistoryEntry, 'time' | 'type'>;
 
 function compareTimes({ entry: a }: Placed<Timed>, { entry: b }: Placed<Timed>): number {
   return a.time! < b.time! ? -1 : a.time! > b.time! ? 1 : 0;

@@ -41,7 +41,7 @@ export function oracleOf(ids: readonly string[], edges: readonly Edge[]): Oracle
 }
 
 /** A line of `netsplit routes --json`. */
-export type Line = {
+export type RouteLine = {
   readonly from: string;
   readonly to: string;
   readonly cost: number;
@@ -53,7 +53,7 @@ export type Line = {
  * The line that belongs between two nodes. Going by the lowest of the equal next hops each time is the first way by
  * node order.
  */
-function expectedLine({ ids, distances, first, next }: Oracle, from: number, to: number): Line {
+function expectedLine({ ids, distances, first, next }: Oracle, from: number, to: number): RouteLine {
   const path = [from];
   for (let at = from; at !== to && path.length <= ids.length; path.push(at)) at = first[at]![to]!;
   const named = (indices: readonly number[]): string[] => indices.map((index) => ids[index] ?? '');
@@ -67,7 +67,7 @@ function expectedLine({ ids, distances, first, next }: Oracle, from: number, to:
 }
 
 /** Every line, in node order, one at a time: a large network has half a million. */
-export function* expectedLines(oracle: Oracle): Generator<Line> {
+export function* expectedLines(oracle: Oracle): Generator<RouteLine> {
   for (const [from, row] of oracle.distances.entries()) {
     for (const [to, distance] of row.entries()) {
       if (from !== to && distance < Infinity) yield expectedLine(oracle, from, to);

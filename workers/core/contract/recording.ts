@@ -15,7 +15,7 @@ export type Selection =
   | { readonly kind: 'packet'; readonly id: PacketId };
 
 /** How somebody has a run before them. None of it changes the run; what is not there is as the scenario opens. */
-export type Sight = {
+export type ViewState = {
   /** Where the playhead stands after its event, and before the next. */
   readonly time?: Nanoseconds;
   readonly selection?: Selection | null;
@@ -32,7 +32,7 @@ export type Sight = {
 export type RecordedBranch = { readonly parent: BranchId; readonly edit: BranchEdit };
 
 /** Everything that makes a run again, as a file or a link holds it. */
-export type Recording = Sight & {
+export type Recording = ViewState & {
   readonly netsplit: number;
   /** A sentence of whoever passes it on. */
   readonly comment?: string;
@@ -56,13 +56,13 @@ export type Recording = Sight & {
 };
 
 /** What a recording holds that changes no run. */
-export type Besides = Sight & Pick<Recording, 'comment' | 'beside'>;
+export type RecordingExtras = ViewState & Pick<Recording, 'comment' | 'beside'>;
 
 /**
  * How the person had the run who made a recording, and the digest of the first `events` events of that branch, where it
  * was taken.
  */
-export type Recorded = Sight &
+export type Recorded = ViewState &
   Pick<Recording, 'branch' | 'playhead' | 'events' | 'digest' | 'violations' | 'comment' | 'beside'> & {
     /** The page has kept it for whoever made it: what was done in it, he did. */
     readonly own?: boolean;

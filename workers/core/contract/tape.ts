@@ -53,7 +53,7 @@ export type ProcessPanels = { readonly node: NodeId; readonly process: string; r
 /**
  * A piece of tape: an opening picture, and the events after it. Event numbers are consecutive from `opening.event + 1`.
  */
-export type Reel = {
+export type EventChunk = {
   readonly run: RunId;
   readonly branch: BranchId;
   readonly opening: Opening;
@@ -65,13 +65,13 @@ export type Reel = {
   readonly nextTime: Nanoseconds | null;
 };
 
-/** The next items of each of a reel's lists, on their way to the page. */
-export type ReelPart = Pick<Opening, 'nodes' | 'links' | 'flights'> & Pick<Reel, 'events' | 'panels'>;
+/** The next items of each of a chunk's lists, on their way to the page. */
+export type ChunkPart = Pick<Opening, 'nodes' | 'links' | 'flights'> & Pick<EventChunk, 'events' | 'panels'>;
 
 /** The end of a message channel into which parts are put. */
-export type ReelPort = { postMessage(part: ReelPart | null): void };
+export type ChunkPort = { postMessage(part: ChunkPart | null): void };
 
-export type ReelRequest = {
+export type ChunkRequest = {
   readonly run: RunId;
   readonly branch: BranchId;
   /** Events `first` to `first + length − 1`. */
@@ -82,10 +82,10 @@ export type ReelRequest = {
 };
 
 /**
- * What a reel is wanted for: the picture under the playhead, where the playhead is going, a drawing of more than that,
+ * What a chunk is wanted for: the picture under the playhead, where the playhead is going, a drawing of more than that,
  * or a search.
  */
-export type ReelSlot = 'current' | 'ahead' | 'window' | 'sought';
+export type ChunkSlot = 'current' | 'ahead' | 'window' | 'sought';
 
 /** A mark on the timeline. */
 export type Mark = {

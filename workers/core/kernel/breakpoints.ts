@@ -86,7 +86,7 @@ function lookupOf(world: World, sender: ProcessRecord, sent: Sent): Lookup {
     const [first = '', ...path] = name.split('.');
     const said = [
       ...(first === process ? [message] : []),
-      ...carriedIn(entry.bytes, message).flatMap((parcel) => (parcel.process === first ? [parcel.message] : [])),
+      ...carriedIn(entry.bytes, message).flatMap((carried) => (carried.process === first ? [carried.message] : [])),
     ];
     const values = said.flatMap((one) => (path.length === 0 ? [true] : valuesAt(one, path)));
     if (values.length > 0 || !own || prefixOf(own.formatOf?.(message) ?? own.format) !== first) return values;

@@ -6,7 +6,7 @@ import type { ProcessSpec } from '../model/scenario.ts';
 import { defaultsOf } from '../model/setting.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
-import { Agenda } from './event-queue.ts';
+import { EventQueue } from './event-queue.ts';
 import { nameWords } from './draws.ts';
 import { SWEEP_MIN } from './timers.ts';
 import { findNode, processNamed, schedule, scheduleRequest, type Setup, type World } from './world.ts';
@@ -50,7 +50,7 @@ export function addNode(world: World, setup: Setup, spec: NodeSpec): number {
 function joinLayers(world: World, processes: readonly number[]): void {
   for (const carrier of processes) {
     const { entry, config } = world.processes[carrier]!;
-    const carried = entry.protocol.carries?.(config) ?? [];
+    const carried = entry.protocol.carriedProtocols?.(config) ?? [];
     for (const index of processes) {
       if (index !== carrier && carried.includes(world.processes[index]!.name)) {
         world.processes[index]!.carrier = carrier;
@@ -146,7 +146,7 @@ export function addLink(world: World, spec: LinkSpec, carrier: boolean): number 
   return index;
 }
 
-/** The world before the first event: every process about to start, every known request on the agenda. */
+/** The world before the first event: every process about to start, every known request in the event queue. */
 export function createWorld(setup: Setup, folds: readonly Json[]): World {
   const world: World = {
     time: 0,
@@ -162,7 +162,7 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     nodeIndices: new Map(),
     linkIndices: new Map(),
     membership: 0,
-    agenda: new Agenda(),
+    eventQueue: new EventQueue(),
     foreground: 0,
     requests: 0,
     settling: 0,

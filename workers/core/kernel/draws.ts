@@ -16,7 +16,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 
-export type Words = readonly [number, number];
+export type DrawWords = readonly [number, number];
 
 /** What a draw is for. */
 export const Purpose = { process: 1, loss: 2, lossPlace: 3, jitter: 4, duplication: 5, path: 6, named: 7 } as const;
@@ -41,7 +41,7 @@ const block = new Uint32Array(4);
  * Philox4x32-10: ten rounds over a 128-bit counter under a 64-bit key.
  * @returns four words, which the next call overwrites
  */
-export function philox(key: Words, word0: number, word1: number, whose: Words): Readonly<Uint32Array> {
+export function philox(key: DrawWords, word0: number, word1: number, whose: DrawWords): Readonly<Uint32Array> {
   let key0 = key[0] | 0;
   let key1 = key[1] | 0;
   let c0 = word0 | 0;
@@ -66,35 +66,35 @@ export function philox(key: Words, word0: number, word1: number, whose: Words): 
 }
 
 /** The seed as a key: its low and high 32 bits. */
-export function seedKey(seed: number): Words {
+export function seedKey(seed: number): DrawWords {
   return numberWords(seed);
 }
 
 /** 64 bits that stand for a name. */
-export function nameWords(name: string): Words {
+export function nameWords(name: string): DrawWords {
   const digest = sha256(utf8ToBytes(name));
   const view = new DataView(digest.buffer, digest.byteOffset);
   return [view.getUint32(0), view.getUint32(4)];
 }
 
 /** A fraction in [0, 1) of 53 random bits. */
-export function drawFraction(key: Words, whose: Words, which: number, purpose: number): number {
+export function drawFraction(key: DrawWords, whose: DrawWords, which: number, purpose: number): number {
   const words = philox(key, which, purpose, whose);
   return ((words[0]! >>> 5) * 0x4000000 + (words[1]! >>> 6)) / 0x20000000000000;
 }
 
 /** A whole number in [0, below), below at most 2^48. */
-export function drawBelow(key: Words, whose: Words, which: number, purpose: number, below: number): number {
+export function drawBelow(key: DrawWords, whose: DrawWords, which: number, purpose: number, below: number): number {
   return Math.floor(drawFraction(key, whose, which, purpose) * below);
 }
 
 /** Words that stand for a name and for what follows it: the order counts. */
-export function mixed(key: Words, whose: Words, follows: Words): Words {
+export function mixed(key: DrawWords, whose: DrawWords, follows: DrawWords): DrawWords {
   const next = philox(key, follows[0], follows[1], whose);
   return [next[0]!, next[1]!];
 }
 
 /** A whole number, of up to 53 bits, as two words. */
-export function numberWords(number: number): Words {
+export function numberWords(number: number): DrawWords {
   return [number >>> 0, Math.floor(number / 0x100000000) >>> 0];
 }

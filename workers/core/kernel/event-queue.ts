@@ -1,13 +1,13 @@
-import type { Entry } from './world.ts';
+import type { QueueEntry } from './world.ts';
 
 /**
  * The event queue: a binary heap ordered by (time, sequence). Entries are never changed once they are in, so a
  * keyframe copies the array and shares them.
  */
-export class Agenda {
-  #heap: Entry[];
+export class EventQueue {
+  #heap: QueueEntry[];
 
-  constructor(heap: Entry[] = []) {
+  constructor(heap: QueueEntry[] = []) {
     this.#heap = heap;
   }
 
@@ -15,11 +15,11 @@ export class Agenda {
     return this.#heap.length;
   }
 
-  peek(): Entry | undefined {
+  peek(): QueueEntry | undefined {
     return this.#heap[0];
   }
 
-  push(entry: Entry): void {
+  push(entry: QueueEntry): void {
     const heap = this.#heap;
     let at = heap.length;
     heap.push(entry);
@@ -33,7 +33,7 @@ export class Agenda {
     heap[at] = entry;
   }
 
-  pop(): Entry | undefined {
+  pop(): QueueEntry | undefined {
     const heap = this.#heap;
     const first = heap[0];
     const last = heap.pop();
@@ -43,7 +43,7 @@ export class Agenda {
   }
 
   /** Moves `entry` from a hole at `at` down to its place. */
-  #sink(at: number, entry: Entry): void {
+  #sink(at: number, entry: QueueEntry): void {
     const heap = this.#heap;
     const size = heap.length;
     for (;;) {
@@ -62,21 +62,21 @@ export class Agenda {
    * Replaces entries (null takes one out). Rare: only interventions need it. The order is total, so the result does not
    * depend on the heap's layout.
    */
-  rewrite(change: (entry: Entry) => Entry | null): void {
+  rewrite(change: (entry: QueueEntry) => QueueEntry | null): void {
     this.#heap = this.#heap.map(change).filter((entry) => entry !== null);
     for (let at = (this.#heap.length >> 1) - 1; at >= 0; at--) this.#sink(at, this.#heap[at]!);
   }
 
   /** Entries in no particular order. */
-  entries(): readonly Entry[] {
+  entries(): readonly QueueEntry[] {
     return this.#heap;
   }
 
-  copy(): Agenda {
-    return new Agenda(this.#heap.slice());
+  copy(): EventQueue {
+    return new EventQueue(this.#heap.slice());
   }
 }
 
-function before(a: Entry, b: Entry): boolean {
+function before(a: QueueEntry, b: QueueEntry): boolean {
   return a.time < b.time || (a.time === b.time && a.sequence < b.sequence);
 }

@@ -9,7 +9,7 @@ import { chatterRegistry, chatterScenario } from '../../dev/testing/chatter.ts';
 import { courierEntry, errand, type Errand } from '../../dev/testing/courier.ts';
 import { ringEntry, ringScenario } from '../../dev/testing/ring.ts';
 import { actions, eventsOf, finish, lineOf, scenarioOf, setupOf, type Action } from '../../dev/testing/small.ts';
-import { AGENDA_MAX, EVENTS_AT_ONE_INSTANT_MAX, Kernel } from './kernel.ts';
+import { EVENT_QUEUE_MAX, EVENTS_AT_ONE_INSTANT_MAX, Kernel } from './kernel.ts';
 import { KeyframeStore } from '../tape/keyframes.ts';
 import { Tape } from '../tape/tape.ts';
 import { copyWorld, type Setup } from './world.ts';
@@ -27,7 +27,7 @@ const invariant = (rest: Partial<Invariant>): Invariant => ({
   ...rest,
 });
 /** A check that is always wrong when the run has come to rest: its violations show when it was judged. */
-const judge = invariant({ name: 'judge', settled: (look) => ({ at: look.time }) });
+const judge = invariant({ name: 'judge', settled: (worldView) => ({ at: worldView.time }) });
 
 function setup(
   entry: Partial<ProtocolEntry>,
@@ -131,14 +131,14 @@ describe('folds', () => {
     const seen: unknown[] = [];
     const looking = invariant({
       on: ['receive'],
-      step: (value, _event, look) => (
+      step: (value, _event, worldView) => (
         seen.push([
-          look.time,
-          look.nodes,
-          look.isUp('a'),
-          look.carries('a-b', 'a'),
-          look.state('b', 'courier') !== undefined,
-          look.state('x', 'courier'),
+          worldView.time,
+          worldView.nodes,
+          worldView.isUp('a'),
+          worldView.isLinkUsable('a-b', 'a'),
+          worldView.state('b', 'courier') !== undefined,
+          worldView.state('x', 'courier'),
         ]),
         value
       ),
@@ -333,7 +333,7 @@ describe('a run that stops itself', () => {
     };
     const kernel = new Kernel(setupOf(ringScenario(2), [doubling]));
     while (kernel.step()) continue;
-    expect(kernel.halt).toEqual({ key: 'kernel.storm', args: { time: kernel.world.time, entries: AGENDA_MAX } });
+    expect(kernel.halt).toEqual({ key: 'kernel.storm', args: { time: kernel.world.time, entries: EVENT_QUEUE_MAX } });
   });
 
   test('when a handler throws: the message says where and what, and everything before stays', () => {

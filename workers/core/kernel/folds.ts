@@ -6,7 +6,7 @@ import {
   VIOLATIONS_MAX,
   type Circumstances,
   type Invariant,
-  type Look,
+  type WorldView,
   type Metric,
 } from '../model/invariant.ts';
 import type { Json } from '../util/json.ts';
@@ -21,7 +21,7 @@ import { trafficChart } from './traffic.ts';
 import { findLink, findNode, processNamed, type ProcessRecord, type Setup, type World } from './world.ts';
 
 /** The world as checks see it. */
-export class WorldLook implements Look {
+export class KernelWorldView implements WorldView {
   readonly #world: World;
 
   constructor(world: World) {
@@ -40,7 +40,7 @@ export class WorldLook implements Look {
     return this.#world.links.filter((link) => !link.removed).map((link) => link.spec);
   }
 
-  get traffic(): Look['traffic'] {
+  get traffic(): WorldView['traffic'] {
     return this.#world.links.filter((link) => !link.removed).map((link) => trafficOf(link));
   }
 
@@ -49,7 +49,7 @@ export class WorldLook implements Look {
     return index >= 0 && isUp(this.#world, index);
   }
 
-  carries(link: LinkId, from: NodeId): boolean {
+  isLinkUsable(link: LinkId, from: NodeId): boolean {
     const index = findLink(this.#world, link);
     if (index < 0) return false;
     const record = this.#world.links[index]!;
@@ -145,42 +145,42 @@ export class Folds {
   }
 
   /** Folds one event in. A fold sees an event once, whether it asked for its input or for several of its notes. */
-  step(world: World, event: TapeEvent, look: Look): void {
+  step(world: World, event: TapeEvent, worldView: WorldView): void {
     if (this.#interested.size === 0) return;
     this.#steps++;
     this.#now = { world, event };
-    this.#show(world, event.input.kind, event, look);
+    this.#show(world, event.input.kind, event, worldView);
     for (const effect of event.effects) {
-      if (effect.kind === 'note') this.#show(world, effect.key, event, look);
-      else if (effect.kind === 'persist') this.#show(world, effect.kind, event, look);
+      if (effect.kind === 'note') this.#show(world, effect.key, event, worldView);
+      else if (effect.kind === 'persist') this.#show(world, effect.kind, event, worldView);
     }
   }
 
   /** Shows an event to those that asked for this kind of input or note and have not seen it yet. */
-  #show(world: World, asked: string, event: TapeEvent, look: Look): void {
+  #show(world: World, asked: string, event: TapeEvent, worldView: WorldView): void {
     const wanting = this.#interested.get(asked);
     if (wanting === undefined) return;
     for (const index of wanting) {
       if (this.#seen[index] === this.#steps) continue;
       this.#seen[index] = this.#steps;
-      this.#fold(world, index, event, look);
+      this.#fold(world, index, event, worldView);
     }
   }
 
-  #fold(world: World, index: number, event: TapeEvent, look: Look): void {
+  #fold(world: World, index: number, event: TapeEvent, worldView: WorldView): void {
     const value = world.folds[index]!;
     const invariant = this.invariants[index];
     if (invariant) {
-      world.folds[index] = invariant.step(value, event, look, this.#broken[index]!);
+      world.folds[index] = invariant.step(value, event, worldView, this.#broken[index]!);
     } else {
       world.folds[index] = this.#records[index - this.invariants.length]!.step(value, event);
     }
   }
 
   /** Judges the run when it has become quiescent. `time`: when it did. */
-  settled(world: World, look: Look, time: Nanoseconds): void {
+  settled(world: World, worldView: WorldView, time: Nanoseconds): void {
     for (const [index, invariant] of this.invariants.entries()) {
-      const wrong = invariant.settled?.(look, world.folds[index]);
+      const wrong = invariant.settled?.(worldView, world.folds[index]);
       if (wrong) violate(world, invariant, world.event - 1, time, wrong);
     }
   }
@@ -197,16 +197,16 @@ export class Folds {
   }
 
   metricValues(world: World): { readonly [name: string]: number | null } {
-    const look = new WorldLook(world);
+    const worldView = new KernelWorldView(world);
     return Object.fromEntries(
-      this.metrics.map((metric, index) => [metric.name, metric.read(this.#recorded(world, index), look)]),
+      this.metrics.map((metric, index) => [metric.name, metric.read(this.#recorded(world, index), worldView)]),
     );
   }
 
   /** What the charts say of the world as it is now. */
-  chartReading(world: World, look: Look): ChartReading {
+  chartReading(world: World, worldView: WorldView): ChartReading {
     const readings = this.charts.map((chart, index) =>
-      chart.read(this.#recorded(world, this.metrics.length + index), world.time, look),
+      chart.read(this.#recorded(world, this.metrics.length + index), world.time, worldView),
     );
     return {
       charts: readings.flatMap(({ charts }) => charts),

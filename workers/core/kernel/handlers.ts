@@ -1,10 +1,10 @@
-/** Performs entries of the agenda: forwards, delivers or drops packets, and calls the handlers of processes. */
+/** Performs entries of the event queue: forwards, delivers or drops packets, and calls the handlers of processes. */
 import type { Effect, Input } from '../model/event.ts';
 import type { Json } from '../util/json.ts';
 import type { DropReason } from '../model/packet.ts';
 import type { AnyProtocol } from '../model/protocol.ts';
 import type { LinkId } from '../model/topology.ts';
-import type { Words } from './draws.ts';
+import type { DrawWords } from './draws.ts';
 import { carries, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
 import { countDrop } from './packet-interventions.ts';
 import { ProcessSelf } from './self.ts';
@@ -29,10 +29,10 @@ export type Handled = {
 
 export class Handlers {
   readonly #world: World;
-  readonly #key: Words;
+  readonly #key: DrawWords;
   readonly #self: ProcessSelf;
 
-  constructor(setup: Setup, key: Words, world: World) {
+  constructor(setup: Setup, key: DrawWords, world: World) {
     this.#world = world;
     this.#key = key;
     this.#self = new ProcessSelf(setup, key, world);
@@ -79,12 +79,12 @@ export class Handlers {
   }
 
   /** What the operating system sends for a process that has just crashed, such as TCP resets. */
-  lastWords(index: number, state: Json): readonly Effect[] {
+  onCrash(index: number, state: Json): readonly Effect[] {
     const process = this.#world.processes[index]!;
     const effects: Effect[] = [];
     this.#self.attend(index, effects);
     try {
-      process.entry.protocol.lastWords?.(this.#self, state);
+      process.entry.protocol.onCrash?.(this.#self, state);
     } catch (error) {
       this.#fail(index, error);
     }

@@ -49,7 +49,7 @@ describe('links', () => {
         ['b-c', [null, null]],
       ],
     ]);
-    expect(kernel.look.carries('b-c', 'c')).toBe(true);
+    expect(kernel.worldView.isLinkUsable('b-c', 'c')).toBe(true);
   });
 
   test('set-link changes one direction or both, for what is sent from then on', () => {
@@ -58,7 +58,7 @@ describe('links', () => {
       [5, { kind: 'set-link', link: 'a-b', from: 'a', set: { latency: 300 * MILLISECOND } }],
     );
     expect(arrivals(events).map(({ time }) => time)).toEqual([100 * MILLISECOND, 300 * MILLISECOND + 10]);
-    expect(kernel.look.links[0]!.directions.map((direction) => direction.latency)).toEqual([
+    expect(kernel.worldView.links[0]!.directions.map((direction) => direction.latency)).toEqual([
       300 * MILLISECOND,
       100 * MILLISECOND,
     ]);
@@ -205,13 +205,13 @@ describe('nodes and links come and go', () => {
     ]);
     expect(courierAt(kernel, 'a').links).toEqual([{ link: 'a-b', up: false, at: 40 * MILLISECOND }]);
     expect(events.find((event) => event.input.kind === 'drop')!.by).toBe('i1');
-    expect(kernel.look.links.map((link) => link.id)).toEqual(['b-c']);
+    expect(kernel.worldView.links.map((link) => link.id)).toEqual(['b-c']);
   });
 
   test('a node that is removed takes its links with it', () => {
     const { kernel, events } = run([send(0)], [40 * MILLISECOND, { kind: 'remove-node', node: 'b' }]);
-    expect(kernel.look.nodes).toEqual(['a', 'c']);
-    expect(kernel.look.links).toEqual([]);
+    expect(kernel.worldView.nodes).toEqual(['a', 'c']);
+    expect(kernel.worldView.links).toEqual([]);
     expect(drops(events)).toMatchObject([{ reason: 'removed' }]);
     expect(effectsOf(events)[0]!.map((effect) => effect.kind)).toEqual([
       'node',

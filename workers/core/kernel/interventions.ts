@@ -37,7 +37,7 @@ import {
  * One intervention being done. `effects` tell what it did to the world; where there are none, it had no effect
  * (its target does not exist any more, or is already as wanted).
  */
-export class Hand {
+export class InterventionRunner {
   readonly effects: Effect[] = [];
   readonly #world: World;
   readonly #setup: Setup;
@@ -218,7 +218,7 @@ export class Hand {
     silence(world, index, this.#by);
     this.effects.push({ kind: 'node', node: id, up: false });
     for (const [at, state] of last.entries()) {
-      if (state !== undefined) this.effects.push(...this.#handlers.lastWords(node.processes[at]!, state));
+      if (state !== undefined) this.effects.push(...this.#handlers.onCrash(node.processes[at]!, state));
     }
     for (const link of node.links) this.#lightChanged(link);
   }

@@ -1,18 +1,18 @@
-/** The machine that turns the agenda into events: one call of `step`, one event of the tape. */
+/** The machine that turns the event queue into events: one call of `step`, one event of the tape. */
 import type { TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { createWorld } from './create.ts';
 import { seedKey } from './draws.ts';
-import { Folds, protocolsOf, WorldLook } from './folds.ts';
+import { Folds, protocolsOf, KernelWorldView } from './folds.ts';
 import { Handlers, type Handled } from './handlers.ts';
-import { Hand, tellProcesses } from './interventions.ts';
+import { InterventionRunner, tellProcesses } from './interventions.ts';
 import { carries, isUp } from './network.ts';
 import { isAnyInHand } from './packet-interventions.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
 import { viewOf } from './views.ts';
-import type { Entry, Halt, Setup, World } from './world.ts';
+import type { QueueEntry, Halt, Setup, World } from './world.ts';
 
 /** So many events at one instant are a loop without a delay, not a run. */
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
@@ -21,7 +21,7 @@ export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
  * More pending entries than this mean runaway traffic, such as a broadcast storm. The largest network that can be
  * opened stays below it.
  */
-export const AGENDA_MAX = 300_000;
+export const EVENT_QUEUE_MAX = 300_000;
 
 /** What events carry besides what happened. */
 export type Detail = { readonly views: boolean; readonly states: boolean };
@@ -32,7 +32,7 @@ export class Kernel {
   readonly setup: Setup;
   readonly world: World;
   readonly folds: Folds;
-  readonly look: WorldLook;
+  readonly worldView: KernelWorldView;
   detail: Detail = plain;
   /** Where the run became quiescent for the first time since the last disturbance, as this kernel last saw it. */
   rest: { readonly event: number; readonly time: Nanoseconds } | null = null;
@@ -44,7 +44,7 @@ export class Kernel {
     this.setup = setup;
     this.folds = new Folds(protocolsOf(setup.scenario, setup.registry), setup.folds);
     this.world = world ?? createWorld(setup, this.folds.initial);
-    this.look = new WorldLook(this.world);
+    this.worldView = new KernelWorldView(this.world);
     this.#handlers = new Handlers(setup, seedKey(setup.seed), this.world);
   }
 
@@ -84,23 +84,23 @@ export class Kernel {
       return intervention.at.time <= until ? this.#intervene(intervention) : null;
     }
     if (!entry || entry.time > until) return null;
-    this.world.agenda.pop();
+    this.world.eventQueue.pop();
     return this.#perform(entry);
   }
 
   /**
-   * The first entry of the agenda that makes an event. Silent entries before it are performed here, unless an
+   * The first entry of the event queue that makes an event. Silent entries before it are performed here, unless an
    * intervention is due first.
    */
-  #nextEntry(): Entry | undefined {
-    const { agenda } = this.world;
+  #nextEntry(): QueueEntry | undefined {
+    const { eventQueue } = this.world;
     for (;;) {
-      const entry = agenda.peek();
+      const entry = eventQueue.peek();
       if (entry === undefined || entry.time > TIME_MAX) return undefined;
       if (!this.#isSilent(entry)) return entry;
       const intervention = this.#nextIntervention();
       if (intervention && this.#isDue(intervention, entry)) return entry;
-      agenda.pop();
+      eventQueue.pop();
       this.#passSilently(entry);
     }
   }
@@ -109,7 +109,7 @@ export class Kernel {
    * Whether this entry makes no event: a stale timer, a check of carrier, or an input for a process that is not
    * running.
    */
-  #isSilent(entry: Entry): boolean {
+  #isSilent(entry: QueueEntry): boolean {
     const { processes } = this.world;
     const { work } = entry;
     switch (work.kind) {
@@ -131,7 +131,7 @@ export class Kernel {
     }
   }
 
-  #passSilently(entry: Entry): void {
+  #passSilently(entry: QueueEntry): void {
     const { work } = entry;
     // A stale timer stopped counting when it became stale.
     if (work.kind === 'timer') passAlarm(this.world, entry);
@@ -141,7 +141,7 @@ export class Kernel {
   }
 
   /** Tells the processes at this end of a link if its carrier has changed since they were last told. */
-  #checkCarrier(entry: Entry, index: number, end: 0 | 1): void {
+  #checkCarrier(entry: QueueEntry, index: number, end: 0 | 1): void {
     const { world } = this;
     const link = world.links[index]!;
     const carrier = carries(world, link, end === 0 ? 1 : 0);
@@ -155,14 +155,14 @@ export class Kernel {
     return this.setup.interventions[this.world.intervention];
   }
 
-  #isDue(intervention: AddressedIntervention, entry: Entry | undefined): boolean {
+  #isDue(intervention: AddressedIntervention, entry: QueueEntry | undefined): boolean {
     const { time, done } = intervention.at;
     if (!entry || time < entry.time) return true;
     return time === entry.time && (this.world.time === time ? this.world.done : 0) >= done;
   }
 
   /** Judges quiescence and deadlines as they stand before time moves on to the earlier of these. */
-  #judge(entry: Entry | undefined, intervention: AddressedIntervention | undefined): void {
+  #judge(entry: QueueEntry | undefined, intervention: AddressedIntervention | undefined): void {
     const { world } = this;
     if (world.settledAt !== null) return;
     if (
@@ -173,7 +173,7 @@ export class Kernel {
       world.settledAt = world.event;
       if (!world.rested) this.rest = { event: world.event - 1, time };
       world.rested = true;
-      this.folds.settled(world, this.look, time);
+      this.folds.settled(world, this.worldView, time);
     } else if (!world.rested && world.foreground > world.requests) {
       while (world.time > world.lastDisturbance + this.folds.deadlineAfter(world.overdue)) {
         // A disturbance lasts as long as any packet is held.
@@ -194,16 +194,16 @@ export class Kernel {
   #intervene(intervention: AddressedIntervention): TapeEvent {
     const { world } = this;
     this.#moveTo(intervention.at.time);
-    const hand = new Hand(world, this.setup, intervention.id, this.#handlers);
-    hand.do(intervention.do);
+    const interventionRunner = new InterventionRunner(world, this.setup, intervention.id, this.#handlers);
+    interventionRunner.do(intervention.do);
     world.intervention++;
-    const applied = hand.effects.length > 0;
+    const applied = interventionRunner.effects.length > 0;
     if (applied) this.#disturbed();
     return this.#record(null, intervention.id, {
       node: null,
       process: null,
       input: { kind: 'intervention', intervention, applied },
-      effects: hand.effects,
+      effects: interventionRunner.effects,
     });
   }
 
@@ -217,7 +217,7 @@ export class Kernel {
     world.lastForeground = world.time;
   }
 
-  #perform(entry: Entry): TapeEvent {
+  #perform(entry: QueueEntry): TapeEvent {
     const { world } = this;
     this.#moveTo(entry.time);
     if (!entry.background) {
@@ -234,8 +234,8 @@ export class Kernel {
       world.halt = { key: 'kernel.instant', args: { time: world.time, events: EVENTS_AT_ONE_INSTANT_MAX } };
     }
     sweepTimers(world);
-    if (world.agenda.size > AGENDA_MAX) {
-      world.halt = { key: 'kernel.storm', args: { time: world.time, entries: AGENDA_MAX } };
+    if (world.eventQueue.size > EVENT_QUEUE_MAX) {
+      world.halt = { key: 'kernel.storm', args: { time: world.time, entries: EVENT_QUEUE_MAX } };
     }
     return this.#record(entry.cause, entry.by, handled);
   }
@@ -251,7 +251,7 @@ export class Kernel {
     const { world } = this;
     const process = handled.process === null ? null : world.processes[handled.process]!;
     const event: TapeEvent = recordOf(world.event++, world.time, cause, by, process?.name ?? null, handled);
-    this.folds.step(world, event, this.look);
+    this.folds.step(world, event, this.worldView);
     if (process?.state !== undefined) {
       if (this.detail.views) Object.assign(event, { view: viewOf(process) });
       if (this.detail.states) Object.assign(event, { state: process.state });

@@ -11,7 +11,7 @@ import { tableGet } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId } from '../model/topology.ts';
 import { packetNumber } from './draw-words.ts';
-import { drawBelow, drawFraction, Purpose, type Words } from './draws.ts';
+import { drawBelow, drawFraction, Purpose, type DrawWords } from './draws.ts';
 import {
   findLink,
   schedule,
@@ -27,12 +27,12 @@ import {
 const BITS_PER_BYTE_TIMES_SECOND = 8_000_000_000;
 
 /** The key of a packet's draws on a link: sender and receiver mixed into the link's name, and the packet's number. */
-type PacketKey = { readonly whose: Words; readonly number: number };
+type PacketKey = { readonly whose: DrawWords; readonly number: number };
 
-function packetKeyOf(world: World, key: Words, link: LinkRecord, packet: Packet): PacketKey {
+function packetKeyOf(world: World, key: DrawWords, link: LinkRecord, packet: Packet): PacketKey {
   const sender = world.processes[packet.sender]!.words;
   const destination = world.nodes[packet.destination]!.words;
-  const whose: Words = [
+  const whose: DrawWords = [
     (link.words[0] ^ Math.imul(sender[0], 0x9e3779b1) ^ destination[0]) >>> 0,
     (link.words[1] ^ Math.imul(sender[1], 0x85ebca6b) ^ destination[1]) >>> 0,
   ];
@@ -59,7 +59,14 @@ function transmissionTime(bytes: number, bandwidth: number): Nanoseconds {
  * Puts a packet on a direction of a link, and records what it did in `effects`.
  * @returns false if the transmitter's queue is full; nothing was done then.
  */
-export function transmit(world: World, key: Words, packet: Packet, way: Way, exit: Exit, effects: Effect[]): boolean {
+export function transmit(
+  world: World,
+  key: DrawWords,
+  packet: Packet,
+  way: Way,
+  exit: Exit,
+  effects: Effect[],
+): boolean {
   const { direction } = exit;
   const link = world.links[direction >> 1]!;
   const side = direction & 1 ? 1 : 0;
@@ -167,7 +174,7 @@ export function copyOf({ nodeIndices }: World, packet: Packet, number: number): 
 /** Sends one packet on its flight, with its own draw of whether and where it is lost. */
 function depart(
   world: World,
-  key: Words,
+  key: DrawWords,
   packet: Packet,
   { ttl, hops, copies, delay }: Way,
   { direction, via }: Exit,
@@ -181,10 +188,10 @@ function depart(
     packetKey !== null &&
     loss > 0 &&
     drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.loss, side, hops, packet.copy)) < loss;
-  const isDoomed =
+  const shouldDrop =
     hops === 0 &&
-    sender.entry.protocol.isDoomed?.(packet.message, sender.config, world.nodes[packet.source]!.spec.id) === true;
-  const lossAt = isDoomed
+    sender.entry.protocol.shouldDrop?.(packet.message, sender.config, world.nodes[packet.source]!.spec.id) === true;
+  const lossAt = shouldDrop
     ? 0.5
     : lost
       ? drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.lossPlace, side, hops, packet.copy))
@@ -246,7 +253,7 @@ type Flow = Pick<Packet, 'source' | 'destination'>;
  * their links. Among equal-cost paths, a flow (source, destination) always takes the same one.
  * @returns null when there is no route
  */
-export function routeFrom(world: World, key: Words, from: number, packet: Flow): Exit | null {
+export function routeFrom(world: World, key: DrawWords, from: number, packet: Flow): Exit | null {
   const node = world.nodes[from]!;
   const destination = world.nodes[packet.destination]!;
   if (node.routes === null) return directRoute(world, from, packet.destination);
@@ -269,7 +276,7 @@ export function passOn(world: World, from: number, via: number): Exit | null {
 }
 
 /** The links that such packets cross, as the tables stand; null where they do not arrive. */
-export function wayOf(world: World, key: Words, flow: Flow): readonly LinkId[] | null {
+export function wayOf(world: World, key: DrawWords, flow: Flow): readonly LinkId[] | null {
   const links: LinkId[] = [];
   let [at, via] = [flow.source, -1];
   while (at !== flow.destination) {
@@ -315,10 +322,10 @@ function waysOf(world: World, node: NodeRecord, from: number): NonNullable<NodeR
   return ways;
 }
 
-function flowChoice(world: World, key: Words, node: NodeRecord, packet: Flow, next: readonly NextHop[]): number {
+function flowChoice(world: World, key: DrawWords, node: NodeRecord, packet: Flow, next: readonly NextHop[]): number {
   const source = world.nodes[packet.source]!.words;
   const destination = world.nodes[packet.destination]!.words;
-  const whose: Words = [
+  const whose: DrawWords = [
     (node.words[0] ^ source[0]) >>> 0,
     (node.words[1] ^ Math.imul(destination[0], 0x9e3779b1)) >>> 0,
   ];

@@ -17,9 +17,9 @@ describe('a crash', () => {
       errand(0, 'b', { do: 'routes', routes: [['a', 'a-b', 'a']] }),
     ];
     const { kernel, events } = runCouriers(line, workload, actions([SECOND, crash()]));
-    expect(kernel.look.isUp('b')).toBe(false);
-    expect(kernel.look.state('b', 'courier')).toBeUndefined();
-    expect(kernel.look.routes('b').size).toBe(0);
+    expect(kernel.worldView.isUp('b')).toBe(false);
+    expect(kernel.worldView.state('b', 'courier')).toBeUndefined();
+    expect(kernel.worldView.routes('b').size).toBe(0);
     expect(events.some((event) => event.input.kind === 'timer')).toBe(false);
   });
 

@@ -5,11 +5,11 @@ import type { Json } from '../util/json.ts';
 import { isInHand, positionAt, reaches, type DropReason, type Flight, type PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { copyOf, stageOf, stageTime } from './network.ts';
-import { findNode, replaced, schedule, transitWith, type Entry, type Transit, type World } from './world.ts';
+import { findNode, replaced, schedule, transitWith, type QueueEntry, type Transit, type World } from './world.ts';
 
 /** Recomputes what happens next to each packet on a link. */
 export function restage(world: World, link: number): void {
-  world.agenda.rewrite((entry) => {
+  world.eventQueue.rewrite((entry) => {
     if (entry.work.kind !== 'transit' || entry.work.direction >> 1 !== link) return entry;
     return restaged(world, entry, entry.work, entry.by);
   });
@@ -20,7 +20,7 @@ export function takeOff(world: World, packet: PacketId): Effect | null {
   const found = find(world, packet);
   if (!found) return null;
   if (!found.entry.background) world.foreground--;
-  world.agenda.rewrite((entry) => (entry === found.entry ? null : entry));
+  world.eventQueue.rewrite((entry) => (entry === found.entry ? null : entry));
   countDrop(world, 'hand');
   const { flight } = found.transit;
   return { kind: 'lost', packet, link: flight.link, position: positionAt(flight, world.time).tail };
@@ -54,7 +54,7 @@ export function release(world: World, packet: PacketId): Effect | null {
 
 /** Whether any packet is held. */
 export function isAnyInHand(world: World): boolean {
-  return world.agenda.entries().some(({ work }) => work.kind === 'transit' && isInHand(work.flight));
+  return world.eventQueue.entries().some(({ work }) => work.kind === 'transit' && isInHand(work.flight));
 }
 
 /** Gives a packet another flight. @returns the effect; null when it is on no link, or the flight would not change. */
@@ -114,7 +114,7 @@ export function duplicate(world: World, packet: PacketId, by: string): Effect | 
 
 /** Drops the packets on a link that was removed. */
 export function endOnLink(world: World, link: number, by: string): void {
-  world.agenda.rewrite((entry) => {
+  world.eventQueue.rewrite((entry) => {
     if (entry.work.kind !== 'transit' || entry.work.direction >> 1 !== link) return entry;
     const transit = entry.work;
     return dropped(world, entry, transit, 'removed', null, positionAt(transit.flight, world.time).tail, by);
@@ -131,7 +131,7 @@ export function silence(world: World, node: number, by: string): void {
       link.lastArrive[side] = 0;
     }
   }
-  world.agenda.rewrite((entry) => {
+  world.eventQueue.rewrite((entry) => {
     if (entry.work.kind !== 'transit') return entry;
     const transit = entry.work;
     const link = world.links[transit.direction >> 1]!;
@@ -148,19 +148,19 @@ export function countDrop(world: World, reason: DropReason): void {
   world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
 }
 
-function find(world: World, packet: PacketId): { readonly entry: Entry; readonly transit: Transit } | null {
-  for (const entry of world.agenda.entries()) {
+function find(world: World, packet: PacketId): { readonly entry: QueueEntry; readonly transit: Transit } | null {
+  for (const entry of world.eventQueue.entries()) {
     if (entry.work.kind === 'transit' && entry.work.packet.id === packet) return { entry, transit: entry.work };
   }
   return null;
 }
 
 /** @param by the intervention that ends the packet, where one does */
-function replace(world: World, old: Entry, transit: Transit, by = old.by): void {
-  world.agenda.rewrite((entry) => (entry === old ? restaged(world, entry, transit, by) : entry));
+function replace(world: World, old: QueueEntry, transit: Transit, by = old.by): void {
+  world.eventQueue.rewrite((entry) => (entry === old ? restaged(world, entry, transit, by) : entry));
 }
 
-function restaged(world: World, entry: Entry, transit: Transit, by: string | null): Entry {
+function restaged(world: World, entry: QueueEntry, transit: Transit, by: string | null): QueueEntry {
   const next = staged(world, transit);
   return replaced(entry, stageTime(world, next), next, by);
 }
@@ -172,13 +172,13 @@ function staged(world: World, transit: Transit): Transit {
 /** The entry of a packet that ends here and now. */
 function dropped(
   world: World,
-  entry: Entry,
+  entry: QueueEntry,
   transit: Transit,
   reason: DropReason,
   node: number | null,
   position: number,
   by: string,
-): Entry {
+): QueueEntry {
   const link = transit.direction >> 1;
   return replaced(
     entry,

@@ -5,12 +5,12 @@ import type { TapeEvent } from '../model/event.ts';
 import { SECOND } from '../model/time.ts';
 import { chatterRegistry } from '../../dev/testing/chatter.ts';
 import { anyInterventions, anyScenario } from '../../dev/testing/networks.ts';
-import { afterEvent, sorted, type Picture } from '../../dev/testing/picture.ts';
+import { afterEvent, sorted, type NetworkState } from '../../dev/testing/picture.ts';
 import { frozen } from '../../dev/testing/frozen.ts';
 import { digestOf, eventsOf, finish, setupOf } from '../../dev/testing/small.ts';
 import { Kernel } from './kernel.ts';
 import { KeyframeStore } from '../tape/keyframes.ts';
-import { recordReel } from '../tape/event-chunk.ts';
+import { recordChunk } from '../tape/event-chunk.ts';
 import { Tape } from '../tape/tape.ts';
 import { copyWorld } from './world.ts';
 
@@ -55,7 +55,7 @@ function assertConserved(kernel: Kernel, events: readonly TapeEvent[]): void {
       known.add(effect.packet);
     }
   }
-  const left = kernel.world.agenda
+  const left = kernel.world.eventQueue
     .entries()
     .flatMap(({ work }) => (work.kind === 'transit' || (work.kind === 'drop' && work.transit) ? [work.packet.id] : []));
   expect([...flying].sort()).toEqual(left.sort());
@@ -89,7 +89,7 @@ test(
 );
 
 test(
-  'background work aside, what is counted as left to do is what is on the agenda, and the timers that have an alarm there',
+  'background work aside, what is counted as left to do is what is in the event queue, and the timers that have an alarm there',
   () => {
     fc.assert(
       fc.property(
@@ -100,7 +100,7 @@ test(
           const kernel = new Kernel(setupOf(scenario, chatterRegistry, interventions));
           eventsOf(kernel, UNTIL, count);
           const { world } = kernel;
-          const foreground = world.agenda.entries().filter(({ background }) => !background);
+          const foreground = world.eventQueue.entries().filter(({ background }) => !background);
           const live = foreground.filter(
             ({ work, sequence }) =>
               work.kind !== 'timer' || world.processes[work.process]!.timers.get(work.timer)?.sequence === sequence,
@@ -108,7 +108,8 @@ test(
           const waiting = world.processes
             .flatMap(({ timers }) => [...timers.values()])
             .filter(({ background, work }) => !background && work.kind === 'timer' && work.alarm !== null);
-          for (const { work } of waiting) expect(world.agenda.entries()).toContain(work.kind === 'timer' && work.alarm);
+          for (const { work } of waiting)
+            expect(world.eventQueue.entries()).toContain(work.kind === 'timer' && work.alarm);
           expect(world.foreground).toBe(live.length + waiting.length);
           expect(world.requests).toBe(live.filter((entry) => entry.work.kind === 'request').length);
         },
@@ -178,18 +179,19 @@ test(
 );
 
 test(
-  'a reel’s events make of its opening the opening of the next',
+  'a chunk’s events make of its opening the opening of the next',
   () => {
     fc.assert(
       fc.property(anyScenario, anyInterventions, fc.integer({ min: 1, max: 60 }), (scenario, interventions, length) => {
         const tape = Tape.start(setupOf(scenario, chatterRegistry, interventions), new KeyframeStore(undefined, 32));
-        const reelAt = (first: number) => finish(recordReel(tape, { run: 'r', branch: 0, first, length, watch: null }));
+        const chunkAt = (first: number) =>
+          finish(recordChunk(tape, { run: 'r', branch: 0, first, length, watch: null }));
         for (let first = 0; first < EVENTS; first += length) {
-          const reel = reelAt(first);
-          const next = reelAt(first + length);
-          if (!reel || !next) break;
+          const chunk = chunkAt(first);
+          const next = chunkAt(first + length);
+          if (!chunk || !next) break;
           const { panels: _panels, ...opening } = next.opening;
-          expect(sorted(reel.events.reduce<Picture>(afterEvent, reel.opening))).toEqual(sorted(opening));
+          expect(sorted(chunk.events.reduce<NetworkState>(afterEvent, chunk.opening))).toEqual(sorted(opening));
         }
       }),
       settings,

@@ -1,14 +1,14 @@
-/** What a process may use and do: records its effects, and puts what follows from them on the agenda. */
+/** What a process may use and do: records its effects, and puts what follows from them in the event queue. */
 import { clockReading, ownTime } from '../model/clock.ts';
 import type { Effect, NoteArgs } from '../model/event.ts';
 import type { Json } from '../util/json.ts';
-import type { PacketId, Parcel } from '../model/packet.ts';
+import type { PacketId, CarriedMessage } from '../model/packet.ts';
 import type { DrawKey, Interface, Routes, Self } from '../model/protocol.ts';
 import { emptyTable, tableDifferences } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId, Topology } from '../model/topology.ts';
 import { drawWords } from './draw-words.ts';
-import { drawBelow, Purpose, type Words } from './draws.ts';
+import { drawBelow, Purpose, type DrawWords } from './draws.ts';
 import { carries, leaving, routeFrom, scheduleDrop, transmit, type Way } from './network.ts';
 import { forgetTimer, setTimer } from './timers.ts';
 import {
@@ -29,7 +29,7 @@ import {
 export class ProcessSelf implements Self<Json, Json, string> {
   /** The way so far of a packet that has just been sent. */
   readonly #newWay: Way;
-  readonly #key: Words;
+  readonly #key: DrawWords;
   readonly #bugs: ReadonlySet<string>;
   #world: World;
   #process!: ProcessRecord;
@@ -42,7 +42,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
   #peers: { readonly protocol: string; readonly ids: readonly NodeId[] }[] = [];
   #membership = -1;
 
-  constructor(setup: Setup, key: Words, world: World) {
+  constructor(setup: Setup, key: DrawWords, world: World) {
     this.#newWay = { ttl: setup.scenario.ttl, hops: 0, copies: 0, delay: atOnce };
     this.#key = key;
     this.#world = world;
@@ -107,7 +107,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     };
   }
 
-  carries(link: LinkId, from: NodeId): boolean {
+  isLinkUsable(link: LinkId, from: NodeId): boolean {
     const index = findLink(this.#world, link);
     if (index < 0) return false;
     const record = this.#world.links[index]!;
@@ -204,7 +204,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const bytes = entry.protocol.size(message);
     const connection = entry.protocol.connection?.(message) ?? 0;
     const stream = world.processes[carrier]!.entry.protocol.hasStreams ? (entry.protocol.stream?.(message) ?? 0) : 0;
-    const parcel: Parcel = {
+    const carried: CarriedMessage = {
       packet: nextPacketId(this.#node),
       process,
       from: this.id,
@@ -219,18 +219,18 @@ export class ProcessSelf implements Self<Json, Json, string> {
     schedule(
       world,
       world.time,
-      { kind: 'told', process: carrier, layer: process, data: parcel },
+      { kind: 'told', process: carrier, layer: process, data: carried },
       world.event,
       background,
       null,
     );
-    this.#effects.push({ kind: 'send', packet: parcel.packet, to, link: null, bytes, message, flight: null });
+    this.#effects.push({ kind: 'send', packet: carried.packet, to, link: null, bytes, message, flight: null });
   }
 
-  deliver(parcel: Parcel): void {
+  deliver(carried: CarriedMessage): void {
     const world = this.#world;
-    const packet = this.#unpacked(parcel);
-    const whole = world.time - parcel.sentAt;
+    const packet = this.#unpacked(carried);
+    const whole = world.time - carried.sentAt;
     // What it waited for before its last leg, in a buffer or behind a gap, is queueing.
     const transmission = Math.min(whole, this.arrived.transmission);
     const propagation = Math.min(whole - transmission, this.arrived.propagation);
@@ -239,16 +239,16 @@ export class ProcessSelf implements Self<Json, Json, string> {
       world.time,
       { kind: 'carried', packet, way: { queueing: whole - transmission - propagation, transmission, propagation } },
       world.event,
-      parcel.background,
+      carried.background,
       null,
     );
   }
 
-  abandon(parcel: Parcel): void {
-    scheduleDrop(this.#world, this.#unpacked(parcel), 'connection', this.#process.node, this.#world.event);
+  abandon(carried: CarriedMessage): void {
+    scheduleDrop(this.#world, this.#unpacked(carried), 'connection', this.#process.node, this.#world.event);
   }
 
-  #unpacked({ packet: id, process, from, to, message, bytes, background }: Parcel): Packet {
+  #unpacked({ packet: id, process, from, to, message, bytes, background }: CarriedMessage): Packet {
     const { nodeIndices } = this.#world;
     return {
       id,

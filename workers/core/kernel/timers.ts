@@ -2,7 +2,7 @@
 import { clockOffset, ownTime, setClock, whenOwnTime, type ClockError } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
-import { entryOf, put, replaced, type Entry, type ProcessRecord, type Work, type World } from './world.ts';
+import { entryOf, put, replaced, type QueueEntry, type ProcessRecord, type Work, type World } from './world.ts';
 
 /**
  * Sets or moves a timer. `delay` is counted by the node's own clock.
@@ -44,42 +44,42 @@ export function setTimer(
 
 /**
  * The existing entry of a timer that is postponed. Most timers are postponed again and again, as an election timeout is
- * by every heartbeat. The old entry stays as an alarm, and only when that is due is the timer put on the agenda with
- * its new time.
+ * by every heartbeat. The old entry stays as an alarm, and only when that is due is the timer put in the event queue
+ * with its new time.
  */
-function alarmFor(before: Entry | undefined, at: Nanoseconds | null): Entry | null {
+function alarmFor(before: QueueEntry | undefined, at: Nanoseconds | null): QueueEntry | null {
   if (at === null || before?.work.kind !== 'timer') return null;
   const alarm = before.work.alarm ?? before;
   return alarm.time <= at ? alarm : null;
 }
 
-/** A stale entry is due. If it was the alarm of a postponed timer, that timer now goes onto the agenda. */
-export function passAlarm({ processes, agenda }: World, entry: Entry): void {
+/** A stale entry is due. If it was the alarm of a postponed timer, that timer now goes onto the event queue. */
+export function passAlarm({ processes, eventQueue }: World, entry: QueueEntry): void {
   if (entry.work.kind !== 'timer') return;
   const { timers } = processes[entry.work.process]!;
   const waiting = timers.get(entry.work.timer);
   if (waiting?.work.kind !== 'timer' || waiting.work.alarm !== entry) return;
   const due = withoutAlarm(waiting, waiting.time, waiting.work);
   timers.set(entry.work.timer, due);
-  agenda.push(due);
+  eventQueue.push(due);
 }
 
 function withoutAlarm(
-  entry: Entry,
+  entry: QueueEntry,
   time: Nanoseconds,
   { kind, process, timer, setAt, due }: Extract<Work, { kind: 'timer' }>,
-): Entry {
+): QueueEntry {
   return replaced(entry, time, { kind, process, timer, setAt, due, alarm: null }, entry.by);
 }
 
 /** Whether nothing waits for this entry of a timer. */
-function isStale({ processes }: World, entry: Entry): boolean {
+function isStale({ processes }: World, entry: QueueEntry): boolean {
   if (entry.work.kind !== 'timer') return false;
   const current = processes[entry.work.process]!.timers.get(entry.work.timer);
   return current !== entry && !(current?.work.kind === 'timer' && current.work.alarm === entry);
 }
 
-/** The entry stays on the agenda, stale. @returns whether there was one. */
+/** The entry stays in the event queue, stale. @returns whether there was one. */
 export function forgetTimer(world: World, process: ProcessRecord, timer: string): boolean {
   const entry = process.timers.get(timer);
   if (!entry) return false;
@@ -93,22 +93,22 @@ export function forgetTimers(world: World, process: ProcessRecord): void {
   process.timers = new Map();
 }
 
-/** A smaller agenda is not swept. */
+/** A smaller event queue is not swept. */
 export const SWEEP_MIN = 1024;
 
 /**
- * Takes the stale timers off an agenda that has doubled since the last time: a router that sets one anew for every LSA
- * it learns would leave tens of thousands of them. The tape does not change, because stale timers make no events.
+ * Takes the stale timers off an event queue that has doubled since the last time: a router that sets one anew for every
+ * LSA it learns would leave tens of thousands of them. The tape does not change, because stale timers make no events.
  */
 export function sweepTimers(world: World): void {
-  const { agenda } = world;
-  if (agenda.size < world.sweepAt) return;
-  agenda.rewrite((entry) => (isStale(world, entry) ? null : entry));
-  world.sweepAt = SWEEP_MIN + 2 * agenda.size;
+  const { eventQueue } = world;
+  if (eventQueue.size < world.sweepAt) return;
+  eventQueue.rewrite((entry) => (isStale(world, entry) ? null : entry));
+  world.sweepAt = SWEEP_MIN + 2 * eventQueue.size;
 }
 
-/** Whether an entry is among the foreground work of the agenda. */
-function counts(entry: Entry): boolean {
+/** Whether an entry is among the foreground work of the event queue. */
+function counts(entry: QueueEntry): boolean {
   return !entry.background && entry.time !== Infinity;
 }
 
@@ -128,11 +128,11 @@ export function setNodeClock(world: World, index: number, set: Partial<ClockErro
 
 /**
  * Reschedules the timers of a process after the drift of its clock has changed. While the clock is stopped they are off
- * the agenda.
+ * the event queue.
  */
 function retime(world: World, process: ProcessRecord): void {
   const { clock } = world.nodes[process.node]!;
-  const moved = new Map<Entry, Entry>();
+  const moved = new Map<QueueEntry, QueueEntry>();
   for (const [timer, entry] of process.timers) {
     if (entry.work.kind !== 'timer') continue;
     const next = withoutAlarm(entry, whenOwnTime(clock, entry.work.due, world.time) ?? Infinity, entry.work);
@@ -140,6 +140,6 @@ function retime(world: World, process: ProcessRecord): void {
     if (counts(entry)) world.foreground--;
     moved.set(entry, next);
   }
-  world.agenda.rewrite((entry) => (moved.has(entry) ? null : entry));
+  world.eventQueue.rewrite((entry) => (moved.has(entry) ? null : entry));
   for (const next of moved.values()) if (next.time !== Infinity) put(world, next);
 }

@@ -21,7 +21,7 @@ function taped(id: string): { readonly kernel: Kernel; readonly events: readonly
 }
 
 function tellsOf(kernel: Kernel): { readonly delays: Delays; readonly delivery: Track; readonly throughput: Track } {
-  const { tracks = [], delays } = kernel.folds.chartReading(kernel.world, kernel.look);
+  const { tracks = [], delays } = kernel.folds.chartReading(kernel.world, kernel.worldView);
   return {
     delays: delays!,
     delivery: tracks.find(({ id }) => id === 'delivery')!,

@@ -3,7 +3,7 @@
  */
 import type { ChartFold, Delays, Timed, Track, TrackFigure } from '../model/presentation/chart.ts';
 import type { TapeEvent } from '../model/event.ts';
-import type { Look } from '../model/invariant.ts';
+import type { WorldView } from '../model/invariant.ts';
 import { newest, none, withNewest, type Newest } from '../util/newest.ts';
 import type { DropReason } from '../model/packet.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../util/table.ts';
@@ -74,7 +74,7 @@ function marksOf(
   );
 }
 
-function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen, look: Look): Delays {
+function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen, worldView: WorldView): Delays {
   const whole = {
     queueing: queueing / arrived,
     transmission: transmission / arrived,
@@ -94,12 +94,12 @@ function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen
     finding: { key: 'network.delay', args: { form, part: mean === 0 ? 0 : Math.round((100 * whole[form]) / mean) } },
     sum: { key: 'network.delay.sum', args: { ...parts, delay } },
     whole,
-    links: linkDelays(look, lostOn),
+    links: linkDelays(worldView, lostOn),
   };
 }
 
 /** The mean delay on each link that carried something, those first that carried most. */
-function linkDelays({ links, traffic }: Look, lostOn: Seen['lostOn']): Delays['links'] {
+function linkDelays({ links, traffic }: WorldView, lostOn: Seen['lostOn']): Delays['links'] {
   return links
     .flatMap(({ id, ends: [a, b] }, at) => {
       const [there, back] = traffic[at]!;
@@ -207,14 +207,14 @@ export const trafficChart: ChartFold = {
     lostOn: emptyTable<number>(),
   },
   step: (value, event) => see(value as Seen, event),
-  read(value, time, look) {
+  read(value, time, worldView) {
     const seen = value as Seen;
     const nothing = { charts: [], warnings: [] };
     if (seen.arrived === 0) return seen.lost.length === 0 ? nothing : { ...nothing, tracks: [deliveryTrack(seen)] };
     return {
       ...nothing,
       tracks: [deliveryTrack(seen), throughputTrack(seen, Math.max(1, time))],
-      delays: delaysOf(seen, look),
+      delays: delaysOf(seen, worldView),
     };
   },
 };

@@ -6,7 +6,7 @@ import { courierAt, courierEntry, couriers, errand } from '../../dev/testing/cou
 import { actions, finish, lineOf, scenarioOf, setupOf, type Action } from '../../dev/testing/small.ts';
 import { Kernel } from './kernel.ts';
 import { KeyframeStore } from '../tape/keyframes.ts';
-import { recordReel } from '../tape/event-chunk.ts';
+import { recordChunk } from '../tape/event-chunk.ts';
 import { Tape } from '../tape/tape.ts';
 
 const ringing: ProtocolEntry = { ...courierEntry, view: { ...courierEntry.view, ring: () => 't' } };
@@ -64,11 +64,11 @@ describe('the ring', () => {
     ]);
   });
 
-  test('stands in the opening of a reel as in the event before it', () => {
+  test('stands in the opening of a chunk as in the event before it', () => {
     const tape = Tape.start(setup([timer(10, 5)]), new KeyframeStore());
-    const reel = finish(recordReel(tape, { run: 'r', branch: 0, first: 3, length: 1, watch: null }));
-    expect(reel?.opening.time).toBe(10);
-    expect(reel?.opening.nodes.map(({ processes }) => processes[0]?.view.ring)).toEqual([
+    const chunk = finish(recordChunk(tape, { run: 'r', branch: 0, first: 3, length: 1, watch: null }));
+    expect(chunk?.opening.time).toBe(10);
+    expect(chunk?.opening.nodes.map(({ processes }) => processes[0]?.view.ring)).toEqual([
       { from: 10, until: 15 },
       undefined,
     ]);

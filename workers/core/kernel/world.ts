@@ -8,8 +8,8 @@ import type { Interface, ProtocolEntry, Registry, Routes } from '../model/protoc
 import type { Scenario } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
-import type { Agenda } from './event-queue.ts';
-import type { Words } from './draws.ts';
+import type { EventQueue } from './event-queue.ts';
+import type { DrawWords } from './draws.ts';
 
 /** What never changes during a run. */
 export type Setup = {
@@ -95,8 +95,8 @@ export type Work =
   /** What another process has carried here; the parts of its delay are known. */
   | { readonly kind: 'carried'; readonly packet: Packet; readonly way: Delay }
   /**
-   * `setAt` and `due` in the node's own time. `alarm`: the entry on the agenda that stands for it until then; null when
-   * it is there itself.
+   * `setAt` and `due` in the node's own time. `alarm`: the entry in the event queue that stands for it until then; null
+   * when it is there itself.
    */
   | {
       readonly kind: 'timer';
@@ -104,7 +104,7 @@ export type Work =
       readonly timer: string;
       readonly setAt: Nanoseconds;
       readonly due: Nanoseconds;
-      readonly alarm: Entry | null;
+      readonly alarm: QueueEntry | null;
     }
   | { readonly kind: 'request'; readonly process: number; readonly request: Json }
   | { readonly kind: 'told'; readonly process: number; readonly layer: string; readonly data: Json }
@@ -123,10 +123,10 @@ export type Work =
     };
 
 /**
- * An entry of the agenda. Never changed once it is in. Its time is Infinity where only an intervention can bring it
- * about.
+ * An entry of the event queue. Never changed once it is in. Its time is Infinity where only an intervention can bring
+ * it about.
  */
-export type Entry = {
+export type QueueEntry = {
   readonly time: Nanoseconds;
   readonly sequence: number;
   readonly cause: number | null;
@@ -137,7 +137,7 @@ export type Entry = {
 
 export type NodeRecord = {
   spec: NodeSpec;
-  readonly words: Words;
+  readonly words: DrawWords;
   up: boolean;
   clock: Clock;
   removed: boolean;
@@ -163,7 +163,7 @@ export type ProcessRecord = {
   readonly name: string;
   /** Index of the process on the same node that carries its messages; null where they travel as packets. */
   carrier: number | null;
-  readonly words: Words;
+  readonly words: DrawWords;
   config: Json;
   /** Undefined while the node is down. */
   state: Json | undefined;
@@ -175,9 +175,9 @@ export type ProcessRecord = {
   sentTo: Map<number, number>;
   /**
    * The entry that counts for each timer; others of that name are stale. One that stands (time Infinity) or has an
-   * alarm is not on the agenda.
+   * alarm is not in the event queue.
    */
-  timers: Map<string, Entry>;
+  timers: Map<string, QueueEntry>;
 };
 
 /** A run that cannot go on: what stopped it, for the user to read. */
@@ -190,7 +190,7 @@ export type LinkRecord = {
   /** As it was added, and as it is now. */
   readonly origin: LinkSpec;
   spec: LinkSpec;
-  readonly words: Words;
+  readonly words: DrawWords;
   readonly ends: readonly [number, number];
   removed: boolean;
   /** Where each direction is cut, counted from its sender. */
@@ -228,8 +228,8 @@ export type World = {
   linkIndices: ReadonlyMap<string, number>;
   /** Counts how often a node or a link came or went. */
   membership: number;
-  agenda: Agenda;
-  /** Entries of foreground work on the agenda; with none for `settling`, the run is quiescent. */
+  eventQueue: EventQueue;
+  /** Entries of foreground work in the event queue; with none for `settling`, the run is quiescent. */
   foreground: number;
   /** Requests among them, which may lie far ahead. */
   requests: number;
@@ -242,7 +242,7 @@ export type World = {
   rested: boolean;
   /** How many deadlines have passed since the last disturbance without the run having come to rest. */
   overdue: number;
-  /** The size of the agenda at which stale entries are next removed. */
+  /** The size of the event queue at which stale entries are next removed. */
   sweepAt: number;
   /** Counters for the index of the tape. */
   sent: number;
@@ -258,7 +258,7 @@ export type World = {
   losses: readonly Violation[];
 };
 
-/** Puts work on the agenda. */
+/** Puts work in the event queue. */
 export function schedule(
   world: World,
   time: Nanoseconds,
@@ -266,7 +266,7 @@ export function schedule(
   cause: number | null,
   background: boolean,
   by: string | null,
-): Entry {
+): QueueEntry {
   const entry = entryOf(world, time, work, cause, background, by);
   put(world, entry);
   return entry;
@@ -280,17 +280,17 @@ export function entryOf(
   cause: number | null,
   background: boolean,
   by: string | null,
-): Entry {
+): QueueEntry {
   return { time, sequence: world.sequence++, cause, by, background, work };
 }
 
 /** An entry that takes the place of another one. Written out, so that it has the shape of all the others. */
 export function replaced(
-  { sequence, cause, background }: Entry,
+  { sequence, cause, background }: QueueEntry,
   time: Nanoseconds,
   work: Work,
   by: string | null,
-): Entry {
+): QueueEntry {
   return { time, sequence, cause, by, background, work };
 }
 
@@ -303,12 +303,12 @@ export function transitWith(transit: Transit, fields: Partial<Transit>): Transit
   );
 }
 
-export function put(world: World, entry: Entry): void {
+export function put(world: World, entry: QueueEntry): void {
   if (!entry.background) world.foreground++;
-  world.agenda.push(entry);
+  world.eventQueue.push(entry);
 }
 
-/** Puts a client's request on the agenda. */
+/** Puts a client's request in the event queue. */
 export function scheduleRequest(
   world: World,
   time: Nanoseconds,
@@ -321,7 +321,7 @@ export function scheduleRequest(
   schedule(world, time, { kind: 'request', process, request }, cause, false, by);
 }
 
-/** A copy that shares whatever is never changed: states, tables, entries of the agenda. */
+/** A copy that shares whatever is never changed: states, tables, entries of the event queue. */
 export function copyWorld(world: World): World {
   return {
     ...world,
@@ -338,7 +338,7 @@ export function copyWorld(world: World): World {
       carried: link.carried.slice(),
       told: [...link.told],
     })),
-    agenda: world.agenda.copy(),
+    eventQueue: world.eventQueue.copy(),
     folds: world.folds.slice(),
   };
 }

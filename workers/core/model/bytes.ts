@@ -1,6 +1,6 @@
 /** How simulated messages become the bytes of packets. */
 import type { Json, JsonObject } from '../util/json.ts';
-import type { PacketId, Parcel } from './packet.ts';
+import type { PacketId, CarriedMessage } from './packet.ts';
 import type { NodeId } from './topology.ts';
 
 /** The packet that carries a message, for whoever says what its bytes are. */
@@ -69,7 +69,7 @@ export type StreamPart = {
   readonly text?: string;
   readonly packet?: PacketId;
   /** The message that ends here. */
-  readonly parcel?: Parcel;
+  readonly parcel?: CarriedMessage;
 };
 
 /**
@@ -108,6 +108,6 @@ export type AnyMessageBytes = MessageBytes<Json> | StreamBytes<Json> | CapturedB
 export const prefixOf = (format: string): string => format.replace(/[-v]?\d.*$/, '');
 
 /** The messages of other protocols that end in a segment. */
-export function carriedIn(bytes: AnyMessageBytes | undefined, message: Json): readonly Parcel[] {
+export function carriedIn(bytes: AnyMessageBytes | undefined, message: Json): readonly CarriedMessage[] {
   return bytes && 'stream' in bytes ? bytes.parts(message).flatMap(({ parcel }) => parcel ?? []) : [];
 }

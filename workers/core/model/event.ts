@@ -118,7 +118,7 @@ export type TapeEvent = {
   readonly by?: string;
   readonly input: Input;
   readonly effects: readonly Effect[];
-  /** What is shown of the process after the event; only in reels and tapes, never in the digest. */
+  /** What is shown of the process after the event; only in chunks and tapes, never in the digest. */
   readonly view?: View;
   /** The whole state after the event, where asked for; never in the digest. */
   readonly state?: Json;

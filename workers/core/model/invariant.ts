@@ -17,7 +17,7 @@ export type Traffic = {
 };
 
 /** The world as a check may see it: everything, but only to read. */
-export interface Look {
+export interface WorldView {
   readonly time: Nanoseconds;
   /** Ids of the nodes that are part of the network now, in their defined order. */
   readonly nodes: readonly NodeId[];
@@ -25,7 +25,7 @@ export interface Look {
   /** Links with the parameters that they have now. */
   readonly links: readonly LinkSpec[];
   /** Whether a packet that enters this link at this end gets to the other one (not cut, both ends up). */
-  carries(link: LinkId, from: NodeId): boolean;
+  isLinkUsable(link: LinkId, from: NodeId): boolean;
   /**
    * From the first end of the link to the second, and back; of the links that are part of the network now, in their
    * order.
@@ -66,18 +66,23 @@ export interface Invariant {
   readonly on: readonly string[];
   readonly initial: Json;
   /** @returns the next value; calls `broken` when the statement is false at this event. */
-  step(value: Json, event: TapeEvent, look: Look, broken: (args: NoteArgs, more?: Circumstances) => void): Json;
+  step(
+    value: Json,
+    event: TapeEvent,
+    worldView: WorldView,
+    broken: (args: NoteArgs, more?: Circumstances) => void,
+  ): Json;
   /**
    * What is wrong with the world as it stands, as far as that can be told without what went before: `explore` judges
    * every state by it.
    */
-  wrong?(look: Look): NoteArgs | null;
+  wrong?(worldView: WorldView): NoteArgs | null;
   /**
    * Judged when the run has become quiescent.
    * @param value what was folded so far; undefined where states are explored, which have no past
    * @returns what is wrong, or null
    */
-  settled?(look: Look, value: Json | undefined): NoteArgs | null;
+  settled?(worldView: WorldView, value: Json | undefined): NoteArgs | null;
   /**
    * Whether its value says that it gave up: it ran out of its budget and cannot tell any more whether the statement is
    * true.
@@ -102,8 +107,8 @@ export function ofState(
     ...statement,
     sense: 'always',
     initial: null,
-    step(value, _event, look, broken) {
-      const wrong = statement.wrong(look);
+    step(value, _event, worldView, broken) {
+      const wrong = statement.wrong(worldView);
       if (wrong) broken(wrong);
       return value;
     },
@@ -116,7 +121,7 @@ export interface Metric {
   readonly on: readonly string[];
   readonly initial: Json;
   step(value: Json, event: TapeEvent): Json;
-  read(value: Json, look: Look): number | null;
+  read(value: Json, worldView: WorldView): number | null;
 }
 
 /** Violations of one invariant that are kept: the first is the cause, and later ones mostly repeat it. */

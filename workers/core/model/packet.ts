@@ -26,7 +26,7 @@ export function senderOf(packet: PacketId, isNode: (id: NodeId) => boolean): Nod
  * A message that another protocol carries, on both ends: what a process sent, for the process of the same protocol on
  * `to`.
  */
-export type Parcel = {
+export type CarriedMessage = {
   readonly packet: PacketId;
   readonly process: string;
   readonly from: NodeId;

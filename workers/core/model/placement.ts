@@ -35,10 +35,10 @@ export type Placement = PlacementText & {
    */
   readonly routes?: { readonly costs: 'any' | 'whole' };
   /** @param first the node that was chosen for the first part, or the first one of the network */
-  put(network: Topology, first: NodeId): Put;
+  place(network: Topology, first: NodeId): Placed;
 };
 
-export type Put = Pick<Scenario, 'processes' | 'horizon'> &
+export type Placed = Pick<Scenario, 'processes' | 'horizon'> &
   Partial<Pick<Scenario, 'workload'>> & {
     readonly parameters?: readonly ParameterDraft[];
     /** How fast it is shown at first. */

@@ -4,7 +4,7 @@ import type { NoteArgs } from './event.ts';
 import type { Family } from './presentation/family.ts';
 import type { Invariant, Metric } from './invariant.ts';
 import type { Json } from '../util/json.ts';
-import type { Parcel } from './packet.ts';
+import type { CarriedMessage } from './packet.ts';
 import type { Placement } from './placement.ts';
 import type { Requests, Settings } from './setting.ts';
 import type { SizeLimit } from './size-limit.ts';
@@ -56,7 +56,7 @@ export interface Self<Config, Message, Timer extends string> {
    */
   map(): Topology;
   /** Whether the link is physically whole; for the same algorithms. */
-  carries(link: LinkId, from: NodeId): boolean;
+  isLinkUsable(link: LinkId, from: NodeId): boolean;
   /** Whether a bug switch is on. */
   bug(name: string): boolean;
   /** A whole number in [0, below), keyed by (seed, node, process, how many draws it made before). */
@@ -92,8 +92,8 @@ export interface Self<Config, Message, Timer extends string> {
    * Of a protocol that carries others: gives a message to the process on this node that it is for; or says that it will
    * never arrive.
    */
-  deliver(parcel: Parcel): void;
-  abandon(parcel: Parcel): void;
+  deliver(carried: CarriedMessage): void;
+  abandon(carried: CarriedMessage): void;
   installRoutes(routes: Routes): void;
   /** Says what happened and why, with numbers: the page makes a sentence of it. */
   note(key: string, args: NoteArgs): void;
@@ -128,7 +128,7 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * told of each (`told(PROTOCOL, parcel)`), and delivers it at the other end. They know nothing of it. What they send
    * over a certain link is meant for that neighbour's interface, and stays a packet.
    */
-  carries?(config: Config): readonly string[];
+  carriedProtocols?(config: Config): readonly string[];
   /**
    * Where it is carried over connections: over which of those to the same node a message travels; without it, over the
    * first (0).
@@ -143,7 +143,7 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** It is told when a connection that carries its messages ends: `News` in `messaging/tcp/socket.ts`. */
   readonly followsConnections?: true;
   /** Whether the scenario has this packet lost on its first link. */
-  isDoomed?(message: Message, config: Config, sender: NodeId): boolean;
+  shouldDrop?(message: Message, config: Config, sender: NodeId): boolean;
   /** @param reason whether the node begins, or comes back after a crash; with a lost disk, nothing else tells it */
   start(self: Self<Config, Message, Timer>, config: Config, disk?: Json, reason?: 'boot' | 'restart'): State;
   receive(self: Self<Config, Message, Timer>, state: State, from: NodeId, message: Message, link: LinkId | null): State;
@@ -154,7 +154,7 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * What the operating system still sends for a program that has crashed while the machine runs on (`DiskFate` 'kept').
    * @param state the last one; there is none after it
    */
-  lastWords?(self: Self<Config, Message, Timer>, state: State): void;
+  onCrash?(self: Self<Config, Message, Timer>, state: State): void;
   linkChanged?(self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean): State;
 }
 

@@ -1,12 +1,12 @@
-/** Records a reel: an opening picture, and the events after it with what is shown of them. */
+/** Records a chunk: an opening picture, and the events after it with what is shown of them. */
 import type {
   LinkFrame,
   NodeFrame,
   Opening,
   PacketInFlight,
   ProcessPanels,
-  Reel,
-  ReelRequest,
+  EventChunk,
+  ChunkRequest,
 } from '../contract/types.ts';
 import { isTrue } from '../model/clock.ts';
 import type { TapeEvent } from '../model/event.ts';
@@ -20,7 +20,7 @@ import { findNode, type World } from '../kernel/world.ts';
 const PAUSE_EVENTS = 16;
 
 /** Reads `request` from a tape. @returns null when the tape ends before the first of its events. */
-export function* recordReel(tape: Tape, request: ReelRequest): Steps<Reel | null> {
+export function* recordChunk(tape: Tape, request: ChunkRequest): Steps<EventChunk | null> {
   const kernel = yield* tape.kernelAt(request.first);
   if (!kernel) return null;
   const { watch } = request;
@@ -76,7 +76,7 @@ function viewsOf(world: World, processes: readonly number[]): NodeFrame['process
 /** Packets on links, in the order in which they left. */
 function flightsOf(world: World): PacketInFlight[] {
   const flights: { readonly sequence: number; readonly packet: PacketInFlight }[] = [];
-  for (const { sequence, work } of world.agenda.entries()) {
+  for (const { sequence, work } of world.eventQueue.entries()) {
     const transit = work.kind === 'transit' ? work : work.kind === 'drop' ? work.transit : null;
     if (!transit) continue;
     const { packet, flight, sent } = transit;

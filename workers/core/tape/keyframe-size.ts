@@ -1,6 +1,6 @@
 /** An estimate of what a keyframe adds to memory: only what it does not share with the keyframe before. */
 import type { Json } from '../util/json.ts';
-import type { Entry, World } from '../kernel/world.ts';
+import type { QueueEntry, World } from '../kernel/world.ts';
 
 // Sizes in V8 on 64 bits, rounded up.
 const OBJECT_BYTES = 24;
@@ -81,8 +81,8 @@ export function worldBytes(world: World, previous: World | undefined): WorldByte
   const comparison = new Comparison();
   let records = (world.nodes.length + world.processes.length + world.links.length) * RECORD_BYTES;
   for (const process of world.processes) records += (process.timers.size + process.sentTo.size) * MAP_ENTRY_BYTES;
-  const known: ReadonlySet<Entry> = new Set(previous?.agenda.entries());
-  for (const entry of world.agenda.entries()) records += known.has(entry) ? FIELD_BYTES : ENTRY_BYTES;
+  const known: ReadonlySet<QueueEntry> = new Set(previous?.eventQueue.entries());
+  for (const entry of world.eventQueue.entries()) records += known.has(entry) ? FIELD_BYTES : ENTRY_BYTES;
   for (const [index, value] of world.folds.entries()) comparison.compare(value, previous?.folds[index]);
   const stride = Math.ceil(world.processes.length / SAMPLE_MAX);
   const sample = new Comparison();

@@ -1,4 +1,4 @@
-// Tapes: determinism, keyframes, branches, seeks, reels (ARCHITECTURE, "A run is a tape").
+// Tapes: determinism, keyframes, branches, seeks, chunks (ARCHITECTURE, "A run is a tape").
 import { describe, expect, test, vi } from 'vitest';
 import type { TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention, Intervention } from '../model/intervention.ts';
@@ -6,7 +6,7 @@ import { MILLISECOND, SECOND } from '../model/time.ts';
 import type { Topology } from '../model/topology.ts';
 import { chatterRegistry, chatterScenario } from '../../dev/testing/chatter.ts';
 import { courierEntry, couriers, errand } from '../../dev/testing/courier.ts';
-import { afterEvent, sorted, type Picture } from '../../dev/testing/picture.ts';
+import { afterEvent, sorted, type NetworkState } from '../../dev/testing/picture.ts';
 import { ringEntry, ringScenario } from '../../dev/testing/ring.ts';
 import {
   actions,
@@ -22,7 +22,7 @@ import {
 import { canonicalLine } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { KEYFRAME_GAP, KeyframeStore } from './keyframes.ts';
-import { recordReel } from './event-chunk.ts';
+import { recordChunk } from './event-chunk.ts';
 import { edited, Tape } from './tape.ts';
 
 // Generous: the machine may be busy with other things.
@@ -362,24 +362,24 @@ describe('what an intervention does not reach stays as it was', () => {
   });
 });
 
-describe('reels', () => {
+describe('chunks', () => {
   const tape = computed(Tape.start(chatter(), store()), EVENTS);
-  const reelOf = (first: number, length: number) =>
-    finish(recordReel(tape, { run: 'r', branch: 0, first, length, watch: 'a' }))!;
+  const chunkOf = (first: number, length: number) =>
+    finish(recordChunk(tape, { run: 'r', branch: 0, first, length, watch: 'a' }))!;
 
   test('events are numbered on from the opening, and are those of the tape', () => {
-    const reel = reelOf(300, 50);
-    expect(reel.opening.event).toBe(299);
-    expect(reel.events.map(({ view: _view, ...event }) => event)).toEqual(all.slice(300, 350));
-    expect(reel.nextTime).toBe(all[350]!.time);
+    const chunk = chunkOf(300, 50);
+    expect(chunk.opening.event).toBe(299);
+    expect(chunk.events.map(({ view: _view, ...event }) => event)).toEqual(all.slice(300, 350));
+    expect(chunk.nextTime).toBe(all[350]!.time);
   });
 
-  test('folding a reel’s events into its opening gives the opening of the next, from the first event to the last', () => {
+  test('folding a chunk’s events into its opening gives the opening of the next, from the first event to the last', () => {
     const LENGTH = 25;
     for (let first = 0; first + LENGTH < EVENTS; first += LENGTH) {
-      const reel = reelOf(first, LENGTH);
-      const { panels: _panels, ...next } = reelOf(first + LENGTH, 1).opening;
-      expect(sorted(reel.events.reduce<Picture>(afterEvent, reel.opening))).toEqual(sorted(next));
+      const chunk = chunkOf(first, LENGTH);
+      const { panels: _panels, ...next } = chunkOf(first + LENGTH, 1).opening;
+      expect(sorted(chunk.events.reduce<NetworkState>(afterEvent, chunk.opening))).toEqual(sorted(next));
     }
   });
 
@@ -389,7 +389,7 @@ describe('reels', () => {
     });
     const crashed = Tape.start(setupOf(scenario, [courierEntry], actions([1, { kind: 'crash', node: 'a' }])), store());
     const flying = (first: number) =>
-      finish(recordReel(crashed, { run: 'r', branch: 0, first, length: 1, watch: null }))!.opening.flights.map(
+      finish(recordChunk(crashed, { run: 'r', branch: 0, first, length: 1, watch: null }))!.opening.flights.map(
         (flight) => flight.packet,
       );
     expect([3, 4, 5, 6].map(flying)).toEqual([['a.1', 'a.2'], ['a.1', 'a.2'], ['a.2'], []]);
@@ -397,39 +397,39 @@ describe('reels', () => {
 
   test('an opening does not depend on what was read before', () => {
     const fresh = computed(Tape.start(chatter(), store()), EVENTS);
-    const opening = reelOf(777, 1).opening;
-    for (const first of [700, 777, 778, 64, 777]) reelOf(first, 30);
-    expect(reelOf(777, 1).opening).toEqual(opening);
-    expect(finish(recordReel(fresh, { run: 'r', branch: 0, first: 777, length: 1, watch: 'a' }))!.opening).toEqual(
+    const opening = chunkOf(777, 1).opening;
+    for (const first of [700, 777, 778, 64, 777]) chunkOf(first, 30);
+    expect(chunkOf(777, 1).opening).toEqual(opening);
+    expect(finish(recordChunk(fresh, { run: 'r', branch: 0, first: 777, length: 1, watch: 'a' }))!.opening).toEqual(
       opening,
     );
   });
 
   test('the watched node’s panels come along: at the opening, and after each of its events', () => {
-    const reel = reelOf(300, 100);
-    expect(reel.opening.panels.map((panels) => panels.process)).toEqual(['chatter', 'echo']);
-    const own = reel.events.filter((event) => event.node === 'a' && event.process !== null);
-    expect(reel.panels.map((panels) => panels.event)).toEqual(own.map((event) => event.event));
+    const chunk = chunkOf(300, 100);
+    expect(chunk.opening.panels.map((panels) => panels.process)).toEqual(['chatter', 'echo']);
+    const own = chunk.events.filter((event) => event.node === 'a' && event.process !== null);
+    expect(chunk.panels.map((panels) => panels.event)).toEqual(own.map((event) => event.event));
   });
 
-  test('a reel at the end of the tape is short and says that nothing more happens; beyond it there is none', () => {
+  test('a chunk at the end of the tape is short and says that nothing more happens; beyond it there is none', () => {
     const setup = chatter(
       actions(...['a', 'b', 'c', 'd'].map((node) => [20 * MILLISECOND, { kind: 'crash', node }] as const)),
     );
     const ending = Tape.start(setup, store());
     const { length } = eventsOf(new Kernel(setup));
     const request = { run: 'r', branch: 0, watch: null };
-    expect(finish(recordReel(ending, { ...request, first: length - 5, length: 10 }))).toMatchObject({
+    expect(finish(recordChunk(ending, { ...request, first: length - 5, length: 10 }))).toMatchObject({
       events: { length: 5 },
       nextTime: null,
     });
     // The light that goes out 10 ms later is seen by nobody: the last event is the last.
-    expect(finish(recordReel(ending, { ...request, first: length - 5, length: 5 }))!.nextTime).toBeNull();
-    expect(finish(recordReel(ending, { ...request, first: length, length: 5 }))).toMatchObject({
+    expect(finish(recordChunk(ending, { ...request, first: length - 5, length: 5 }))!.nextTime).toBeNull();
+    expect(finish(recordChunk(ending, { ...request, first: length, length: 5 }))).toMatchObject({
       events: [],
       nextTime: null,
     });
-    expect(finish(recordReel(ending, { ...request, first: length + 1, length: 5 }))).toBeNull();
+    expect(finish(recordChunk(ending, { ...request, first: length + 1, length: 5 }))).toBeNull();
   });
 });
 

@@ -4,7 +4,7 @@
  */
 import type { JsonObject } from '../../core/util/json.ts';
 import { hexOf } from '../../wire/kinds/hex.ts';
-import { decode, encode, type Protocol } from '../../wire/codec.ts';
+import { decode, encode, type Codec } from '../../wire/codec.ts';
 import { race, repeated } from './support/measure.ts';
 import { table, type Cell } from './support/table.ts';
 
@@ -19,7 +19,7 @@ export type Peer = {
 
 export type Sample = {
   readonly name: string;
-  readonly protocol: Protocol;
+  readonly protocol: Codec;
   readonly values: JsonObject;
   readonly peer: Peer | null;
 };

@@ -3,7 +3,7 @@ import { decode as readMessagePack, encode as writeMessagePack } from '@msgpack/
 import { decode as readCbor, encode as writeCbor } from 'cborg';
 import { Type } from 'protobufjs';
 import type { JsonObject } from '../../core/util/json.ts';
-import { protocols } from '../../wire/codecs.ts';
+import { codecs } from '../../wire/codecs.ts';
 import { protobufOf } from '../../wire/codecs/encodings/protobuf.ts';
 import { methods } from '../../wire/codecs/services/services.ts';
 import { codecTable, type Sample } from './codecs.ts';
@@ -25,7 +25,7 @@ export const orderInProtobuf: Sample = {
 
 const orderIn = (name: string, peer: Sample['peer']): Sample => ({
   name,
-  protocol: protocols.get(name)!,
+  protocol: codecs.get(name)!,
   values: order,
   peer,
 });

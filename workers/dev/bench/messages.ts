@@ -52,12 +52,12 @@ function deliver(kernel: Kernel, segments: number): void {
 
 function speed(): string {
   const rows = LOSSES.map((loss): Cell[] => {
-    // A window of 200 segments, so that the agenda is equally deep.
+    // A window of 200 segments, so that the event queue is equally deep.
     const kernel = stream(loss, { receiveBuffer: 200 * 1448 });
     const checked = stream(loss, { receiveBuffer: 200 * 1448 }, true);
     deliver(kernel, SEGMENTS);
     deliver(checked, SEGMENTS);
-    const bare = bareLoop(kernel.world.agenda.size);
+    const bare = bareLoop(kernel.world.eventQueue.size);
     const [bareTiming, timing, checkedTiming] = race(
       [
         { name: 'bare', units: SEGMENTS, run: () => bare(SEGMENTS) },

@@ -20,8 +20,8 @@ import type { Cell } from './support/table.ts';
 const SIZES = [5, 25, 51];
 const MESSAGES = 20_000;
 /**
- * As many entries has an agenda of five servers on which each election timeout that is put off leaves one behind. Ours
- * has fewer, and that shall count.
+ * As many entries has an event queue of five servers on which each election timeout that is put off leaves one behind.
+ * Ours has fewer, and that shall count.
  */
 const BARE_DEPTH = 200;
 const ROUNDS = 9;
@@ -76,7 +76,7 @@ export function benchRaft(): string {
     const kernel = cluster(size, false);
     const checked = cluster(size, true);
     deliver(kernel, MESSAGES);
-    const depth = kernel.world.agenda.size;
+    const depth = kernel.world.eventQueue.size;
     const bare = bareLoop(BARE_DEPTH);
     const [bareTiming, timing, checkedTiming] = race(
       [
@@ -108,7 +108,7 @@ export function benchRaft(): string {
   return table(
     [
       'cluster',
-      'depth of the agenda',
+      'depth of the event queue',
       'bare heap loop, events/s',
       'Raft, messages/s',
       'ratio',

@@ -1,6 +1,6 @@
 /** Seeking: how long it takes until the picture at any event of a long tape is there. */
 import { KeyframeStore } from '../../core/tape/keyframes.ts';
-import { recordReel } from '../../core/tape/event-chunk.ts';
+import { recordChunk } from '../../core/tape/event-chunk.ts';
 import { Tape } from '../../core/tape/tape.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
@@ -44,8 +44,8 @@ export function benchSeek(): string {
   }
   const draw = fractions(3);
   const seek = (first: number): void => {
-    const reel = finish(recordReel(tape, { run: 'bench', branch: 0, first, length: 1, watch: null }));
-    if (reel?.opening.event !== first - 1) throw new Error(`The seek to ${first} went to ${reel?.opening.event}`);
+    const chunk = finish(recordChunk(tape, { run: 'bench', branch: 0, first, length: 1, watch: null }));
+    if (chunk?.opening.event !== first - 1) throw new Error(`The seek to ${first} went to ${chunk?.opening.event}`);
   };
   for (let warm = 0; warm < 20; warm++) seek(Math.floor(draw() * EVENTS));
   const sought = Array.from({ length: SEEKS }, () => Math.floor(draw() * EVENTS));

@@ -2,14 +2,14 @@
 import { valuesOf } from '../../wire/field.ts';
 import { bytesOfHex } from '../../wire/kinds/hex.ts';
 import { decode } from '../../wire/codec.ts';
-import { protocols } from '../../wire/codecs.ts';
+import { codecs } from '../../wire/codecs.ts';
 import { benchCaptures } from './captures.ts';
 import { heartbeatByKafkajs, publishByAmqplib } from './support/clients.ts';
 import { codecTable, type Peer, type Sample } from './codecs.ts';
 import { orderInProtobuf } from './encodings.ts';
 
 function sample(id: string, what: string, hex: string, peer: Peer | null = null): Sample {
-  const protocol = protocols.get(id)!;
+  const protocol = codecs.get(id)!;
   return {
     name: `${id}, ${what}`,
     protocol,

@@ -123,7 +123,7 @@ const view: ProtocolView<State, Message> = {
     Answer: { shape: 'square', hue: 'blue', hollow: true },
     Beat: { shape: 'dot', hue: 'slate' },
   },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {},
 };
 
@@ -146,7 +146,7 @@ const echoView: ProtocolView<{ readonly heard: number }, never> = {
   project: ({ heard }) => ({ glyph: 'disc', numbers: { heard } }),
   panels: () => [],
   glyphs: {},
-  carries: () => [],
+  versionsIn: () => [],
   notes: {},
 };
 

@@ -162,8 +162,8 @@ const view: ProtocolView<CourierState, Message> = {
       fields: [{ name: 'received', value: String(state.received.length) }],
     },
   ],
-  glyphs: { Parcel: { shape: 'square', hue: 'slate' } },
-  carries: () => [],
+  glyphs: { CarriedMessage: { shape: 'square', hue: 'slate' } },
+  versionsIn: () => [],
   notes: {},
 };
 
@@ -238,5 +238,5 @@ export function runCouriers(
 }
 
 export function courierAt(kernel: Kernel, node: string): CourierState {
-  return kernel.look.state(node, 'courier') as CourierState;
+  return kernel.worldView.state(node, 'courier') as CourierState;
 }

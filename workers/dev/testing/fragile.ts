@@ -59,8 +59,8 @@ const neverTwoDown: Invariant = {
   sense: 'always',
   on: ['intervention'],
   initial: null,
-  step(value, _event, look, broken) {
-    const down = look.nodes.filter((node) => !look.isUp(node));
+  step(value, _event, worldView, broken) {
+    const down = worldView.nodes.filter((node) => !worldView.isUp(node));
     if (down.length >= 2) broken({ nodes: down });
     return value;
   },
@@ -70,7 +70,7 @@ const view: ProtocolView<State, Message> = {
   project: ({ said }) => ({ glyph: 'plain', numbers: { said } }),
   panels: () => [],
   glyphs: { Number: { shape: 'dot', hue: 'slate' } },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {},
 };
 

@@ -1,11 +1,11 @@
 /**
- * What a reader of a reel makes of its events: folds them, one by one and as plainly as it can be, into the picture.
+ * What a reader of a chunk makes of its events: folds them, one by one and as plainly as it can be, into the picture.
  */
 import type { LinkFrame, NodeFrame, Opening, PacketInFlight } from '../../service/contract.ts';
 import { clockOf, isTrue, type Clock } from '../../core/model/clock.ts';
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
 
-export type Picture = Pick<Opening, 'event' | 'time' | 'nodes' | 'links' | 'flights'>;
+export type NetworkState = Pick<Opening, 'event' | 'time' | 'nodes' | 'links' | 'flights'>;
 
 function withoutPacket(flights: readonly PacketInFlight[], packet: string): readonly PacketInFlight[] {
   return flights.filter((flight) => flight.packet !== packet);
@@ -16,7 +16,7 @@ function withClock({ spec, up, processes }: NodeFrame, clock: Clock): NodeFrame 
 }
 
 /** @param process whose packet it is, where the event is of a node on its way. */
-function afterEffect(picture: Picture, event: TapeEvent, effect: Effect, process: string): Picture {
+function afterEffect(picture: NetworkState, event: TapeEvent, effect: Effect, process: string): NetworkState {
   const { nodes, links, flights } = picture;
   switch (effect.kind) {
     case 'send': {
@@ -72,9 +72,9 @@ function afterEffect(picture: Picture, event: TapeEvent, effect: Effect, process
 }
 
 /** The picture after one event more. */
-export function afterEvent(before: Picture, event: TapeEvent): Picture {
+export function afterEvent(before: NetworkState, event: TapeEvent): NetworkState {
   const { input, view, node, process } = event;
-  let picture: Picture = { ...before, event: event.event, time: event.time };
+  let picture: NetworkState = { ...before, event: event.event, time: event.time };
   const carried = 'packet' in input ? before.flights.find((flight) => flight.packet === input.packet) : undefined;
   if (carried) picture = { ...picture, flights: withoutPacket(picture.flights, carried.packet) };
   for (const effect of event.effects) picture = afterEffect(picture, event, effect, process ?? carried?.process ?? '');
@@ -90,7 +90,7 @@ export function afterEvent(before: Picture, event: TapeEvent): Picture {
 }
 
 /** The same picture in an order that does not depend on how it came about. */
-export function sorted({ event, time, nodes, links, flights }: Picture): Picture {
+export function sorted({ event, time, nodes, links, flights }: NetworkState): NetworkState {
   const by =
     <Item>(name: (item: Item) => string) =>
     (a: Item, b: Item): number =>

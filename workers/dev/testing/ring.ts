@@ -31,7 +31,7 @@ const view: ProtocolView<RingState, RingMessage> = {
   project: (state) => ({ glyph: 'plain', numbers: { received: state.received } }),
   panels: () => [],
   glyphs: { Token: { shape: 'square', hue: 'blue' } },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {},
 };
 

@@ -40,7 +40,7 @@ test('it runs: the display shows what was measured, and the chart has a line a t
   const measured = notes.filter(({ key }) => key === 'weather.measure');
   expect(measured).toHaveLength(15);
   expect(notes.find(({ key }) => key === 'weather.show')?.args['degrees']).toBe(measured[0]?.args['degrees']);
-  expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toMatchObject([
+  expect(kernel.folds.chartReading(kernel.world, kernel.worldView).charts).toMatchObject([
     { id: 'degrees', lines: [{ name: 'T1' }, { name: 'T2' }, { name: 'T3' }] },
   ]);
 });

@@ -77,7 +77,7 @@ describe('an HTTP archive', () => {
   test('has a waterfall with the phases of each request', () => {
     const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [] });
     kernel.step();
-    const rows = kernel.folds.chartReading(kernel.world, kernel.look).activity ?? [];
+    const rows = kernel.folds.chartReading(kernel.world, kernel.worldView).activity ?? [];
     expect(
       rows.map(({ name, spans }) => [
         name,

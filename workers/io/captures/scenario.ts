@@ -10,7 +10,7 @@ import type { NodeId } from '../../core/model/topology.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 
 /** What a file of any kind has seen. */
-export type Story = {
+export type CapturedRun = {
   /** The name of the file. */
   readonly title: string;
   readonly nodes: Scenario['topology']['nodes'];
@@ -33,7 +33,7 @@ function usual(packets: readonly Sighting[]): string {
   return (above.length > 0 ? above : names).slice(0, 3).join(', ');
 }
 
-function textOf({ title, nodes, packets, remarks }: Story, length: Nanoseconds): InEachLanguage<ScenarioText> {
+function textOf({ title, nodes, packets, remarks }: CapturedRun, length: Nanoseconds): InEachLanguage<ScenarioText> {
   const seconds = String(Math.round((length / SECOND) * 1000) / 1000);
   const protocols = usual(packets);
   const said = (language: 'en' | 'zh', join: string): string =>
@@ -76,7 +76,7 @@ function partsOf(nodes: readonly NodeId[], packets: readonly Sighting[]): JsonOb
 const DAYS_MAX = 100;
 
 /** @throws InputError where there are more hosts or days than can be shown */
-export function scenarioOf(story: Story): Scenario {
+export function scenarioOf(story: CapturedRun): Scenario {
   const { title, nodes, links, packets, requests } = story;
   if (nodes.length > NODES_MAX || links.length > LINKS_MAX) {
     throw new InputError('capture.hosts', {

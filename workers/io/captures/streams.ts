@@ -3,7 +3,7 @@ import type { Json } from '../../core/util/json.ts';
 import { valuesOf } from '../../wire/field.ts';
 import { joined } from '../../wire/joined.ts';
 import { decode, decodeNext } from '../../wire/codec.ts';
-import { protocols } from '../../wire/codecs.ts';
+import { codecs } from '../../wire/codecs.ts';
 import type { Sender } from '../../wire/wire.ts';
 import { WireError } from '../../wire/wire-error.ts';
 import { ALONE, TCP, type Header } from './headers.ts';
@@ -134,7 +134,7 @@ class Connection {
     bytes: Uint8Array,
     sender: Sender,
   ): { readonly named: Named; readonly length: number } | { readonly missing: number } | null {
-    const protocol = this.format === null ? undefined : protocols.get(this.format);
+    const protocol = this.format === null ? undefined : codecs.get(this.format);
     if (!protocol) return null;
     try {
       const found = decodeNext(protocol, bytes, sender, this.conversation ?? protocol.begin);
@@ -208,7 +208,7 @@ function packet({ protocol: above, srcPort, dstPort }: Header, payload: Uint8Arr
   const format = above === ALONE ? formatOfStream(payload, []) : formatOfPacket(above, [srcPort, dstPort]);
   const sender: Sender = isServicePort(srcPort) && !isServicePort(dstPort) ? 'server' : 'client';
   const told = { format, sender, conversation: null, begun: nothing };
-  const protocol = format === null ? undefined : protocols.get(format);
+  const protocol = format === null ? undefined : codecs.get(format);
   try {
     if (protocol) {
       return {

@@ -8,7 +8,7 @@ import type { FoundLink, GraphLink } from './links.ts';
 import { namesOf } from './names.ts';
 import { nearest } from '../text/nearest.ts';
 import { placedError } from '../text/placed-error.ts';
-import type { Place } from '../text/placed-error.ts';
+import type { FilePosition } from '../text/placed-error.ts';
 import { placesOf } from './places.ts';
 
 /** Ten times the largest network of the Internet Topology Zoo; beyond it a picture is no longer one. */
@@ -40,7 +40,7 @@ export type Graph = {
 export type FoundNode = {
   readonly id: string;
   readonly attributes: ReadonlyMap<string, Attribute>;
-  readonly place: Place;
+  readonly place: FilePosition;
   /** It is a frame around others: a node only where an edge ends at it. */
   readonly frame?: boolean;
 };

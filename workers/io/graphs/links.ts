@@ -1,6 +1,6 @@
 import { Attributes, numberOf, plainName } from './attributes.ts';
 import type { Attribute } from './attributes.ts';
-import type { Place } from '../text/placed-error.ts';
+import type { FilePosition } from '../text/placed-error.ts';
 
 /** An edge as a file has it. */
 export type FoundLink = {
@@ -8,11 +8,11 @@ export type FoundLink = {
   readonly target: string;
   readonly directed: boolean;
   readonly attributes: ReadonlyMap<string, Attribute>;
-  readonly place: Place;
+  readonly place: FilePosition;
 };
 
 /** What the file says of one direction of a link. */
-export type GraphWay = { readonly attributes: Attributes; readonly place: Place };
+export type GraphWay = { readonly attributes: Attributes; readonly place: FilePosition };
 
 /**
  * A link carries both ways. `back` is there where the file has an edge of its own that leads from `ends[1]` to

@@ -6,7 +6,7 @@ const labels = ['label', 'name', 'title', 'displayname', 'sharedname', 'hostname
 /** A longer label is cut: it stands in a picture. */
 const LABEL_LENGTH_MAX = 200;
 
-export type Names = { readonly label: string; readonly name?: string };
+export type NodeNames = { readonly label: string; readonly name?: string };
 
 /** A text in one line; null where there is none, or `\N`, by which Graphviz means the id. */
 function textOf(attributes: Attributes, name: string): string | null {
@@ -35,7 +35,7 @@ function tellsApart(nodes: readonly Attributes[], name: string): boolean {
  * What each node is called: its label, and its name where that is another.
  * @param ids of the nodes, for those without any
  */
-export function namesOf(nodes: readonly Attributes[], ids: readonly string[]): readonly Names[] {
+export function namesOf(nodes: readonly Attributes[], ids: readonly string[]): readonly NodeNames[] {
   const known = labels.filter((name) => tellsApart(nodes, name));
   return nodes.map((node, at) => {
     const label = known.map((name) => textOf(node, name)).find((text) => text !== null) ?? ids[at] ?? '';

@@ -5,7 +5,7 @@ import type { FoundNode } from './graph.ts';
 import { shown } from '../text/input-error.ts';
 import type { FoundLink } from './links.ts';
 import { placedError } from '../text/placed-error.ts';
-import type { Place } from '../text/placed-error.ts';
+import type { FilePosition } from '../text/placed-error.ts';
 
 /** Graphs whose nodes and edges are objects with names and values: JSON in its dialects, and GML. */
 
@@ -61,9 +61,9 @@ function idText(value: Json | undefined): string | null {
 }
 
 /** A node or an edge, and where it stands. `key` is its name where nodes are the entries of an object. */
-export type Element = { readonly value: Json; readonly place: Place; readonly key?: string };
+export type Element = { readonly value: Json; readonly place: FilePosition; readonly key?: string };
 
-function inside(place: Place, name: string): Place {
+function inside(place: FilePosition, name: string): FilePosition {
   return 'path' in place ? { path: `${place.path}.${name}` } : place;
 }
 

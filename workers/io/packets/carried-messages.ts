@@ -14,26 +14,26 @@ const DELIVERED_BYTES_MAX = 64 * 1024 * 1024;
 
 const within = (value: number, most: number): number => Math.min(most, Math.max(0, value));
 
-export class Parcels {
+export class CarriedMessages {
   readonly #delivered: { readonly packet: PacketId; readonly length: number }[] = [];
   #deliveredBytes = 0;
-  readonly #parcels = new Map<PacketId, Carried>();
+  readonly #carriedMessages = new Map<PacketId, Carried>();
 
   /** @param rewrite gives the bytes of another message in its place */
   keep(packet: PacketId, bytes: Uint8Array, rewrite: Carried['rewrite']): void {
-    this.#parcels.set(packet, { bytes, rewrite, start: null });
+    this.#carriedMessages.set(packet, { bytes, rewrite, start: null });
   }
 
   /** Carried messages may be sent again although they have arrived: the newest are kept. */
   deliver(packet: PacketId): void {
-    const parcel = this.#parcels.get(packet);
+    const parcel = this.#carriedMessages.get(packet);
     if (!parcel) return;
     this.#delivered.push({ packet, length: parcel.bytes.length });
     this.#deliveredBytes += parcel.bytes.length;
     while (this.#delivered.length > DELIVERED_MAX || this.#deliveredBytes > DELIVERED_BYTES_MAX) {
       const oldest = this.#delivered.shift()!;
       this.#deliveredBytes -= oldest.length;
-      this.#parcels.delete(oldest.packet);
+      this.#carriedMessages.delete(oldest.packet);
     }
   }
 
@@ -64,7 +64,7 @@ export class Parcels {
 
   #contentOf({ from, to, text, packet, parcel }: StreamPart, isChanged: boolean): Uint8Array | null {
     if (text !== undefined) return bytesOf(text);
-    const carried = packet === undefined ? undefined : this.#parcels.get(packet);
+    const carried = packet === undefined ? undefined : this.#carriedMessages.get(packet);
     if (!carried) return null;
     // The first segment with any of its bytes has its first one.
     carried.start ??= from;

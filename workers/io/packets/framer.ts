@@ -3,7 +3,7 @@ import { carriedIn, type CapturedBytes, type MessageBytes, type StreamBytes } fr
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { joinNames } from '../../core/util/names.ts';
-import { originalOf, senderOf, type PacketId, type Parcel } from '../../core/model/packet.ts';
+import { originalOf, senderOf, type PacketId, type CarriedMessage } from '../../core/model/packet.ts';
 import type { ProtocolEntry, Registry } from '../../core/model/protocol.ts';
 import { defaultsOf } from '../../core/model/setting.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -20,7 +20,7 @@ import { alterationIn, damagedBytes, type Alteration, type Damage } from './alte
 import { Connection, STAMPED, stampOf } from './connections.ts';
 import { ETHERNET } from './pcapng.ts';
 import { fits, frameOf, SNAP_LENGTH, TCP, UDP, type Envelope } from './frame.ts';
-import { Parcels } from './carried-messages.ts';
+import { CarriedMessages } from './carried-messages.ts';
 import { filled, formatNameOf, formatOf, written, type Written } from './written.ts';
 
 /** What a payload says, and to whom: enough to read it again. */
@@ -52,7 +52,7 @@ export type Frame = {
   /** The type of the link on which it was captured (tcpdump.org/linktypes.html); null where it was simulated. */
   readonly captured: number | null;
   /** Messages of other protocols that end in it. */
-  readonly carried?: readonly Parcel[];
+  readonly carried?: readonly CarriedMessage[];
   /** A person has put `message` in the place of the one that was sent. */
   readonly changed?: true;
   /** Made on the way from another packet, by a person or by a link that duplicates. */
@@ -97,7 +97,7 @@ export class Framer {
    */
   #isTampered = false;
   readonly #streams = new Streams();
-  readonly #parcels = new Parcels();
+  readonly #carriedMessages = new CarriedMessages();
 
   /** @param reads whether somebody wants to know what the streams of the run's own connections say */
   constructor({ topology, processes, ttl }: Scenario, registry: Registry, reads = false) {
@@ -131,7 +131,7 @@ export class Framer {
     }
     if (input.kind !== 'receive' && input.kind !== 'drop') return;
     this.#underway.delete(input.packet);
-    this.#parcels.deliver(input.packet);
+    this.#carriedMessages.deliver(input.packet);
   }
 
   /** Where the event that was taken last has altered a packet: what takes the place of that packet's last frame. */
@@ -181,7 +181,7 @@ export class Framer {
       const before = side.connection.conversation;
       const { bytes: content, conversation } = this.#encoded(event, send, bytes, side.sender, before);
       side.connection.conversation = conversation;
-      this.#parcels.keep(
+      this.#carriedMessages.keep(
         send.packet,
         content,
         (message) => this.#encoded(event, { ...send, message }, bytes, side.sender, before).bytes,
@@ -204,7 +204,7 @@ export class Framer {
     };
   }
 
-  #carriedIn(process: string, message: Json): readonly Parcel[] {
+  #carriedIn(process: string, message: Json): readonly CarriedMessage[] {
     return carriedIn(this.#entries.get(process)?.bytes, message);
   }
 
@@ -492,12 +492,12 @@ export class Framer {
       const envelope = envelopeOf(said);
       return {
         envelope: fits(envelope) ? envelope : envelopeOf(message),
-        content: this.#parcels.data(said, bytes, true),
+        content: this.#carriedMessages.data(said, bytes, true),
       };
     };
     return {
       envelope: envelopeOf(message),
-      content: this.#parcels.data(message, bytes, false),
+      content: this.#carriedMessages.data(message, bytes, false),
       process: event.process!,
       payload: { format: null, sender: 'client', conversation: null },
       arrived,

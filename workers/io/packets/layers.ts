@@ -4,8 +4,8 @@ import type { Layer } from '../../core/contract/types.ts';
 import { prefixOf } from '../../core/model/bytes.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Field } from '../../wire/field.ts';
-import { decode, decodeFirst, type Protocol } from '../../wire/codec.ts';
-import { protocols } from '../../wire/codecs.ts';
+import { decode, decodeFirst, type Codec } from '../../wire/codec.ts';
+import { codecs } from '../../wire/codecs.ts';
 import { ethernet } from '../../wire/codecs/internet/ethernet.ts';
 import { ipv4 } from '../../wire/codecs/internet/ipv4.ts';
 import { ipv6 } from '../../wire/codecs/internet/ipv6.ts';
@@ -19,7 +19,7 @@ import type { Payload } from './framer.ts';
 const [IPV4, IPV6] = ['0x0800', '0x86dd'] as const;
 
 /** How packets begin, by the type of their link (tcpdump.org/linktypes.html); those of all others begin with IP. */
-const outers: { readonly [link: number]: { readonly name: string; readonly protocol: Protocol<null> } } = {
+const outers: { readonly [link: number]: { readonly name: string; readonly protocol: Codec<null> } } = {
   0: { name: 'null', protocol: loopback },
   1: { name: 'eth', protocol: ethernet },
   108: { name: 'null', protocol: loopback },
@@ -42,7 +42,7 @@ function valueOf(fields: readonly Field[], name: string): Json | undefined {
 /** A header, and where it ends; null where the bytes are none. */
 function header<Conversation>(
   name: string,
-  protocol: Protocol<Conversation>,
+  protocol: Codec<Conversation>,
   bytes: Uint8Array,
   offset: number,
   conversation: Conversation,
@@ -87,7 +87,7 @@ function layersBehind(
   { format, sender, conversation: first }: Payload,
 ): readonly Layer[] {
   const layers: Layer[] = [];
-  const protocol = format === null ? undefined : protocols.get(format);
+  const protocol = format === null ? undefined : codecs.get(format);
   let at = start;
   let conversation = first ?? protocol?.begin ?? null;
   while (at < end) {
@@ -109,7 +109,7 @@ function layersBehind(
       name: 'data',
       offset: at,
       length: end - at,
-      fields: moved(decode(protocols.get('data')!, bytes.subarray(at, end), 'client').fields, at),
+      fields: moved(decode(codecs.get('data')!, bytes.subarray(at, end), 'client').fields, at),
     });
   }
   return layers;

@@ -2,8 +2,8 @@
 import type { MessageBytes } from '../../core/model/bytes.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { joined } from '../../wire/joined.ts';
-import { encode, type Protocol } from '../../wire/codec.ts';
-import { protocols } from '../../wire/codecs.ts';
+import { encode, type Codec } from '../../wire/codec.ts';
+import { codecs } from '../../wire/codecs.ts';
 import type { Sender } from '../../wire/wire.ts';
 
 export type Written = {
@@ -14,7 +14,7 @@ export type Written = {
 
 /** The bytes of frames that follow each other. */
 export function written(
-  format: Protocol,
+  format: Codec,
   frames: JsonObject | readonly JsonObject[],
   sender: Sender,
   before: Json,
@@ -33,9 +33,9 @@ const isList = (fields: JsonObject | readonly JsonObject[]): fields is readonly 
 export const formatNameOf = (bytes: MessageBytes<Json>, message: Json): string =>
   bytes.formatOf?.(message) ?? bytes.format;
 
-export function formatOf(bytes: MessageBytes<Json>, message: Json): Protocol {
+export function formatOf(bytes: MessageBytes<Json>, message: Json): Codec {
   const name = formatNameOf(bytes, message);
-  const found = protocols.get(name);
+  const found = codecs.get(name);
   if (!found) throw new Error(`No description of messages is called ${name}`);
   return found;
 }

@@ -38,7 +38,7 @@ const coordinate = v.pipe(v.number(), v.minValue(-COORDINATE_MAX), v.maxValue(CO
 const numberOfEvent = v.pipe(v.number(), v.safeInteger('value.playhead'), v.minValue(-1, 'value.playhead'));
 
 /** How somebody had the run before them. */
-const sight = {
+const viewState = {
   time: v.exactOptional(time),
   selection: v.exactOptional(v.nullable(object({ kind: v.picklist(['node', 'link', 'packet']), id: name }))),
   speed: v.exactOptional(speedSchema),
@@ -50,7 +50,7 @@ const sight = {
 };
 
 const oneRun = {
-  ...sight,
+  ...viewState,
   netsplit: v.literal(RECORDING_VERSION),
   scenario: scenarioSchema,
   seed: whole,

@@ -6,7 +6,7 @@ import type { ProcessSpec, Scenario } from '../../core/model/scenario.ts';
 import { namedBy, type Settings } from '../../core/model/setting.ts';
 import type { LinkId, LinkSpec, NodeId, Topology } from '../../core/model/topology.ts';
 import { InputError, shown } from '../text/input-error.ts';
-import { put } from './placement.ts';
+import { place } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
 
 /**
@@ -14,7 +14,7 @@ import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
  * @throws InputError where it names what is not there, or the network would be none
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
-  const after = put(redrawn(scenario, drawing, registry), scenario, registry);
+  const after = place(redrawn(scenario, drawing, registry), scenario, registry);
   checkWhole(after, registry);
   return after;
 }

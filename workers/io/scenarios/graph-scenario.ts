@@ -11,7 +11,7 @@ import type { Graph } from '../graphs/graph.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { shortened } from '../graphs/names.ts';
 import { nearest } from '../text/nearest.ts';
-import { graphProtocolsOf, put } from './placement.ts';
+import { graphProtocolsOf, place } from './placement.ts';
 
 /** What should run on a graph. */
 export type GraphChoice = Omit<OpenFileRequest, 'name' | 'bytes'>;
@@ -82,7 +82,7 @@ export function scenarioOf(graph: Graph, { protocol, source, ...costs }: GraphCh
     what,
     ...(source !== undefined && { first: source }),
   });
-  const { opening, ...scenario } = put(sheet, sheet, registry);
+  const { opening, ...scenario } = place(sheet, sheet, registry);
   const select = source ?? graph.nodes[0]?.id;
   return {
     ...scenario,

@@ -45,7 +45,7 @@ function findPlacement(what: string | undefined, registry: Registry): Placed {
  * Puts what runs onto the network as it is now. What was set of it stays, as long as the same runs.
  * @throws InputError where nothing has that name, or the network is too large for it
  */
-export function put(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
+export function place(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
   const { runs, topology } = scenario;
   if (!runs) return scenario;
   const { placement, family } = findPlacement(runs.what, registry);
@@ -67,7 +67,7 @@ export function put(scenario: Scenario, before: Scenario, registry: Registry): S
     bugs: [],
   };
   if (!first || count < placement.least) return drawnAs;
-  const { parameters = [], speed, workload = [], ...rest } = placement.put(topology, first.id);
+  const { parameters = [], speed, workload = [], ...rest } = placement.place(topology, first.id);
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
   const placed: Scenario = {
     ...drawnAs,

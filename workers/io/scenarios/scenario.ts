@@ -35,7 +35,7 @@ function assertUnique(values: readonly string[], pathOf: (at: number) => string)
 }
 
 /** What names may be used in a scenario, and what each link joins. */
-export type Names = {
+export type KnownNames = {
   readonly nodes: ReadonlySet<string>;
   readonly links: ReadonlyMap<string, LinkSpec>;
   /** The protocols that run on a node; `null` stands for a node that is added later. */
@@ -45,7 +45,7 @@ export type Names = {
 };
 
 /** The same names, and those of what is added. */
-function withAdded<Known extends Pick<Names, 'nodes' | 'links'>>(
+function withAdded<Known extends Pick<KnownNames, 'nodes' | 'links'>>(
   names: Known,
   actions: readonly Intervention[],
 ): Known {
@@ -63,7 +63,7 @@ export function namesOf(
   scenario: Scenario,
   interventions: readonly AddressedIntervention[],
   registry: Registry,
-): Names {
+): KnownNames {
   const { nodes, links } = withAdded(
     {
       nodes: new Set(scenario.topology.nodes.map((node) => node.id)),
@@ -92,7 +92,7 @@ function checkLinkSpec(link: LinkSpec, nodes: ReadonlySet<string>, path: string)
   link.ends.forEach((end, at) => assertKnown(end, nodes, `${path}.ends[${at}]`));
 }
 
-function checkCut(cut: Cut, names: Names, path: string): void {
+function checkCut(cut: Cut, names: KnownNames, path: string): void {
   const link = names.links.get(cut.link);
   if (!link) throw unknownThing(`${path}.link`, cut.link, names.links.keys());
   checkEnd(link, cut.from, path);
@@ -104,7 +104,7 @@ function checkEnd(link: LinkSpec, from: string | undefined, path: string): void 
   }
 }
 
-function checkProcess(node: string, process: string, names: Names, path: string): void {
+function checkProcess(node: string, process: string, names: KnownNames, path: string): void {
   assertKnown(node, names.nodes, `${path}.node`);
   const running = names.processes(node);
   if (running.includes(process)) return;
@@ -118,7 +118,7 @@ const formatsOf = ({ bytes }: Pick<ProtocolEntry, 'bytes'>): readonly string[] =
   bytes && 'format' in bytes ? [prefixOf(bytes.format)] : [];
 
 /** @throws InputError where it names what the network never has */
-export function checkIntervention(action: Intervention, names: Names, path: string): void {
+export function checkIntervention(action: Intervention, names: KnownNames, path: string): void {
   switch (action.kind) {
     case 'cut':
       return checkCut(action, names, path);
@@ -178,7 +178,11 @@ export function checkIntervention(action: Intervention, names: Names, path: stri
 }
 
 /** @throws InputError for the first intervention that names what the network never has */
-export function checkInterventions(interventions: readonly AddressedIntervention[], names: Names, path: string): void {
+export function checkInterventions(
+  interventions: readonly AddressedIntervention[],
+  names: KnownNames,
+  path: string,
+): void {
   interventions.forEach((intervention, at) => checkIntervention(intervention.do, names, `${path}[${at}].do`));
 }
 

@@ -14,7 +14,7 @@ import { bugsOf } from './scenario.ts';
 import { readTrace } from './trace.ts';
 
 /** What a person may lay over a scenario before it runs. */
-export type Settings = {
+export type Overrides = {
   readonly seed?: number;
   readonly set?: { readonly [parameter: string]: Json };
   readonly bugs?: readonly string[];
@@ -151,7 +151,7 @@ function checkTogether({ processes, parameters, topology }: Scenario, registry: 
  * The scenario with settings laid over it: what comes out runs the same by itself.
  * @throws InputError for a parameter or bug switch that it does not have, or a value that does not fit
  */
-export function applySettings(scenario: Scenario, settings: Settings, registry: Registry): Scenario {
+export function applySettings(scenario: Scenario, settings: Overrides, registry: Registry): Scenario {
   const { seed = scenario.seed, set = {}, bugs = [] } = settings;
   if (!Number.isSafeInteger(seed) || seed < 0) throw new InputError('settings.seed', { found: shown(seed) });
   const seeded: Scenario = { ...scenario, seed };

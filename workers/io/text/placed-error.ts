@@ -3,12 +3,12 @@ import { InputError } from './input-error.ts';
 import type { PlacedKey } from './text.en.ts';
 
 /** Where in a file something was found: line and column of a text, or the path in a JSON document. */
-export type Place = TextPlace | { readonly path: string };
+export type FilePosition = TextPlace | { readonly path: string };
 
 /** An error about something that stands in a file: the sentence begins with the place. */
 export function placedError(
   key: PlacedKey,
-  place: Place,
+  place: FilePosition,
   args: { readonly [slot: string]: string | number },
 ): InputError {
   return new InputError('path' in place ? `${key}.path` : `${key}.line`, { ...args, ...place });

@@ -6,7 +6,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { defaultsOf } from '../../core/model/setting.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { encode } from '../../wire/codec.ts';
-import { protocols } from '../../wire/codecs.ts';
+import { codecs } from '../../wire/codecs.ts';
 import { builtinScenarios, registry } from '../registry.ts';
 import { lastWill } from './scenarios/mqtt/last-will.ts';
 
@@ -67,7 +67,7 @@ function wrongSizes(scenario: Scenario): readonly string[] {
         config: configs.get(process!)!,
         addressOf: () => '10.0.0.1',
       });
-      const format = protocols.get(bytes.formatOf?.(message) ?? bytes.format)!;
+      const format = codecs.get(bytes.formatOf?.(message) ?? bytes.format)!;
       const length = ([fields].flat() as readonly JsonObject[]).reduce(
         (sum, frame) => sum + encode(format, frame, bytes.isAnswer?.(message) ? 'server' : 'client').bytes.length,
         0,

@@ -3,7 +3,7 @@
  * one.
  */
 import type { NoteArgs } from '../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Table } from '../../core/util/table.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -29,10 +29,14 @@ type AppliedLog = { readonly log: Table<Json>; readonly applied: number };
 type Reading = { readonly logOf: (state: Json) => AppliedLog; readonly commandOf: (entry: Json) => Json };
 
 /** The first place at which two running servers have applied different commands. */
-function divergence({ process, index }: LogWords, { logOf, commandOf }: Reading, look: Look): NoteArgs | null {
+function divergence(
+  { process, index }: LogWords,
+  { logOf, commandOf }: Reading,
+  worldView: WorldView,
+): NoteArgs | null {
   const first: Applied[] = [];
-  for (const node of look.nodes) {
-    const state = look.state(node, process);
+  for (const node of worldView.nodes) {
+    const state = worldView.state(node, process);
     if (state === undefined) continue;
     const { log, applied } = logOf(state);
     for (let place = 1; place <= applied; place++) {
@@ -53,9 +57,9 @@ export function sameApplied(words: LogWords, said: Pick<Invariant, 'name' | 'sou
     sense: 'always',
     on: [applies],
     initial: nothing,
-    wrong: (look) => divergence(words, reading, look),
-    step(value, { node, effects }, look, broken) {
-      const state = node === null ? undefined : look.state(node, process);
+    wrong: (worldView) => divergence(words, reading, worldView),
+    step(value, { node, effects }, worldView, broken) {
+      const state = node === null ? undefined : worldView.state(node, process);
       if (!state || node === null) return value;
       let applied = value as ByIndex<Applied>;
       for (const effect of effects) {

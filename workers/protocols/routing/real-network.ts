@@ -1,4 +1,4 @@
-import type { Look } from '../../core/model/invariant.ts';
+import type { WorldView } from '../../core/model/invariant.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { Edge } from './route-oracle.ts';
 
@@ -8,12 +8,20 @@ import type { Edge } from './route-oracle.ts';
  */
 export type RealNetwork = { readonly routers: readonly NodeId[]; readonly edges: readonly Edge[] };
 
-export function realNetwork(look: Look, protocol: string): RealNetwork {
-  const routers = look.nodes.filter((node) => look.isUp(node) && look.state(node, protocol) !== undefined);
+export function realNetwork(worldView: WorldView, protocol: string): RealNetwork {
+  const routers = worldView.nodes.filter(
+    (node) => worldView.isUp(node) && worldView.state(node, protocol) !== undefined,
+  );
   const indexOf = new Map(routers.map((node, index) => [node, index]));
-  const edges = look.links.flatMap(({ id, ends, directions }): Edge[] => {
+  const edges = worldView.links.flatMap(({ id, ends, directions }): Edge[] => {
     const [a, b] = [indexOf.get(ends[0]), indexOf.get(ends[1])];
-    if (a === undefined || b === undefined || a === b || !look.carries(id, ends[0]) || !look.carries(id, ends[1])) {
+    if (
+      a === undefined ||
+      b === undefined ||
+      a === b ||
+      !worldView.isLinkUsable(id, ends[0]) ||
+      !worldView.isLinkUsable(id, ends[1])
+    ) {
       return [];
     }
     return [

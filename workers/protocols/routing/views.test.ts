@@ -123,7 +123,7 @@ describe('Link-State at Indianapolis after Denver–Kansas City is cut', () => {
 
   test('what a router knows is what updates carry: an update is news until the receiver knows its versions', () => {
     const [update] = received(done, 'LinkStateUpdate').filter((event) => event.time > 11 * SECOND);
-    const [version] = linkStateView.carries(update!.input.message as never);
+    const [version] = linkStateView.versionsIn(update!.input.message as never);
     expect(linkStateView.project(stateOf(done, 'IPLS')).knows).toContainEqual(version);
   });
 
@@ -156,7 +156,7 @@ test('a destination that is lost stands in the table with what it cost', () => {
 describe('Dijkstra on the textbook graph', () => {
   const stateAfter = (events: number): DijkstraState => {
     const done: Run = run(textbook, SECOND, [], events);
-    return done.kernel.look.state('u', 'dijkstra') as DijkstraState;
+    return done.kernel.worldView.state('u', 'dijkstra') as DijkstraState;
   };
 
   test('after u is settled and v, w, x are found: queue and distances', () => {
@@ -227,7 +227,7 @@ describe('Dijkstra on a large map', () => {
       {},
       { processes: [{ protocol: 'dijkstra', nodes: ['hub'], config: { stepped: true } }] },
     );
-    return run(scenario, SECOND, [], events).kernel.look.state('hub', 'dijkstra') as DijkstraState;
+    return run(scenario, SECOND, [], events).kernel.worldView.state('hub', 'dijkstra') as DijkstraState;
   };
 
   test('each step shows the nearest hundred of the queue, and the distances around the current node', () => {
@@ -277,7 +277,7 @@ describe('Dijkstra on a large map', () => {
     const trees = new Set<Panel>();
     let steps = 0;
     do {
-      const state = kernel.look.state('s', 'dijkstra') as DijkstraState;
+      const state = kernel.worldView.state('s', 'dijkstra') as DijkstraState;
       const tree = panel(dijkstraView.panels(state), 'tree', 'tree');
       expect(tree).toEqual(panel(dijkstraView.panels(structuredClone(state)), 'tree', 'tree'));
       trees.add(tree);
@@ -292,10 +292,10 @@ test('every title and column of every panel is a text', () => {
   const done = run(abilene, 12 * SECOND, [at(11 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' })]);
   const shown = abilene.processes.flatMap(({ protocol }) => {
     const { view } = registry.find((entry) => entry.protocol.name === protocol)!;
-    return abilene.topology.nodes.flatMap(({ id }) => view.panels(done.kernel.look.state(id, protocol)!));
+    return abilene.topology.nodes.flatMap(({ id }) => view.panels(done.kernel.worldView.state(id, protocol)!));
   });
   const steps = [1, 5, 100].flatMap((events) =>
-    dijkstraView.panels(run(textbook, SECOND, [], events).kernel.look.state('u', 'dijkstra') as DijkstraState),
+    dijkstraView.panels(run(textbook, SECOND, [], events).kernel.worldView.state('u', 'dijkstra') as DijkstraState),
   );
   const keys = [...shown, ...steps].flatMap((item) => [
     item.title.key,

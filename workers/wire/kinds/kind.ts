@@ -2,7 +2,7 @@
 import type { Json } from '../../core/util/json.ts';
 
 /** Names of numbers, such as `{ 3: 'Publish Message' }`. */
-export type Names = { readonly [value: number | string]: string };
+export type ValueNames = { readonly [value: number | string]: string };
 
 /** Where a kind reads from. Both methods refuse, with the place, what the message does not hold. */
 export interface Input {

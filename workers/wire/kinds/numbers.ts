@@ -1,7 +1,7 @@
 /** Numbers of every width, highest byte first unless they say otherwise. */
 import type { Json } from '../../core/util/json.ts';
 import { hexOf } from './hex.ts';
-import { readFrom, type Kind, type Names } from './kind.ts';
+import { readFrom, type Kind, type ValueNames } from './kind.ts';
 
 /** 2 to the power of 8 × bytes. */
 const span = (size: number): number => Number(1n << BigInt(8 * size));
@@ -189,7 +189,7 @@ export const boolean: Kind<boolean> = {
 };
 
 /** A number that is told by its name alone. One without a name stays as it is. */
-export function named(kind: Kind<number>, names: Names): Kind<string | number> {
+export function named(kind: Kind<number>, names: ValueNames): Kind<string | number> {
   const numbers = new Map(
     Object.keys(names)
       .sort()

@@ -1,11 +1,11 @@
 import { curveStepAfter, line as path } from 'd3';
 import type { ReactNode } from 'react';
-import type { ChartUnit } from '../../../../workers/core/model/presentation/chart.ts';
+import type { ChartLine, ChartUnit } from '../../../../workers/core/model/presentation/chart.ts';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { formatAmount, formatTick } from '../amounts.ts';
 import { lineName, ofKind, withLetter, type Group, type RunChart } from '../groups.ts';
-import { drawnLines, highest, within, type DrawnLine, type Line } from './lines.ts';
+import { drawnLines, highest, within, type DrawnLine } from './lines.ts';
 import { apart, periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
 import { LABEL_HEIGHT, TICK_GAP, widthOf, type Size } from '../paper.ts';
 
@@ -149,7 +149,12 @@ function Marks({ run: { chart, names }, name, x, y, labelled }: MarksProps): Rea
  * A count that only rises, such as a ballot, would flatten out against an axis from 0: in a period it is drawn from its
  * lowest value.
  */
-function scaleOf(lines: readonly Line[], unit: ChartUnit, isPeriod: boolean, range: readonly [number, number]): Scale {
+function scaleOf(
+  lines: readonly ChartLine[],
+  unit: ChartUnit,
+  isPeriod: boolean,
+  range: readonly [number, number],
+): Scale {
   const most = Math.max(0, ...lines.map(highest));
   if (!isPeriod || unit !== 'count') return valueScale(most, unit, range);
   const least = Math.max(0, Math.min(most, ...lines.flatMap(({ points }) => points.map(([, value]) => value))) - 1);
@@ -181,7 +186,7 @@ function ValueAxis({
     ));
 }
 
-function pathOf({ points }: Line, x: Scale, y: Scale, now: number): string | undefined {
+function pathOf({ points }: ChartLine, x: Scale, y: Scale, now: number): string | undefined {
   const last = points.at(-1);
   const draw = path<readonly [number, number]>()
     .curve(curveStepAfter)

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { plainNames } from '../../../base/i18n/names.ts';
 import type { Letter, RunChart } from '../groups.ts';
-import { drawnLines, topLine, valueAt, type Line, within } from './lines.ts';
+import type { ChartLine } from '../../../../workers/core/model/presentation/chart.ts';
+import { drawnLines, topLine, valueAt, within } from './lines.ts';
 
-function line(name: string, ...values: readonly number[]): Line {
+function line(name: string, ...values: readonly number[]): ChartLine {
   return { name, points: values.map((value, time) => [time, value]) };
 }
 
-function run(letter: Letter, ...lines: readonly Line[]): RunChart<'lines'> {
+function run(letter: Letter, ...lines: readonly ChartLine[]): RunChart<'lines'> {
   return {
     letter,
     names: plainNames,
@@ -15,7 +16,7 @@ function run(letter: Letter, ...lines: readonly Line[]): RunChart<'lines'> {
   };
 }
 
-const four = (most: number): readonly Line[] =>
+const four = (most: number): readonly ChartLine[] =>
   ['s1', 's2', 's3', 's4'].map((name, index) => line(name, 0, (most * (index + 1)) / 4, 0));
 
 function told(runs: readonly RunChart<'lines'>[], looked: string | null = null): readonly string[] {
@@ -52,7 +53,7 @@ test('no line is the highest of none', () => {
 });
 
 test('a value holds until the next one', () => {
-  const steps: Line = {
+  const steps: ChartLine = {
     name: 's1',
     points: [
       [10, 1],

@@ -3,10 +3,9 @@ import type { ChartLine } from '../../../../workers/core/model/presentation/char
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Letter, RunChart } from '../groups.ts';
 
-export type Line = ChartLine;
 export type DrawnLine = {
   readonly letter: Letter;
-  readonly line: Line;
+  readonly line: ChartLine;
   readonly isHeavy: boolean;
   /** What stands at its end: its name, the letter of its run alone, or nothing. */
   readonly label: 'name' | 'letter' | null;
@@ -15,13 +14,16 @@ export type DrawnLine = {
 /** So few lines can all be told apart by their names. */
 const FEW = 4;
 
-export function highest({ points }: Line): number {
+export function highest({ points }: ChartLine): number {
   return points.reduce((most, [, value]) => Math.max(most, value), 0);
 }
 
 /** The line that reached the highest; the last of several, as higher percentiles come after lower ones. */
-export function topLine(lines: readonly Line[]): Line | null {
-  return lines.reduce<Line | null>((top, line) => (top === null || highest(line) >= highest(top) ? line : top), null);
+export function topLine(lines: readonly ChartLine[]): ChartLine | null {
+  return lines.reduce<ChartLine | null>(
+    (top, line) => (top === null || highest(line) >= highest(top) ? line : top),
+    null,
+  );
 }
 
 /**
@@ -43,7 +45,7 @@ export function drawnLines(runs: readonly RunChart<'lines'>[], looked: NodeId | 
 }
 
 /** The value of a line at a time: a value holds until the next one. */
-export function valueAt({ points }: Line, time: number): number | null {
+export function valueAt({ points }: ChartLine, time: number): number | null {
   let value: number | null = null;
   for (const [at, next] of points) {
     if (at > time) break;
@@ -53,7 +55,7 @@ export function valueAt({ points }: Line, time: number): number | null {
 }
 
 /** The part of a line between two times; it begins with the value that held at the first. */
-export function within(line: Line, from: number, until: number): Line {
+export function within(line: ChartLine, from: number, until: number): ChartLine {
   const first = valueAt(line, from);
   const later = line.points.filter(([time]) => time > from && time <= until);
   return { ...line, points: first === null ? later : [[from, first], ...later] };

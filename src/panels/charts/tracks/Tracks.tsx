@@ -22,7 +22,7 @@ import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
 import { FigureTable } from './FigureTable.tsx';
 import { heightOf, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
-import { bandsOf, type Band } from './bands.ts';
+import { bandsOf, type TrackPeriod } from './bands.ts';
 import { lengthOf, zoomBy } from './length.ts';
 import './tracks.css';
 
@@ -124,7 +124,7 @@ type FigureProps = {
   readonly drawn: Track;
   readonly session: Session;
   readonly x: Scale;
-  readonly bands: readonly Band[];
+  readonly bands: readonly TrackPeriod[];
 };
 
 /**

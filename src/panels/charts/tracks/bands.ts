@@ -2,7 +2,7 @@
 import type { Mark } from '../../../../workers/service/contract.ts';
 import type { Track } from '../../../../workers/core/model/presentation/chart.ts';
 
-export type Band = {
+export type TrackPeriod = {
   readonly from: number;
   readonly until: number | null;
   /** What was done to the run began it. */
@@ -10,9 +10,9 @@ export type Band = {
 };
 
 /** The outages of all tracks; what they share is drawn once. */
-export function bandsOf(tracks: readonly Track[], marks: readonly Mark[]): readonly Band[] {
+export function bandsOf(tracks: readonly Track[], marks: readonly Mark[]): readonly TrackPeriod[] {
   const actions = new Set(marks.filter(({ kind }) => kind === 'intervention').map(({ time }) => time));
-  const bands = new Map<number, Band>();
+  const bands = new Map<number, TrackPeriod>();
   for (const { from, until } of tracks.flatMap(({ outages = [] }) => outages)) {
     const before = bands.get(from);
     const later = before && (before.until === null || (until !== null && before.until >= until)) ? before.until : until;

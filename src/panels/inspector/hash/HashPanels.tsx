@@ -5,7 +5,7 @@ import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText, type Translate } from '../../../base/i18n/text.ts';
 import { HashRing } from './HashRing.tsx';
 import { HashTable } from './HashTable.tsx';
-import { hasMoved, shadeOf, type Look } from './KeyMark.tsx';
+import { hasMoved, shadeOf, type WorldView } from './KeyMark.tsx';
 import './hash.css';
 
 type HashPanelProps = { readonly panel: Extract<Panel, { kind: 'hash-ring' | 'hash-table' }> };
@@ -27,7 +27,7 @@ function DrawnPanel({ panel }: HashPanelProps): ReactNode {
   const { keys } = panel;
   const servers = serversOf(panel);
   const lit = pointed ?? held;
-  const look: Look = { shade: (node) => `shade-${servers.indexOf(node) % SHADES}`, lit };
+  const look: WorldView = { shade: (node) => `shade-${servers.indexOf(node) % SHADES}`, lit };
   const point = (node: NodeId | null): void => {
     setPointed(node);
     names.light?.(node);

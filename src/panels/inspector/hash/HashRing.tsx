@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Panel, PlacedKey } from '../../../../workers/core/model/presentation/panel.ts';
 import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText } from '../../../base/i18n/text.ts';
-import { KeyMark, shadeOf, type Look } from './KeyMark.tsx';
+import { KeyMark, shadeOf, type WorldView } from './KeyMark.tsx';
 
 type RingPanel = Extract<Panel, { kind: 'hash-ring' }>;
 
@@ -21,7 +21,7 @@ const APART = 0.013;
 const NAMED_MAX = 24;
 
 /** A hash ring: whose each arc is, and the keys at their hashes; the next point clockwise is a key's server. */
-export function HashRing({ panel, look }: { readonly panel: RingPanel; readonly look: Look }): ReactNode {
+export function HashRing({ panel, look }: { readonly panel: RingPanel; readonly look: WorldView }): ReactNode {
   const text = useText();
   const names = useContext(NamesContext);
   const { points, keys } = panel;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Panel, PlacedKey } from '../../../../workers/core/model/presentation/panel.ts';
 import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText } from '../../../base/i18n/text.ts';
-import { KeyMark, shadeOf, type Look } from './KeyMark.tsx';
+import { KeyMark, shadeOf, type WorldView } from './KeyMark.tsx';
 
 type TablePanel = Extract<Panel, { kind: 'hash-table' }>;
 
@@ -17,7 +17,7 @@ const NAMED_MAX = 12;
 const COLUMNS = 32;
 
 /** A lookup table: whose each cell is, which cells are another's than before, and the keys in them. */
-export function HashTable({ panel, look }: { readonly panel: TablePanel; readonly look: Look }): ReactNode {
+export function HashTable({ panel, look }: { readonly panel: TablePanel; readonly look: WorldView }): ReactNode {
   const text = useText();
   return (
     <figure aria-label={text('hash.cells', { size: panel.size, keys: panel.keys.length })}>
@@ -30,7 +30,7 @@ export function HashTable({ panel, look }: { readonly panel: TablePanel; readonl
   );
 }
 
-type CellsProps = { readonly panel: TablePanel; readonly look: Look };
+type CellsProps = { readonly panel: TablePanel; readonly look: WorldView };
 
 function ManyCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): ReactNode {
   const side = WIDTH / COLUMNS;
@@ -114,7 +114,7 @@ function NamedCell({
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  readonly look: Look;
+  readonly look: WorldView;
 }): ReactNode {
   const names = useContext(NamesContext);
   return (

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { PlacedKey } from '../../../../workers/core/model/presentation/panel.ts';
 
 /** How a server is told apart: by lightness among six (`hash.css`), and alone while it is pointed at. */
-export type Look = { readonly shade: (node: NodeId) => string; readonly lit: NodeId | null };
+export type WorldView = { readonly shade: (node: NodeId) => string; readonly lit: NodeId | null };
 
-export function shadeOf({ shade, lit }: Look, node: NodeId): string {
+export function shadeOf({ shade, lit }: WorldView, node: NodeId): string {
   return lit === null || lit === node ? shade(node) : 'shade-none';
 }
 
@@ -16,7 +16,7 @@ export function hasMoved({ node, was }: PlacedKey): boolean {
 
 type Props = {
   readonly placed: PlacedKey;
-  readonly look: Look;
+  readonly look: WorldView;
   readonly x: number;
   readonly y: number;
   readonly radius: number;

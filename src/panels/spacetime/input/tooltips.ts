@@ -97,12 +97,12 @@ function cover(wait: HTMLElement, { plan, chain }: View, start: number, end: num
   wait.style.transform = `translate(${x.toFixed(0)}px, ${y.toFixed(0)}px) translate(-50%, -50%)`;
 }
 
-/** What happened in an event, if the player has its reel at hand; otherwise when. */
+/** What happened in an event, if the player has its chunk at hand; otherwise when. */
 function sentence(session: Session, event: number): string {
-  const reel = session.player.reel();
-  const found = reel && eventOf(reel, event);
-  if (!reel || !found) return '';
-  const { key, args } = describe(found, sceneOf(session, reel, null)).sentence;
+  const chunk = session.player.chunk();
+  const found = chunk && eventOf(chunk, event);
+  if (!chunk || !found) return '';
+  const { key, args } = describe(found, sceneOf(session, chunk, null)).sentence;
   return `${translate(key, args, sessionNames(session))} · ${formatInstant(found.time)}`;
 }
 

@@ -35,7 +35,7 @@ export function arrowsInView(pieces: readonly Piece[], kind: AxisKind, span: Spa
 }
 
 /** The line of an arrow: its corners one after the other, along and across (px). */
-export type Line = {
+export type ArrowLine = {
   readonly points: readonly (readonly [along: number, across: number])[];
   /** From which corner to the next it is held by your hand; −1: it is not. */
   readonly held: number;
@@ -45,7 +45,7 @@ export type Line = {
 const BEFORE_CRACK = 6.5;
 
 /** @returns null where one of its ends has no lifeline. */
-export function lineOf(arrow: Arrow, kind: AxisKind, plan: Plan, cracks: readonly Crack[]): Line | null {
+export function lineOf(arrow: Arrow, kind: AxisKind, plan: Plan, cracks: readonly Crack[]): ArrowLine | null {
   const from = plan.laneOf.get(arrow.from);
   const to = plan.laneOf.get(arrow.to);
   if (from === undefined || to === undefined) return null;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import type { Reel } from '../../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../../workers/service/contract.ts';
 import { frameAt } from '../../../run/frames/frame.ts';
-import { drawsFrom, makeTape, reelOf } from '../../../run/testing/tapes.ts';
+import { drawsFrom, makeTape, chunkOf } from '../../../run/testing/tapes.ts';
 import type { Player, Session, SessionState } from '../../../run/state/types.ts';
 import { goToCause, goToEffect } from './causes.ts';
 
@@ -12,16 +12,16 @@ const causes = [null, 0, 0, null, 1, null, null, null, null, 0, null, null];
 const made = makeTape(4, causes.length, drawsFrom(5));
 const tape = { ...made, events: made.events.map((event, at) => ({ ...event, cause: causes[at]! })) };
 
-/** A session that stands on an event, and loads reels as they are asked for. */
+/** A session that stands on an event, and loads chunks as they are asked for. */
 function standingOn(event: number): { readonly session: Session; readonly here: () => number } {
   let here = event;
-  const reel = (): Reel => reelOf(tape, Math.floor(here / LENGTH) * LENGTH, LENGTH);
+  const chunk = (): EventChunk => chunkOf(tape, Math.floor(here / LENGTH) * LENGTH, LENGTH);
   const player: Partial<Player> = {
     get playhead() {
       return { event: here, time: tape.events[here]!.time };
     },
-    reel,
-    frame: () => frameAt(reel(), { event: here, time: tape.events[here]!.time }),
+    chunk,
+    frame: () => frameAt(chunk(), { event: here, time: tape.events[here]!.time }),
     pause: () => {},
     seekEvent: (to) => {
       here = to;
@@ -33,15 +33,15 @@ function standingOn(event: number): { readonly session: Session; readonly here: 
   const session: Partial<Session> = {
     player: player as Player,
     store: createStore(() => state as SessionState),
-    reelLength: LENGTH,
-    readReel: async (_branch, number) =>
-      number * LENGTH < tape.events.length ? reelOf(tape, number * LENGTH, LENGTH) : null,
+    chunkLength: LENGTH,
+    readChunk: async (_branch, number) =>
+      number * LENGTH < tape.events.length ? chunkOf(tape, number * LENGTH, LENGTH) : null,
   };
   return { session: session as Session, here: () => here };
 }
 
 describe('walking causes', () => {
-  test('goes from an event to what caused it, over the edge of a reel', () => {
+  test('goes from an event to what caused it, over the edge of a chunk', () => {
     const { session, here } = standingOn(4);
     goToCause(session);
     expect(here()).toBe(1);
@@ -51,7 +51,7 @@ describe('walking causes', () => {
     expect(here()).toBe(0);
   });
 
-  test('goes to the first effect, however far ahead its reel is', async () => {
+  test('goes to the first effect, however far ahead its chunk is', async () => {
     const first = standingOn(0);
     await goToEffect(first.session);
     expect(first.here()).toBe(1);

@@ -46,7 +46,7 @@ const trails = new WeakMap<
 export function goToCause(session: Session): void {
   const { player } = session;
   const current = player.frame()?.current;
-  const branch = player.reel()?.branch;
+  const branch = player.chunk()?.branch;
   if (!current || current.cause === null || branch === undefined) return;
   const trail = trailOf(session, branch, current.event);
   trails.set(session, { branch, events: [...trail, current.event], end: current.cause });
@@ -58,7 +58,7 @@ export function goToCause(session: Session): void {
 export async function goToEffect(session: Session): Promise<void> {
   const { player } = session;
   const { event } = player.playhead;
-  const branch = player.reel()?.branch;
+  const branch = player.chunk()?.branch;
   if (branch === undefined || event < 0) return;
   player.pause();
   const trail = trailOf(session, branch, event);
@@ -77,7 +77,7 @@ function trailOf(session: Session, branch: BranchId, event: number): readonly nu
 }
 
 async function firstEffect(session: Session, branch: BranchId, event: number): Promise<number | null> {
-  const number = Math.floor(event / session.reelLength);
+  const number = Math.floor(event / session.chunkLength);
   for (let ahead = 0; ahead < LOOK_AHEAD; ahead++) {
     const piece = await piecesOf(session).load(branch, number + ahead);
     if (!piece) return null;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { BranchInfo } from '../../../../workers/service/contract.ts';
-import { drawsFrom, makeTape, reelOf } from '../../../run/testing/tapes.ts';
+import { drawsFrom, makeTape, chunkOf } from '../../../run/testing/tapes.ts';
 import type { AxisKind, Span } from '../../timeline/axis.ts';
 import { chainOf, stretchOfChain } from './chain.ts';
 import { pieceOf, type Piece } from './piece.ts';
@@ -8,7 +8,7 @@ import { ownerOf } from './pieces.ts';
 
 const LENGTH = 40;
 const tape = makeTape(5, 400, drawsFrom(3));
-const all = Array.from({ length: 10 }, (_, number) => pieceOf(reelOf(tape, number * LENGTH, LENGTH), LENGTH));
+const all = Array.from({ length: 10 }, (_, number) => pieceOf(chunkOf(tape, number * LENGTH, LENGTH), LENGTH));
 
 /** Loads what is wanted until nothing is. @returns the numbers in the order in which they were asked for. */
 function loadAll(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { drawsFrom, makeTape, reelOf } from '../../../run/testing/tapes.ts';
+import { drawsFrom, makeTape, chunkOf } from '../../../run/testing/tapes.ts';
 import { arrowsInView, endOf, startOf } from './arrows.ts';
 import { causeIn, effectsAmong } from './causes.ts';
 import { pieceOf, type Arrow, type Piece } from './piece.ts';
@@ -7,12 +7,12 @@ import { pieceOf, type Arrow, type Piece } from './piece.ts';
 const tape = makeTape(6, 600, drawsFrom(11));
 const piecesOf = (length: number): Piece[] =>
   Array.from({ length: Math.ceil(tape.events.length / length) }, (_, number) =>
-    pieceOf(reelOf(tape, number * length, length), length),
+    pieceOf(chunkOf(tape, number * length, length), length),
   );
 const whole = piecesOf(600)[0]!;
 
 describe('pieces of a tape', () => {
-  test('hold every hop once, wherever the tape is cut into reels', () => {
+  test('hold every hop once, wherever the tape is cut into chunks', () => {
     const key = (arrow: Arrow): string => `${arrow.packet} ${arrow.sent} ${arrow.ended} ${arrow.lost} ${arrow.reached}`;
     const cut = piecesOf(37);
     expect(cut.length).toBeGreaterThan(10);
@@ -64,7 +64,7 @@ describe('pieces of a tape', () => {
 test('an event knows its cause and its effects, in whatever piece they lie', () => {
   const causes = [null, 0, 0, 1, 0, 3];
   const events = tape.events.slice(0, 6).map((event, at) => ({ ...event, cause: causes[at]! }));
-  const pieces = [0, 3].map((first) => pieceOf(reelOf({ ...tape, events }, first, 3), 3));
+  const pieces = [0, 3].map((first) => pieceOf(chunkOf({ ...tape, events }, first, 3), 3));
   expect(effectsAmong(pieces, 0)).toEqual([1, 2, 4]);
   expect(effectsAmong(pieces, 2)).toEqual([]);
   expect(causeIn(pieces, 5)).toBe(3);

@@ -1,8 +1,8 @@
 /**
- * What the diagram keeps of one reel: a few numbers an event and an arrow, and nothing of messages or states, so that a
- * run of a hundred thousand packets is held in a few megabytes.
+ * What the diagram keeps of one chunk: a few numbers an event and an arrow, and nothing of messages or states, so that
+ * a run of a hundred thousand packets is held in a few megabytes.
  */
-import type { PacketInFlight, Reel } from '../../../../workers/service/contract.ts';
+import type { PacketInFlight, EventChunk } from '../../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../../workers/core/model/intervention.ts';
 import {
@@ -82,7 +82,7 @@ export type Stop = {
 };
 
 export type Piece = {
-  /** Reels are numbered from 0; this one holds the events from `first` on. */
+  /** Chunks are numbered from 0; this one holds the events from `first` on. */
   readonly number: number;
   readonly first: number;
   readonly count: number;
@@ -124,7 +124,7 @@ function sameLife(a: Life, b: Life): boolean {
   return a.up === b.up && a.role === b.role && a.process === b.process && a.term === b.term;
 }
 
-/** Follows nodes and links through a reel, and writes down what a lifeline or a crack shows. */
+/** Follows nodes and links through a chunk, and writes down what a lifeline or a crack shows. */
 class LifeRecorder {
   readonly lives = new Map<NodeId, Life>();
   readonly lifeChanges: LifeChange[] = [];
@@ -133,7 +133,7 @@ class LifeRecorder {
   private readonly now = new Map<NodeId, { up: boolean; processes: readonly Shown[]; life: Life }>();
   private readonly ends = new Map<LinkId, readonly [NodeId, NodeId]>();
 
-  constructor({ opening }: Reel) {
+  constructor({ opening }: EventChunk) {
     for (const { spec, up, processes } of opening.nodes) {
       const life = lifeOf(up, processes);
       this.lives.set(spec.id, life);
@@ -198,7 +198,7 @@ class LifeRecorder {
   }
 }
 
-/** Follows packets from hop to hop through a reel. */
+/** Follows packets from hop to hop through a chunk. */
 class ArrowRecorder {
   readonly arrows: Arrow[] = [];
   readonly stops: Stop[] = [];
@@ -290,11 +290,11 @@ function hop(
   };
 }
 
-/** @param length Events of a whole reel: a shorter one is the last. */
-export function pieceOf(reel: Reel, length: number): Piece {
-  const { opening, events } = reel;
+/** @param length Events of a whole chunk: a shorter one is the last. */
+export function pieceOf(chunk: EventChunk, length: number): Piece {
+  const { opening, events } = chunk;
   const first = opening.event + 1;
-  const lives = new LifeRecorder(reel);
+  const lives = new LifeRecorder(chunk);
   const arrows = new ArrowRecorder();
   for (const packet of opening.flights) arrows.depart(packet);
   const actions: Action[] = [];
@@ -316,8 +316,8 @@ export function pieceOf(reel: Reel, length: number): Piece {
     first,
     count: events.length,
     from: first === 0 ? 0 : (events[0]?.time ?? opening.time),
-    until: reel.nextTime ?? Infinity,
-    ended: reel.nextTime === null || events.length < length,
+    until: chunk.nextTime ?? Infinity,
+    ended: chunk.nextTime === null || events.length < length,
     times: Float64Array.from(events, ({ time }) => time),
     nodes: events.map(({ node }) => node),
     causes: Int32Array.from(events, ({ cause }) => cause ?? -1),

@@ -40,7 +40,7 @@ class Pieces {
   private readonly pieces = new Map<string, Piece>();
   /** For each branch, the first number that is known not to exist. */
   private readonly ends = new Map<BranchId, number>();
-  /** The worker reads one reel for this at a time. */
+  /** The worker reads one chunk for this at a time. */
   private reading: Promise<unknown> = Promise.resolve();
   private asked = false;
 
@@ -79,14 +79,14 @@ class Pieces {
     for (const changed of this.listeners) changed();
   }
 
-  /** A piece if it is there: what the player has a reel of is. */
+  /** A piece if it is there: what the player has a chunk of is. */
   at(branch: BranchId, number: number): Piece | undefined {
     const key = this.key(branch, number);
-    const reel = this.session.player.reel();
-    const { reelLength } = this.session;
+    const chunk = this.session.player.chunk();
+    const { chunkLength } = this.session;
     const before = this.pieces.get(key);
-    if (before || reel?.branch !== branch || reel.opening.event + 1 !== number * reelLength) return before;
-    return this.keep(key, pieceOf(reel, reelLength));
+    if (before || chunk?.branch !== branch || chunk.opening.event + 1 !== number * chunkLength) return before;
+    return this.keep(key, pieceOf(chunk, chunkLength));
   }
 
   /** A piece, from the worker if need be; null beyond the end. */
@@ -102,14 +102,14 @@ class Pieces {
   private async read(branch: BranchId, number: number): Promise<Piece | null> {
     const there = this.at(branch, number);
     if (there) return there;
-    const reel = await this.session.readReel(branch, number);
-    if (reel) return this.keep(this.key(branch, number), pieceOf(reel, this.session.reelLength));
+    const chunk = await this.session.readChunk(branch, number);
+    if (chunk) return this.keep(this.key(branch, number), pieceOf(chunk, this.session.chunkLength));
     this.ends.set(branch, Math.min(number, this.ends.get(branch) ?? Infinity));
     return null;
   }
 
   private key(branch: BranchId, number: number): string {
-    return `${ownerOf(this.session.store.getState().branches, branch, (number + 1) * this.session.reelLength)} ${number}`;
+    return `${ownerOf(this.session.store.getState().branches, branch, (number + 1) * this.session.chunkLength)} ${number}`;
   }
 
   private keep(key: string, piece: Piece): Piece {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { Reel } from '../../../../workers/service/contract.ts';
+import type { EventChunk } from '../../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../../workers/core/model/event.ts';
 import { defaultDirection } from '../../../../workers/core/model/topology.ts';
 import type { View } from '../../../../workers/core/model/presentation/view.ts';
 import { pieceOf } from './piece.ts';
-import { storyOf, type Story } from './story.ts';
+import { storyOf, type ClusterHistory } from './story.ts';
 import { bandsOf, reignLabels } from './term-bar.ts';
 
 const nodes = ['a', 'b', 'c'];
@@ -23,7 +23,7 @@ type Happening = {
 };
 
 /** Three nodes in a triangle, all followers of term 1. */
-function story(happenings: readonly Happening[]): Story {
+function story(happenings: readonly Happening[]): ClusterHistory {
   const events = happenings.map(({ time, node = null, view: shown, effects = [] }, event): TapeEvent => ({
     event,
     time,
@@ -34,7 +34,7 @@ function story(happenings: readonly Happening[]): Story {
     effects,
     ...(shown ? { view: shown } : {}),
   }));
-  const reel: Reel = {
+  const chunk: EventChunk = {
     run: 'run',
     branch: 0,
     opening: {
@@ -57,7 +57,7 @@ function story(happenings: readonly Happening[]): Story {
     watch: null,
     nextTime: null,
   };
-  return storyOf([pieceOf(reel, 100)], 'time', nodes);
+  return storyOf([pieceOf(chunk, 100)], 'time', nodes);
 }
 
 const cut = (...names: readonly string[]): Effect[] =>

@@ -23,7 +23,7 @@ export type Reign = { readonly node: NodeId; readonly term: number; readonly sta
 /** A node took on a role. */
 export type RoleStart = { readonly node: NodeId; readonly event: number; readonly at: number; readonly life: Life };
 
-export type Story = {
+export type ClusterHistory = {
   readonly lives: ReadonlyMap<NodeId, readonly LifeSpan[]>;
   readonly cracks: readonly Crack[];
   readonly terms: readonly TermSpan[];
@@ -36,7 +36,7 @@ function placeOn(kind: AxisKind): (change: { readonly event: number; readonly ti
   return kind === 'time' ? ({ time }) => time : ({ event }) => event;
 }
 
-export function storyOf(pieces: readonly Piece[], kind: AxisKind, lanes: readonly NodeId[]): Story {
+export function storyOf(pieces: readonly Piece[], kind: AxisKind, lanes: readonly NodeId[]): ClusterHistory {
   const changes = pieces.flatMap((piece) => piece.lifeChanges);
   const place = placeOn(kind);
   const lives = livesOf(pieces[0], changes, place);
@@ -120,7 +120,7 @@ function termsOf(
   first: Piece | undefined,
   changes: readonly LifeChange[],
   place: Place,
-): Pick<Story, 'terms' | 'reigns'> {
+): Pick<ClusterHistory, 'terms' | 'reigns'> {
   const terms: { start: number; end: number; shares: TermSpan['shares'] }[] = [];
   const reigns: { node: NodeId; term: number; start: number; end: number }[] = [];
   const ruling = new Map<NodeId, { node: NodeId; term: number; start: number; end: number }>();

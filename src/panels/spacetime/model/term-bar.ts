@@ -4,9 +4,12 @@ import { toPlace } from './plan.ts';
 import type { Reign, TermSpan } from './story.ts';
 
 /** A term's part of the bar: the newest on top (px across). */
-export type Band = { readonly term: number; readonly top: number; readonly bottom: number };
+export type TermBand = { readonly term: number; readonly top: number; readonly bottom: number };
 
-export function bandsOf({ shares }: TermSpan, bar: { readonly start: number; readonly end: number }): readonly Band[] {
+export function bandsOf(
+  { shares }: TermSpan,
+  bar: { readonly start: number; readonly end: number },
+): readonly TermBand[] {
   const all = shares.reduce((sum, { count }) => sum + count, 0);
   let top = bar.start;
   return shares.toReversed().map(({ term, count }) => {

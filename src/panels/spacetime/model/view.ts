@@ -2,7 +2,7 @@
  * Everything that the diagram shows at a playhead, from the tape and the stretch in view: what did not change is the
  * same object.
  */
-import type { BranchInfo, Reel } from '../../../../workers/service/contract.ts';
+import type { BranchInfo, EventChunk } from '../../../../workers/service/contract.ts';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { findBranch } from '../../../run/state/branches.ts';
 import type { Frame, Session } from '../../../run/state/types.ts';
@@ -15,7 +15,7 @@ import { orderLanes, type LaneOrder } from './lanes.ts';
 import type { Arrow } from './piece.ts';
 import { piecesOf } from './pieces.ts';
 import { planOf, type Plan } from './plan.ts';
-import { storyOf, type Story } from './story.ts';
+import { storyOf, type ClusterHistory } from './story.ts';
 
 export type Shape = {
   readonly vertical: boolean;
@@ -28,7 +28,7 @@ export type View = {
   readonly kind: AxisKind;
   readonly plan: Plan;
   readonly chain: Chain;
-  readonly story: Story;
+  readonly story: ClusterHistory;
   readonly arrows: readonly Arrow[];
   /** Changes when anything that is drawn on paper does: not with the playhead. */
   readonly paper: number;
@@ -71,7 +71,7 @@ export class Viewer {
     readonly seen: Inputs;
     readonly value: LaneOrder;
   } | null = null;
-  private readonly story = remembered<Story>();
+  private readonly story = remembered<ClusterHistory>();
   private readonly plan = remembered<Plan>();
   private readonly arrows = remembered<readonly Arrow[]>();
 
@@ -125,14 +125,14 @@ export class Viewer {
   }
 
   at(frame: Frame, shape: Shape): View | null {
-    const reel = this.session.player.reel();
-    if (!reel) return null;
+    const chunk = this.session.player.chunk();
+    if (!chunk) return null;
     const { kind, session } = this;
     this.room = Math.max(100, shape.vertical ? shape.height : shape.width - shape.gutter);
     const span = this.span();
-    const chain = piecesOf(session).chain(reel.branch, span, kind, this.anchor(span, frame));
-    const branch = findBranch(session.store.getState().branches, reel.branch);
-    const order = this.orderOf(frame, reel, branch);
+    const chain = piecesOf(session).chain(chunk.branch, span, kind, this.anchor(span, frame));
+    const branch = findBranch(session.store.getState().branches, chunk.branch);
+    const order = this.orderOf(frame, chunk, branch);
     const story = this.story([kind, order, ...chain.pieces], () => storyOf(chain.pieces, kind, order.nodes));
     const terms = story.terms.length > 0;
     const { vertical, width, height, gutter } = shape;
@@ -149,8 +149,8 @@ export class Viewer {
   }
 
   /** The order of the lifelines: the same object as long as the branch and the network are. */
-  private orderOf(frame: Frame, reel: Reel, branch: BranchInfo | undefined): LaneOrder {
-    const seen: Inputs = [frame.topology, reel, branch];
+  private orderOf(frame: Frame, chunk: EventChunk, branch: BranchInfo | undefined): LaneOrder {
+    const seen: Inputs = [frame.topology, chunk, branch];
     if (this.order && same(this.order.seen, seen)) return this.order.value;
     const network = [...frame.nodes, ...frame.links].map(({ spec }) => spec.id).join(' ');
     const before = this.order?.network === network && this.order.branch === branch ? this.order.value : null;
@@ -170,15 +170,15 @@ export class Viewer {
    * A piece near the window: the one under the playhead where that is in view, otherwise by what is known of the tape.
    */
   private anchor(span: Span, { playhead }: Frame): number {
-    const { reelLength, store } = this.session;
+    const { chunkLength, store } = this.session;
     const value = valueOf(this.kind, playhead);
     const middle = (span.start + span.end) / 2;
     const { index } = store.getState();
     if (!index || (value >= span.start && value <= span.end)) {
-      return Math.floor(Math.max(0, playhead.event) / reelLength);
+      return Math.floor(Math.max(0, playhead.event) / chunkLength);
     }
-    if (this.kind === 'events') return Math.floor(middle / reelLength);
+    if (this.kind === 'events') return Math.floor(middle / chunkLength);
     const bucket = Math.min(index.eventsBefore.length - 1, Math.floor(middle / index.bucket));
-    return Math.floor(Math.max(0, Math.min(index.events - 1, index.eventsBefore[bucket] ?? 0)) / reelLength);
+    return Math.floor(Math.max(0, Math.min(index.events - 1, index.eventsBefore[bucket] ?? 0)) / chunkLength);
   }
 }

@@ -24,7 +24,7 @@ import type { View } from '../model/view.ts';
 /** Strength of what has not happened yet, and of what is unrelated to what somebody looks at. */
 export type Strengths = { readonly future: number; readonly dim: number };
 
-export type Picture = {
+export type DiagramFrame = {
   readonly view: View;
   /** Where the playhead is on the axis. */
   readonly now: number;
@@ -47,7 +47,7 @@ export type Picture = {
   readonly pulled: { readonly arrow: Arrow; readonly place: Place; readonly action: unknown } | null;
 };
 
-export class Painter {
+export class DiagramPainter {
   private readonly canvas: HTMLCanvasElement;
   private readonly ground = document.createElement('canvas');
   private readonly ink = document.createElement('canvas');
@@ -67,7 +67,7 @@ export class Painter {
     this.painted = [];
   }
 
-  paint(picture: Picture): void {
+  paint(picture: DiagramFrame): void {
     const { view, colours, strengths, lit } = picture;
     const pen = this.penOn(this.canvas, picture);
     if (!pen) return;
@@ -96,7 +96,7 @@ export class Painter {
     this.clip(pen, () => paintSteps(pen, picture.steps, view, colours));
   }
 
-  private penOn(canvas: HTMLCanvasElement, { view, font }: Picture): Pen | null {
+  private penOn(canvas: HTMLCanvasElement, { view, font }: DiagramFrame): Pen | null {
     // In plain memory, as the packets on the stage: a graphics card emulated in software would take a hundred times as
     // long.
     const context = canvas.getContext('2d', { willReadFrequently: true });
@@ -104,7 +104,11 @@ export class Painter {
   }
 
   /** Paints the past in full and the future as a ghost. */
-  private inTime({ context, plan, ratio }: Pen, { now, strengths }: Picture, paint: (alpha: number) => void): void {
+  private inTime(
+    { context, plan, ratio }: Pen,
+    { now, strengths }: DiagramFrame,
+    paint: (alpha: number) => void,
+  ): void {
     const place = Math.min(plan.edge, Math.max(0, toPlace(plan, now)));
     const [width, height] = [plan.width * ratio, plan.height * ratio];
     for (const future of [false, true]) {
@@ -131,7 +135,7 @@ export class Painter {
     context.restore();
   }
 
-  private paintLit(pen: Pen, { view, colours }: Picture, { arrows, events }: Lit, alpha: number): void {
+  private paintLit(pen: Pen, { view, colours }: DiagramFrame, { arrows, events }: Lit, alpha: number): void {
     turn(pen);
     const { context, plan } = pen;
     this.clipToLanes(pen);
@@ -144,7 +148,7 @@ export class Painter {
   }
 
   /** Paints what does not move with the playhead, if any of it has changed. */
-  private paintPaper(picture: Picture): void {
+  private paintPaper(picture: DiagramFrame): void {
     const { view, colours, followed, matching, hidden, selected, strengths, font } = picture;
     const inputs = [view.paper, colours, followed, matching, hidden, selected, strengths, font];
     if (inputs.every((input, at) => input === this.painted[at])) return;
@@ -160,7 +164,7 @@ export class Painter {
     this.paintInk(ink, picture);
   }
 
-  private paintInk(pen: Pen, { view, colours, followed, matching, hidden, selected, strengths }: Picture): void {
+  private paintInk(pen: Pen, { view, colours, followed, matching, hidden, selected, strengths }: DiagramFrame): void {
     const { context, plan } = pen;
     const { kind, story } = view;
     const arrows =

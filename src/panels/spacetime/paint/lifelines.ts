@@ -5,7 +5,7 @@ import type { SpacetimeColours } from './colours.ts';
 import { fitted, write, type Pen } from './pen.ts';
 import type { Life } from '../model/piece.ts';
 import { toPlace } from '../model/plan.ts';
-import type { RoleStart, Story } from '../model/story.ts';
+import type { RoleStart, ClusterHistory } from '../model/story.ts';
 import { bandsOf, reignLabels } from '../model/term-bar.ts';
 
 type Stroke = { readonly colour: string; readonly width: number; readonly dash: readonly number[] };
@@ -18,7 +18,7 @@ function strokeOf({ up, role, process }: Life, colours: SpacetimeColours): Strok
   return { colour: colours[look.hue], width: 4.5, dash: look.look === 'dashed' ? [5, 3] : [] };
 }
 
-export function paintLives({ context, plan }: Pen, { lives }: Story, colours: SpacetimeColours): void {
+export function paintLives({ context, plan }: Pen, { lives }: ClusterHistory, colours: SpacetimeColours): void {
   const { along, edge } = plan;
   plan.order.nodes.forEach((node, lane) => {
     const across = plan.places[lane]!;
@@ -89,7 +89,7 @@ export function paintCircle(
 /** The bar of terms: how many nodes are in which, the newest on top, and who leads. */
 export function paintTerms(
   pen: Pen,
-  { terms, reigns }: Story,
+  { terms, reigns }: ClusterHistory,
   colours: SpacetimeColours,
   nameOf: (node: string) => string,
 ): void {

@@ -9,14 +9,14 @@ import { TICKS_APART } from './background.ts';
 import { turn, write, type Pen } from './pen.ts';
 import type { Arrow, Action, Piece } from '../model/piece.ts';
 import { gapPlace, toPlace, type Plan } from '../model/plan.ts';
-import type { Story } from '../model/story.ts';
+import type { ClusterHistory } from '../model/story.ts';
 import { ticksOf, writtenAt } from '../model/ticks.ts';
 import type { View } from '../model/view.ts';
 
 /** From each action a dotted line leads to what it was done to. */
 export function paintActions(
   { context, plan }: Pen,
-  { actions, cracks }: Story,
+  { actions, cracks }: ClusterHistory,
   kind: AxisKind,
   colours: SpacetimeColours,
 ): void {
@@ -48,7 +48,7 @@ export function paintActions(
 /**
  * Where across something was done: at the crack that it opened or closed, at its node, or between the ends of its link.
  */
-function targetOf(action: Action, along: number, plan: Plan, cracks: Story['cracks']): number | null {
+function targetOf(action: Action, along: number, plan: Plan, cracks: ClusterHistory['cracks']): number | null {
   const crack = cracks.find(
     ({ start, end }) => Math.abs(toPlace(plan, start) - along) < 0.5 || Math.abs(toPlace(plan, end) - along) < 0.5,
   );

@@ -1,10 +1,10 @@
 /** The canvas of the diagram, with the colours and the font that the page has now. */
 import { watchTokens } from '../../../base/ui/tokens.ts';
-import { Painter, type Picture, type Strengths } from './canvas.ts';
+import { DiagramPainter, type DiagramFrame, type Strengths } from './canvas.ts';
 import { spacetimeTokens } from './colours.ts';
 
 export type Surface = {
-  paint(picture: Omit<Picture, 'colours' | 'strengths' | 'font'>): void;
+  paint(picture: Omit<DiagramFrame, 'colours' | 'strengths' | 'font'>): void;
   resize(width: number, height: number): void;
   /** Another language has another font. */
   readFont(): void;
@@ -16,7 +16,7 @@ export function mountSurface(root: HTMLElement, redraw: () => void): Surface {
   const canvas = document.createElement('canvas');
   canvas.ariaHidden = 'true';
   root.append(canvas);
-  const painter = new Painter(canvas);
+  const painter = new DiagramPainter(canvas);
   const colours = watchTokens(root, spacetimeTokens, () => {
     strengths = readStrengths(root);
     redraw();

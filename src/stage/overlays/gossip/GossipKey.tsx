@@ -3,7 +3,7 @@ import { useText } from '../../../base/i18n/text.ts';
 import './gossip.css';
 
 /** What arrows between nodes and rings around them mean. */
-export function HearsayKey(): ReactNode {
+export function GossipKey(): ReactNode {
   const text = useText();
   return (
     <>

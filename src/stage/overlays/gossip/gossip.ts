@@ -4,7 +4,7 @@
  */
 import { select } from 'd3';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
-import type { Hearsay } from '../../../../workers/core/model/presentation/view.ts';
+import type { GossipState } from '../../../../workers/core/model/presentation/view.ts';
 import { rimPoint } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { Scene } from '../../scene/scene.ts';
@@ -26,7 +26,7 @@ type Ring = {
   readonly part: number;
 };
 
-type Holder = { readonly node: NodeId; readonly hearsay: Hearsay };
+type Holder = { readonly node: NodeId; readonly hearsay: GossipState };
 
 /** How many parts of a hundred of the others say this of a node. */
 export function partsOf(holders: readonly Holder[], look: 'doubted' | 'gone'): ReadonlyMap<NodeId, number> {
@@ -65,7 +65,7 @@ function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
 }
 
 /** Draws it over the links. */
-export function mountHearsay(svg: SVGSVGElement): DrawnLayer {
+export function mountGossip(svg: SVGSVGElement): DrawnLayer {
   const group = select(svg).append('g').attr('class', 'hearsay').attr('aria-hidden', 'true');
   const arrows = group.append('g');
   const rings = group.append('g');

@@ -52,7 +52,7 @@ export type NodeKind = {
  * How a role looks: a filled disc, a dashed ring, or an open disc; it wears the hue of what it says. Its lifeline
  * follows.
  */
-export type RoleLook = {
+export type RoleAppearance = {
   readonly look: 'solid' | 'dashed' | 'open';
   readonly hue: MessageGlyph['hue'];
   /** Who has it leads the others, as long as a majority of the voters can be reached. */
@@ -83,7 +83,7 @@ export type Challenge = { readonly id: string } & (
  * What the page shows of a protocol by itself, as data and pure selectors: the looks and the weights. `view.ts` of a
  * protocol exports it.
  */
-export interface ProtocolLooks<Message> {
+export interface ProtocolAppearance<Message> {
   /** How its name is written in every language, where a capital letter is not all: `ZooKeeper`, `TCP`. */
   readonly spelling?: string;
   /** What a scenario that runs it is said to be about; without it, what its family is called. */
@@ -109,10 +109,10 @@ export interface ProtocolLooks<Message> {
   /** What a message is called where that is not its kind; the same in every language. */
   called?(message: Message): string;
   /** The versions that a message carries, if it is one that spreads something. */
-  carries(message: Message): readonly Version[];
+  versionsIn(message: Message): readonly Version[];
   /** What is drawn on the glyph of this message, where a protocol's messages of one kind differ. */
   marks?(message: Message): MessageMarks;
-  readonly roles?: { readonly [role: string]: RoleLook };
+  readonly roles?: { readonly [role: string]: RoleAppearance };
   /** Of a protocol that carries others: the message that this one has in it. */
   holds?(message: Message): { readonly process: string; readonly message: Json } | undefined;
   /** Where its messages are carried, they are seen in the place of what carries them. */
@@ -172,12 +172,12 @@ export type NoteKind = {
 };
 
 /** With what is made of a state where the simulation runs: the page gets the results and does not carry the code. */
-export interface ProtocolView<State, Message> extends ProtocolLooks<Message> {
+export interface ProtocolView<State, Message> extends ProtocolAppearance<Message> {
   project(state: State): View;
   /** Name of the timer whose running out is shown around the node, if any. */
   ring?(state: State): string | null;
   panels(state: State): readonly Panel[];
 }
 
-export type AnyProtocolLooks = ProtocolLooks<Json>;
+export type AnyProtocolAppearance = ProtocolAppearance<Json>;
 export type AnyProtocolView = ProtocolView<Json, Json>;

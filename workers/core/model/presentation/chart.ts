@@ -1,5 +1,5 @@
 import type { TapeEvent } from '../event.ts';
-import type { Look } from '../invariant.ts';
+import type { WorldView } from '../invariant.ts';
 import type { Json } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
 import type { Nanoseconds } from '../time.ts';
@@ -114,7 +114,7 @@ export type LogCell = { readonly index: number; readonly term: number; readonly 
  * A packet between two rows: it is transmitted from `leaves` for `transmission`, and its last bit ends at `ends`,
  * having come `part` of the way (1: it arrived).
  */
-export type Band = {
+export type LadderPacket = {
   readonly down: boolean;
   readonly isAnswer: boolean;
   readonly text: string;
@@ -152,7 +152,7 @@ export type ActivityRow = {
     readonly room: number;
   } | null;
   /** What went between this row and the next. */
-  readonly ladder?: readonly Band[];
+  readonly ladder?: readonly LadderPacket[];
   /** How it does, in a few words; the first counts most. */
   readonly says: readonly TextRef[];
 };
@@ -293,5 +293,5 @@ export interface ChartFold {
   readonly initial: Json;
   step(value: Json, event: TapeEvent): Json;
   /** @param time that of the event under the playhead */
-  read(value: Json, time: Nanoseconds, look: Look): ChartReading;
+  read(value: Json, time: Nanoseconds, worldView: WorldView): ChartReading;
 }

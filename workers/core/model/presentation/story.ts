@@ -37,7 +37,7 @@ export type Fact =
  * What a hand does. Where a run may have gone several ways, it says whom it means: who has a role, the next message of
  * a name.
  */
-export type Action =
+export type StoryAction =
   | Intervention
   | { readonly kind: 'crash-role'; readonly role: string }
   | { readonly kind: 'drop-message'; readonly message: string };
@@ -46,7 +46,7 @@ export type Action =
 export type Task = {
   readonly until: readonly Fact[];
   /** One way to do it, for whoever wants to be shown. */
-  readonly actions: readonly Action[];
+  readonly actions: readonly StoryAction[];
 };
 
 /** A moment of a run: the next one at which all of this is so. */

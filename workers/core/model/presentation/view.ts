@@ -24,7 +24,7 @@ export type View = {
   /** A log, drawn as a strip of its newest entries. */
   readonly strip?: Strip;
   /** Those who wait at it, drawn as slots before it. */
-  readonly line?: Line;
+  readonly line?: RequestQueue;
   /**
    * Where it keeps messages: queues, partitions, sessions, or the places of a worker. Drawn as rows of cells, in the
    * node or beside it.
@@ -64,14 +64,14 @@ export type View = {
   /** It has more than `knows` lists, however short that is: of hundreds of versions only the newest are told. */
   readonly knowsMore?: true;
   /** What it has from others, and what it makes of them. */
-  readonly hearsay?: Hearsay;
+  readonly hearsay?: GossipState;
 };
 
 /**
  * Who told a node the newest thing that it knows, and whom it takes for doubtful or gone: drawn as arrows, and around
  * those whom it concerns.
  */
-export type Hearsay = {
+export type GossipState = {
   readonly from: NodeId | null;
   readonly doubted: readonly NodeId[];
   readonly gone: readonly NodeId[];
@@ -93,7 +93,7 @@ export type Strip = { readonly length: number; readonly committed: number; reado
  * A line of requests at a server, and its workers. All times are in the node's own time (`ownTime` in clock.ts).
  * A slot is the darker the longer it has waited: what is drawn follows from the time under the playhead.
  */
-export type Line = {
+export type RequestQueue = {
   /** When those who wait came, the next one to be served first; at most 64. */
   readonly waiting: readonly Nanoseconds[];
   /** How many wait, however many are listed. */

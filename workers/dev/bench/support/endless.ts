@@ -45,7 +45,7 @@ export function rowsOfMany(
   const tape = Tape.start({ scenario, seed: scenario.seed, registry, interventions: [] }, store);
   let first = 0;
   return Array.from({ length: STEPS }, (_item, step): readonly Cell[] => {
-    const bare = bareLoop(tape.head.world.agenda.size);
+    const bare = bareLoop(tape.head.world.eventQueue.size);
     const spent = { ours: 0, bare: 0 };
     const handled = (): number => tape.head.folds.metricValues(tape.head.world)[metric] ?? 0;
     while (handled() < ((step + 1) * messages) / STEPS && tape.nextTime !== null) {

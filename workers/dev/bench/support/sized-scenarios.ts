@@ -1,5 +1,5 @@
 /** For each protocol, a scenario in which any number of nodes run it. */
-import { put } from '../../../io/scenarios/placement.ts';
+import { place } from '../../../io/scenarios/placement.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { ProtocolEntry } from '../../../core/model/protocol.ts';
@@ -15,7 +15,7 @@ import { preferentialAttachment, type RandomGraph } from './graphs.ts';
 /** `routed`: all nodes talk to each other, through a router. */
 type Example = { readonly id: string; readonly copied: NodeId; readonly routed?: true; readonly transport?: string };
 
-/** Of the protocols that cannot be put onto any network: a built-in scenario, and the node that is copied in it. */
+/** Of the protocols that cannot be place onto any network: a built-in scenario, and the node that is copied in it. */
 const examples: { readonly [protocol: string]: Example } = {
   kv: { id: 'raft-snapshot', copied: 'C1' },
   tcp: { id: 'broker-sensors', copied: 's2' },
@@ -73,7 +73,7 @@ function onGraph(what: string, { size, edges }: RandomGraph): Scenario {
   const nodes = nodesOf(Array.from({ length: size }, (_item, at) => `n${at}`));
   const links = edges.map(([a, b]) => link(`n${a}`, `n${b}`, { latency: MILLISECOND }));
   const sheet = sheetOf('sized', { en: '', zh: '' }, { nodes, links }, { what });
-  return put(sheet, sheet, registry);
+  return place(sheet, sheet, registry);
 }
 
 /** The example without its faults, with copies of one node: every list that names the node names the copies too. */

@@ -3,10 +3,10 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import { withPoint, type Curve } from '../../../protocols/shared/curves.ts';
 import { weather, weatherSettings, type Reading, type State } from './protocol.ts';
 import { family } from './scenarios.ts';
-import { weatherLooks } from './view.ts';
+import { weatherAppearance } from './view.ts';
 
 const view: ProtocolView<State, Reading> = {
-  ...weatherLooks,
+  ...weatherAppearance,
   project: ({ measures, degrees }) => ({
     glyph: measures ? 'thermometer' : 'display',
     badge: `${degrees} °C`,

@@ -1,15 +1,15 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Reading } from './protocol.ts';
 
 /** Thermometers stand on the left, the display on the right. */
-export const weatherLooks: ProtocolLooks<Reading> = {
+export const weatherAppearance: ProtocolAppearance<Reading> = {
   title: { en: 'Thermometers', zh: '温度计' },
   nodes: {
     display: { name: 'weather.node.display', outline: 'diamond', column: 1, setting: 'display' },
     thermometer: { name: 'weather.node.thermometer', outline: 'circle', column: 0 },
   },
   glyphs: { Reading: { shape: 'circle', hue: 'orange' } },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'weather.measure': { weight: 50, slots: ['node', 'degrees', 'was'] },
     'weather.show': { weight: 60, slots: ['node', 'from', 'degrees'] },

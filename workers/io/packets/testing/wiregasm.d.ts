@@ -5,13 +5,13 @@ declare module '@goodtools/wiregasm/dist/wiregasm.js' {
    * A line of what Wireshark says of a packet: `filter` begins with the name of a field, which stands in the data
    * source with this number.
    */
-  export type Line = {
+  export type TreeItem = {
     readonly label: string;
     readonly filter: string;
     readonly start: number;
     readonly length: number;
     readonly data_source_idx: number;
-    readonly tree: Vector<Line>;
+    readonly tree: Vector<TreeItem>;
   };
   type Session = {
     load(): { readonly code: number };
@@ -20,7 +20,7 @@ declare module '@goodtools/wiregasm/dist/wiregasm.js' {
       skip: number,
       limit: number,
     ): { readonly matched: number; readonly frames: Vector<{ readonly number: number }> };
-    getFrame(number: number): { readonly tree: Vector<Line> };
+    getFrame(number: number): { readonly tree: Vector<TreeItem> };
     delete(): void;
   };
   type Wiregasm = {

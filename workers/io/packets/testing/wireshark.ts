@@ -1,6 +1,6 @@
 /** Wireshark itself, compiled to WebAssembly. */
 import path from 'node:path';
-import load, { type Line } from '@goodtools/wiregasm/dist/wiregasm.js';
+import load, { type TreeItem } from '@goodtools/wiregasm/dist/wiregasm.js';
 
 const silent = (): void => undefined;
 const FILE = '/uploads/capture.pcapng';
@@ -9,10 +9,10 @@ export interface Opened {
   /** Numbers of the packets that match a display filter. */
   readonly matching: (filter: string) => readonly number[];
   /** What stands in the bytes of a packet, with the groups that it is in. */
-  readonly lines: (packet: number) => readonly Line[];
+  readonly lines: (packet: number) => readonly TreeItem[];
 }
 
-function* within(tree: ReturnType<Line['tree']['get']>['tree']): Iterable<Line> {
+function* within(tree: ReturnType<TreeItem['tree']['get']>['tree']): Iterable<TreeItem> {
   for (let at = 0; at < tree.size(); at++) {
     const line = tree.get(at);
     yield line;

@@ -18,7 +18,7 @@ const peers = ['p1', 'p2', 'p3', 'p4'];
 const ran = (scenario: Scenario, set: JsonObject = {}): Run =>
   run(applySettings(scenario, { set }, registry), scenario.horizon);
 const piecesOf = ({ kernel }: Run): readonly string[] =>
-  peers.map((peer) => (kernel.look.state(peer, 'bittorrent') as State).pieces);
+  peers.map((peer) => (kernel.worldView.state(peer, 'bittorrent') as State).pieces);
 
 /** When the last peer has the whole file. */
 function finishOf({ events }: Run): number {

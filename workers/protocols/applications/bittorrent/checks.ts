@@ -1,6 +1,6 @@
 /** What must hold of a shared file, and when a part of it is gone. */
 import type { NoteArgs } from '../../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { counter, notesOf } from '../../shared/notes.ts';
@@ -8,9 +8,9 @@ import type { Message, State } from './state.ts';
 import { has } from './swarm.ts';
 
 /** Peers that are there now. */
-function peersIn(look: Look): readonly { readonly node: NodeId; readonly state: State }[] {
-  return look.nodes.flatMap((node) => {
-    const state = look.isUp(node) ? (look.state(node, 'bittorrent') as State | undefined) : undefined;
+function peersIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
+  return worldView.nodes.flatMap((node) => {
+    const state = worldView.isUp(node) ? (worldView.state(node, 'bittorrent') as State | undefined) : undefined;
     return state?.role === 'peer' ? [{ node, state }] : [];
   });
 }
@@ -44,8 +44,8 @@ const choked = ofNotes(
 );
 
 /** Pieces that nobody has who is there. */
-function lostPieces(look: Look): readonly number[] {
-  const peers = peersIn(look);
+function lostPieces(worldView: WorldView): readonly number[] {
+  const peers = peersIn(worldView);
   const [first] = peers;
   if (!first || peers.every(({ state }) => !state.pieces.includes('0'))) return [];
   return Array.from(first.state.pieces, (_digit, piece) => piece).filter(
@@ -60,8 +60,8 @@ const available: Invariant = {
   sense: 'always',
   on: ['intervention', 'start'],
   initial: [],
-  step(value, _event, look, broken) {
-    const lost = lostPieces(look);
+  step(value, _event, worldView, broken) {
+    const lost = lostPieces(worldView);
     // Nobody promises that those who have a piece stay.
     for (const piece of lost) if (!(value as readonly number[]).includes(piece)) broken({ piece }, { allowed: true });
     return lost;
@@ -74,9 +74,9 @@ const told: Invariant = {
   sense: 'always',
   on: ['bittorrent.piece'],
   initial: null,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const { node, effects } = event;
-    const state = node === null ? undefined : (look.state(node, 'bittorrent') as State | undefined);
+    const state = node === null ? undefined : (worldView.state(node, 'bittorrent') as State | undefined);
     const heard = effects.flatMap((effect) =>
       effect.kind === 'send' && (effect.message as Message).kind === 'Have' ? [effect.to] : [],
     );

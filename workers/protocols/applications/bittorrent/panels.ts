@@ -3,7 +3,7 @@ import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { Message, State } from './state.ts';
 import { countOf, has } from './swarm.ts';
-import { bittorrentLooks } from './view.ts';
+import { bittorrentAppearance } from './view.ts';
 
 /** Pieces that the stage shows of each peer. */
 const CELLS = 32;
@@ -59,4 +59,4 @@ function panels({ role, links }: State): readonly Panel[] {
   ];
 }
 
-export const bittorrentView: ProtocolView<State, Message> = { ...bittorrentLooks, project, panels };
+export const bittorrentView: ProtocolView<State, Message> = { ...bittorrentAppearance, project, panels };

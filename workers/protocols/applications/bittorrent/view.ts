@@ -1,8 +1,8 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 /** Peers stand one below the other, so that each piece has its column: who has it is seen at once. */
-export const bittorrentLooks: ProtocolLooks<Message> = {
+export const bittorrentAppearance: ProtocolAppearance<Message> = {
   spelling: 'BitTorrent',
   title: { en: 'File sharing (BitTorrent)', zh: '文件共享（BitTorrent）' },
   nodes: {
@@ -21,7 +21,7 @@ export const bittorrentLooks: ProtocolLooks<Message> = {
     Piece: { shape: 'square', hue: 'blue' },
     Cancel: { shape: 'diamond', hue: 'orange', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   seenThrough: true,
   remembers: true,
   asks: [

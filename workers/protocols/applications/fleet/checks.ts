@@ -65,11 +65,11 @@ const kept: Invariant = {
   sense: 'always',
   on: ['fleet.send', 'timer', 'receive'],
   initial: null,
-  step(value, { node }, look, broken) {
-    const gateway = node === null ? undefined : (look.state(node, 'fleet') as State | undefined);
+  step(value, { node }, worldView, broken) {
+    const gateway = node === null ? undefined : (worldView.state(node, 'fleet') as State | undefined);
     if (node === null || gateway?.role !== 'gateway') return value;
-    const log = look.nodes
-      .map((other) => look.state(other, 'fleet') as State | undefined)
+    const log = worldView.nodes
+      .map((other) => worldView.state(other, 'fleet') as State | undefined)
       .find((state) => state?.role === 'log');
     const written = log?.role === 'log' ? (lookUp(log.from, node)?.readings ?? 0) : null;
     if (written !== null && gateway.stored > written) broken({ node, count: gateway.stored - written });

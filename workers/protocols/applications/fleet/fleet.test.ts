@@ -16,7 +16,7 @@ const ran = (set: JsonObject, until = sensorFleet.horizon): Run =>
   run(applySettings(sensorFleet, { set }, registry), until);
 const late = ({ kernel }: Run): number =>
   kernel.world.losses.filter(({ invariant }) => invariant === 'fleet.in-time').length;
-const gateway = ({ kernel }: Run): GatewayState => kernel.look.state('port', 'fleet') as GatewayState;
+const gateway = ({ kernel }: Run): GatewayState => kernel.worldView.state('port', 'fleet') as GatewayState;
 
 test('an alarm that waits for its batch is late; one that does not is late only while the line is cut', () => {
   expect(late(ran({ alarmsFirst: false }, 10 * SECOND))).toBeGreaterThan(0);
@@ -31,7 +31,7 @@ test('a buffer that is too small for ten seconds without a line loses readings',
 
 test('a tenth of what sensors send is heard by nobody', () => {
   const done = ran({ radioLoss: 0.1, buffer: 2000 });
-  const { readings } = (done.kernel.look.state('log', 'fleet') as LogState).from['hill']!;
+  const { readings } = (done.kernel.worldView.state('log', 'fleet') as LogState).from['hill']!;
   // 1,000 sensors report every 10 s, for 40 s: 3,600 of 4,000 on average, with a standard deviation of 19; the last
   // batch is under way.
   expect(readings).toBeGreaterThan(3300);

@@ -2,7 +2,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { GatewayState, LogState, Message, State } from './state.ts';
-import { fleetLooks } from './view.ts';
+import { fleetAppearance } from './view.ts';
 
 /** Dots for all devices of a gateway, and readings for which one dot of its buffer stands. */
 const DEVICES = 20;
@@ -87,4 +87,4 @@ function panels(state: State): readonly Panel[] {
   ];
 }
 
-export const fleetView: ProtocolView<State, Message> = { ...fleetLooks, project, panels };
+export const fleetView: ProtocolView<State, Message> = { ...fleetAppearance, project, panels };

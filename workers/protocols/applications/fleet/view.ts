@@ -1,10 +1,10 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const batch = ['node', 'to', 'number', 'readings', 'alarms', 'waiting'];
 
 /** A gateway stands for its devices: it shows how many it hears, and what waits in its buffer. */
-export const fleetLooks: ProtocolLooks<Message> = {
+export const fleetAppearance: ProtocolAppearance<Message> = {
   title: { en: 'A fleet of sensors', zh: '传感器群' },
   nodes: {
     gateway: { name: 'fleet.node.gateway', outline: 'frame', column: 0, setting: 'gateways' },
@@ -17,7 +17,7 @@ export const fleetLooks: ProtocolLooks<Message> = {
   },
   called: (message) => (message.kind === 'Batch' && message.urgent ? 'Alarm' : message.kind),
   marks: (message) => (message.kind === 'Batch' && message.alarms.length > 0 ? { entries: message.alarms.length } : {}),
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'fleet.send': { weight: 54, slots: batch },
     'fleet.again': { weight: 76, slots: ['node', 'to', 'batches', 'waiting', 'waited'] },

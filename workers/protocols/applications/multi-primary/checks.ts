@@ -1,6 +1,6 @@
 /** What must hold of a cart that several databases change, what each resolution loses, and what is measured. */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { counter, notesIn } from '../../shared/notes.ts';
@@ -24,8 +24,8 @@ type Change = {
 const changes = ['multi-primary.ask', 'multi-primary.write', 'multi-primary.too-old', 'multi-primary.done'];
 const reconciled = ['multi-primary.take', 'multi-primary.conflict'];
 
-function serverAt(look: Look, node: NodeId): ServerState | undefined {
-  const state = look.state(node, 'multi-primary') as State | undefined;
+function serverAt(worldView: WorldView, node: NodeId): ServerState | undefined {
+  const state = worldView.state(node, 'multi-primary') as State | undefined;
   return state?.role === 'server' ? state : undefined;
 }
 
@@ -83,11 +83,11 @@ function ofChanges({ name, source, promised, isBroken }: Rule): Invariant {
     sense: 'always',
     on: [...changes, ...reconciled],
     initial: [],
-    step(value, event, look, broken) {
+    step(value, event, worldView, broken) {
       const all = remembered(value as readonly Change[], event);
       const lost = new Set<Change>();
-      for (const node of look.nodes) {
-        const server = serverAt(look, node);
+      for (const node of worldView.nodes) {
+        const server = serverAt(worldView, node);
         if (!server) continue;
         const items = itemsOf(server.cart);
         for (const change of all) {
@@ -134,10 +134,10 @@ const sameState: Invariant = {
   sense: 'always',
   on: reconciled,
   initial: null,
-  step(value, { node }, look, broken) {
-    const own = node === null ? undefined : serverAt(look, node);
-    for (const other of own ? look.nodes : []) {
-      const there = serverAt(look, other);
+  step(value, { node }, worldView, broken) {
+    const own = node === null ? undefined : serverAt(worldView, node);
+    for (const other of own ? worldView.nodes : []) {
+      const there = serverAt(worldView, other);
       if (
         !there ||
         other === node ||

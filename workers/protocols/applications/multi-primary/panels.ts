@@ -5,7 +5,7 @@ import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { Clock, Message, ServerState, State } from './state.ts';
 import { itemsOf } from './versions.ts';
-import { multiPrimaryLooks } from './view.ts';
+import { multiPrimaryAppearance } from './view.ts';
 
 /** Versions and items that the stage shows. */
 const [ROWS, CELLS] = [3, 32];
@@ -95,4 +95,4 @@ function panels(state: State): readonly Panel[] {
   ];
 }
 
-export const multiPrimaryView: ProtocolView<State, Message> = { ...multiPrimaryLooks, project, panels };
+export const multiPrimaryView: ProtocolView<State, Message> = { ...multiPrimaryAppearance, project, panels };

@@ -1,10 +1,10 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const reconciled = ['node', 'from', 'known', 'new', 'ahead'];
 
 /** Databases show the cart as each of them has it, one below the other. */
-export const multiPrimaryLooks: ProtocolLooks<Message> = {
+export const multiPrimaryAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Multi-primary replication', zh: '多主复制' },
   nodes: {
     shopper: { name: 'multi-primary.node.client', outline: 'circle', column: 0, end: true, setting: 'clients' },
@@ -20,7 +20,7 @@ export const multiPrimaryLooks: ProtocolLooks<Message> = {
     Replicate: { shape: 'square', hue: 'blue', line: 'solid' },
     Compare: { shape: 'dot', hue: 'blue', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   remembers: true,
   notes: {
     'multi-primary.ask': { weight: 42, slots: ['node', 'to', 'number', 'item', 'items'], forms: { remove: [] } },

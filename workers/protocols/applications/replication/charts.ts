@@ -155,9 +155,9 @@ const lengthChart: ChartFold = {
     }
     return { curves, discarded };
   },
-  read(value, _time, look) {
+  read(value, _time, worldView) {
     const { curves, discarded } = value as Lengths;
-    const config = look.config(curves[0]?.name ?? '', 'replication') as Config | undefined;
+    const config = worldView.config(curves[0]?.name ?? '', 'replication') as Config | undefined;
     // It is about failovers, which need a monitor; where clients read, their answers matter more.
     if (!config || config.monitor === '' || config.readFrom !== 'none') return { charts: [], warnings: [] };
     const findings = [{ key: 'replication.chart.discarded', args: { discarded } }];
@@ -195,9 +195,9 @@ export const replicationCharts: readonly ChartFold[] = [
         [node]: (Array.isArray(gone) ? gone : []).map((entry: string, at) => cellOf(Number(first) + at, entry)),
       };
     },
-    read(value, _time, look) {
-      const servers = look.nodes.flatMap((node) => {
-        const state = look.state(node, 'replication') as State | undefined;
+    read(value, _time, worldView) {
+      const servers = worldView.nodes.flatMap((node) => {
+        const state = worldView.state(node, 'replication') as State | undefined;
         return state && state.role !== 'client' && state.role !== 'monitor' ? [{ node, state }] : [];
       });
       const last = Math.max(0, ...servers.map(({ state }) => state.log.length));

@@ -1,6 +1,6 @@
 /** What must hold of replicated databases, what they lose where nothing is promised, and what is measured. */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -19,8 +19,8 @@ type Write = Entry & { readonly index: number; readonly event: number; readonly 
 type Failover = { readonly node: NodeId; readonly timeline: number; readonly heard: number; readonly servers: number };
 type Kept = { readonly writes: readonly Write[]; readonly told: readonly Write[]; readonly newest: Failover | null };
 
-function serverAt(look: Look, node: NodeId): ServerState | undefined {
-  const state = look.state(node, 'replication') as State | undefined;
+function serverAt(worldView: WorldView, node: NodeId): ServerState | undefined {
+  const state = worldView.state(node, 'replication') as State | undefined;
   return state && state.role !== 'client' && state.role !== 'monitor' ? state : undefined;
 }
 
@@ -77,13 +77,13 @@ const kept: Invariant = {
   sense: 'always',
   on: ['replication.write', 'replication.confirm', 'replication.done', 'replication.promote'],
   initial: { writes: [], told: [], newest: null },
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const after = notesIn(event).reduce(
       (all, { key, args }) => (this.on.includes(key) ? remember(all, key, args, event) : all),
       value as Kept,
     );
     const { newest } = after;
-    const primary = newest && serverAt(look, newest.node);
+    const primary = newest && serverAt(worldView, newest.node);
     if (!newest || primary?.role !== 'primary') return after;
     const lost = after.told.filter(
       ({ timeline, index }) => timeline < newest.timeline && entryAt(primary.log, index)?.timeline !== timeline,
@@ -106,12 +106,12 @@ const sameLog: Invariant = {
   sense: 'always',
   on: ['replication.receive'],
   initial: null,
-  step(value, { node }, look, broken) {
-    const own = node === null ? undefined : serverAt(look, node);
+  step(value, { node }, worldView, broken) {
+    const own = node === null ? undefined : serverAt(worldView, node);
     const last = own && entryAt(own.log, own.log.length);
     if (!own || !last) return value;
-    for (const other of look.nodes) {
-      const there = entryAt(serverAt(look, other)?.log ?? own.log, own.log.length);
+    for (const other of worldView.nodes) {
+      const there = entryAt(serverAt(worldView, other)?.log ?? own.log, own.log.length);
       if (there?.timeline === last.timeline && (there.client !== last.client || there.number !== last.number)) {
         broken({ node, other, index: own.log.length });
       }

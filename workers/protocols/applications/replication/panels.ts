@@ -3,7 +3,7 @@ import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import { slice } from './log.ts';
 import type { Message, ServerState, State } from './state.ts';
-import { replicationLooks } from './view.ts';
+import { replicationAppearance } from './view.ts';
 
 /** Entries that the stage shows of a log, and the inspector. */
 const [SHOWN, LISTED] = [8, 40];
@@ -95,4 +95,4 @@ function panels(state: State): readonly Panel[] {
   ];
 }
 
-export const replicationView: ProtocolView<State, Message> = { ...replicationLooks, project, panels };
+export const replicationView: ProtocolView<State, Message> = { ...replicationAppearance, project, panels };

@@ -21,7 +21,8 @@ function ran(set: JsonObject, scenario = lostWrite): Run {
 
 const lost = ({ kernel }: Run): number =>
   kernel.world.losses.filter(({ invariant }) => invariant === 'replication.kept').length;
-const server = ({ kernel }: Run, node: string): ServerState => kernel.look.state(node, 'replication') as ServerState;
+const server = ({ kernel }: Run, node: string): ServerState =>
+  kernel.worldView.state(node, 'replication') as ServerState;
 
 describe('the primary is cut off, and comes back', () => {
   test('asynchronous: what only it had is lost, and it deletes that to follow the new one', () => {
@@ -80,14 +81,14 @@ test.each([
 
 test('the former primary discards as many entries as confirmed writes were lost, and the first chart says so', () => {
   const { kernel } = run(lostWrite, lostWrite.horizon);
-  const [chart] = kernel.folds.chartReading(kernel.world, kernel.look).charts;
+  const [chart] = kernel.folds.chartReading(kernel.world, kernel.worldView).charts;
   expect(chart).toMatchObject({ id: 'lengths', findings: [{ args: { discarded: kernel.world.losses.length } }] });
 });
 
 test('where clients read, the first chart shows what fresh values cost, and counts as many stale reads as were kept as losses', () => {
   const [atOnce, waiting] = [false, true].map((own) => {
     const { kernel } = ran({ ownWrites: own }, ownWrites);
-    const [chart] = kernel.folds.chartReading(kernel.world, kernel.look).charts;
+    const [chart] = kernel.folds.chartReading(kernel.world, kernel.worldView).charts;
     expect(chart).toMatchObject({ id: 'reads', findings: [{ args: { stale: kernel.world.losses.length } }, {}] });
     return chart?.kind === 'lines' ? chart.lines.flatMap(({ points }) => points.map(([, took]) => took)) : [];
   });

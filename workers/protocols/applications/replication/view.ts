@@ -1,10 +1,10 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 const entry = ['node', 'client', 'number', 'index', 'timeline'];
 
 /** Databases are large and show their logs: shade and number of a cell are the timeline in which it was written. */
-export const replicationLooks: ProtocolLooks<Message> = {
+export const replicationAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Database replication', zh: '数据库复制' },
   nodes: {
     database: { name: 'replication.node.database', outline: 'disc', setting: 'servers' },
@@ -27,7 +27,7 @@ export const replicationLooks: ProtocolLooks<Message> = {
     Stopped: { shape: 'triangle', hue: 'orange', hollow: true },
     Promote: { shape: 'triangle', hue: 'orange', line: 'solid' },
   },
-  carries: () => [],
+  versionsIn: () => [],
   opensAtCharts: true,
   marks: (message) =>
     message.kind === 'Log'

@@ -110,7 +110,7 @@ test.each(seeds)('seed %i', (seed) => {
   expect(kernel.world.time).toBeGreaterThan(SECOND);
   expect(violationsOf(kernel)).toEqual([]);
   const states = nodes
-    .map((node) => kernel.look.state(node, 'balance') as State | undefined)
+    .map((node) => kernel.worldView.state(node, 'balance') as State | undefined)
     .filter((state) => state !== undefined);
   for (const state of states) expect(balanceView.panels(state).length).toBeGreaterThan(0);
 });

@@ -184,7 +184,8 @@ function sendOn(self: Process, state: BalancerState, asked: Again): BalancerStat
   });
   const stream = state.streams + 1;
   self.send(target, { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer });
-  const servers = state.policy === 'peak-ewma' ? withLooks(self, state.servers, choice.drawn ?? []) : state.servers;
+  const servers =
+    state.policy === 'peak-ewma' ? withAppearance(self, state.servers, choice.drawn ?? []) : state.servers;
   const known = servers[server]!;
   const underway: Underway = {
     client,
@@ -228,7 +229,7 @@ function sendOn(self: Process, state: BalancerState, asked: Again): BalancerStat
 }
 
 /** A look at a latency ages it, and the next sample is compared with what is left. */
-function withLooks(
+function withAppearance(
   { now, config }: Process,
   servers: BalancerState['servers'],
   drawn: readonly number[],

@@ -39,11 +39,11 @@ function kernelOf(scenario: Scenario, interventions: readonly AddressedIntervent
   return new Kernel({ scenario, seed: 1, registry, interventions: [...scenario.interventions, ...interventions] });
 }
 
-function runTo(kernel: Kernel, time: number, look: (event: TapeEvent) => void = () => undefined): Kernel {
+function runTo(kernel: Kernel, time: number, visit: (event: TapeEvent) => void = () => undefined): Kernel {
   while (!kernel.settled) {
     const event = kernel.step(Math.min(time, kernel.setup.scenario.horizon));
     if (!event) break;
-    look(event);
+    visit(event);
   }
   return kernel;
 }
@@ -57,7 +57,7 @@ function timesOf(scenario: Scenario, key: string, until: number): readonly numbe
   return times;
 }
 
-const reading = ({ folds, world, look }: Kernel): ChartReading => folds.chartReading(world, look);
+const reading = ({ folds, world, worldView }: Kernel): ChartReading => folds.chartReading(world, worldView);
 
 type Of<Kind extends Chart['kind']> = Extract<Chart, { readonly kind: Kind }>;
 
@@ -68,7 +68,7 @@ function chart<Kind extends Chart['kind']>(kernel: Kernel, kind: Kind, id: strin
 }
 
 const waitingAt = (kernel: Kernel, server: string): number =>
-  (kernel.look.state(server, 'balance') as ServerState | undefined)?.waiting.size ?? 0;
+  (kernel.worldView.state(server, 'balance') as ServerState | undefined)?.waiting.size ?? 0;
 
 describe('waiting at each server', () => {
   test.each([0.5, 1, 2, 10])(
@@ -290,10 +290,10 @@ describe('memory', () => {
 
   test('what is kept is JSON: read back from a text, the charts are the same', () => {
     const kernel = runTo(kernelOf(named('balance-unequal')), 2 * SECOND);
-    const { world, folds, look } = kernel;
+    const { world, folds, worldView } = kernel;
     const before = reading(kernel);
     world.folds = world.folds.map((value) => JSON.parse(JSON.stringify(value)) as Json);
-    expect(folds.chartReading(world, look)).toEqual(before);
+    expect(folds.chartReading(world, worldView)).toEqual(before);
     expect(balanceCharts.length).toBeGreaterThan(0);
   });
 });

@@ -1,6 +1,6 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
 import type { NoteArgs } from '../../../core/model/event.ts';
-import type { Invariant, Look } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
@@ -35,7 +35,7 @@ const activeCounts: Invariant = {
   sense: 'always',
   on: ['start', 'balance.pick', 'balance.reply', 'balance.bad', 'balance.timeout'],
   initial: emptyTable<Table<number>>(),
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const node = String(event.node);
     if (event.input.kind === 'start') return tableRemove(value as Underway, node);
     let counts = tableGet(value as Underway, node) ?? emptyTable<number>();
@@ -48,7 +48,7 @@ const activeCounts: Invariant = {
       counts = tableSet(counts, target, (tableGet(counts, target) ?? 0) + change);
       if (effect.args['server'] !== undefined) touched = effect.args;
     }
-    const state = stateAt(look, node);
+    const state = stateAt(worldView, node);
     if (touched && state?.role === 'balancer') {
       const server = Number(touched['server']);
       const counted = tableGet(counts, String(touched['target'])) ?? 0;
@@ -91,7 +91,7 @@ const outlierEjected: Invariant = {
   sense: 'always',
   on: ['balance.bad', 'balance.reply', 'balance.eject', 'balance.spare', 'start'],
   initial: emptyTable<number>(),
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     let streaks = value as Streaks;
     const set = ({ node, target }: NoteArgs, streak: number): void => {
       streaks = tableSet(streaks, joinNames([String(node), String(target)]), streak);
@@ -110,7 +110,7 @@ const outlierEjected: Invariant = {
       set(args, errors);
       const limit = Number(args['limit']);
       const isDecided =
-        decided.some((other) => other['target'] === target) || isOut(look, String(node), String(target));
+        decided.some((other) => other['target'] === target) || isOut(worldView, String(node), String(target));
       if (limit > 0 && errors >= limit && !isDecided) broken({ node, target, errors, limit });
     }
     for (const args of decided) set(args, 0);
@@ -118,8 +118,8 @@ const outlierEjected: Invariant = {
   },
 };
 
-function isOut(look: Look, node: string, target: string): boolean {
-  const state = stateAt(look, node);
+function isOut(worldView: WorldView, node: string, target: string): boolean {
+  const state = stateAt(worldView, node);
   return state?.role === 'balancer' && state.servers.some((known) => known.server === target && isEjected(known));
 }
 

@@ -79,7 +79,7 @@ describe('balancers', () => {
     const kernel = runSystem(system({}, 4), undefined, [
       set(100 * MILLISECOND, { draining: ['S2'], weights: [1, 1, 1, 0] }),
     ]);
-    const view = balanceView.project(kernel.look.state('LB', 'balance') as BalancerState);
+    const view = balanceView.project(kernel.worldView.state('LB', 'balance') as BalancerState);
     expect(view.choice!.out).toEqual([
       { node: 'S2', why: 'draining' },
       { node: 'S4', why: 'standby' },
@@ -120,7 +120,7 @@ test('the rate of a server that came back cold is what it serves now: an eighth 
   const cold = system({ requests: 0, rate: 100, warmUp: SECOND, coldFactor: 8 }, 1);
   const rateAt = (milliseconds: number) =>
     (
-      runSystem({ ...cold, horizon: milliseconds * MILLISECOND }, undefined, actions).look.state(
+      runSystem({ ...cold, horizon: milliseconds * MILLISECOND }, undefined, actions).worldView.state(
         'S1',
         'balance',
       ) as ServerState
@@ -148,7 +148,7 @@ test('a balancer that restarts gives nobody the answer to a request from before,
 test('a view shows a line as it stands: who waits since when, what is in service until when, and the rate in requests a second', () => {
   const scenario = system({ requests: 4, rate: 1000, serviceMean: 100 * MILLISECOND, speeds: [2] }, 1);
   const kernel = runSystem({ ...scenario, horizon: 20 * MILLISECOND });
-  const state = kernel.look.state('S1', 'balance') as ServerState;
+  const state = kernel.worldView.state('S1', 'balance') as ServerState;
   expect(tableValues(state.waiting).length).toBe(3);
   const ms = (time: number): number => Math.round(time / MILLISECOND);
   const { line } = balanceView.project(state);

@@ -54,7 +54,7 @@ describe('how long', () => {
       (
         runSystem(system(2, seconds, { ...two, rate: 100, ejectTime: SECOND, sweepInterval: SECOND }), undefined, [
           set(6.5, { failing: [] }),
-        ]).look.state('LB', 'balance') as BalancerState
+        ]).worldView.state('LB', 'balance') as BalancerState
       ).servers[0]!.ejections;
     // Out until 2 s, 5 s and 9 s.
     expect([6.9, 9.5, 10.5, 11.5, 12.5, 13.5].map(ejectionsAt)).toEqual([3, 3, 2, 1, 0, 0]);

@@ -3,12 +3,12 @@ import { tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Line } from '../../../core/model/presentation/view.ts';
+import type { RequestQueue } from '../../../core/model/presentation/view.ts';
 import { hashPanels } from './panels-hash.ts';
 import { memoryFields } from './panels-memory.ts';
 import { lengthOf } from './server.ts';
 import type { BalancerState, ClientState, Job, Message, ServerState, State } from './state.ts';
-import { balanceLooks } from './view.ts';
+import { balanceAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in. */
 const ROWS_MAX = 40;
@@ -113,7 +113,7 @@ function requestsPanel({ begun, pending, done, failed }: ClientState): Panel {
 const WAITING_MAX = 64;
 const SERVING_MAX = 16;
 
-function lineOf({ waiting, serving, workers, rate }: ServerState): Line {
+function lineOf({ waiting, serving, workers, rate }: ServerState): RequestQueue {
   const since: Nanoseconds[] = [];
   for (const { values } of waiting.chunks) {
     if (since.length >= WAITING_MAX) break;
@@ -129,7 +129,7 @@ function lineOf({ waiting, serving, workers, rate }: ServerState): Line {
 }
 
 export const balanceView: ProtocolView<State, Message> = {
-  ...balanceLooks,
+  ...balanceAppearance,
   project(state) {
     switch (state.role) {
       case 'client':

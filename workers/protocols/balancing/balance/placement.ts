@@ -17,7 +17,7 @@ export const balancePlacement: Placement = {
     zh: '{second} 发出请求，{first} 为每个请求选择一台服务器。',
   },
   least: 3,
-  put(network, balancer) {
+  place(network, balancer) {
     const [_client, ...servers] = network.nodes.flatMap(({ id }) => (id === balancer ? [] : [id]));
     return {
       processes: [

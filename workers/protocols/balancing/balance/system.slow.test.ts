@@ -433,7 +433,7 @@ describe('rules', () => {
         { clients: 1, servers: 1, direction: { latency: 0, bandwidth: 0 } },
         { ...base, policy: 'peak-ewma', rate: 1, requests: 2, serviceMean: 100 * MILLISECOND, decay: SECOND },
       );
-      const state = runSystem(scenario, undefined, [faster]).look.state('LB', 'balance') as BalancerState;
+      const state = runSystem(scenario, undefined, [faster]).worldView.state('LB', 'balance') as BalancerState;
       expect(state.servers[0]!.latency).toBe(50 * MILLISECOND);
     });
   });

@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const request = ['node', 'client', 'request'];
@@ -7,7 +7,7 @@ const atServer = [...request, 'server'];
 const aboutServer = ['node', 'server', 'target'];
 
 /** How requests look, and how heavy the notes are. */
-export const balanceLooks: ProtocolLooks<Message> = {
+export const balanceAppearance: ProtocolAppearance<Message> = {
   nodes: {
     client: { name: 'balance.node.client', outline: 'circle', column: 0, end: true },
     balancer: { name: 'balance.node.balancer', outline: 'diamond', column: 1, setting: 'balancers' },
@@ -19,7 +19,7 @@ export const balanceLooks: ProtocolLooks<Message> = {
     HealthCheck: { shape: 'dot', hue: 'slate' },
     HealthReply: { shape: 'dot', hue: 'slate', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   marks(message) {
     if (message.kind === 'Response') return message.status === 200 ? {} : { refused: true };
     return message.kind === 'Request' && message.attempt > 1 ? { attempt: message.attempt } : {};

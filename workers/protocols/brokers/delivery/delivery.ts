@@ -10,7 +10,7 @@
  * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts stand in this family's `text.*.ts`.
  */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { tableValues } from '../../../core/util/table.ts';
 import { isHad } from '../../messaging/patterns/duplicates.ts';
@@ -49,12 +49,12 @@ export function untilChanged(settings: readonly string[], invariant: Invariant):
   return {
     ...invariant,
     on: [...new Set([...invariant.on, 'intervention'])],
-    step(value, event, look, broken) {
+    step(value, event, worldView, broken) {
       if (lapsedAt(value) !== null) return value;
-      return changes(event) ? { lapsedAt: event.event } : invariant.step(value, event, look, broken);
+      return changes(event) ? { lapsedAt: event.event } : invariant.step(value, event, worldView, broken);
     },
     ...(invariant.settled && {
-      settled: (look, value) => (lapsedAt(value) === null ? invariant.settled!(look, value) : null),
+      settled: (worldView, value) => (lapsedAt(value) === null ? invariant.settled!(worldView, value) : null),
     }),
     lapsedAt,
   };
@@ -64,7 +64,7 @@ type Assurance = {
   /** The document that promises it. */
   readonly source: string;
   /** Whether it is promised for this copy. */
-  readonly promised: (look: Look, copy: Copy) => boolean;
+  readonly promised: (worldView: WorldView, copy: Copy) => boolean;
 };
 
 /** Where it is promised, no message is handled twice in its group, unless its producer has sent it twice. */
@@ -75,7 +75,7 @@ export function handledOnce({ source, promised }: Assurance): Invariant {
     sense: 'always',
     on: recorded,
     initial: noLedger,
-    step(value, event, look, broken) {
+    step(value, event, worldView, broken) {
       const before = value as Ledger;
       const after = record(before, event);
       if (after.again === before.again) return after;
@@ -85,7 +85,7 @@ export function handledOnce({ source, promised }: Assurance): Invariant {
       for (const copy of twice) {
         const { origin, group, number, attempts } = copy;
         if (isHad(after.repeated, { origin, topic: '', number })) continue;
-        if (isHad(before.had, { origin, topic: group, number }) && promised(look, copy)) {
+        if (isHad(before.had, { origin, topic: group, number }) && promised(worldView, copy)) {
           broken({ node: attempts.at(-1)!.node, origin, number, group });
         }
       }
@@ -102,7 +102,7 @@ export function nothingLost({
   source,
   promised,
   keeps,
-}: Assurance & { readonly keeps: (look: Look, copy: Copy) => boolean }): Invariant {
+}: Assurance & { readonly keeps: (worldView: WorldView, copy: Copy) => boolean }): Invariant {
   const isConfirmed = ({ confirmed }: Ledger, { origin, number }: Copy): boolean =>
     isHad(confirmed, { origin, topic: '', number });
   return {
@@ -111,19 +111,19 @@ export function nothingLost({
     sense: 'always',
     on: recorded,
     initial: noLedger,
-    step(value, event, look, broken) {
+    step(value, event, worldView, broken) {
       const before = value as Ledger;
       const after = record(before, event);
       if (after.lost === before.lost) return after;
       for (const copy of tableValues(after.done)) {
         const { lost, origin, number, group } = copy;
-        if (lost?.at === event.time && isConfirmed(after, copy) && promised(look, copy)) {
+        if (lost?.at === event.time && isConfirmed(after, copy) && promised(worldView, copy)) {
           broken({ node: lost.node, origin, number, group });
         }
       }
       return after;
     },
-    settled(look, value) {
+    settled(worldView, value) {
       const ledger = value as Ledger | null | undefined;
       if (!ledger) return null;
       // A power failure can undo a move to a dead-letter queue that the disk did not have yet: the message is then
@@ -134,14 +134,14 @@ export function nothingLost({
             before.deadAt !== null &&
             before.origin === origin &&
             before.number === number &&
-            keeps(look, { ...before, keeper }),
+            keeps(worldView, { ...before, keeper }),
         );
       const gone = tableValues(ledger.open).find(
         (copy) =>
           copy.keeper !== null &&
           isConfirmed(ledger, copy) &&
-          promised(look, copy) &&
-          !keeps(look, copy) &&
+          promised(worldView, copy) &&
+          !keeps(worldView, copy) &&
           !isBack(copy),
       );
       return gone ? { node: gone.keeper, origin: gone.origin, number: gone.number, group: gone.group } : null;

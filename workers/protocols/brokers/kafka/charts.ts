@@ -1,7 +1,7 @@
 /** How far the groups have come, and how far they are behind, partition by partition. */
 import type { Chart, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
-import type { Look } from '../../../core/model/invariant.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/curves.ts';
@@ -27,8 +27,8 @@ function listOf(args: NoteArgs, slot: string): readonly string[] {
  * The log of each partition as its leader has it (without one, as another replica does), and the offsets that groups
  * have committed.
  */
-function offsetsOf(look: Look): Chart {
-  const brokers = look.nodes.flatMap((node) => brokerAt(look, node) ?? []);
+function offsetsOf(worldView: WorldView): Chart {
+  const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
   const readers = [...new Set(brokers.flatMap(({ groups }) => tableKeys(groups)))].toSorted();
   const names = new Set(brokers.flatMap(({ replicas }) => tableKeys(replicas)).filter((name) => !isInternal(name)));
   const leading = [...names].map((name) => {
@@ -57,8 +57,8 @@ function offsetsOf(look: Look): Chart {
 }
 
 /** The topics' partitions, by the newest metadata of the brokers that run. */
-function partitionsOf(look: Look): readonly Partition[] {
-  const brokers = look.nodes.flatMap((node) => brokerAt(look, node) ?? []);
+function partitionsOf(worldView: WorldView): readonly Partition[] {
+  const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
   const names = brokers[0] ? tableKeys(brokers[0].metadata.partitions).filter((name) => !isInternal(name)) : [];
   return names.map((name) =>
     brokers
@@ -68,14 +68,14 @@ function partitionsOf(look: Look): readonly Partition[] {
 }
 
 /** A warning that counts partitions. Each is a fold of its own, so that the list of charts can say which is worse. */
-function warningOf(key: string, concerns: (partition: Partition, look: Look) => boolean): ChartFold {
+function warningOf(key: string, concerns: (partition: Partition, worldView: WorldView) => boolean): ChartFold {
   return {
     name: key,
     on: [],
     initial: null,
     step: (value) => value,
-    read(_value, _time, look) {
-      const count = partitionsOf(look).filter((partition) => concerns(partition, look)).length;
+    read(_value, _time, worldView) {
+      const count = partitionsOf(worldView).filter((partition) => concerns(partition, worldView)).length;
       return { charts: [], warnings: count > 0 ? [{ key, args: { count } }] : [] };
     },
   };
@@ -83,7 +83,7 @@ function warningOf(key: string, concerns: (partition: Partition, look: Look) => 
 
 export const leaderless = warningOf(
   'kafka.warning.leaderless',
-  ({ leader }, look) => leader === null || !brokerAt(look, leader),
+  ({ leader }, worldView) => leader === null || !brokerAt(worldView, leader),
 );
 export const underReplicated = warningOf(
   'kafka.warning.under-replicated',
@@ -152,14 +152,17 @@ export const kafkaLag: ChartFold = {
     }
     return behind;
   },
-  read(value, _time, look) {
+  read(value, _time, worldView) {
     const { groups, curves } = value as Behind;
     const lines = curves.map(({ name, points }) => {
       const [first, second] = tableGet(groups, name) ?? [];
       return { name: first !== undefined && second !== undefined ? offsetKey(first, name) : name, points };
     });
     return {
-      charts: [offsetsOf(look), { kind: 'lines', id: 'lag', title: { key: 'kafka.chart.lag' }, unit: 'count', lines }],
+      charts: [
+        offsetsOf(worldView),
+        { kind: 'lines', id: 'lag', title: { key: 'kafka.chart.lag' }, unit: 'count', lines },
+      ],
       warnings: [],
     };
   },

@@ -1,6 +1,6 @@
 /** What Kafka promises, and what is measured. */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { deliveryMetrics, untilChanged } from '../delivery/delivery.ts';
@@ -9,17 +9,17 @@ import { topicPartitions } from './metadata.ts';
 import type { Message } from './messages.ts';
 import type { BrokerState, Config, State } from './state.ts';
 
-function configOf(look: Look, node: NodeId): Config | undefined {
-  return look.config(node, 'kafka') as Config | undefined;
+function configOf(worldView: WorldView, node: NodeId): Config | undefined {
+  return worldView.config(node, 'kafka') as Config | undefined;
 }
 
-export function brokerAt(look: Look, node: NodeId): BrokerState | undefined {
-  const state = look.state(node, 'kafka') as State | undefined;
+export function brokerAt(worldView: WorldView, node: NodeId): BrokerState | undefined {
+  const state = worldView.state(node, 'kafka') as State | undefined;
   return state?.role === 'broker' ? state : undefined;
 }
 
-function logAt(look: Look, node: NodeId, partition: string): Log | undefined {
-  const broker = brokerAt(look, node);
+function logAt(worldView: WorldView, node: NodeId, partition: string): Log | undefined {
+  const broker = brokerAt(worldView, node);
   return broker && tableGet(broker.replicas, partition)?.log;
 }
 
@@ -57,12 +57,12 @@ function isVoid({ input }: TapeEvent): boolean {
 }
 
 /** Who leads next has to have all that somebody knows of. */
-function missingAt(marks: Table<Mark>, { node, effects }: TapeEvent, look: Look): NoteArgs | null {
+function missingAt(marks: Table<Mark>, { node, effects }: TapeEvent, worldView: WorldView): NoteArgs | null {
   for (const effect of effects) {
     if (effect.kind !== 'note' || effect.key !== 'kafka.lead' || node === null) continue;
     const partition = String(effect.args['partition']);
     const mark = tableGet(marks, partition);
-    const log = logAt(look, node, partition);
+    const log = logAt(worldView, node, partition);
     if (mark && log && mark.offset >= log.start && batchAt(log, mark.offset)?.epoch !== mark.epoch) {
       return { node, partition, offset: mark.offset };
     }
@@ -74,7 +74,7 @@ function missingAt(marks: Table<Mark>, { node, effects }: TapeEvent, look: Look)
 function staysWritten(
   name: string,
   source: string,
-  told: (marks: Table<Mark>, message: Message, event: TapeEvent, look: Look) => Table<Mark>,
+  told: (marks: Table<Mark>, message: Message, event: TapeEvent, worldView: WorldView) => Table<Mark>,
 ): Invariant {
   return {
     name,
@@ -82,13 +82,13 @@ function staysWritten(
     sense: 'always',
     on: ['receive', 'told', 'intervention'],
     initial: emptyTable<Mark>(),
-    step(value, event, look, broken) {
+    step(value, event, worldView, broken) {
       const marks = value as Marks;
       if (marks === null || isVoid(event)) return null;
       const message = messageOf(event);
-      if (message) return told(marks, message, event, look);
-      const missing = event.process === 'kafka' ? missingAt(marks, event, look) : null;
-      if (missing && !configOf(look, event.node!)?.['unclean.leader.election.enable']) broken(missing);
+      if (message) return told(marks, message, event, worldView);
+      const missing = event.process === 'kafka' ? missingAt(marks, event, worldView) : null;
+      if (missing && !configOf(worldView, event.node!)?.['unclean.leader.election.enable']) broken(missing);
       return marks;
     },
   };
@@ -97,17 +97,17 @@ function staysWritten(
 const confirmedStays = staysWritten(
   'kafka.confirmed',
   'Kafka documentation, Design, "Replicated Logs": a committed message is not lost as long as one in-sync replica is alive',
-  (marks, message, { node, input }, look) => {
+  (marks, message, { node, input }, worldView) => {
     if (
       message.kind !== 'ProduceResponse' ||
       input.kind !== 'receive' ||
       node === null ||
-      configOf(look, node)?.acks !== 'all'
+      configOf(worldView, node)?.acks !== 'all'
     ) {
       return marks;
     }
     return message.results.reduce((after, { partition, error, offset }) => {
-      const log = error === 'NONE' ? logAt(look, input.from, partition) : undefined;
+      const log = error === 'NONE' ? logAt(worldView, input.from, partition) : undefined;
       const batch = log && batchAt(log, offset);
       return batch ? later(after, partition, { offset, epoch: batch.epoch }) : after;
     }, marks);
@@ -139,12 +139,12 @@ const inOrder: Invariant = {
   sense: 'always',
   on: ['kafka.append'],
   initial: null,
-  step(value, { node, effects }, look, broken) {
+  step(value, { node, effects }, worldView, broken) {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'kafka.append' || node === null) continue;
       const partition = String(effect.args['partition']);
       const offset = Number(effect.args['offset']);
-      const log = logAt(look, node, partition);
+      const log = logAt(worldView, node, partition);
       const [added] = log ? read(log, offset, log.end, 0) : [];
       if (!log || !added || added.producer < 0) continue;
       const before = read(log, Math.max(log.start, offset - BEFORE), offset, Infinity).findLast(
@@ -167,15 +167,15 @@ const sameLogs: Invariant = {
   sense: 'always',
   on: ['receive'],
   initial: null,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const message = messageOf(event);
     const { node, input } = event;
     if (message?.kind !== 'FetchResponse' || !message.replica || input.kind !== 'receive' || node === null) {
       return value;
     }
     for (const { partition, batches } of message.partitions) {
-      const own = batches.length > 0 ? logAt(look, node, partition) : undefined;
-      const leader = batches.length > 0 ? logAt(look, input.from, partition) : undefined;
+      const own = batches.length > 0 ? logAt(worldView, node, partition) : undefined;
+      const leader = batches.length > 0 ? logAt(worldView, input.from, partition) : undefined;
       const before = batches[0] && own && leader && batches[0].base > own.start ? batches[0].base - 1 : null;
       if (before === null || before < leader!.start) continue;
       const [here, there] = [batchAt(own!, before), batchAt(leader!, before)];
@@ -195,10 +195,10 @@ const once: Invariant = {
   sense: 'always',
   on: ['broker.deliver'],
   initial: emptyTable<string>(),
-  step(value, { node, effects }, look, broken) {
+  step(value, { node, effects }, worldView, broken) {
     let places = value as Table<string>;
-    const reader = node === null ? undefined : configOf(look, node);
-    const writer = reader?.brokers[0] === undefined ? undefined : configOf(look, reader.brokers[0]);
+    const reader = node === null ? undefined : configOf(worldView, node);
+    const writer = reader?.brokers[0] === undefined ? undefined : configOf(worldView, reader.brokers[0]);
     if (
       !reader ||
       !writer ||
@@ -241,10 +241,10 @@ const lag: Metric = {
   on: [],
   initial: null,
   step: (value) => value,
-  read(_value, look) {
-    const brokers = look.nodes.flatMap((node) => brokerAt(look, node) ?? []);
+  read(_value, worldView) {
+    const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
     const [any] = brokers;
-    const config = any && configOf(look, any.id);
+    const config = any && configOf(worldView, any.id);
     if (!config) return null;
     return topicPartitions(config).reduce((sum, partition) => sum + lagOf(brokers, config, partition), 0);
   },

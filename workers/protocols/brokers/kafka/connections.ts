@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { News, Wish } from '../../messaging/tcp/socket.ts';
 import type { Message } from './messages.ts';
-import type { Line, Process } from './state.ts';
+import type { BrokerConnection, Process } from './state.ts';
 
 /** The process below, which carries the messages. */
 const BELOW = 'tcp';
@@ -21,7 +21,11 @@ export function listen(self: Process): void {
 }
 
 /** The id of the next request to a node; a connection is opened where there is none. */
-export function nextRequest(self: Process, lines: readonly Line[], to: NodeId): readonly [readonly Line[], number] {
+export function nextRequest(
+  self: Process,
+  lines: readonly BrokerConnection[],
+  to: NodeId,
+): readonly [readonly BrokerConnection[], number] {
   const known = lines.find((line) => line.to === to);
   if (known) {
     return [
@@ -39,7 +43,7 @@ function wish(self: Process, what: Wish): void {
 }
 
 /** Gives up a connection over which nobody answers. */
-export function hangUp(self: Process, lines: readonly Line[], to: NodeId): readonly Line[] {
+export function hangUp(self: Process, lines: readonly BrokerConnection[], to: NodeId): readonly BrokerConnection[] {
   const known = lines.find((line) => line.to === to);
   if (known && known.connection > 0) wish(self, { kind: 'abort', peer: to, connection: known.connection });
   return lines.filter((line) => line !== known);
@@ -51,6 +55,6 @@ export function turnAway(self: Process, from: NodeId, message: Message): void {
 }
 
 /** Who is no longer reached, by what TCP says; null where that was none of these connections. */
-export function lostBy(lines: readonly Line[], { peer, connection }: News): NodeId | null {
+export function lostBy(lines: readonly BrokerConnection[], { peer, connection }: News): NodeId | null {
   return lines.some((line) => line.to === peer && line.connection === connection) ? peer : null;
 }

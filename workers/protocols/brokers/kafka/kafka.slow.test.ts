@@ -327,7 +327,7 @@ test('a tombstone deletes the older messages of its key, and goes itself after l
     const { replicas } = play(seconds, compact, [
       [1.1, asked('send')],
       [1.2, asked('delete')],
-    ]).kernel.look.state('b1', 'kafka') as BrokerState;
+    ]).kernel.worldView.state('b1', 'kafka') as BrokerState;
     return allBatches(tableGet(replicas, 'orders-0')!.log).flatMap(({ entries }) =>
       entries.flatMap(({ key, tombstone }) => (key === 'gone' ? [tombstone ?? false] : [])),
     );

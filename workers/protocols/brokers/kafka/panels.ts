@@ -6,7 +6,7 @@ import type { Queue, QueueCell, View } from '../../../core/model/presentation/vi
 import { isInternal } from './metadata.ts';
 import type { Message } from './messages.ts';
 import type { BrokerState, ClientState, ConsumerState, Partition, State, Taken } from './state.ts';
-import { kafkaLooks } from './view.ts';
+import { kafkaAppearance } from './view.ts';
 
 /** Cells of a row, and rows of a table. */
 const CELLS_MAX = 8;
@@ -193,7 +193,7 @@ function projectClient(state: ClientState): View {
 }
 
 export const kafkaView: ProtocolView<State, Message> = {
-  ...kafkaLooks,
+  ...kafkaAppearance,
   project: (state) =>
     state.role === 'broker'
       ? { glyph: 'broker', queues: partitionsOf(state), numbers: { controller: state.sessions.length > 0 ? 1 : 0 } }

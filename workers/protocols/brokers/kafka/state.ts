@@ -152,7 +152,7 @@ export type Transaction = {
 };
 
 /** A connection to a broker, and how many requests went over it. */
-export type Line = { readonly to: NodeId; readonly connection: number; readonly asked: number };
+export type BrokerConnection = { readonly to: NodeId; readonly connection: number; readonly asked: number };
 
 export type BrokerState = {
   readonly role: 'broker';
@@ -166,7 +166,7 @@ export type BrokerState = {
   readonly fetches: readonly WaitingFetch[];
   /** Of whom it has asked for records, with the id of the request and until when it waits for the answer. */
   readonly fetchers: readonly { readonly leader: NodeId; readonly id: number; readonly until: Nanoseconds }[];
-  readonly lines: readonly Line[];
+  readonly lines: readonly BrokerConnection[];
   readonly groups: Table<Group>;
   /** Committed offsets of the groups that it coordinates, by `GROUP PARTITION`. */
   readonly offsets: Table<number>;
@@ -267,7 +267,7 @@ export type ConsumerState = {
 export type ClientState = {
   readonly role: 'producer' | 'consumer' | 'processor';
   readonly leaders: readonly LeaderOf[];
-  readonly lines: readonly Line[];
+  readonly lines: readonly BrokerConnection[];
   readonly pending: readonly Pending[];
   /** Brokers to which the connection was lost. Nothing is sent to them until one has answered again. */
   readonly silent: readonly NodeId[];

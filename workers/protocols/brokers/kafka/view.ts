@@ -1,4 +1,4 @@
-import type { NoteKind, ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { NoteKind, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
 import { requestText } from '../requests.ts';
@@ -77,7 +77,7 @@ function isMember({ glyph, numbers }: View): boolean {
 }
 
 /** How messages look, and how heavy the notes are. */
-export const kafkaLooks: ProtocolLooks<Message> = {
+export const kafkaAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Kafka', zh: 'Kafka 分区日志' },
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
@@ -94,7 +94,7 @@ export const kafkaLooks: ProtocolLooks<Message> = {
   requestText,
   opensAtCharts: true,
   times: ['handling'],
-  carries: () => [],
+  versionsIn: () => [],
   asks: [
     {
       id: 'send',

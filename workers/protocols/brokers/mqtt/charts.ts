@@ -5,9 +5,11 @@ import type { Config } from './state.ts';
 /** Where MQTT carries another protocol, that one says which losses matter. */
 export const mqttDeliveries: ChartFold = {
   ...deliveries,
-  read(value, time, look) {
-    const reading = deliveries.read(value, time, look);
-    const carries = look.nodes.some((node) => (look.config(node, 'mqtt') as Config | undefined)?.carries.length);
+  read(value, time, worldView) {
+    const reading = deliveries.read(value, time, worldView);
+    const carries = worldView.nodes.some(
+      (node) => (worldView.config(node, 'mqtt') as Config | undefined)?.carries.length,
+    );
     return carries ? { ...reading, warnings: [] } : reading;
   },
 };

@@ -1,4 +1,4 @@
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableValues, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -10,8 +10,8 @@ import type { BrokerState, Config, Content, State } from './state.ts';
 
 export const mqttMetrics: readonly Metric[] = deliveryMetrics;
 
-function brokerOf(look: Look, broker: NodeId): BrokerState | null {
-  const state = look.state(broker, 'mqtt') as State | undefined;
+function brokerOf(worldView: WorldView, broker: NodeId): BrokerState | null {
+  const state = worldView.state(broker, 'mqtt') as State | undefined;
   return state?.role === 'broker' ? state : null;
 }
 
@@ -19,12 +19,12 @@ function brokerOf(look: Look, broker: NodeId): BrokerState | null {
  * Whether sessions go on after a disconnection, at both ends, and messages have at least this quality of service all
  * the way.
  */
-function isSafe(look: Look, consumer: NodeId, least: 1 | 2): boolean {
-  const config = look.config(consumer, 'mqtt') as Config | undefined;
+function isSafe(worldView: WorldView, consumer: NodeId, least: 1 | 2): boolean {
+  const config = worldView.config(consumer, 'mqtt') as Config | undefined;
   if (!config || Math.min(config.qos, config.subscriptionQos) < least) return false;
   const lasts = config.protocolVersion === '5' ? config.sessionExpiryInterval > 0 : !config.clean;
   // A broker that has started again has forgotten what it had not written to its disk.
-  return lasts && config.acknowledges === 'handled' && brokerOf(look, config.broker)?.since === 0;
+  return lasts && config.acknowledges === 'handled' && brokerOf(worldView, config.broker)?.since === 0;
 }
 
 function isOf(
@@ -89,24 +89,26 @@ const ofQuality: readonly Invariant[] = [
   handledOnce({
     source:
       'MQTT 3.1.1, section 4.3.3, [MQTT-4.3.3-2]: a message with QoS 2 is handed on once, while both ends remember the session',
-    promised: (look, { attempts }) =>
-      attempts.every(({ node }) => isSafe(look, node, 2) && (look.config(node, 'mqtt') as Config).store === 'disk'),
+    promised: (worldView, { attempts }) =>
+      attempts.every(
+        ({ node }) => isSafe(worldView, node, 2) && (worldView.config(node, 'mqtt') as Config).store === 'disk',
+      ),
   }),
   nothingLost({
     source:
       'MQTT 3.1.1, section 4.4, [MQTT-4.4.0-1]: what is not acknowledged is sent again on the next connection of the session',
-    promised(look, { group, lost }) {
+    promised(worldView, { group, lost }) {
       // What is dropped because a queue is full, or with a session, is lost by the rules.
       if (lost !== null && lost.reason !== 'crash') return false;
-      const config = look.config(group, 'mqtt') as Config | undefined;
+      const config = worldView.config(group, 'mqtt') as Config | undefined;
       return (
         config !== undefined &&
-        isSafe(look, group, 1) &&
+        isSafe(worldView, group, 1) &&
         (config.store === 'disk' || Math.min(config.qos, config.subscriptionQos) === 1)
       );
     },
-    keeps(look, copy) {
-      const consumer = look.state(copy.group, 'mqtt') as State | undefined;
+    keeps(worldView, copy) {
+      const consumer = worldView.state(copy.group, 'mqtt') as State | undefined;
       if (
         consumer &&
         consumer.role !== 'broker' &&
@@ -114,7 +116,7 @@ const ofQuality: readonly Invariant[] = [
       ) {
         return true;
       }
-      const broker = copy.keeper === null ? null : brokerOf(look, copy.keeper);
+      const broker = copy.keeper === null ? null : brokerOf(worldView, copy.keeper);
       const session = broker ? tableGet(broker.sessions, copy.group) : undefined;
       return (
         session !== undefined &&

@@ -6,7 +6,7 @@ import { extended } from '../../../core/util/json.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
-import type { Copy, Line, Packet, Process, Publish, Receiving, Sending, Sent } from './state.ts';
+import type { Copy, MqttConnection, Packet, Process, Publish, Receiving, Sending, Sent } from './state.ts';
 
 /** Packet identifiers are 1 to 65,535, in turn. */
 const IDENTIFIERS = 65_535;
@@ -23,7 +23,7 @@ function keyFor({ last }: Sending, identifier: number): string {
 }
 
 /** One end of a connection, as it is spoken over. */
-export type Way = Line & { readonly peer: NodeId };
+export type Way = MqttConnection & { readonly peer: NodeId };
 
 export function say(self: Process, { peer, connection, version }: Way, packet: Packet, isBackground = false): void {
   self.send(peer, extended(packet, { connection, version }), undefined, isBackground);

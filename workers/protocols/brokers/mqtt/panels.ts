@@ -4,7 +4,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { BrokerState, ClientState, Copy, Message, Sending, Session, State } from './state.ts';
-import { mqttLooks } from './view.ts';
+import { mqttAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in. */
 const ROWS_MAX = 40;
@@ -188,7 +188,7 @@ function linePanel({ line, receiving }: ClientState): Panel {
 }
 
 export const mqttView: ProtocolView<State, Message> = {
-  ...mqttLooks,
+  ...mqttAppearance,
   project: (state) => (state.role === 'broker' ? projectBroker(state) : projectClient(state)),
   ring: (state) => (state.role === 'consumer' && state.line.length > 0 ? 'handled' : null),
   panels(state) {

@@ -1,4 +1,4 @@
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
@@ -16,7 +16,7 @@ import {
   subscribe,
   type Disk,
 } from './client.ts';
-import { publishAt, publishParcel } from './publishing.ts';
+import { publishAt, publishCarried } from './publishing.ts';
 import { sizeOf } from './size.ts';
 import type { BrokerState, ClientState, Config, Message, Process, Request, State } from './state.ts';
 
@@ -46,7 +46,7 @@ export const mqtt: Protocol<Config, State, Message, string, Request> = {
   settling: ({ keepalive }) => (keepalive === 0 ? 0 : Math.ceil((keepalive * 3) / 2) + 2 * SWEEP),
   size: sizeOf,
   connection: ({ connection }) => connection,
-  carries: ({ carries }) => carries,
+  carriedProtocols: ({ carries }) => carries,
   start: (self, config, disk) =>
     self.id === config.broker
       ? startBroker(self, disk as BrokerState | undefined)
@@ -63,7 +63,7 @@ export const mqtt: Protocol<Config, State, Message, string, Request> = {
     state.role === 'broker' ? state : remember(self, state, requested(self, state, request)),
   told(self, state, layer, data) {
     if (self.config.carries.includes(layer) && state.role !== 'broker') {
-      return remember(self, state, publishParcel(self, state, data as Parcel));
+      return remember(self, state, publishCarried(self, state, data as CarriedMessage));
     }
     if (layer === 'config' && state.role !== 'broker') return remember(self, state, followQuality(self, state));
     if (layer !== 'tcp') return state;

@@ -1,6 +1,6 @@
 /** What a client publishes, and what it learns of it. */
 import { tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { keyOf } from '../../messaging/patterns/names.ts';
 import { keyAt, planPublish } from '../workload.ts';
@@ -51,7 +51,7 @@ export function publishAt(
 }
 
 /** A program above MQTT sends something to one on another node, which has subscribed to its own topic. */
-export function publishParcel(self: Process, state: ClientState, parcel: Parcel): ClientState {
+export function publishCarried(self: Process, state: ClientState, parcel: CarriedMessage): ClientState {
   return publishAt(self, state, `to/${parcel.to}`, { qos: self.config.qos, retain: false }, parcel.bytes, { parcel });
 }
 

@@ -2,7 +2,7 @@
  * MQTT 3.1.1 and 5: clients that publish, clients that subscribe, and a broker between them.
  * To read in this order: `flow.ts` (how a message gets from one end to the other, 4.3), `client.ts`, `broker.ts`.
  */
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
@@ -22,7 +22,7 @@ export type Content = {
   readonly bytes: number;
   readonly text?: string;
   /** What a program above MQTT has sent. */
-  readonly parcel?: Parcel;
+  readonly parcel?: CarriedMessage;
 };
 
 /**
@@ -34,7 +34,7 @@ export type Manner = { readonly qos: number; readonly retain: boolean };
 export type Will = { readonly content: Content; readonly delay: Nanoseconds } & Manner;
 
 /** Over which connection to its peer a packet travels, and in which version it is written. */
-export type Line = { readonly connection: number; readonly version: number };
+export type MqttConnection = { readonly connection: number; readonly version: number };
 
 /** Packets as the standard names them (2.2.1). `id` is the packet identifier. */
 export type Packet =
@@ -61,7 +61,7 @@ export type Packet =
   | { readonly kind: 'UNSUBSCRIBE'; readonly id: number; readonly filter: string }
   | { readonly kind: 'PINGREQ' | 'PINGRESP' | 'DISCONNECT' };
 
-export type Message = Packet & Line;
+export type Message = Packet & MqttConnection;
 export type Publish = Extract<Message, { kind: 'PUBLISH' }>;
 
 /**

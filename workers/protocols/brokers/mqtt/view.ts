@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
 import type { Message } from './state.ts';
 
@@ -6,7 +6,7 @@ const client = ['node', 'client'];
 const server = ['node', 'broker'];
 
 /** How packets look, and how heavy the notes are. */
-export const mqttLooks: ProtocolLooks<Message> = {
+export const mqttAppearance: ProtocolAppearance<Message> = {
   spelling: 'MQTT',
   title: { en: 'MQTT', zh: 'MQTT 协议' },
   nodes: {
@@ -30,7 +30,7 @@ export const mqttLooks: ProtocolLooks<Message> = {
     PINGREQ: { shape: 'dot', hue: 'slate' },
     PINGRESP: { shape: 'dot', hue: 'slate', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   times: ['handling'],
   seenThrough: true,
   marks: (message) => (message.kind === 'PUBLISH' && message.attempt > 1 ? { attempt: message.attempt } : {}),

@@ -1,6 +1,6 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { extended } from '../../../core/util/json.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
@@ -116,9 +116,9 @@ const prefetchKept: Invariant = {
   sense: 'always',
   on: ['receive', 'told', 'timer'],
   initial: null,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     if (deliveredIn(event).length === 0) return value;
-    const state = look.state(event.node!, 'rabbitmq') as State | undefined;
+    const state = worldView.state(event.node!, 'rabbitmq') as State | undefined;
     if (state?.role !== 'broker') return value;
     for (const { name, consumers } of tableValues(state.queues)) {
       for (const { channel, held, prefetch } of consumers) {
@@ -132,8 +132,8 @@ const prefetchKept: Invariant = {
 };
 
 /** Whether some broker still has a copy, waiting or handed out. */
-function keeps(look: Look, { keeper, origin, number, group }: Copy): boolean {
-  const state = keeper === null ? undefined : (look.state(keeper, 'rabbitmq') as State | undefined);
+function keeps(worldView: WorldView, { keeper, origin, number, group }: Copy): boolean {
+  const state = keeper === null ? undefined : (worldView.state(keeper, 'rabbitmq') as State | undefined);
   // Who is down has what its disk has.
   if (state === undefined) return true;
   const queue = state.role === 'broker' ? tableGet(state.queues, group) : undefined;
@@ -146,8 +146,8 @@ function keeps(look: Look, { keeper, origin, number, group }: Copy): boolean {
   return tableValues(queue.ready).some(isIt) || handedOut.some(({ place }) => isIt(tableGet(queue.held, place)));
 }
 
-function acknowledgesNothing(look: Look, node: string): boolean {
-  const config = look.config(node, 'rabbitmq') as Config | undefined;
+function acknowledgesNothing(worldView: WorldView, node: string): boolean {
+  const config = worldView.config(node, 'rabbitmq') as Config | undefined;
   return config !== undefined && config['no-ack'] && !config.brokers.includes(node);
 }
 
@@ -155,8 +155,8 @@ export const rabbitmqInvariants: readonly Invariant[] = [
   nothingLost({
     source: 'RabbitMQ, Reliability Guide: a confirmed persistent message in a durable queue outlasts a restart',
     // With `no-ack` the broker is done with a message as soon as it has sent it.
-    promised: (look, { lasting, lost }) =>
-      lasting && (lost === null || (lost.reason === 'crash' && !acknowledgesNothing(look, lost.node))),
+    promised: (worldView, { lasting, lost }) =>
+      lasting && (lost === null || (lost.reason === 'crash' && !acknowledgesNothing(worldView, lost.node))),
     keeps,
   }),
   handledOnce({

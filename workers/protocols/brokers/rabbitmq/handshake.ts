@@ -48,7 +48,10 @@ export const handshake: readonly Step[] = [
   { name: 'Tune', frames: [method(0, 10, 30, tuned)] },
   {
     name: 'Open',
-    frames: [method(0, 10, 31, tuned), method(0, 10, 40, { virtual_host: '/', capabilities: '', insist: false })],
+    frames: [
+      method(0, 10, 31, tuned),
+      method(0, 10, 40, { virtual_host: '/', capabilities: '', importWithRetry: false }),
+    ],
   },
   { name: 'Open-Ok', frames: [method(0, 10, 41, { known_hosts: '' })] },
   { name: 'Channel', frames: [method(1, 20, 10, { out_of_band: '' })] },

@@ -4,7 +4,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue as Row, QueueCell } from '../../../core/model/presentation/view.ts';
 import type { BrokerState, ClientState, Item, Message, Queue, State } from './state.ts';
-import { rabbitmqLooks } from './view.ts';
+import { rabbitmqAppearance } from './view.ts';
 
 /** Cells of a queue that are drawn, and messages that are listed. */
 const CELLS_MAX = 32;
@@ -184,7 +184,7 @@ function clientPanel({ number, unconfirmed, unsent, handled, line }: ClientState
 }
 
 export const rabbitmqView: ProtocolView<State, Message> = {
-  ...rabbitmqLooks,
+  ...rabbitmqAppearance,
   project(state) {
     if (state.role === 'broker') {
       const queues = state.definitions.queues.flatMap(({ name }) =>

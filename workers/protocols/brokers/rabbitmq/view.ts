@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
 import { handshake } from './handshake.ts';
 import type { Message } from './state.ts';
@@ -6,7 +6,7 @@ import type { Message } from './state.ts';
 const about = ['origin', 'number'];
 const named = ['node', ...about, 'group'];
 
-export const rabbitmqLooks: ProtocolLooks<Message> = {
+export const rabbitmqAppearance: ProtocolAppearance<Message> = {
   spelling: 'RabbitMQ',
   title: { en: 'RabbitMQ', zh: 'RabbitMQ 消息队列' },
   nodes: {
@@ -31,7 +31,7 @@ export const rabbitmqLooks: ProtocolLooks<Message> = {
     Heartbeat: { shape: 'circle', hue: 'slate', hollow: true },
   },
   called: (message) => (message.kind === 'Handshake' ? handshake[message.step]!.name : message.kind),
-  carries: () => [],
+  versionsIn: () => [],
   marks: (message) => (message.kind === 'Deliver' && message.attempt > 1 ? { attempt: message.attempt } : {}),
   remembers: true,
   seenThrough: true,

@@ -14,7 +14,7 @@ import { session } from './mqtt/session.ts';
 import { workQueue } from './rabbitmq/work-queue.ts';
 
 const { kernel } = run(applySettings(exactlyOnce, { set: { 'transactional.id': 'billing' } }, registry), 4.5 * SECOND);
-const { charts } = kernel.folds.chartReading(kernel.world, kernel.look);
+const { charts } = kernel.folds.chartReading(kernel.world, kernel.worldView);
 
 function lastOf(id: string, line: string): number | undefined {
   return charts
@@ -33,7 +33,7 @@ test('a consumer that keeps up handles the 10 messages a second that are publish
 
 function readingOf(scenario: Scenario, seconds: number, set: JsonObject = {}) {
   const done = run(applySettings(scenario, { set }, registry), seconds * SECOND);
-  return { ...done.kernel.folds.chartReading(done.kernel.world, done.kernel.look), violations: violations(done) };
+  return { ...done.kernel.folds.chartReading(done.kernel.world, done.kernel.worldView), violations: violations(done) };
 }
 
 test('two groups that read one partition have a line of lag each', () => {
@@ -60,9 +60,9 @@ test.each<[string, Scenario, JsonObject, number]>([
 test('RabbitMQ is given the same work as Kafka, and only its first broker has the classic queue', () => {
   const done = run(applySettings(sameJob, { set: { system: 'rabbitmq', messages: 3 } }, registry), 2 * SECOND);
   expect(metric(done, 'messagesPublished')).toBe(3);
-  expect(['b1', 'b2'].map((node) => (done.kernel.look.state(node, 'rabbitmq') as BrokerState).queues.size)).toEqual([
-    1, 0,
-  ]);
+  expect(
+    ['b1', 'b2'].map((node) => (done.kernel.worldView.state(node, 'rabbitmq') as BrokerState).queues.size),
+  ).toEqual([1, 0]);
 });
 
 test('what MQTT loses below another protocol is counted, and not warned of', () => {

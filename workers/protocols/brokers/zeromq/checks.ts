@@ -14,13 +14,13 @@ const lockstep: Invariant = {
   sense: 'always',
   on: ['broker.publish', 'zeromq.answered', 'start'],
   initial: [],
-  step(value, { node, input, effects }, look, broken) {
+  step(value, { node, input, effects }, worldView, broken) {
     let waiting = value as readonly NodeId[];
     if (input.kind === 'start') waiting = waiting.filter((other) => other !== node);
     for (const effect of effects) {
       if (effect.kind !== 'note' || (effect.key !== 'broker.publish' && effect.key !== 'zeromq.answered')) continue;
       const name = String(effect.args['node']);
-      const config = look.config(name, 'zeromq') as Config | undefined;
+      const config = worldView.config(name, 'zeromq') as Config | undefined;
       if (config?.pattern !== 'REQ/REP' || config.REQ_RELAXED) continue;
       if (effect.key === 'zeromq.answered') waiting = waiting.filter((other) => other !== name);
       else if (waiting.includes(name)) broken({ node: name, number: Number(effect.args['number']) });
@@ -38,11 +38,11 @@ const pushWaits: Invariant = {
   sense: 'always',
   on: ['broker.lose'],
   initial: null,
-  step(value, { effects }, look, broken) {
+  step(value, { effects }, worldView, broken) {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'broker.lose' || effect.args['form'] !== 'full') continue;
       const node = String(effect.args['node']);
-      if ((look.config(node, 'zeromq') as Config | undefined)?.pattern !== 'PUB/SUB') {
+      if ((worldView.config(node, 'zeromq') as Config | undefined)?.pattern !== 'PUB/SUB') {
         broken({ node, number: Number(effect.args['number']) });
       }
     }
@@ -58,9 +58,9 @@ const filtered: Invariant = {
   sense: 'always',
   on: ['broker.deliver'],
   initial: null,
-  step(value, { node, input }, look, broken) {
+  step(value, { node, input }, worldView, broken) {
     if (input.kind !== 'receive' || node === null) return value;
-    const state = look.state(node, 'zeromq') as State | undefined;
+    const state = worldView.state(node, 'zeromq') as State | undefined;
     const message = input.message as Message;
     if (state?.socket !== 'SUB' || message.kind !== 'Message') return value;
     if (!state.subscriptions.some((prefix) => message.key.startsWith(prefix))) {

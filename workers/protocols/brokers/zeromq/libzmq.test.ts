@@ -179,7 +179,7 @@ test('ROUTER: an automatic routing id has 5 bytes and begins with 0; a peer that
       talk(['s'], { pattern: 'DEALER/ROUTER', binds: 'consumers' }, until, [
         crash(500, 'p'),
         restart(600, 'p'),
-      ]).kernel.look.state('s', 'zeromq') as State
+      ]).kernel.worldView.state('s', 'zeromq') as State
     ).pipes.map(({ routingId = '' }) => routingId);
   const ids = [...idsAt(400 * MILLISECOND), ...idsAt(SECOND)];
   expect(ids).toEqual([expect.stringMatching(/^00[\da-f]{8}$/), expect.stringMatching(/^00[\da-f]{8}$/)]);

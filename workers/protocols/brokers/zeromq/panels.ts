@@ -3,7 +3,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { Message, Pipe, State } from './state.ts';
-import { zeromqLooks } from './view.ts';
+import { zeromqAppearance } from './view.ts';
 
 const CELLS_MAX = 32;
 const QUEUES_MAX = 8;
@@ -69,7 +69,7 @@ function linePanel({ line }: State): Panel {
 }
 
 export const zeromqView: ProtocolView<State, Message> = {
-  ...zeromqLooks,
+  ...zeromqAppearance,
   project(state) {
     const { role, pipes, line, made, answered, blocked } = state;
     const places: Queue = {

@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
 import { requestText } from '../requests.ts';
 import type { Message } from './state.ts';
@@ -6,7 +6,7 @@ import type { Message } from './state.ts';
 const ends = ['node', 'peer'];
 
 /** How messages look, and how heavy the notes are. */
-export const zeromqLooks: ProtocolLooks<Message> = {
+export const zeromqAppearance: ProtocolAppearance<Message> = {
   spelling: 'ZeroMQ',
   title: { en: 'ZeroMQ', zh: 'ZeroMQ 套接字' },
   nodes: {
@@ -21,7 +21,7 @@ export const zeromqLooks: ProtocolLooks<Message> = {
     SUBSCRIBE: { shape: 'hexagon', hue: 'orange' },
     CANCEL: { shape: 'hexagon', hue: 'orange', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   times: ['handling'],
   seenThrough: true,
   requestText,

@@ -3,7 +3,7 @@
  * be compared by.
  */
 import type { ActivityRow, ChartFold, Track } from '../../../core/model/presentation/chart.ts';
-import type { Look } from '../../../core/model/invariant.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { notesIn } from '../../shared/notes.ts';
@@ -40,8 +40,8 @@ const begins = new Map<string, Span['kind'] | null>([
   ...ends.map((note) => [`commit.${note}`, null] as const),
 ]);
 
-function rowOf({ node, spans, marks }: SpanRow, look: Look): ActivityRow {
-  const state = look.state(node, 'commit') as State | undefined;
+function rowOf({ node, spans, marks }: SpanRow, worldView: WorldView): ActivityRow {
+  const state = worldView.state(node, 'commit') as State | undefined;
   return { node, spans, marks, line: null, says: [{ key: state ? `role.${roleOf(state)}` : 'commit.says.down' }] };
 }
 
@@ -122,12 +122,12 @@ export const commitCharts: readonly ChartFold[] = [
       }
       return rows;
     },
-    read(value, time, look) {
-      const rows = look.nodes.flatMap((node) => (value as SpanRows).filter((row) => row.node === node));
+    read(value, time, worldView) {
+      const rows = worldView.nodes.flatMap((node) => (value as SpanRows).filter((row) => row.node === node));
       return {
         charts: [],
         warnings: [],
-        activity: rows.map((row) => rowOf(row, look)),
+        activity: rows.map((row) => rowOf(row, worldView)),
         sums: longestLock(rows, time),
         tracks: blockingTrack(rows, time),
       };

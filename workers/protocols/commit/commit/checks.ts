@@ -1,6 +1,6 @@
 /** What must hold of every transaction, and what is measured. */
 import type { NoteArgs } from '../../../core/model/event.ts';
-import { ofState, type Invariant, type Look, type Metric } from '../../../core/model/invariant.ts';
+import { ofState, type Invariant, type WorldView, type Metric } from '../../../core/model/invariant.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -9,23 +9,23 @@ import type { Phase, State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;
 
-function phasesIn(look: Look): readonly { readonly node: NodeId; readonly state: State }[] {
-  return look.nodes.flatMap((node) => {
-    const state = look.state(node, 'commit') as State | undefined;
+function phasesIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
+  return worldView.nodes.flatMap((node) => {
+    const state = worldView.state(node, 'commit') as State | undefined;
     return state ? [{ node, state }] : [];
   });
 }
 
-function disagreement(look: Look): NoteArgs | null {
-  const all = phasesIn(look);
+function disagreement(worldView: WorldView): NoteArgs | null {
+  const all = phasesIn(worldView);
   const committed = all.find(({ state }) => state.phase === 'committed');
   const aborted = all.find(({ state }) => state.phase === 'aborted');
   return committed && aborted ? { node: committed.node, other: aborted.node } : null;
 }
 
 /** Nobody commits while a manager has not voted: nothing would bind it. */
-function tooEarly(look: Look): NoteArgs | null {
-  const all = phasesIn(look);
+function tooEarly(worldView: WorldView): NoteArgs | null {
+  const all = phasesIn(worldView);
   const committed = all.find(({ state }) => state.phase === 'committed');
   const free = all.find(
     ({ state }) => state.role === 'manager' && (state.phase === 'idle' || state.phase === 'working'),
@@ -42,8 +42,9 @@ const irrevocable: Invariant = {
   sense: 'always',
   on: CHANGES,
   initial: {},
-  step(value, { node, process }, look, broken) {
-    const state = process === 'commit' && node !== null ? (look.state(node, 'commit') as State | undefined) : undefined;
+  step(value, { node, process }, worldView, broken) {
+    const state =
+      process === 'commit' && node !== null ? (worldView.state(node, 'commit') as State | undefined) : undefined;
     if (node === null || (state?.phase !== 'committed' && state?.phase !== 'aborted')) return value;
     const was = lookUp(value as Outcomes, node);
     if (was === state.phase) return value;
@@ -53,8 +54,8 @@ const irrevocable: Invariant = {
 };
 
 /** A manager that has voted and does not know what the coordinator has decided. */
-function inDoubt(look: Look): NoteArgs | null {
-  const all = phasesIn(look);
+function inDoubt(worldView: WorldView): NoteArgs | null {
+  const all = phasesIn(worldView);
   const decided = all.find(
     ({ state }) => state.role === 'coordinator' && (state.phase === 'committed' || state.phase === 'aborted'),
   );
@@ -71,7 +72,7 @@ const informed: Invariant = {
   on: ['drop', 'intervention'],
   initial: false,
   step: () => true,
-  settled: (look, disturbed) => (disturbed === true ? null : inDoubt(look)),
+  settled: (worldView, disturbed) => (disturbed === true ? null : inDoubt(worldView)),
 };
 
 export const commitInvariants: readonly Invariant[] = [

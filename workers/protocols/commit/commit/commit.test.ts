@@ -13,7 +13,7 @@ import type { State } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
 const phases = (done: Run): (string | undefined)[] =>
-  ['TM', 'R1', 'R2', 'R3'].map((node) => (done.kernel.look.state(node, 'commit') as State | undefined)?.phase);
+  ['TM', 'R1', 'R2', 'R3'].map((node) => (done.kernel.worldView.state(node, 'commit') as State | undefined)?.phase);
 const everybody = (phase: string): string[] => Array.from({ length: 4 }, () => phase);
 
 test('all vote yes: 9 messages, and everybody has committed', () => {
@@ -65,7 +65,7 @@ test('on one clock, a manager holds its locks from its vote until it learns the 
     ...blocked,
     interventions: [...blocked.interventions, happens('back', 2000 * MILLISECOND, { kind: 'restart', node: 'TM' })],
   });
-  const { activity = [], sums, tracks = [] } = kernel.folds.chartReading(kernel.world, kernel.look);
+  const { activity = [], sums, tracks = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
   expect(activity.map(({ spans }) => spans.map(({ kind }) => kind))).toEqual([
     ['works'],
     ...Array.from({ length: 3 }, () => ['works', 'held', 'waits']),

@@ -3,7 +3,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import type { ManagerState, Message, State } from './state.ts';
-import { commitLooks } from './view.ts';
+import { commitAppearance } from './view.ts';
 
 /** One of the `roles` of its looks. */
 export function roleOf(state: State): string {
@@ -53,7 +53,7 @@ function answersPanel(state: State): Panel | null {
 }
 
 export const commitView: ProtocolView<State, Message> = {
-  ...commitLooks,
+  ...commitAppearance,
   project,
   ring: ({ role, phase }) =>
     role === 'manager' && (phase === 'prepared' || phase === 'pre-committed') ? 'silence' : null,

@@ -12,7 +12,7 @@ export const commitPlacement: Placement = {
     zh: '{first} 请其他节点准备好事务中各自的部分并投票。',
   },
   least: 2,
-  put: (network, coordinator) => ({
+  place: (network, coordinator) => ({
     processes: [...waysIn(network), { protocol: 'commit', nodes: 'all', config: { coordinator } }],
     parameters: ['phases', 'work', 'patience', 'timeout', 'silence'].map((config) => ({
       sets: [{ protocol: 'commit', config }],

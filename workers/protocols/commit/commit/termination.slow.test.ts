@@ -10,7 +10,7 @@ import type { State } from './state.ts';
 const nodes = ['TM', 'R1', 'R2', 'R3'];
 const unharmed: Scenario = { ...backup, interventions: [] };
 const phases = ({ kernel }: Run): (string | undefined)[] =>
-  nodes.map((node) => (kernel.look.state(node, 'commit') as State | undefined)?.phase);
+  nodes.map((node) => (kernel.worldView.state(node, 'commit') as State | undefined)?.phase);
 const toEnd = (scenario: Scenario, faults: readonly AddressedIntervention[] = []): Run =>
   run(scenario, scenario.horizon, faults);
 

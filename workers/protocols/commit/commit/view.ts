@@ -1,10 +1,10 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 const counted = ['node', 'from', 'heard', 'managers'];
 
 /** How atomic commit looks and how heavy its notes are. Voting is orange, the decision blue. */
-export const commitLooks: ProtocolLooks<Message> = {
+export const commitAppearance: ProtocolAppearance<Message> = {
   nodes: { disc: { name: 'commit.node.manager', outline: 'disc' } },
   glyphs: {
     Begin: { shape: 'triangle', hue: 'orange', line: 'solid' },
@@ -17,7 +17,7 @@ export const commitLooks: ProtocolLooks<Message> = {
     Ask: { shape: 'circle', hue: 'slate' },
     Answer: { shape: 'circle', hue: 'slate', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   marks: ({ kind }) => (kind === 'Refused' ? { refused: true } : {}),
   roles: {
     idle: { look: 'open', hue: 'slate' },

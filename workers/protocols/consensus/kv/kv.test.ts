@@ -40,7 +40,7 @@ describe('raft-chaos', () => {
       [],
     ]);
     const stores = ['S1', 'S2', 'S3', 'S4', 'S5'].map(
-      (node) => (done.kernel.look.state(node, 'kv') as { readonly values: unknown }).values,
+      (node) => (done.kernel.worldView.state(node, 'kv') as { readonly values: unknown }).values,
     );
     for (const store of stores) expect(store).toEqual(stores[0]);
   });
@@ -69,7 +69,7 @@ describe('raft-chaos', () => {
       at(1500 * MILLISECOND, { kind: 'restart', node: leader }),
     ]);
     const [first, ...others] = ['S1', 'S2', 'S3', 'S4', 'S5'].map(
-      (node) => (done.kernel.look.state(node, 'kv') as { readonly values: unknown }).values,
+      (node) => (done.kernel.worldView.state(node, 'kv') as { readonly values: unknown }).values,
     );
     for (const store of others) expect(store).toEqual(first);
     expect([metric(done, 'linearizabilityUnknown'), violations(done)]).toEqual([0, []]);

@@ -2,20 +2,20 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { History, historyEventOf, judgeHistory, verdictOf } from '../../../core/linearizability/history.ts';
 import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import type { Look } from '../../../core/model/invariant.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { emptyTable } from '../../../core/util/table.ts';
 import { kvInvariants, kvMetrics } from './checks.ts';
 import { advance, emptyLive, type Live } from './live.ts';
 
 /** A world that nobody asks. */
-const nowhere: Look = {
+const nowhere: WorldView = {
   time: 0,
   nodes: [],
   links: [],
   traffic: [],
   isUp: () => false,
-  carries: () => false,
+  isLinkUsable: () => false,
   state: () => undefined,
   config: () => undefined,
   routes: () => emptyTable(),

@@ -5,7 +5,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { ClientState, Message, ServerState, State } from './state.ts';
 import { operationText } from './store.ts';
-import { kvLooks } from './view.ts';
+import { kvAppearance } from './view.ts';
 
 function valuesPanel({ values, lastApplied }: ServerState): Panel {
   return {
@@ -99,7 +99,7 @@ function sessionPanel({ clientId, server, requests }: ClientState): Panel {
 }
 
 export const kvView: ProtocolView<State, Message> = {
-  ...kvLooks,
+  ...kvAppearance,
   project(state) {
     if (state.role === 'server') {
       return { glyph: 'disc', numbers: { keys: state.values.size, lastApplied: state.lastApplied } };

@@ -1,5 +1,5 @@
 import type { Json } from '../../../core/util/json.ts';
-import type { Ask, ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { Ask, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import { client, server } from '../nodes.ts';
 import type { Message, Operation, Request } from './state.ts';
@@ -48,7 +48,7 @@ function isRequest(request: Json): request is Request {
 }
 
 /** How the store and its clients look and how heavy their notes are. */
-export const kvLooks: ProtocolLooks<Message> = {
+export const kvAppearance: ProtocolAppearance<Message> = {
   spelling: 'KV',
   nodes: { disc: server, client },
   glyphs: {
@@ -59,7 +59,7 @@ export const kvLooks: ProtocolLooks<Message> = {
     ClientQuery: { shape: 'square', hue: 'slate' },
     ClientQueryReply: { shape: 'square', hue: 'slate', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   asks,
   requestText: (request) => (isRequest(request) ? operationText(request.operation) : JSON.stringify(request)),
   marks: (message) => ('status' in message && message.status !== 'OK' ? { refused: true } : {}),

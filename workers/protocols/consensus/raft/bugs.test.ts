@@ -85,7 +85,7 @@ describe('truncate-on-stale-append', () => {
   test('what S2 has acknowledged is on its disk when it stands for election', () => {
     const done = run(story(late), ms(55));
     expect([termsOf(done, 'S2'), termsOf(done, 'S3')]).toEqual(['122', '1']);
-    expect(run(story(late), ms(45)).kernel.look.state('S1', 'raft')).toMatchObject({ commitIndex: 3 });
+    expect(run(story(late), ms(45)).kernel.worldView.state('S1', 'raft')).toMatchObject({ commitIndex: 3 });
     expect(stateOf(run({ ...story(late), bugs: ['truncate-on-stale-append'] }, ms(55)), 'S2').log.lastIndex).toBe(2);
   });
 

@@ -27,9 +27,9 @@ const logs: ChartFold = {
     }
     return deleted;
   },
-  read(value, _time, look) {
-    const servers = look.nodes.flatMap((node) => {
-      const state = look.state(node, 'raft') as State | undefined;
+  read(value, _time, worldView) {
+    const servers = worldView.nodes.flatMap((node) => {
+      const state = worldView.state(node, 'raft') as State | undefined;
       return state ? [{ node, state }] : [];
     });
     const last = Math.max(0, ...servers.map(({ state }) => state.log.lastIndex));

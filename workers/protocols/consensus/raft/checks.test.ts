@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Json } from '../../../core/util/json.ts';
-import type { Look } from '../../../core/model/invariant.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import { raftInvariants } from './checks.ts';
 import { append, compactTo, emptyLog, truncateAfter, type Log } from './log.ts';
 import type { Configuration, Entry, Progress, State } from './state.ts';
@@ -53,13 +53,13 @@ function judge(name: string, happenings: readonly Happening[]): NoteArgs[] {
       input: start ? { kind: 'start', reason: 'restart' } : { kind: 'timer', timer: 'election' },
       effects: [{ kind: 'persist' }, ...(note ? [{ kind: 'note', key: note[0], args: note[1] ?? {} } as const] : [])],
     };
-    const look: Look = {
+    const worldView: WorldView = {
       time: number,
       nodes: [...states.keys()],
       links: [],
       traffic: [],
       isUp: () => true,
-      carries: () => true,
+      isLinkUsable: () => true,
       state: (id) => states.get(id),
       config: () => undefined,
       routes: () => ({ size: 0, chunks: [] }),
@@ -67,7 +67,7 @@ function judge(name: string, happenings: readonly Happening[]): NoteArgs[] {
     const wanted = invariant.on.some(
       (asked) => asked === event.input.kind || asked === 'persist' || asked === note?.[0],
     );
-    if (wanted) value = invariant.step(value, event, look, (args) => wrong.push(args));
+    if (wanted) value = invariant.step(value, event, worldView, (args) => wrong.push(args));
   }
   return wrong;
 }

@@ -7,7 +7,7 @@ import { commandLabel } from './command.ts';
 import { entryAt, type Log } from './log.ts';
 import { isQuorum, votesOf } from './membership/quorum.ts';
 import type { Message, Progress, State } from './state.ts';
-import { raftLooks } from './view.ts';
+import { raftAppearance } from './view.ts';
 
 /** Entries of the log that are listed at once. */
 const ENTRIES_SHOWN = 64;
@@ -182,7 +182,7 @@ function votesPanel({ votes, configuration: { voters, votersOld } }: State): Pan
 }
 
 export const raftView: ProtocolView<State, Message> = {
-  ...raftLooks,
+  ...raftAppearance,
   project,
   ring: (state) => (state.role === 'leader' ? null : 'election'),
   panels(state) {

@@ -14,7 +14,7 @@ export const raftPlacement: Placement = {
     zh: '选举定时器最先到期的服务器向其他服务器请求投票。',
   },
   least: 1,
-  put: (network) => ({
+  place: (network) => ({
     processes: [...waysIn(network), { protocol: 'raft', nodes: 'all', config: {} }],
     parameters: settings.map((config) => ({ sets: [{ protocol: 'raft', config }] })),
     horizon: 10 * SECOND,

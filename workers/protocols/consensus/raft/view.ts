@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { server } from '../nodes.ts';
 import { raftAsks, requestText } from './asks.ts';
 import type { Message } from './state.ts';
@@ -13,7 +13,7 @@ const tally = ['count', 'majority', 'servers'];
 const joint = { joint: ['countOld', 'majorityOld', 'serversOld'] };
 
 /** How Raft looks and how heavy its notes are. */
-export const raftLooks: ProtocolLooks<Message> = {
+export const raftAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Raft', zh: 'Raft 算法' },
   nodes: { disc: server },
   termOf: ({ numbers }) => numbers['currentTerm'],
@@ -26,7 +26,7 @@ export const raftLooks: ProtocolLooks<Message> = {
     InstallSnapshotReply: { shape: 'hexagon', hue: 'teal', hollow: true },
     TimeoutNow: { shape: 'diamond', hue: 'violet', line: 'dash-dot' },
   },
-  carries: () => [],
+  versionsIn: () => [],
   asks: raftAsks,
   challenges: [{ id: 'raft.two-leaders', violates: 'raft.election-safety' }],
   requestText,

@@ -66,7 +66,7 @@ const delayed: Invariant = {
   sense: 'always',
   on: ['told', 'consul.session-ended', 'consul.locked'],
   initial: { newest: 0, ended: emptyTable<Nanoseconds>(), asked: emptyTable<number>() },
-  step(value, { effects, time }, look, broken) {
+  step(value, { effects, time }, worldView, broken) {
     let { newest, ended, asked } = value as Endings;
     for (const effect of effects) {
       const wish = letThrough(effect);
@@ -80,7 +80,7 @@ const delayed: Invariant = {
       if (Array.isArray(keys)) {
         ended = keys.reduce((all, each) => tableSet(all, String(each), { time, index: Number(index) }), ended);
       } else {
-        const { lockDelay } = look.config(String(node), 'consul') as Config;
+        const { lockDelay } = worldView.config(String(node), 'consul') as Config;
         const end = tableGet(ended, String(key));
         const wasKnown =
           end !== undefined && end.index <= (tableGet(asked, joinNames([String(session), String(key)])) ?? 0);

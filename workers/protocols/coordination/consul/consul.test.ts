@@ -14,7 +14,7 @@ import type { AgentState, Mode } from './state.ts';
 const withSettings = (scenario: Scenario, set: JsonObject): Scenario => applySettings(scenario, { set }, registry);
 
 function found({ kernel }: Run, reader: string, mode: Mode): string {
-  const last = (kernel.look.state(reader, 'consul') as AgentState).found.find((each) => each.mode === mode)!;
+  const last = (kernel.worldView.state(reader, 'consul') as AgentState).found.find((each) => each.mode === mode)!;
   return last.status === 'OK' ? last.nodes.join() : last.status;
 }
 
@@ -29,8 +29,8 @@ describe('on both sides of a cut (Consistency Modes)', () => {
   });
 
   test('the rows of “On one clock” end with the same answers', () => {
-    const { folds, world, look } = run(splitRegistry, 30 * SECOND).kernel;
-    const last = folds.chartReading(world, look).activity!.map(({ name, spans }) => [name, spans.at(-1)!.text]);
+    const { folds, world, worldView } = run(splitRegistry, 30 * SECOND).kernel;
+    const last = folds.chartReading(world, worldView).activity!.map(({ name, spans }) => [name, spans.at(-1)!.text]);
     expect(Object.fromEntries(last)).toMatchObject({
       'app1 default': '',
       'app1 stale': 'web1, web2',
@@ -90,7 +90,7 @@ describe('sessions and locks', () => {
     const { kernel } = run({ ...withSettings(lockDelay, { lockDelay: 0 }), interventions: [] }, 25 * SECOND, [
       at(8 * SECOND, { kind: 'partition', cuts }),
     ]);
-    expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toContainEqual(
+    expect(kernel.folds.chartReading(kernel.world, kernel.worldView).charts).toContainEqual(
       expect.objectContaining({
         id: 'holders',
         findings: [{ key: 'consul.chart.believe', args: { nodes: ['db1', 'db2'], count: 2 } }, expect.anything()],

@@ -5,7 +5,7 @@ import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
 import type { AgentState, Found, Message, ServerState, State } from './state.ts';
 import { usable } from './store.ts';
-import { consulLooks } from './view.ts';
+import { consulAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in, and cells of one that is drawn. */
 const [ROWS_MAX, CELLS_MAX] = [100, 32];
@@ -123,7 +123,7 @@ function foundPanel({ found }: AgentState): Panel {
 }
 
 export const consulView: ProtocolView<State, Message> = {
-  ...consulLooks,
+  ...consulAppearance,
   project,
   panels(state) {
     if (state.role === 'server') {

@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const asked = ['node', 'client'];
@@ -24,7 +24,7 @@ function called(message: Message): string {
 }
 
 /** How the registry looks and how heavy its notes are. */
-export const consulLooks: ProtocolLooks<Message> = {
+export const consulAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Consul', zh: 'Consul 注册中心' },
   nodes: {
     reader: { name: 'consul.node.reader', outline: 'frame', column: 0, setting: 'readers' },
@@ -40,7 +40,7 @@ export const consulLooks: ProtocolLooks<Message> = {
     'Health.ServiceNodes': { shape: 'triangle', hue: 'orange' },
     Answer: { shape: 'triangle', hue: 'orange', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   marks: (message) => (message.kind === 'Answer' && message.status !== 'OK' ? { refused: true } : {}),
   roles: { unhealthy: { look: 'dashed', hue: 'orange' }, holder: { look: 'solid', hue: 'violet' } },
   asks: [

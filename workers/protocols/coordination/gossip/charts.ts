@@ -3,7 +3,7 @@
  * other.
  */
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { Look } from '../../../core/model/invariant.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/curves.ts';
@@ -56,11 +56,11 @@ function findingsOf(rumour: Rumour, config: Config, members: number, time: Nanos
   ];
 }
 
-function configOf(look: Look): { readonly config: Config; readonly members: number } | null {
-  const members = look.nodes.filter((node) => look.config(node, 'gossip') !== undefined);
+function configOf(worldView: WorldView): { readonly config: Config; readonly members: number } | null {
+  const members = worldView.nodes.filter((node) => worldView.config(node, 'gossip') !== undefined);
   return members[0] === undefined
     ? null
-    : { config: look.config(members[0], 'gossip') as Config, members: members.length };
+    : { config: worldView.config(members[0], 'gossip') as Config, members: members.length };
 }
 
 export const rumourCharts: ChartFold = {
@@ -79,9 +79,9 @@ export const rumourCharts: ChartFold = {
     }
     return rumour;
   },
-  read(value, time, look) {
+  read(value, time, worldView) {
     const rumour = value as Rumour | null;
-    const found = configOf(look);
+    const found = configOf(worldView);
     if (rumour === null || found === null) return { charts: [], warnings: [] };
     const { config, members } = found;
     const measured = rumour.heard.map((heard, at): readonly [Nanoseconds, number] => [heard, (at + 1) / members]);

@@ -1,5 +1,5 @@
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -7,19 +7,20 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { Config, State } from './state.ts';
 import { exchangeInterval, suspicionTimeout } from './timing.ts';
 
-const stateOf = (look: Look, node: NodeId): State | undefined => look.state(node, 'gossip') as State | undefined;
+const stateOf = (worldView: WorldView, node: NodeId): State | undefined =>
+  worldView.state(node, 'gossip') as State | undefined;
 
-function membersOf(look: Look): readonly NodeId[] {
-  return look.nodes.filter((node) => look.config(node, 'gossip') !== undefined);
+function membersOf(worldView: WorldView): readonly NodeId[] {
+  return worldView.nodes.filter((node) => worldView.config(node, 'gossip') !== undefined);
 }
 
 /** Nothing is cut or lossy between machines that run. */
-function isWhole(look: Look): boolean {
-  return look.links.every(
+function isWhole(worldView: WorldView): boolean {
+  return worldView.links.every(
     ({ id, ends: [a, b], directions }) =>
-      !look.isUp(a) ||
-      !look.isUp(b) ||
-      (look.carries(id, a) && look.carries(id, b) && directions.every(({ loss }) => loss === 0)),
+      !worldView.isUp(a) ||
+      !worldView.isUp(b) ||
+      (worldView.isLinkUsable(id, a) && worldView.isLinkUsable(id, b) && directions.every(({ loss }) => loss === 0)),
   );
 }
 
@@ -58,7 +59,7 @@ function inTheEnd(
   name: string,
   source: string,
   patience: (config: Config, members: number) => Nanoseconds,
-  isWrong: (holder: State, member: NodeId, look: Look) => boolean,
+  isWrong: (holder: State, member: NodeId, worldView: WorldView) => boolean,
 ): Invariant {
   return {
     name,
@@ -66,24 +67,24 @@ function inTheEnd(
     sense: 'always',
     on: ['intervention', 'timer', 'gossip.leave', 'gossip.away', 'gossip.join'],
     initial: { since: 0, due: null, judged: false },
-    step(before, { input, time, effects }: TapeEvent, look, broken) {
+    step(before, { input, time, effects }: TapeEvent, worldView, broken) {
       const calm = before as Calm;
       if (input.kind !== 'timer' || effects.some((effect) => effect.kind === 'note' && effect.key === 'gossip.away')) {
         return { since: time, due: null, judged: false };
       }
       if (calm.judged || (calm.due !== null && time < calm.due)) return calm;
-      const members = membersOf(look);
+      const members = membersOf(worldView);
       if (calm.due === null) {
         return members[0] === undefined
           ? calm
-          : { ...calm, due: calm.since + patience(look.config(members[0], 'gossip') as Config, members.length) };
+          : { ...calm, due: calm.since + patience(worldView.config(members[0], 'gossip') as Config, members.length) };
       }
-      if (isWhole(look)) {
+      if (isWhole(worldView)) {
         for (const node of members) {
-          const holder = look.isUp(node) ? stateOf(look, node) : undefined;
+          const holder = worldView.isUp(node) ? stateOf(worldView, node) : undefined;
           const member =
             holder?.phase === 'member'
-              ? members.find((other) => other !== node && isWrong(holder, other, look))
+              ? members.find((other) => other !== node && isWrong(holder, other, worldView))
               : undefined;
           if (member !== undefined) broken({ node, member, seconds: Math.floor((time - calm.since) / 1e9) });
         }
@@ -93,7 +94,8 @@ function inTheEnd(
   };
 }
 
-const isHere = (look: Look, member: NodeId): boolean => look.isUp(member) && stateOf(look, member)?.phase === 'member';
+const isHere = (worldView: WorldView, member: NodeId): boolean =>
+  worldView.isUp(member) && stateOf(worldView, member)?.phase === 'member';
 
 /** What is said of a member is ordered by numbers that only it may raise. */
 const incarnationsRise: Invariant = {
@@ -121,16 +123,16 @@ export const gossipInvariants: readonly Invariant[] = [
     'gossip.complete',
     'SWIM, section 4.3: with round-robin probes every member finds a crash within 2n − 1 periods; then the suspicion has to run out',
     detectionMax,
-    (holder, member, look) => {
+    (holder, member, worldView) => {
       const standing = tableGet(holder.members, member)?.standing;
-      return !isHere(look, member) && (standing === 'alive' || standing === 'suspect');
+      return !isHere(worldView, member) && (standing === 'alive' || standing === 'suspect');
     },
   ),
   inTheEnd(
     'gossip.alive',
     'SWIM, section 4.2: whoever is alive can refute; Serf, reconnectInterval: members that failed are tried again',
     (config, members) => detectionMax(config, members) + returnMax(config, members),
-    (holder, member, look) => isHere(look, member) && tableGet(holder.members, member)?.standing !== 'alive',
+    (holder, member, worldView) => isHere(worldView, member) && tableGet(holder.members, member)?.standing !== 'alive',
   ),
 ];
 

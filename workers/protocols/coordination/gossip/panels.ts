@@ -5,7 +5,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import type { Message, Standing, State } from './state.ts';
-import { gossipLooks } from './view.ts';
+import { gossipAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in. */
 const ROWS_MAX = 100;
@@ -95,7 +95,7 @@ function rumoursPanel({ queue, news }: State): Panel {
 }
 
 export const gossipView: ProtocolView<State, Message> = {
-  ...gossipLooks,
+  ...gossipAppearance,
   project,
   panels: (state) => [membersPanel(state), rumoursPanel(state)],
 };

@@ -8,7 +8,7 @@ import { cluster } from './testing/cluster.ts';
 import { exchangeInterval, expectedShare, retransmitLimit, shortened, suspicionTimeout } from './timing.ts';
 
 const standing = ({ kernel }: Run, node: string, member: string) =>
-  (kernel.look.state(node, 'gossip') as State).members.chunks.flatMap(({ keys, values }) =>
+  (kernel.worldView.state(node, 'gossip') as State).members.chunks.flatMap(({ keys, values }) =>
     keys.includes(member) ? [values[keys.indexOf(member)]!] : [],
   )[0];
 
@@ -89,7 +89,7 @@ describe('what a member does', () => {
       at(30 * SECOND, { kind: 'restart', node: 'm2' }),
     ]);
     expect(standing(done, 'm5', 'm2')).toMatchObject({ standing: 'alive', incarnation: 2 });
-    expect((done.kernel.look.state('m2', 'gossip') as State).members.size).toBe(5);
+    expect((done.kernel.worldView.state('m2', 'gossip') as State).members.size).toBe(5);
   });
 
   test('both sides of a cut hold each other for dead, and find each other again when it heals (Serf: reconnect)', () => {

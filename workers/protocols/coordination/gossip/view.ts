@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Version } from '../../../core/model/presentation/view.ts';
 import { versionOf } from './news.ts';
 import type { Message } from './state.ts';
@@ -10,7 +10,7 @@ function carried(message: Message): readonly Version[] {
 }
 
 /** How members and their messages look, and how heavy the notes are. */
-export const gossipLooks: ProtocolLooks<Message> = {
+export const gossipAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Gossip (SWIM)', zh: 'Gossip（SWIM）' },
   nodes: { member: { name: 'gossip.node.member', outline: 'circle' } },
   glyphs: {
@@ -21,7 +21,7 @@ export const gossipLooks: ProtocolLooks<Message> = {
     Nack: { shape: 'triangle', hue: 'orange', hollow: true },
     PushPull: { shape: 'hexagon', hue: 'teal' },
   },
-  carries: carried,
+  versionsIn: carried,
   marks: (message) =>
     'rumours' in message && message.kind !== 'Gossip'
       ? message.rumours.length > 0

@@ -1,7 +1,7 @@
 /** What a program believes of its lock, beside what is true: no process knows both. */
 import type { NodePanel } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
-import type { Look } from '../../../core/model/invariant.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -82,12 +82,12 @@ function expiryOf({ heard, timeout, ends }: NoteArgs): Panel {
  * @param expired the note of the last holder's session that has expired
  */
 export function beliefsIn(
-  look: Look,
+  worldView: WorldView,
   { clients, path, recipe }: Config,
   expired: NoteArgs | null,
 ): readonly NodePanel[] {
-  const stateOf = (node: NodeId) => look.state(node, 'zookeeper') as State | undefined;
-  const [newest] = look.nodes
+  const stateOf = (node: NodeId) => worldView.state(node, 'zookeeper') as State | undefined;
+  const [newest] = worldView.nodes
     .map(stateOf)
     .filter((state) => state?.role === 'server')
     .toSorted((a, b) => b.delivered - a.delivered);

@@ -8,7 +8,7 @@ function readingAt(id: string, time: number) {
   const scenario = builtinScenarios.find((each) => each.id === id)!;
   const kernel = new Kernel({ scenario, seed: 1, registry, interventions: scenario.interventions });
   while (kernel.world.time < time && kernel.step());
-  const { activity = [], warnings, sums, panels = [] } = kernel.folds.chartReading(kernel.world, kernel.look);
+  const { activity = [], warnings, sums, panels = [] } = kernel.folds.chartReading(kernel.world, kernel.worldView);
   return {
     rows: new Map(activity.map((row) => [row.node, row])),
     sums,

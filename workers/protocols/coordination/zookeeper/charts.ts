@@ -88,9 +88,9 @@ export const zookeeperCharts: readonly ChartFold[] = [
       for (const { key, args } of notesIn(event)) locks = { ...locks, ...steps.get(key)?.(locks, args, event.time) };
       return { ...locks, rows: withCrashes(locks.rows, event) };
     },
-    read(value, _time, look) {
+    read(value, _time, worldView) {
       const locks = value as Locks;
-      const config = look.config(locks.rows[0]?.node ?? '', 'zookeeper') as Config | undefined;
+      const config = worldView.config(locks.rows[0]?.node ?? '', 'zookeeper') as Config | undefined;
       const rows = (config ? [...config.clients, config.storage] : []).flatMap((node) =>
         locks.rows.filter((row) => row.node === node),
       );
@@ -107,7 +107,7 @@ export const zookeeperCharts: readonly ChartFold[] = [
         warnings: believing.length > 1 ? [{ key: 'zookeeper.two-believe' }] : [],
         activity,
         sums: sumsOf(locks),
-        panels: config ? beliefsIn(look, config, locks.expired) : [],
+        panels: config ? beliefsIn(worldView, config, locks.expired) : [],
       };
     },
   },

@@ -1,4 +1,4 @@
-import { ofState, type Invariant, type Look } from '../../../core/model/invariant.ts';
+import { ofState, type Invariant, type WorldView } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
@@ -8,9 +8,9 @@ import { numberOf } from './clients/recipes.ts';
 import type { ClientState, Config, ServerState, State, Zxid } from './state.ts';
 import { zxidText } from './zxid.ts';
 
-function serversIn(look: Look): readonly { readonly node: NodeId; readonly state: ServerState }[] {
-  return look.nodes.flatMap((node) => {
-    const state = look.state(node, 'zookeeper') as State | undefined;
+function serversIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: ServerState }[] {
+  return worldView.nodes.flatMap((node) => {
+    const state = worldView.state(node, 'zookeeper') as State | undefined;
     return state?.role === 'server' ? [{ node, state }] : [];
   });
 }
@@ -44,9 +44,9 @@ const lasts: Invariant = {
   sense: 'always',
   on: ['start', 'zookeeper.write', 'zookeeper.truncate', 'zookeeper.restore'],
   initial: {},
-  step(value, { node, process, input }, look, broken) {
+  step(value, { node, process, input }, worldView, broken) {
     const state =
-      node === null || process !== 'zookeeper' ? undefined : (look.state(node, process) as State | undefined);
+      node === null || process !== 'zookeeper' ? undefined : (worldView.state(node, process) as State | undefined);
     if (node === null || state?.role !== 'server') return value;
     const [before = 0, last] = [lookUp(value as { readonly [server: NodeId]: Zxid }, node), lastOf(state.disk)];
     if (input.kind === 'start' && last < before) broken({ node, zxid: zxidText(before), last: zxidText(last) });
@@ -59,8 +59,8 @@ const nodesEnd = ofState({
   source:
     'ZooKeeper Programmer’s Guide, "Ephemeral Nodes": they exist as long as the session that created them is active',
   on: ['zookeeper.deliver'],
-  wrong(look) {
-    for (const { node, state } of serversIn(look)) {
+  wrong(worldView) {
+    for (const { node, state } of serversIn(worldView)) {
       const left: string[] = [];
       tableForEach(state.database.nodes, ({ owner }, path) => {
         if (owner !== null && tableGet(state.database.sessions, owner) === undefined) left.push(path);
@@ -78,8 +78,8 @@ const lowestHasLock: Invariant = {
   sense: 'always',
   on: ['zookeeper.lock'],
   initial: null,
-  step(value, { effects, node }, look, broken) {
-    const newest = serversIn(look).toSorted((a, b) => b.state.delivered - a.state.delivered)[0];
+  step(value, { effects, node }, worldView, broken) {
+    const newest = serversIn(worldView).toSorted((a, b) => b.state.delivered - a.state.delivered)[0];
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.lock' || !newest) continue;
       const numbers = (tableGet(newest.state.database.nodes, String(effect.args['path']))?.children ?? []).map(
@@ -98,11 +98,11 @@ const noOldToken: Invariant = {
   sense: 'always',
   on: ['zookeeper.store'],
   initial: null,
-  step(value, { effects, node }, look, broken) {
+  step(value, { effects, node }, worldView, broken) {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.store' || effect.args['form'] !== 'old') continue;
       const { client = null, token = null, newest = null } = effect.args;
-      if ((look.config(node!, 'zookeeper') as Config).fencing) broken({ node, client, token, newest });
+      if ((worldView.config(node!, 'zookeeper') as Config).fencing) broken({ node, client, token, newest });
     }
     return value;
   },
@@ -114,12 +114,12 @@ const neverBack: Invariant = {
   sense: 'always',
   on: ['zookeeper.session'],
   initial: null,
-  step(value, { effects, node }, look, broken) {
+  step(value, { effects, node }, worldView, broken) {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.session') continue;
       const client = String(effect.args['client']);
-      const seen = (look.state(client, 'zookeeper') as ClientState | undefined)?.lastZxid ?? 0;
-      const server = look.state(node!, 'zookeeper') as ServerState;
+      const seen = (worldView.state(client, 'zookeeper') as ClientState | undefined)?.lastZxid ?? 0;
+      const server = worldView.state(node!, 'zookeeper') as ServerState;
       if (seen > server.delivered) broken({ node, client });
     }
     return value;

@@ -2,7 +2,7 @@
 import { extended } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Wish } from '../../messaging/tcp/socket.ts';
-import type { Config, Line, Message, Process } from './state.ts';
+import type { Config, ClientConnection, Message, Process } from './state.ts';
 
 /** The largest number by which a connection is named. */
 const CONNECTIONS = 2_000_000_000;
@@ -29,11 +29,11 @@ export function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', peer: N
   self.tell('tcp', wish);
 }
 
-type Unsent<Sent> = Sent extends Line ? Omit<Sent, 'connection'> : never;
+type Unsent<Sent> = Sent extends ClientConnection ? Omit<Sent, 'connection'> : never;
 
 export function say(
   self: Process,
-  { node, connection }: Line & { readonly node: NodeId },
+  { node, connection }: ClientConnection & { readonly node: NodeId },
   message: Unsent<Message>,
   isBackground = false,
 ): void {

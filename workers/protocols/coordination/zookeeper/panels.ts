@@ -8,7 +8,7 @@ import { inOrder, numberOf, ownerOf } from './clients/recipes.ts';
 import { secondsOf } from './sessions.ts';
 import type { ClientState, Message, ServerState, State, StorageState } from './state.ts';
 import { nameOf } from './tree.ts';
-import { zookeeperLooks } from './view.ts';
+import { zookeeperAppearance } from './view.ts';
 import { epochOf, zxidText } from './zxid.ts';
 
 /** Rows of a list that a person can take in. */
@@ -288,7 +288,7 @@ function storagePanel({ writes }: StorageState): Panel {
 }
 
 export const zookeeperView: ProtocolView<State, Message> = {
-  ...zookeeperLooks,
+  ...zookeeperAppearance,
   project: (state) =>
     state.role === 'server'
       ? projectServer(state)

@@ -176,9 +176,9 @@ export type Asks =
   | { readonly type: 'sync' };
 
 /** Over which connection to its peer a message travels. */
-export type Line = { readonly connection: number };
+export type ClientConnection = { readonly connection: number };
 
-export type Message = Line &
+export type Message = ClientConnection &
   (
     | {
         readonly kind: 'ConnectRequest';

@@ -1,4 +1,4 @@
-import type { MessageGlyph, MessageMarks, ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { MessageGlyph, MessageMarks, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const asked = (shape: MessageGlyph['shape'], hue: MessageGlyph['hue']): MessageGlyph => ({ shape, hue });
@@ -27,7 +27,7 @@ const tally = ['count', 'majority', 'servers'];
 const isClient = (glyph: string): boolean => glyph === 'client';
 
 /** How servers, programs and their messages look, and how heavy the notes are. */
-export const zookeeperLooks: ProtocolLooks<Message> = {
+export const zookeeperAppearance: ProtocolAppearance<Message> = {
   spelling: 'ZooKeeper',
   title: { en: 'ZooKeeper', zh: 'ZooKeeper' },
   nodes: {
@@ -86,7 +86,7 @@ export const zookeeperLooks: ProtocolLooks<Message> = {
   drawsTickets: ({ recipe }) => recipe === 'lock' || recipe === 'leader',
   called,
   marks,
-  carries: () => [],
+  versionsIn: () => [],
   roles: {
     leader: { look: 'solid', hue: 'blue', leads: true },
     looking: { look: 'dashed', hue: 'orange' },

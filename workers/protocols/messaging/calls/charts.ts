@@ -44,10 +44,10 @@ export const callsCharts: readonly ChartFold[] = [
       }
       return rows;
     },
-    read(value, _time, look) {
+    read(value, _time, worldView) {
       const rows = value as Rows;
       const { chain = [] } =
-        look.nodes.map((node) => look.config(node, 'calls') as Config | undefined).find(Boolean) ?? {};
+        worldView.nodes.map((node) => worldView.config(node, 'calls') as Config | undefined).find(Boolean) ?? {};
       const activity = chain.map((node): ActivityRow => {
         const spans = rows.find((each) => each.node === node)?.spans ?? [];
         return {

@@ -14,12 +14,12 @@ const oneStatus: Invariant = {
   sense: 'always',
   on: ['calls.end', 'start'],
   initial: [],
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     // Whoever calls counts from the beginning again when it has started again.
     if (
       event.input.kind === 'start' &&
       event.node !== null &&
-      (look.config(event.node, 'calls') as Config | undefined)?.chain[0] === event.node
+      (worldView.config(event.node, 'calls') as Config | undefined)?.chain[0] === event.node
     ) {
       return [];
     }

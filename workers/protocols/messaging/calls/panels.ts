@@ -1,10 +1,10 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { Message, State } from './state.ts';
-import { callsLooks } from './view.ts';
+import { callsAppearance } from './view.ts';
 
 export const callsView: ProtocolView<State, Message> = {
-  ...callsLooks,
+  ...callsAppearance,
   project(state) {
     if (state.role === 'client') {
       return {

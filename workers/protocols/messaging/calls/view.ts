@@ -1,8 +1,8 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 /** Client and services stand in a line, in the order in which they call. */
-export const callsLooks: ProtocolLooks<Message> = {
+export const callsAppearance: ProtocolAppearance<Message> = {
   nodes: { disc: { name: 'calls.node.program', outline: 'disc' } },
   roles: { handling: { look: 'solid', hue: 'blue' }, wasting: { look: 'dashed', hue: 'orange' } },
   glyphs: {
@@ -11,7 +11,7 @@ export const callsLooks: ProtocolLooks<Message> = {
     Cancel: { shape: 'triangle', hue: 'orange' },
     Refuse: { shape: 'triangle', hue: 'orange', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   marks: (message) => (message.kind === 'Reply' && message.status !== 'OK' ? { refused: true } : {}),
   notes: {
     'calls.call': { weight: 82, slots: ['node', 'to', 'call', 'timeout'], forms: { patient: [] } },

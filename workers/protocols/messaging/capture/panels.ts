@@ -2,7 +2,7 @@ import { tableForEach } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Queue as Row, QueueCell } from '../../../core/model/presentation/view.ts';
 import type { Queue, Recorded, State } from './state.ts';
-import { captureLooks } from './view.ts';
+import { captureAppearance } from './view.ts';
 
 /** Cells of a queue that are drawn. */
 const CELLS_MAX = 32;
@@ -30,7 +30,7 @@ function rowOf({ name, messages }: Queue): Row {
 }
 
 export const captureView: ProtocolView<State, Recorded> = {
-  ...captureLooks,
+  ...captureAppearance,
   project({ part, queues, sent, received }) {
     const numbers = { sent: sent.packets, received: received.packets };
     return { glyph: part, ...(queues.length > 0 && { queues: queues.map(rowOf) }), numbers };

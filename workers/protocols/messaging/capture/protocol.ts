@@ -60,7 +60,7 @@ export const capture: Protocol<Config, State, Recorded, 'next', never> = {
   header: 0,
   settling: () => 0,
   size: ({ length }) => length,
-  isDoomed: ({ number }, { packets }) => packets[number - 1]?.lost === true,
+  shouldDrop: ({ number }, { packets }) => packets[number - 1]?.lost === true,
   start: (self, config) => ({
     part: partOf(config, self.id),
     queues: queuesOf(config, self.id),

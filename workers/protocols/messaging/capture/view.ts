@@ -1,4 +1,4 @@
-import type { MessageGlyph, ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { MessageGlyph, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Recorded } from './state.ts';
 
 /** Segments of TCP that say nothing themselves. */
@@ -10,7 +10,7 @@ const segment: MessageGlyph = { shape: 'dot', hue: 'slate', line: 'dotted' };
 const again: MessageGlyph = { shape: 'square', hue: 'orange', line: 'dashed' };
 
 /** How captured packets look, and how heavy the notes are. */
-export const captureLooks: ProtocolLooks<Recorded> = {
+export const captureAppearance: ProtocolAppearance<Recorded> = {
   title: { en: 'A capture', zh: '抓包记录' },
   recorded: true,
   nodes: {
@@ -22,7 +22,7 @@ export const captureLooks: ProtocolLooks<Recorded> = {
   glyphs: {},
   glyph: ({ kind, repeats }) => (repeats !== undefined ? again : bare.test(kind) ? segment : data),
   line: ({ about }) => about,
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'capture.send': { weight: 50, slots, forms: { about: [], group: ['others'] } },
     'capture.again': { weight: 82, slots: [...slots, 'first', 'waited'], forms: { unseen: [] } },

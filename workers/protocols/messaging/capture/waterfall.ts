@@ -19,10 +19,10 @@ const ROWS_MAX = 100;
 
 function rowOf({ name, status, start, phases }: Config['requests'][number], number: number): ActivityRow {
   let until = start;
-  const spans = looks.map((look, at): Span => {
+  const spans = looks.map((worldView, at): Span => {
     const from = until;
     until += phases[at] ?? 0;
-    return { ...look, from, until };
+    return { ...worldView, from, until };
   });
   const drawn = spans.filter(({ kind, from, until: end }) => (kind === 'works' ? status > 0 : from !== end));
   const says = [
@@ -48,8 +48,8 @@ export const captureWaterfall: ChartFold = {
   on: [],
   initial: null,
   step: (value) => value,
-  read(_value, time, look) {
-    const { requests = [] } = (look.config(look.nodes[0] ?? '', 'capture') as Config | undefined) ?? {};
+  read(_value, time, worldView) {
+    const { requests = [] } = (worldView.config(worldView.nodes[0] ?? '', 'capture') as Config | undefined) ?? {};
     const first =
       ROWS_MAX *
       Math.floor(

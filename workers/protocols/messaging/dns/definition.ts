@@ -4,10 +4,10 @@ import { dnsBytes } from './bytes.ts';
 import { dns } from './protocol.ts';
 import { dnsSettings } from './settings.ts';
 import type { Message, State } from './state.ts';
-import { dnsLooks } from './view.ts';
+import { dnsAppearance } from './view.ts';
 
 const view: ProtocolView<State, Message> = {
-  ...dnsLooks,
+  ...dnsAppearance,
   project: ({ cache }) => ({ glyph: 'disc', numbers: { cached: cache.length } }),
   panels: () => [],
 };

@@ -1,12 +1,12 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 /** How queries and responses look, and how heavy the notes are. */
-export const dnsLooks: ProtocolLooks<Message> = {
+export const dnsAppearance: ProtocolAppearance<Message> = {
   spelling: 'DNS',
   nodes: { disc: { name: 'dns.node.host', outline: 'disc' } },
   glyphs: { Query: { shape: 'circle', hue: 'violet' }, Response: { shape: 'circle', hue: 'violet', hollow: true } },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'dns.ask': { weight: 72, slots: ['node', 'resolver', 'name'], forms: { again: ['attempt', 'attempts', 'waited'] } },
     'dns.recurse': { weight: 66, slots: ['node', 'name', 'takes'] },

@@ -94,9 +94,9 @@ export const grpcCharts: readonly ChartFold[] = [
       }
       return rows;
     },
-    read(value, _time, look) {
+    read(value, _time, worldView) {
       const activity = (value as readonly Row[]).map(({ node, spans, points, sent, handled }): ActivityRow => {
-        const { window, contentBytes, streams, client } = look.config(node, 'grpc') as Config;
+        const { window, contentBytes, streams, client } = worldView.config(node, 'grpc') as Config;
         const isFed = streams === 'both' || (streams === 'server') === (node === client);
         return {
           node,

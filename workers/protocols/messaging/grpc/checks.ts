@@ -20,9 +20,9 @@ const inWindow: Invariant = {
   sense: 'always',
   on: ['grpc.got', 'grpc.update', 'grpc.call', 'grpc.begin'],
   initial: {},
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const node = event.node ?? '';
-    const { window, client } = look.config(node, 'grpc') as Config;
+    const { window, client } = worldView.config(node, 'grpc') as Config;
     // A client may use the usual window until it knows the server's (section 6.9.2).
     const allowed = node === client ? 0 : Math.min(0, window - USUAL_WINDOW);
     let left = lookUp(value as Left, node) ?? window;
@@ -42,10 +42,10 @@ const isWhole: Invariant = {
   sense: 'always',
   on: ['grpc.end'],
   initial: null,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const { node } = event;
     for (const { key, args } of notesIn(event)) {
-      const of = countOf(look.config(node!, 'grpc') as Config, 'server');
+      const of = countOf(worldView.config(node!, 'grpc') as Config, 'server');
       if (key === 'grpc.end' && args['status'] === 'OK' && Number(args['got']) < of) {
         broken({ node, got: Number(args['got']), of });
       }

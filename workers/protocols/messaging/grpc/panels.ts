@@ -1,9 +1,9 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Message, State } from './state.ts';
-import { grpcLooks } from './view.ts';
+import { grpcAppearance } from './view.ts';
 
 export const grpcView: ProtocolView<State, Message> = {
-  ...grpcLooks,
+  ...grpcAppearance,
   project({ phase, status, incoming: { got, handled }, outgoing: { made, sent, stopped } }) {
     const numbers = { sent, received: got, waiting: got - handled };
     if (phase === 'idle') return { glyph: 'disc', numbers };

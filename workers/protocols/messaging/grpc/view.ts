@@ -1,10 +1,10 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const about = ['node', 'peer', 'number'];
 
 /** How a call with streams looks. */
-export const grpcLooks: ProtocolLooks<Message> = {
+export const grpcAppearance: ProtocolAppearance<Message> = {
   spelling: 'gRPC',
   nodes: { disc: { name: 'grpc.node.program', outline: 'disc' } },
   glyphs: {
@@ -15,7 +15,7 @@ export const grpcLooks: ProtocolLooks<Message> = {
     TRAILERS: { shape: 'hexagon', hue: 'violet' },
     RST_STREAM: { shape: 'triangle', hue: 'orange' },
   },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'grpc.call': { weight: 90, slots: ['node', 'server', 'path', 'timeout'], forms: { patient: [] } },
     'grpc.begin': { weight: 82, slots: ['node', 'client', 'path', 'window'] },

@@ -1,5 +1,5 @@
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { USUAL_WINDOW } from './settings.ts';
@@ -16,8 +16,8 @@ function dataOf({ input }: TapeEvent): { readonly data: Data; readonly from: str
 }
 
 /** A browser that starts again asks for everything again. */
-function forgets({ input, node, process }: TapeEvent, look: Look): boolean {
-  return input.kind === 'start' && process === 'http' && (look.config(node!, 'http') as Config).browser === node;
+function forgets({ input, node, process }: TapeEvent, worldView: WorldView): boolean {
+  return input.kind === 'start' && process === 'http' && (worldView.config(node!, 'http') as Config).browser === node;
 }
 
 /** What a browser has just asked for. */
@@ -56,10 +56,10 @@ const inTurn: Invariant = {
   sense: 'always',
   on: ['http.read', 'http.done'],
   initial: null,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const got = dataOf(event);
     if (!got || got.data.version === '2') return value;
-    const { files } = look.state(event.node!, 'http') as BrowserState;
+    const { files } = worldView.state(event.node!, 'http') as BrowserState;
     const { path, connection } = got.data;
     const first = files.find((file) => file.connection === connection && (file.path === path || file.doneAt === null));
     if (first && first.path !== path) broken({ node: event.node, path, expected: first.path });
@@ -92,11 +92,11 @@ const inWindow: Invariant = {
   sense: 'always',
   on: ['http.read', 'http.done', 'http.take', 'start', 'told'],
   initial: {},
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     // A new connection has new windows.
-    if (forgets(event, look) || (event.input.kind === 'told' && event.process === 'http')) return {};
+    if (forgets(event, worldView) || (event.input.kind === 'told' && event.process === 'http')) return {};
     const { node, effects } = event;
-    const config = look.config(node ?? '', 'http') as Config | undefined;
+    const config = worldView.config(node ?? '', 'http') as Config | undefined;
     const windows = config && windowsOf(config);
     if (!windows) return value;
     let left = value as Left;
@@ -144,8 +144,8 @@ const once: Invariant = {
   sense: 'always',
   on: ['http.answer', 'http.broken', 'start'],
   initial: { since: 0, by: {} },
-  step(value, event, look, broken) {
-    if (forgets(event, look)) return { since: event.time, by: {} };
+  step(value, event, worldView, broken) {
+    if (forgets(event, worldView)) return { since: event.time, by: {} };
     const { since, by: known } = value as Answered;
     if (isFromBefore(event, since)) return value;
     const { node, effects } = event;
@@ -172,8 +172,8 @@ const orderedOnce: Invariant = {
   sense: 'always',
   on: ['http.answer', 'start'],
   initial: { since: 0, before: null },
-  step(value, event, look, broken) {
-    if (forgets(event, look)) return { since: event.time, before: null };
+  step(value, event, worldView, broken) {
+    if (forgets(event, worldView)) return { since: event.time, before: null };
     const { since, before } = value as Ordered;
     const location = event.effects.flatMap((effect) =>
       effect.kind === 'note' && effect.key === 'http.answer' && effect.args['form'] === 'created'

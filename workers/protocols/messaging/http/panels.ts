@@ -1,7 +1,7 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Message, ServerState, State } from './state.ts';
-import { httpLooks } from './view.ts';
+import { httpAppearance } from './view.ts';
 
 /** What is still to be answered, and how much more either window allows. */
 function serverPanels({ answers, window }: ServerState): readonly Panel[] {
@@ -32,7 +32,7 @@ function serverPanels({ answers, window }: ServerState): readonly Panel[] {
 }
 
 export const httpView: ProtocolView<State, Message> = {
-  ...httpLooks,
+  ...httpAppearance,
   project(state) {
     if (state.role === 'server') {
       const { length } = state.answers;

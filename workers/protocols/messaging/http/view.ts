@@ -1,11 +1,11 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 /** What becomes of a POST. */
 const outcomes = { created: ['location'], refused: ['status', 'phrase'] };
 
 /** How HTTP looks and how heavy its notes are. */
-export const httpLooks: ProtocolLooks<Message> = {
+export const httpAppearance: ProtocolAppearance<Message> = {
   spelling: 'HTTP',
   nodes: { disc: { name: 'http.node.program', outline: 'disc' } },
   glyphs: {
@@ -23,7 +23,7 @@ export const httpLooks: ProtocolLooks<Message> = {
       ? `${message.outcome?.status ?? 200} ${message.path}, ${message.from}–${message.to}`
       : '';
   },
-  carries: () => [],
+  versionsIn: () => [],
   roles: { server: { look: 'open', hue: 'slate' } },
   notes: {
     'http.look-up': { weight: 70, slots: ['node', 'name', 'path'] },

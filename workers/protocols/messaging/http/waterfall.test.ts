@@ -16,7 +16,7 @@ import { waterfall } from './waterfall.ts';
 function rowsOf(scenario: Scenario, set: JsonObject = {}): readonly ActivityRow[] {
   const { events, kernel } = run(applySettings(scenario, { set }, registry), scenario.horizon);
   const value = events.reduce((before, event) => waterfall.step(before, event), waterfall.initial);
-  return waterfall.read(value, events.at(-1)!.time, kernel.look).activity!;
+  return waterfall.read(value, events.at(-1)!.time, kernel.worldView).activity!;
 }
 
 /** What a file waited for, one after the other, and how long (ms). */

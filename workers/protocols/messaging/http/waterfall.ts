@@ -4,8 +4,8 @@
  */
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import type { Look } from '../../../core/model/invariant.ts';
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Span } from '../../shared/spans.ts';
 import type { Packet } from '../quic/state.ts';
@@ -63,13 +63,13 @@ function onConnection(value: Value, connection: number, change: (row: Row) => Ro
 
 /** The files of which a segment or datagram has bytes; what is encrypted is known to the simulation. */
 function pathsIn(packet: Segment | Packet): readonly string[] {
-  const parcels =
+  const carriedMessages =
     packet.kind === 'Segment'
       ? (packet.carries ?? []).map(({ parcel }) => parcel)
       : packet.kind === 'Stream'
         ? [packet.frame.parcel]
         : [];
-  return parcels.flatMap((parcel) => {
+  return carriedMessages.flatMap((parcel) => {
     if (!parcel) return [];
     const message = (parcel.process === 'tls' ? (parcel.message as Data).parcel?.message : parcel.message) as
       | Message
@@ -81,7 +81,7 @@ function pathsIn(packet: Segment | Packet): readonly string[] {
 /** What TCP and TLS say while a file waits. */
 function below(value: Value, { input, effects }: TapeEvent, key: string, time: Nanoseconds): Value {
   if (input.kind === 'told') {
-    const { connection = 0 } = input.data as Parcel;
+    const { connection = 0 } = input.data as CarriedMessage;
     // Over QUIC all requests share one connection, which has its keys when it is open.
     if (key === 'quic.connect') return { ...value, rows: value.rows.map((row) => turned(row, 'waits', time, 'QUIC')) };
     if (key === 'tls.hello') return { ...value, opening: [...value.opening, { port: 0, connection, secure: true }] };
@@ -140,8 +140,8 @@ function heldUp({ spans }: Row, now: Nanoseconds): Nanoseconds {
 }
 
 /** All that the browser will ask for has its row from the start, so that no row moves. */
-function pathsOf(look: Look): readonly string[] {
-  const config = look.nodes.map((node) => look.config(node, 'http') as Config | undefined).find(Boolean);
+function pathsOf(worldView: WorldView): readonly string[] {
+  const config = worldView.nodes.map((node) => worldView.config(node, 'http') as Config | undefined).find(Boolean);
   return config ? [PAGE, ...filesOf(config), ...(config.posts === '' ? [] : [ORDERS])].slice(0, ROWS_MAX) : [];
 }
 
@@ -195,9 +195,9 @@ export const waterfall: ChartFold = {
     }
     return value;
   },
-  read(value, now, look) {
+  read(value, now, worldView) {
     const { rows } = value as Value;
-    const activity = pathsOf(look).map((path): ActivityRow => {
+    const activity = pathsOf(worldView).map((path): ActivityRow => {
       const row = rows.find((one) => one.path === path);
       if (!row) return { node: path, name: path, spans: [], marks: [], line: null, says: [] };
       const { spans, read, took } = row;

@@ -3,7 +3,7 @@
  * clocks.
  */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import {
   emptyTable,
@@ -22,8 +22,8 @@ export function notesOf({ effects }: TapeEvent, ...keys: readonly string[]): rea
   return effects.flatMap((effect) => (effect.kind === 'note' && keys.includes(effect.key) ? [effect.args] : []));
 }
 
-export function configOf(look: Look, { node }: TapeEvent): Config | undefined {
-  return node === null ? undefined : (look.config(node, 'patterns') as Config | undefined);
+export function configOf(worldView: WorldView, { node }: TapeEvent): Config | undefined {
+  return node === null ? undefined : (worldView.config(node, 'patterns') as Config | undefined);
 }
 
 /** The last number of each stream. */
@@ -38,9 +38,9 @@ export const fifoOrder: Invariant = {
   sense: 'always',
   on: ['patterns.handled'],
   initial: emptyTable<Counts>(),
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     let all = value as Table<Counts>;
-    const order = configOf(look, event)?.order;
+    const order = configOf(worldView, event)?.order;
     if (order !== 'fifo' && order !== 'causal') return all;
     for (const args of notesOf(event, 'patterns.handled')) {
       const node = String(args['node']);
@@ -92,9 +92,9 @@ export const causalOrder: Invariant = {
   sense: 'always',
   on: ['patterns.handled', 'patterns.send', 'patterns.reply'],
   initial: noCauses,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     let causes = value as Causes;
-    if (configOf(look, event)?.order !== 'causal') return causes;
+    if (configOf(worldView, event)?.order !== 'causal') return causes;
     for (const args of notesOf(event, 'patterns.handled')) {
       const node = String(args['node']);
       const stream = streamOf(args);
@@ -133,9 +133,9 @@ export const totalOrder: Invariant = {
   sense: 'always',
   on: ['patterns.handled'],
   initial: { messages: emptyTable(), last: emptyTable() } satisfies Places,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     let { messages, last } = value as Places;
-    const config = configOf(look, event);
+    const config = configOf(worldView, event);
     if (config?.order !== 'total' || config.pattern === 'point-to-point') return value;
     for (const args of notesOf(event, 'patterns.handled')) {
       const [node, topic, place] = [String(args['node']), String(args['topic']), Number(args['place'])];

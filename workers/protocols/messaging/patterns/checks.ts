@@ -28,9 +28,9 @@ const exactlyOnce: Invariant = {
   sense: 'always',
   on: ['patterns.handled'],
   initial: emptyTable<Table<Had>>(),
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     let all = value as Table<Table<Had>>;
-    if (configOf(look, event)?.delivery !== 'exactly-once') return all;
+    if (configOf(worldView, event)?.delivery !== 'exactly-once') return all;
     for (const args of notesOf(event, 'patterns.handled')) {
       const node = String(args['node']);
       const name: Name = {
@@ -52,8 +52,8 @@ const windowKept: Invariant = {
   sense: 'always',
   on: ['patterns.send'],
   initial: null,
-  step(value, event, look, broken) {
-    const config = configOf(look, event);
+  step(value, event, worldView, broken) {
+    const config = configOf(worldView, event);
     if (!config || !isAnswered(config)) return value;
     const most = config.manner === 'synchronous' ? 1 : config.window;
     for (const args of notesOf(event, 'patterns.send')) {
@@ -68,7 +68,7 @@ const windowKept: Invariant = {
 export const patternsInvariants: readonly Invariant[] = [exactlyOnce, fifoOrder, causalOrder, totalOrder, windowKept];
 
 function metric(name: string, read: (value: Tally, time: number) => number | null): Metric {
-  return { name, ...tallied, read: (value, look) => read(value as Tally, look.time) };
+  return { name, ...tallied, read: (value, worldView) => read(value as Tally, worldView.time) };
 }
 
 /**

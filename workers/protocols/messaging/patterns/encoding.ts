@@ -1,5 +1,5 @@
 /** A reading of a sensor as bytes: the same object, written by each encoding. */
-import { encode, type Protocol } from '../../../wire/codec.ts';
+import { encode, type Codec } from '../../../wire/codec.ts';
 import { cbor } from '../../../wire/codecs/encodings/cbor.ts';
 import { json } from '../../../wire/codecs/encodings/json.ts';
 import { msgpack } from '../../../wire/codecs/encodings/msgpack.ts';
@@ -16,7 +16,7 @@ export const formats: { readonly [encoding in Encoding]: string } = {
   protobuf: 'reading',
 };
 
-const protocols: { readonly [encoding in Encoding]: Protocol } = {
+const protocols: { readonly [encoding in Encoding]: Codec } = {
   json,
   cbor,
   messagepack: msgpack,

@@ -3,16 +3,16 @@ import { tableKeys, tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { Line, View } from '../../../core/model/presentation/view.ts';
+import type { RequestQueue, View } from '../../../core/model/presentation/view.ts';
 import { labelOf } from './names.ts';
 import type { Job, Message, State } from './state.ts';
-import { patternsLooks } from './view.ts';
+import { patternsAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in, and those who wait that are drawn. */
 const ROWS_MAX = 40;
 const WAITING_MAX = 64;
 
-function lineOf({ line, working }: State): Line {
+function lineOf({ line, working }: State): RequestQueue {
   return {
     waiting: tableValues(line)
       .slice(0, WAITING_MAX)
@@ -120,7 +120,7 @@ function saysOf({ waitsSince, held }: State): Pick<View, 'says'> {
 }
 
 export const patternsView: ProtocolView<State, Message> = {
-  ...patternsLooks,
+  ...patternsAppearance,
   project(state) {
     const { role, line, open, begun, handled, refused } = state;
     return {

@@ -1,12 +1,12 @@
 import type { JsonObject } from '../../../core/util/json.ts';
-import type { Placement, Put } from '../../../core/model/placement.ts';
+import type { Placement, Placed } from '../../../core/model/placement.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../core/model/topology.ts';
 import { waysIn } from '../../shared/reachability.ts';
 
 const settings = ['manner', 'rate', 'bytes', 'handling', 'delivery'];
 
-function sending(network: Topology, sender: NodeId, config: JsonObject, more: readonly string[] = []): Put {
+function sending(network: Topology, sender: NodeId, config: JsonObject, more: readonly string[] = []): Placed {
   return {
     processes: [
       ...waysIn(network),
@@ -33,7 +33,7 @@ export const patternsPlacements: readonly Placement[] = [
       zh: '{first} 把每条消息的副本发给每个订阅者。',
     },
     least: 2,
-    put: (network, sender) =>
+    place: (network, sender) =>
       sending(network, sender, {
         pattern: 'publish-subscribe',
         receivers: network.nodes.flatMap(({ id }) => (id === sender ? [] : [id])),
@@ -48,6 +48,6 @@ export const patternsPlacements: readonly Placement[] = [
       zh: '{first} 把消息发给邻居，每个节点只转发第一次收到的消息。',
     },
     least: 2,
-    put: (network, sender) => sending(network, sender, { pattern: 'broadcast' }, ['spread']),
+    place: (network, sender) => sending(network, sender, { pattern: 'broadcast' }, ['spread']),
   },
 ];

@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const message = ['node', 'origin', 'message'];
@@ -7,7 +7,7 @@ const own = ['node', 'message'];
 const sent = [...own, 'topic', 'number', 'to', 'bytes', 'receivers', 'underway', 'waits'];
 
 /** How messages look, and how heavy the notes are. */
-export const patternsLooks: ProtocolLooks<Message> = {
+export const patternsAppearance: ProtocolAppearance<Message> = {
   nodes: {
     publisher: { name: 'patterns.node.publisher', outline: 'circle', column: 0, setting: 'senders' },
     broker: { name: 'patterns.node.broker', outline: 'diamond', column: 1, setting: 'broker' },
@@ -22,7 +22,7 @@ export const patternsLooks: ProtocolLooks<Message> = {
     Prune: { shape: 'diamond', hue: 'slate', hollow: true },
     Graft: { shape: 'diamond', hue: 'orange' },
   },
-  carries: () => [],
+  versionsIn: () => [],
   marks: (each) => ('attempt' in each && each.attempt > 1 ? { attempt: each.attempt } : {}),
   notes: {
     'patterns.send': { weight: 60, slots: sent, about: own },

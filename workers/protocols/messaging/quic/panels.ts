@@ -2,7 +2,7 @@ import { millisecondsOf } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Connection, Packet, State } from './state.ts';
-import { quicLooks } from './view.ts';
+import { quicAppearance } from './view.ts';
 
 function panelOf({ id, peer, flight, window, smoothed, streams, queue }: Connection): Panel {
   return {
@@ -20,7 +20,7 @@ function panelOf({ id, peer, flight, window, smoothed, streams, queue }: Connect
 }
 
 export const quicView: ProtocolView<State, Packet> = {
-  ...quicLooks,
+  ...quicAppearance,
   project: ({ connections }) => ({ glyph: 'disc', numbers: { connections: connections.length } }),
   panels: ({ connections }) => connections.map(panelOf),
 };

@@ -1,4 +1,4 @@
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -51,7 +51,7 @@ function lose(self: Process, state: State, { id, peer, queue, flight }: Connecti
 }
 
 /** A message in pieces that fit into a datagram each. */
-function write(connection: Connection, parcel: Parcel): Connection {
+function write(connection: Connection, parcel: CarriedMessage): Connection {
   const { stream = 0 } = parcel;
   const from = connection.written.find((each) => each.stream === stream)?.bytes ?? 0;
   const to = from + Math.max(1, parcel.bytes);
@@ -66,7 +66,7 @@ function write(connection: Connection, parcel: Parcel): Connection {
   };
 }
 
-function say(self: Process, state: State, parcel: Parcel): State {
+function say(self: Process, state: State, parcel: CarriedMessage): State {
   const known = state.connections.find(({ peer }) => peer === parcel.to);
   if (known) return withConnection(state, pump(self, write(known, parcel)));
   const connection = fresh(self, self.random(IDS), parcel.to, true);
@@ -104,10 +104,10 @@ export const quic: Protocol<Config, State, Packet, Timer, never> = {
   header: LOWER_HEADERS,
   settling: () => 0,
   size: sizeOf,
-  carries: ({ carries }) => carries,
+  carriedProtocols: ({ carries }) => carries,
   hasStreams: true,
   start: () => ({ connections: [] }),
-  told: (self, state, layer, data) => (layer === 'config' ? state : say(self, state, data as Parcel)),
+  told: (self, state, layer, data) => (layer === 'config' ? state : say(self, state, data as CarriedMessage)),
   receive(self, state, from, packet) {
     const { id, kind } = packet;
     if (kind === 'Initial') return accept(self, state, from, id);

@@ -2,7 +2,7 @@
  * QUIC (RFC 9000 and 9002): a connection over UDP whose streams do not wait for each other. Its keys are agreed on in
  * the same round trip. To read in this order: `protocol.ts`, `sending.ts`, `receiving.ts`.
  */
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -14,7 +14,12 @@ export type Config = ConfigOf<typeof quicSettings>;
 /** Numbers of packets; `to` is not among them. */
 export type Range = readonly [from: number, to: number];
 /** Bytes of a stream; `parcel` is the message that ends with them. */
-export type Frame = { readonly stream: number; readonly from: number; readonly to: number; readonly parcel?: Parcel };
+export type Frame = {
+  readonly stream: number;
+  readonly from: number;
+  readonly to: number;
+  readonly parcel?: CarriedMessage;
+};
 
 /** `id`: of the connection. A reset says that its sender does not know it (RFC 9000, section 10.3). */
 export type Packet = { readonly id: number } & (

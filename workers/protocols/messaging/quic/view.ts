@@ -1,10 +1,10 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Packet } from './state.ts';
 
 const ends = ['node', 'peer'];
 
 /** How datagrams of QUIC look. */
-export const quicLooks: ProtocolLooks<Packet> = {
+export const quicAppearance: ProtocolAppearance<Packet> = {
   spelling: 'QUIC',
   nodes: { disc: { name: 'quic.node.host', outline: 'disc' } },
   glyphs: {
@@ -15,7 +15,7 @@ export const quicLooks: ProtocolLooks<Packet> = {
     Reset: { shape: 'hexagon', hue: 'orange' },
   },
   holds: (packet) => (packet.kind === 'Stream' ? packet.frame.parcel : undefined),
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'quic.connect': { weight: 80, slots: ends },
     'quic.accept': { weight: 60, slots: ends },

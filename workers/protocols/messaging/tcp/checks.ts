@@ -1,10 +1,10 @@
 /** What must hold of every connection. */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Look } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 import { joinNames } from '../../../core/util/names.ts';
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { endOf, firstMissing, onSegments, received, sent, withArrival, type Arrivals } from './checks/arrivals.ts';
@@ -71,7 +71,7 @@ const windowRespected: Invariant = {
 };
 
 /** Messages that were handed over and have not arrived, by who sent them to whom, in their order. */
-type Messages = Table<readonly Parcel[]>;
+type Messages = Table<readonly CarriedMessage[]>;
 
 type Broken = Parameters<Invariant['step']>[3];
 
@@ -82,41 +82,41 @@ function withDelivery(messages: Messages, { input, node, process }: TapeEvent, b
   const waiting = tableGet(messages, way);
   if (!waiting) return messages;
   const at = waiting.findIndex(({ packet }) => packet === input.packet);
-  const parcel = waiting[at];
-  if (parcel?.message !== input.message && JSON.stringify(parcel?.message) !== JSON.stringify(input.message)) {
+  const carried = waiting[at];
+  if (carried?.message !== input.message && JSON.stringify(carried?.message) !== JSON.stringify(input.message)) {
     broken({ node, peer: input.from });
   }
   // Those before it on the same connection were lost with it, and must not come any more.
-  return parcel
+  return carried
     ? tableSet(
         messages,
         way,
-        waiting.filter((other, place) => place > at || other.connection !== parcel.connection),
+        waiting.filter((other, place) => place > at || other.connection !== carried.connection),
       )
     : messages;
 }
 
-function withMessage(messages: Messages, parcel: Parcel): Messages {
-  const way = joinNames([parcel.from, parcel.to, parcel.process]);
-  return tableSet(messages, way, appended(tableGet(messages, way) ?? [], parcel));
+function withMessage(messages: Messages, carried: CarriedMessage): Messages {
+  const way = joinNames([carried.from, carried.to, carried.process]);
+  return tableSet(messages, way, appended(tableGet(messages, way) ?? [], carried));
 }
 
 /** The text that a program read, beside the one that the other program wrote. */
-function isAsWritten({ effects }: TapeEvent, look: Look): boolean {
+function isAsWritten({ effects }: TapeEvent, worldView: WorldView): boolean {
   return effects.every((effect) => {
     if (effect.kind !== 'note' || effect.key !== 'tcp.read') return true;
     const { peer, text, from, until } = effect.args;
-    const config = look.config(String(peer), 'tcp') as { readonly text: string } | undefined;
+    const config = worldView.config(String(peer), 'tcp') as { readonly text: string } | undefined;
     return config === undefined || config.text.slice(Number(from) - 1, Number(until)) === text;
   });
 }
 
 /** Whether nothing is missing of what the program has read; where a gap was, it may have read no further. */
-function isWhole(arrivals: Arrivals, event: TapeEvent, look: Look): boolean {
+function isWhole(arrivals: Arrivals, event: TapeEvent, worldView: WorldView): boolean {
   const came = received(event);
   if (!came) return true;
   const { peer, segment } = came;
-  const state = look.state(event.node!, 'tcp') as State | undefined;
+  const state = worldView.state(event.node!, 'tcp') as State | undefined;
   const connection = state && tableGet(state.connections, keyOf(peer, segment.ports[1], segment.ports[0]));
   return (
     !connection ||
@@ -133,7 +133,7 @@ const readAsWritten: Invariant = {
   sense: 'always',
   on: onSegments,
   initial: { arrivals: emptyTable<Json>(), messages: emptyTable<Json>() },
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const { arrivals, messages } = value as Read;
     const { input, process, node } = event;
     if (process !== 'tcp') return { arrivals, messages: withDelivery(messages, event, broken) };
@@ -141,15 +141,15 @@ const readAsWritten: Invariant = {
       return {
         arrivals,
         messages:
-          input.layer === 'config' || 'kind' in (input.data as Parcel | Wish)
+          input.layer === 'config' || 'kind' in (input.data as CarriedMessage | Wish)
             ? messages
-            : withMessage(messages, input.data as Parcel),
+            : withMessage(messages, input.data as CarriedMessage),
       };
     }
     const came = received(event);
     if (!came) return value;
     const after = withArrival(arrivals, event);
-    if (!isWhole(after, event, look) || !isAsWritten(event, look)) broken({ node, peer: came.peer });
+    if (!isWhole(after, event, worldView) || !isAsWritten(event, worldView)) broken({ node, peer: came.peer });
     return { arrivals: after, messages };
   },
 };

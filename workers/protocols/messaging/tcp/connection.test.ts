@@ -56,7 +56,7 @@ test('both strips of bytes when the lost segment leaves again: what is missing a
   const scenario = applySettings(socket, { set: { lose: [25], sack: false } }, registry);
   const [again] = notes(run(scenario, SECOND), 'tcp.fast-retransmit');
   const { kernel } = run(scenario, again!.time);
-  const streamOf = (node: string) => tcpView.project(kernel.look.state(node, 'tcp') as State).stream!;
+  const streamOf = (node: string) => tcpView.project(kernel.worldView.state(node, 'tcp') as State).stream!;
   const [sends, receives] = [streamOf('C'), streamOf('S')];
   expect([sends.acknowledged, sends.next, sends.written]).toEqual([34_753, 86_881, 150_001]);
   expect(sends.flight[0]).toEqual({ from: 34_753, to: 36_201, fate: 'flying', times: 2 });

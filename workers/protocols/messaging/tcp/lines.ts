@@ -2,7 +2,7 @@
  * Lines: what a program takes for its connection to another node. A line has the other node's name, and a number where
  * it is not the only one. Below it is a connection, until that is no more.
  */
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import { tableForEach, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Process } from './outlet.ts';
@@ -13,7 +13,7 @@ type Tidings = Pick<News, 'kind' | 'closed'> | Pick<Room, 'kind' | 'left'>;
 
 const endsInNumber = / \d+$/;
 
-export function lineOf(peer: NodeId, { connection = 0 }: Pick<Parcel, 'connection'> = {}): string {
+export function lineOf(peer: NodeId, { connection = 0 }: Pick<CarriedMessage, 'connection'> = {}): string {
   // The first line to `web 1` is not the second one to `web`.
   return connection === 0 && !endsInNumber.test(peer) ? peer : `${peer} ${connection}`;
 }

@@ -5,7 +5,7 @@ import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Stream, View } from '../../../core/model/presentation/view.ts';
 import { flyingOf, windowOf } from './congestion.ts';
 import type { Connection, Segment, State } from './state.ts';
-import { tcpLooks } from './view.ts';
+import { tcpAppearance } from './view.ts';
 
 const milliseconds = (time: Nanoseconds): string => `${Math.round(time / (MILLISECOND / 10)) / 10} ms`;
 
@@ -102,7 +102,7 @@ function project({ connections }: State): View {
 }
 
 export const tcpView: ProtocolView<State, Segment> = {
-  ...tcpLooks,
+  ...tcpAppearance,
   project,
   panels({ connections }) {
     const all = tableValues(connections);

@@ -1,4 +1,4 @@
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -150,7 +150,7 @@ function obey(self: Process, state: State, program: string, wish: Wish): State {
 }
 
 /** Whether a program holds its connections itself, and this one is no more. */
-function isGone({ programs, speaking, connections }: State, parcel: Parcel): boolean {
+function isGone({ programs, speaking, connections }: State, parcel: CarriedMessage): boolean {
   if (!programs.includes(parcel.process)) return false;
   const key = tableGet(speaking, lineOf(parcel.to, parcel));
   return key === undefined || tableGet(connections, key)?.sending.ended !== false;
@@ -198,8 +198,8 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
   header: LOWER_HEADERS,
   settling: () => 0,
   size: sizeOf,
-  carries: ({ carries }) => carries,
-  isDoomed: ({ number }, { lose, from }, sender) => number !== undefined && sender === from && lose.includes(number),
+  carriedProtocols: ({ carries }) => carries,
+  shouldDrop: ({ number }, { lose, from }, sender) => number !== undefined && sender === from && lose.includes(number),
   start(self, { from, to, bytes, text, readAfter }, _disk, reason) {
     const reads = readAfter === 0 || self.id !== to;
     if (!reads) self.setTimer('read', readAfter);
@@ -264,7 +264,7 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
       tableKeys(state.connections).find((name) => tableGet(state.connections, name)!.peer === request.to);
     return key === undefined ? state : change(self, state, key, request.kind === 'close' ? close : abort);
   },
-  lastWords(self, state) {
+  onCrash(self, state) {
     const { programs, speaking, connections } = state;
     if (programs.length + self.followers.length === 0) return;
     tableForEach(speaking, (key) => {
@@ -274,7 +274,7 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
   },
   told(self, state, layer, data) {
     if (layer === 'config') return state;
-    const asked = data as Parcel | Wish;
+    const asked = data as CarriedMessage | Wish;
     if ('kind' in asked) return obey(self, state, layer, asked);
     const parcel = asked;
     if (isGone(state, parcel)) {

@@ -1,5 +1,5 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -22,7 +22,7 @@ export type Piece = {
   readonly text?: string;
   /** The name of the message whose bytes these are. */
   readonly packet?: string;
-  readonly parcel?: Parcel;
+  readonly parcel?: CarriedMessage;
   readonly background?: true;
 };
 

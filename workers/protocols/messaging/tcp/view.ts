@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Segment } from './state.ts';
 
 const ends = ['node', 'peer'];
@@ -7,7 +7,7 @@ const acknowledged = [...ends, 'ack', 'until', 'was', 'window', 'threshold'];
 const arrived = [...ends, 'seq', 'bytes'];
 
 /** How segments look, and how heavy the notes are. */
-export const tcpLooks: ProtocolLooks<Segment> = {
+export const tcpAppearance: ProtocolAppearance<Segment> = {
   spelling: 'TCP',
   nodes: { disc: { name: 'tcp.node.host', outline: 'disc' } },
   glyphs: {
@@ -26,7 +26,7 @@ export const tcpLooks: ProtocolLooks<Segment> = {
       : (['SYN,ACK', 'SYN', 'FIN', 'RST'].find((flag) => flags.includes(flag)) ?? 'ACK').replace(',', '-'),
   holds: ({ carries }) => carries?.findLast(({ parcel }) => parcel !== undefined)?.parcel,
   streams: true,
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'tcp.connect': { weight: 80, slots: ends },
     'tcp.connect-again': { weight: 84, slots: timeout },

@@ -1,9 +1,9 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Message, State } from './state.ts';
-import { tlsLooks } from './view.ts';
+import { tlsAppearance } from './view.ts';
 
 export const tlsView: ProtocolView<State, Message> = {
-  ...tlsLooks,
+  ...tlsAppearance,
   project: ({ records, refused }) => ({ glyph: 'disc', numbers: { records, refused } }),
   panels({ sessions, records, refused }) {
     if (sessions.length + records + refused === 0) return [];

@@ -1,4 +1,4 @@
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
@@ -11,7 +11,7 @@ import type { Alert, Config, Data, Finished, Message, Process, Session, State } 
 const LOWER_HEADERS = 70;
 
 /** Stands for the tag of AES-GCM: it changes with every bit of the content. */
-const tagOf = ({ message }: Parcel): string => crc32(bytesOf(JSON.stringify(message)));
+const tagOf = ({ message }: CarriedMessage): string => crc32(bytesOf(JSON.stringify(message)));
 
 const isOf = (session: Session, peer: NodeId, connection: number): boolean =>
   session.peer === peer && session.connection === connection;
@@ -22,7 +22,12 @@ function withSession(state: State, peer: NodeId, connection: number, session: Se
   return { ...state, sessions: session ? [...others, session] : others };
 }
 
-function encrypt(self: Process, state: State, { connection, role, peer }: Session, parcels: readonly Parcel[]): State {
+function encrypt(
+  self: Process,
+  state: State,
+  { connection, role, peer }: Session,
+  parcels: readonly CarriedMessage[],
+): State {
   for (const parcel of parcels) {
     self.send(peer, { kind: 'Record', connection, by: role, parcel, tag: tagOf(parcel) }, undefined, parcel.background);
   }
@@ -30,7 +35,7 @@ function encrypt(self: Process, state: State, { connection, role, peer }: Sessio
 }
 
 /** A program says something: the first time, both have to agree on keys before. */
-function say(self: Process, state: State, parcel: Parcel): State {
+function say(self: Process, state: State, parcel: CarriedMessage): State {
   const { to: peer, connection = 0 } = parcel;
   const session = state.sessions.find((one) => isOf(one, peer, connection));
   if (session?.open) return encrypt(self, state, session, [parcel]);
@@ -125,11 +130,11 @@ export const tls: Protocol<Config, State, Message, never, never> = {
   size: sizeOf,
   connection: ({ connection }) => connection,
   followsConnections: true,
-  carries: ({ encrypts, encrypted }) => (encrypted ? encrypts : []),
+  carriedProtocols: ({ encrypts, encrypted }) => (encrypted ? encrypts : []),
   start: () => ({ sessions: [], records: 0, refused: 0 }),
   told(self, state, layer, data) {
     if (layer === 'config') return state;
-    const asked = data as Parcel | News;
+    const asked = data as CarriedMessage | News;
     return 'kind' in asked ? lose(self, state, asked) : say(self, state, asked);
   },
   receive(self, state, from, message) {

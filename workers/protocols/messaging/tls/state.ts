@@ -1,4 +1,4 @@
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -15,7 +15,7 @@ type Said = {
  * `tag` is what authenticated encryption computes over the content (RFC 8446, section 5.2): without the key, nobody can
  * make another one that fits.
  */
-export type Data = Said & { readonly kind: 'Record'; readonly parcel: Parcel; readonly tag: string };
+export type Data = Said & { readonly kind: 'Record'; readonly parcel: CarriedMessage; readonly tag: string };
 export type Alert = Said & {
   readonly kind: 'Alert';
   readonly alert: 'unknown_ca' | 'certificate_required' | 'bad_record_mac';
@@ -39,7 +39,7 @@ export type Session = {
   /** Whether both have the keys. */
   readonly open: boolean;
   /** What programs said before that. */
-  readonly waiting: readonly Parcel[];
+  readonly waiting: readonly CarriedMessage[];
 };
 
 /** Records that were encrypted, and those that did not fit their tag. */

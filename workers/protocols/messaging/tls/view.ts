@@ -1,10 +1,10 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const ends = ['node', 'peer'];
 
 /** Whoever looks at the link sees records, and not what they say. */
-export const tlsLooks: ProtocolLooks<Message> = {
+export const tlsAppearance: ProtocolAppearance<Message> = {
   spelling: 'TLS',
   seenThrough: true,
   nodes: { disc: { name: 'tls.node.host', outline: 'disc' } },
@@ -16,7 +16,7 @@ export const tlsLooks: ProtocolLooks<Message> = {
     Alert: { shape: 'hexagon', hue: 'orange' },
   },
   line: ({ kind, ...said }) => (kind === 'Alert' && 'alert' in said ? said.alert : ''),
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'tls.hello': { weight: 84, slots: ends },
     'tls.answer': { weight: 82, slots: ends },

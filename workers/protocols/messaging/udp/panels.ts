@@ -1,9 +1,9 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Datagram, State } from './state.ts';
-import { udpLooks } from './view.ts';
+import { udpAppearance } from './view.ts';
 
 export const udpView: ProtocolView<State, Datagram> = {
-  ...udpLooks,
+  ...udpAppearance,
   project: ({ sent, received }) => ({ glyph: 'disc', numbers: { sent, received } }),
   panels({ sent, received, bytes, highest }) {
     if (sent + received === 0) return [];

@@ -21,7 +21,7 @@ export const udp: Protocol<Config, State, Datagram, 'next', never> = {
   header: LOWER_HEADERS,
   settling: () => 0,
   size: ({ length }) => length,
-  isDoomed: ({ number }, { lose, from }, sender) => sender === from && lose.includes(number),
+  shouldDrop: ({ number }, { lose, from }, sender) => sender === from && lose.includes(number),
   start(self, { from, to, bytes }) {
     const state: State = { sent: 0, received: 0, bytes: 0, highest: 0 };
     return self.id === from && to !== '' && to !== from && bytes > 0 ? sendNext(self, state) : state;

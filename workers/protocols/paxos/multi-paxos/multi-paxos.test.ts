@@ -18,7 +18,7 @@ import type { State } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
 const commands = (done: Run, node: NodeId): unknown[] =>
-  slotsFrom(done.kernel.look.state(node, 'multi-paxos') as State, 1).map(({ command }) =>
+  slotsFrom(done.kernel.worldView.state(node, 'multi-paxos') as State, 1).map(({ command }) =>
     command.kind === 'no-op' ? null : command.data,
   );
 

@@ -4,7 +4,7 @@ import type { View } from '../../../core/model/presentation/view.ts';
 import { dataText } from '../../consensus/raft/command.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';
 import type { Accepted, Message, State } from './state.ts';
-import { multiPaxosLooks } from './view.ts';
+import { multiPaxosAppearance } from './view.ts';
 
 function shown({ log, lastSlot, chosen }: State): ShownLog<Accepted> {
   return {
@@ -29,7 +29,7 @@ function project(state: State): View {
 }
 
 export const multiPaxosView: ProtocolView<State, Message> = {
-  ...multiPaxosLooks,
+  ...multiPaxosAppearance,
   project,
   ring: ({ role }) => (role === 'leader' ? null : 'election'),
   panels: (state) => [

@@ -14,7 +14,7 @@ export const multiPaxosPlacement: Placement = {
     zh: '一台服务器只执行一次第一阶段，之后担任领导者。',
   },
   least: 1,
-  put: (network) => ({
+  place: (network) => ({
     processes: [...waysIn(network), { protocol: 'multi-paxos', nodes: 'all', config: {} }],
     parameters: settings.map((config) => ({ sets: [{ protocol: 'multi-paxos', config }] })),
     horizon: 10 * SECOND,

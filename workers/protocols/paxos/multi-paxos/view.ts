@@ -1,5 +1,5 @@
 import type { Json } from '../../../core/util/json.ts';
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 const answered = ['node', 'from', 'ballot', 'promised'];
@@ -9,7 +9,7 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
 }
 
 /** How Multi-Paxos looks and how heavy its notes are: in the colours of single-decree Paxos. */
-export const multiPaxosLooks: ProtocolLooks<Message> = {
+export const multiPaxosAppearance: ProtocolAppearance<Message> = {
   spelling: 'Multi-Paxos',
   nodes: { disc: { name: 'multi-paxos.node.server', outline: 'disc' } },
   glyphs: {
@@ -23,7 +23,7 @@ export const multiPaxosLooks: ProtocolLooks<Message> = {
     Fetch: { shape: 'square', hue: 'teal' },
     Chosen: { shape: 'square', hue: 'teal', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   marks(message) {
     if (message.kind === 'Refused') return { refused: true };
     const entries =

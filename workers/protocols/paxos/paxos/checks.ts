@@ -1,6 +1,6 @@
 /** What must hold of every run of Paxos, and what is measured. */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import { ofState, type Invariant, type Look, type Metric } from '../../../core/model/invariant.ts';
+import { ofState, type Invariant, type WorldView, type Metric } from '../../../core/model/invariant.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -16,10 +16,10 @@ function outcomeOf(state: State): string | null {
   return state.chosen ? state.accepted!.wish.value : null;
 }
 
-function disagreement(look: Look): NoteArgs | null {
+function disagreement(worldView: WorldView): NoteArgs | null {
   let first: { readonly node: NodeId; readonly value: string } | null = null;
-  for (const node of look.nodes) {
-    const state = look.state(node, 'paxos') as State | undefined;
+  for (const node of worldView.nodes) {
+    const state = worldView.state(node, 'paxos') as State | undefined;
     const value = state ? outcomeOf(state) : null;
     if (value === null) continue;
     if (first && first.value !== value) return { node: first.node, value: first.value, other: node, otherValue: value };
@@ -39,10 +39,10 @@ const agreement: Invariant = ofState({
 /** What the acceptor of this event has just accepted; null where it accepted nothing. */
 function acceptedAt(
   { process, node, effects }: TapeEvent,
-  look: Look,
+  worldView: WorldView,
 ): { readonly node: NodeId; readonly ballot: number; readonly value: string } | null {
   if (process !== 'paxos' || node === null || !effects.some(({ kind }) => kind === 'persist')) return null;
-  const state = look.state(node, 'paxos') as State | undefined;
+  const state = worldView.state(node, 'paxos') as State | undefined;
   return state?.role === 'server' && state.accepted
     ? { node, ballot: state.accepted.ballot, value: state.accepted.wish.value }
     : null;
@@ -54,11 +54,11 @@ const validity: Invariant = {
   sense: 'always',
   on: CHANGES,
   initial: [],
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const proposed = value as readonly string[];
     const asked = askedFor(event);
     const known = asked === null || proposed.includes(asked) ? proposed : [...proposed, asked];
-    const accepted = acceptedAt(event, look);
+    const accepted = acceptedAt(event, worldView);
     if (accepted && !known.includes(accepted.value)) broken({ node: accepted.node, value: accepted.value });
     return known;
   },
@@ -111,8 +111,8 @@ const chosenStays: Invariant = {
   sense: 'always',
   on: CHANGES,
   initial: { accepted: [], chosen: null },
-  step(value, event, look, broken) {
-    const accepted = acceptedAt(event, look);
+  step(value, event, worldView, broken) {
+    const accepted = acceptedAt(event, worldView);
     if (!accepted) return value;
     const ballots = value as Ballots;
     const { node, ballot } = accepted;
@@ -124,10 +124,10 @@ const chosenStays: Invariant = {
     }
     const now = { ballot, value: accepted.value, by: [...(before?.by ?? []), node] };
     const all = [...ballots.accepted.filter((known) => known !== before), now];
-    const config = look.config(node, 'paxos') as Config;
+    const config = worldView.config(node, 'paxos') as Config;
     const majority = majorityOf({
       config,
-      peers: look.nodes.filter((other) => look.config(other, 'paxos') !== undefined),
+      peers: worldView.nodes.filter((other) => worldView.config(other, 'paxos') !== undefined),
       bug: () => false,
     });
     const isChosen = now.by.length >= majority && (!chosen || ballot < chosen.ballot);

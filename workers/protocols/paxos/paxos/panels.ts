@@ -3,7 +3,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { TextRef, View } from '../../../core/model/presentation/view.ts';
 import type { Message, Proposal, ServerState, State } from './state.ts';
-import { paxosLooks } from './view.ts';
+import { paxosAppearance } from './view.ts';
 
 function saysOf({
   acceptor,
@@ -98,7 +98,7 @@ function ballotPanel({ promises, accepts, wish }: ServerState): Panel {
 }
 
 export const paxosView: ProtocolView<State, Message> = {
-  ...paxosLooks,
+  ...paxosAppearance,
   project,
   panels(state) {
     if (state.role === 'client') return [];

@@ -13,7 +13,7 @@ import { backOff, distinguished, twoProposersNoDecision } from '../scenarios/two
 import type { Message, ServerState } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
-const stateOf = (done: Run, node: string): ServerState => done.kernel.look.state(node, 'paxos') as ServerState;
+const stateOf = (done: Run, node: string): ServerState => done.kernel.worldView.state(node, 'paxos') as ServerState;
 const chosenBy = (done: Run): (string | null)[] =>
   ['S1', 'S2', 'S3', 'S4', 'S5'].map((node) =>
     stateOf(done, node).chosen ? stateOf(done, node).accepted!.wish.value : null,
@@ -67,8 +67,8 @@ describe('section 2.4: "two proposers each keep issuing a sequence of proposals 
 
   test('the chart says why: each accept reaches the acceptor that both majorities share just after a higher promise', () => {
     const done = run(twoProposersNoDecision, 1255 * MILLISECOND);
-    const { folds, world, look } = done.kernel;
-    expect(folds.chartReading(world, look).charts).toMatchObject([
+    const { folds, world, worldView } = done.kernel;
+    expect(folds.chartReading(world, worldView).charts).toMatchObject([
       {
         findings: [
           { key: 'paxos.chart.open' },
@@ -145,7 +145,7 @@ test('section 2.2: a value is chosen when a majority has accepted it, before its
   // The accepts reach S4 and S3 at 120 and 130 ms; their answers are back at 170 ms.
   const keys = [125, 135, 175].map((time) => {
     const { kernel } = run(round, time * MILLISECOND);
-    const [chart] = kernel.folds.chartReading(kernel.world, kernel.look).charts;
+    const [chart] = kernel.folds.chartReading(kernel.world, kernel.worldView).charts;
     return chart?.kind === 'lines' ? chart.findings?.[0]?.key : null;
   });
   expect(keys).toEqual(['paxos.chart.open', 'paxos.chart.unlearned', 'paxos.chart.chosen']);
@@ -153,7 +153,7 @@ test('section 2.2: a value is chosen when a majority has accepted it, before its
 
 test('a value stays chosen when one of the acceptors that chose it crashes', () => {
   const { kernel } = run(round, 140 * MILLISECOND, [at(135 * MILLISECOND, { kind: 'crash', node: 'S4' })]);
-  expect(kernel.folds.chartReading(kernel.world, kernel.look).charts).toMatchObject([
+  expect(kernel.folds.chartReading(kernel.world, kernel.worldView).charts).toMatchObject([
     { findings: [{ key: 'paxos.chart.unlearned' }] },
   ]);
 });

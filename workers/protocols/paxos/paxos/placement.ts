@@ -12,7 +12,7 @@ export const paxosPlacement: Placement = {
     zh: '{first} 先收集承诺，再请求接受者接受一个值。',
   },
   least: 1,
-  put: (network, proposer) => ({
+  place: (network, proposer) => ({
     processes: [...waysIn(network), { protocol: 'paxos', nodes: 'all', config: { proposers: [proposer] } }],
     parameters: [
       { sets: [{ protocol: 'paxos', config: 'timeout' }] },

@@ -1,5 +1,5 @@
 import type { Json } from '../../../core/util/json.ts';
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 const asked = ['node', 'from', 'ballot', 'promised'];
@@ -10,7 +10,7 @@ function valueOf(request: Json): string {
 }
 
 /** How Paxos looks and how heavy its notes are. Phase 1 is orange, phase 2 violet. */
-export const paxosLooks: ProtocolLooks<Message> = {
+export const paxosAppearance: ProtocolAppearance<Message> = {
   nodes: {
     disc: { name: 'paxos.node.server', outline: 'disc' },
     client: { name: 'paxos.node.client', outline: 'circle', end: true, setting: 'clients' },
@@ -27,7 +27,7 @@ export const paxosLooks: ProtocolLooks<Message> = {
     Read: { shape: 'square', hue: 'slate' },
     ReadReply: { shape: 'square', hue: 'slate', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   remembers: true,
   marks: (message) =>
     message.kind === 'Refused'

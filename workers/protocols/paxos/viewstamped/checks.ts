@@ -37,8 +37,8 @@ const committedKept: Invariant = {
   sense: 'always',
   on: [words.applies, words.leads],
   initial: nothing,
-  step(value, { node, effects }, look, broken) {
-    const state = node === null ? undefined : (look.state(node, words.process) as State | undefined);
+  step(value, { node, effects }, worldView, broken) {
+    const state = node === null ? undefined : (worldView.state(node, words.process) as State | undefined);
     if (!state) return value;
     const { log, view } = state;
     let committed = value as ByIndex<Committed>;

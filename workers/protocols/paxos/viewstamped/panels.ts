@@ -4,7 +4,7 @@ import type { View } from '../../../core/model/presentation/view.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';
 import { commandOf } from './common.ts';
 import type { Entry, Message, State } from './state.ts';
-import { viewstampedLooks } from './view.ts';
+import { viewstampedAppearance } from './view.ts';
 
 function shown({ log, op, commit }: State): ShownLog<Entry> {
   return { log, last: op, committed: commit, termOf: ({ view }) => view, commandOf };
@@ -33,7 +33,7 @@ function project(state: State): View {
 }
 
 export const viewstampedView: ProtocolView<State, Message> = {
-  ...viewstampedLooks,
+  ...viewstampedAppearance,
   project,
   ring: ({ role }) => (role === 'backup' || role === 'view-change' ? 'election' : null),
   panels: (state) => [

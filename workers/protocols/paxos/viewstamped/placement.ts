@@ -11,7 +11,7 @@ export const viewstampedPlacement: Placement = {
   roles: { en: '{count} replicas, primary in turns', zh: '{count} 个副本，轮流担任主副本' },
   watch: { en: 'The view number determines which replica is primary.', zh: '视图的编号决定哪个副本是主副本。' },
   least: 3,
-  put: (network) => ({
+  place: (network) => ({
     processes: [...waysIn(network), { protocol: 'viewstamped', nodes: 'all', config: {} }],
     parameters: settings.map((config) => ({ sets: [{ protocol: 'viewstamped', config }] })),
     horizon: 10 * SECOND,

@@ -1,5 +1,5 @@
 import type { Json } from '../../../core/util/json.ts';
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 function isPropose(request: Json): request is Extract<Request, { kind: 'propose' }> {
@@ -18,7 +18,7 @@ function carried(message: Message): number {
  * How Viewstamped Replication looks and how heavy its notes are: work is violet, a view change orange, recovery and
  * catching up teal.
  */
-export const viewstampedLooks: ProtocolLooks<Message> = {
+export const viewstampedAppearance: ProtocolAppearance<Message> = {
   nodes: { replica: { name: 'viewstamped.node.replica', outline: 'disc' } },
   glyphs: {
     Prepare: { shape: 'diamond', hue: 'violet', line: 'solid' },
@@ -32,7 +32,7 @@ export const viewstampedLooks: ProtocolLooks<Message> = {
     GetState: { shape: 'square', hue: 'teal' },
     NewState: { shape: 'square', hue: 'teal', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   marks(message) {
     const entries = carried(message);
     return entries > 0 ? { entries } : {};

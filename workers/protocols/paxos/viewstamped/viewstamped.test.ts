@@ -12,7 +12,7 @@ import { ofTheLiving, type Life } from './crash-vectors.ts';
 import type { Message, State } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
-const stateOf = (done: Run, node: NodeId): State => done.kernel.look.state(node, 'viewstamped') as State;
+const stateOf = (done: Run, node: NodeId): State => done.kernel.worldView.state(node, 'viewstamped') as State;
 const commands = (done: Run, node: NodeId): unknown[] =>
   placesFrom(stateOf(done, node).log, 1, stateOf(done, node).op).map(({ data }) => data);
 const all = Array.from({ length: 20 }, (_item, at) => `x ← ${at + 1}`);

@@ -44,21 +44,21 @@ const routesOptimal: Invariant = {
   on: [],
   initial: null,
   step: (value) => value,
-  settled(look) {
-    const nodes = look.nodes.filter((node) => look.isUp(node));
+  settled(worldView) {
+    const nodes = worldView.nodes.filter((node) => worldView.isUp(node));
     const indexOf = new Map(nodes.map((node, index) => [node, index]));
-    const scale = costScale(look.nodes.length, look.links);
-    const edges = look.links.flatMap(({ id, ends, directions }) =>
+    const scale = costScale(worldView.nodes.length, worldView.links);
+    const edges = worldView.links.flatMap(({ id, ends, directions }) =>
       ([0, 1] as const).flatMap((side): Edge[] => {
         const [from, to] = [indexOf.get(ends[side]), indexOf.get(ends[1 - side]!)];
-        if (from === undefined || to === undefined || from === to || !look.carries(id, ends[side])) return [];
+        if (from === undefined || to === undefined || from === to || !worldView.isLinkUsable(id, ends[side])) return [];
         return [{ link: id, from, to, cost: unitsOf(directions[side].cost, scale) }];
       }),
     );
     const oracle = new RouteOracle(nodes.length, edges, scale);
     // Paths from another node are not routes of this one.
     return firstWrongRoute(oracle, nodes, (node) =>
-      (look.state(node, 'dijkstra') as State | undefined)?.source === node ? look.routes(node) : null,
+      (worldView.state(node, 'dijkstra') as State | undefined)?.source === node ? worldView.routes(node) : null,
     );
   },
 };

@@ -17,7 +17,7 @@ export function compute(self: Self<Config, never, Timer>, source: NodeId, before
   const edges = { from: [] as number[], to: [] as number[], cost: [] as number[], link: [] as LinkId[] };
   for (const { id, ends, directions } of links) {
     for (const side of [0, 1] as const) {
-      if (!self.carries(id, ends[side])) continue;
+      if (!self.isLinkUsable(id, ends[side])) continue;
       edges.from.push(indexOf.get(ends[side])!);
       edges.to.push(indexOf.get(ends[1 - side]!)!);
       edges.cost.push(unitsOf(directions[side].cost, scale));

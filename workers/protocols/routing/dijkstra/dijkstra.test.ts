@@ -29,7 +29,7 @@ function scenarioOf(
 }
 
 function stateOf({ kernel }: Run, node: string): State {
-  return kernel.look.state(node, 'dijkstra') as State;
+  return kernel.worldView.state(node, 'dijkstra') as State;
 }
 
 /** All distances by Floyd's and Warshall's algorithm (1962): nothing here is shared with what it judges. */
@@ -75,7 +75,7 @@ describe('the stepped run, the fast one and the oracle', () => {
           const costs = ids.flatMap((to) =>
             to === from || distance(from, to) === Infinity ? [] : [[to, distance(from, to)]],
           );
-          const routes = fast.kernel.look.routes(from);
+          const routes = fast.kernel.worldView.routes(from);
           expect(tableKeys(routes).map((to) => [to, tableGet(routes, to)!.cost])).toEqual(costs);
         }
       }),
@@ -89,9 +89,11 @@ describe('the stepped run, the fast one and the oracle', () => {
         const source = edges[0]![0];
         const stepped = run(scenarioOf(edges, { source, stepped: true }), SECOND);
         const fast = run(scenarioOf(edges, { source, stepped: false }), SECOND);
-        expect(tableKeys(stepped.kernel.look.routes(source))).toEqual(tableKeys(fast.kernel.look.routes(source)));
-        tableForEach(fast.kernel.look.routes(source), (route, to) =>
-          expect([to, tableGet(stepped.kernel.look.routes(source), to)]).toEqual([to, route]),
+        expect(tableKeys(stepped.kernel.worldView.routes(source))).toEqual(
+          tableKeys(fast.kernel.worldView.routes(source)),
+        );
+        tableForEach(fast.kernel.worldView.routes(source), (route, to) =>
+          expect([to, tableGet(stepped.kernel.worldView.routes(source), to)]).toEqual([to, route]),
         );
       }),
       { numRuns: 100 },
@@ -104,9 +106,9 @@ describe('the stepped run, the fast one and the oracle', () => {
         const source = edges[0]![0];
         const euros = edges.map(([a, b, there, back]): Edge => [a, b, there / 100, back / 100]);
         const [inCents, inEuros] = [edges, euros].map((costs) => run(scenarioOf(costs, { source, stepped }), SECOND));
-        const found = tableValues(inEuros!.kernel.look.routes(source));
+        const found = tableValues(inEuros!.kernel.worldView.routes(source));
         expect(found).toEqual(
-          tableValues(inCents!.kernel.look.routes(source)).map(({ cost, next }) => ({ cost: cost / 100, next })),
+          tableValues(inCents!.kernel.worldView.routes(source)).map(({ cost, next }) => ({ cost: cost / 100, next })),
         );
         expect(violations(inEuros!)).toEqual([]);
       }),
@@ -209,7 +211,7 @@ describe('the textbook graph (Kurose & Ross)', () => {
   });
 
   test('u reaches z over x, at cost 4', () => {
-    expect(tableGet(run(textbook, SECOND).kernel.look.routes('u'), 'z')).toEqual({
+    expect(tableGet(run(textbook, SECOND).kernel.worldView.routes('u'), 'z')).toEqual({
       cost: 4,
       next: [{ link: 'u-x', node: 'x' }],
     });
@@ -228,7 +230,7 @@ describe('the textbook graph (Kurose & Ross)', () => {
         .split('\n')
         .filter((line) => /^(initialise|the map|done)/.test(line)),
     ).toEqual(['initialise u', 'done, 6 settled', 'the map changed', 'initialise u', 'done, 6 settled']);
-    expect(tableGet(done.kernel.look.routes('u'), 'z')?.cost).toBe(8);
+    expect(tableGet(done.kernel.worldView.routes('u'), 'z')?.cost).toBe(8);
   });
 
   test('another source by configuration', () => {
@@ -260,7 +262,7 @@ test('of parallel edges the cheapest serves, and self-loops change nothing', () 
     ),
     SECOND,
   );
-  expect(tableGet(done.kernel.look.routes('a'), 'b')).toEqual({ cost: 3, next: [{ link: 'l1', node: 'b' }] });
+  expect(tableGet(done.kernel.worldView.routes('a'), 'b')).toEqual({ cost: 3, next: [{ link: 'l1', node: 'b' }] });
 });
 
 test('unstepped, every node computes in one event and again when the map changes', () => {
@@ -275,9 +277,9 @@ test('unstepped, every node computes in one event and again when the map changes
   );
   const before = run(scenario, SECOND);
   expect(before.events).toHaveLength(3);
-  expect(tableGet(before.kernel.look.routes('a'), 'c')?.cost).toBe(2);
+  expect(tableGet(before.kernel.worldView.routes('a'), 'c')?.cost).toBe(2);
   const after = run(scenario, SECOND, [at(1000, { kind: 'cut', link: 'l0' })]);
-  expect(tableGet(after.kernel.look.routes('a'), 'c')).toEqual({ cost: 5, next: [{ link: 'l2', node: 'c' }] });
+  expect(tableGet(after.kernel.worldView.routes('a'), 'c')).toEqual({ cost: 5, next: [{ link: 'l2', node: 'c' }] });
 });
 
 describe('checks', () => {

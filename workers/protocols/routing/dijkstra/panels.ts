@@ -5,7 +5,7 @@ import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Search, SearchedNode } from '../../../core/model/presentation/view.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import type { Edge, Label, State } from './state.ts';
-import { dijkstraLooks } from './view.ts';
+import { dijkstraAppearance } from './view.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
@@ -146,7 +146,7 @@ function treeOf(state: State): Panel {
 }
 
 export const dijkstraView: ProtocolView<State, never> = {
-  ...dijkstraLooks,
+  ...dijkstraAppearance,
   project(state) {
     const { settled, queue, labels, routes, phase } = state;
     return {

@@ -17,7 +17,7 @@ export const dijkstraPlacement: Placement = {
   },
   least: 1,
   routes: { costs: 'any' },
-  put: (_network, source) => ({
+  place: (_network, source) => ({
     processes: [{ protocol: 'dijkstra', nodes: [source], config: { source, stepped: true } }],
     parameters: [{ sets: [{ protocol: 'dijkstra', config: 'source' }], places: { protocol: 'dijkstra' } }],
     horizon: SECOND,

@@ -106,7 +106,7 @@ function edgesFrom(self: Process, node: NodeId, scale: number): Edge[] {
       (link) =>
         link.ends[0] !== link.ends[1] &&
         (link.ends[0] === node || link.ends[1] === node) &&
-        self.carries(link.id, node),
+        self.isLinkUsable(link.id, node),
     )
     .map((link) => ({
       link: link.id,

@@ -1,14 +1,14 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { nodes } from '../nodes.ts';
 
 /** How it looks and how heavy its notes are. */
-export const dijkstraLooks: ProtocolLooks<never> = {
+export const dijkstraAppearance: ProtocolAppearance<never> = {
   title: { en: 'Dijkstra', zh: 'Dijkstra 算法' },
   nodes,
   costs: true,
   admitsNodes: true,
   glyphs: {},
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'dijkstra.initialise': { weight: 60, slots: ['source', 'nodes'] },
     'dijkstra.no-source': { weight: 60, slots: ['source'] },

@@ -13,13 +13,13 @@ const routesOptimal: Invariant = {
   on: [],
   initial: null,
   step: (value) => value,
-  settled(look) {
-    const { routers, edges } = realNetwork(look, 'distance-vector');
+  settled(worldView) {
+    const { routers, edges } = realNetwork(worldView, 'distance-vector');
     const [first] = routers;
     if (first === undefined) return null;
-    const { infinity, equalPaths } = look.config(first, 'distance-vector') as Config;
+    const { infinity, equalPaths } = worldView.config(first, 'distance-vector') as Config;
     const oracle = new RouteOracle(routers.length, edges, 1, { infinity, equalPaths });
-    return firstWrongRoute(oracle, routers, (node) => look.routes(node));
+    return firstWrongRoute(oracle, routers, (node) => worldView.routes(node));
   },
 };
 
@@ -30,11 +30,11 @@ const horizonSplit: Invariant = {
   sense: 'always',
   on: ['receive', 'timer', 'link'],
   initial: null,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const { node } = event;
     if (event.process !== 'distance-vector' || node === null) return value;
-    const { infinity, splitHorizon } = look.config(node, 'distance-vector') as Config;
-    const state = look.state(node, 'distance-vector') as State | undefined;
+    const { infinity, splitHorizon } = worldView.config(node, 'distance-vector') as Config;
+    const state = worldView.state(node, 'distance-vector') as State | undefined;
     if (!state || splitHorizon === 'off') return value;
     for (const effect of event.effects) {
       if (effect.kind !== 'send') continue;

@@ -30,7 +30,7 @@ function network(edges: readonly Edge[], config: Partial<Config> = {}) {
 
 function distances({ kernel }: Run, node: string): { [to: string]: number } {
   const found: { [to: string]: number } = {};
-  tableForEach(kernel.look.routes(node), ({ cost }, to) => void (found[to] = cost));
+  tableForEach(kernel.worldView.routes(node), ({ cost }, to) => void (found[to] = cost));
   return found;
 }
 
@@ -107,7 +107,7 @@ describe('3.8, timers', () => {
     const [lost] = notes(result, 'distance-vector.timeout').filter(({ node }) => node === 'b');
     const [forgotten] = notes(result, 'distance-vector.forgotten').filter(({ node }) => node === 'b');
     expect([Math.floor(lost!.time / SECOND), Math.floor(forgotten!.time / SECOND)]).toEqual([240, 360]);
-    expect(tableGet((result.kernel.look.state('b', 'distance-vector') as State).entries, 'c')).toBeUndefined();
+    expect(tableGet((result.kernel.worldView.state('b', 'distance-vector') as State).entries, 'c')).toBeUndefined();
   });
 });
 
@@ -234,7 +234,7 @@ function rounds(splitHorizon: string, cost: number, count: number): [y: number, 
   const { kernel } = run(changed, first - 1);
   return Array.from({ length: count }, (_item, round) => {
     while (kernel.step(first + round * 30 * SECOND + SECOND));
-    const to = (node: string): number => tableGet(kernel.look.routes(node), 'x')?.cost ?? Infinity;
+    const to = (node: string): number => tableGet(kernel.worldView.routes(node), 'x')?.cost ?? Infinity;
     return [to('y'), to('z')];
   });
 }

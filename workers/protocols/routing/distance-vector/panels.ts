@@ -2,7 +2,7 @@ import { tableGet } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import type { Message, State } from './state.ts';
-import { distanceVectorLooks } from './view.ts';
+import { distanceVectorAppearance } from './view.ts';
 
 /** The distance to the router that is followed: a number, or ∞ where it is lost. */
 function distanceOf({ id, destination, entries }: State): number | null {
@@ -13,7 +13,7 @@ function distanceOf({ id, destination, entries }: State): number | null {
 }
 
 export const distanceVectorView: ProtocolView<State, Message> = {
-  ...distanceVectorLooks,
+  ...distanceVectorAppearance,
   project(state) {
     const distance = distanceOf(state);
     const numbers = { routes: state.routes.size, untold: state.untold.length };

@@ -16,7 +16,7 @@ export const distanceVectorPlacement: Placement = {
   },
   least: 1,
   routes: { costs: 'whole' },
-  put: (_network, destination) => ({
+  place: (_network, destination) => ({
     processes: [{ protocol: 'distance-vector', nodes: 'all', config: { destination, equalPaths: true } }],
     parameters: (['splitHorizon', 'infinity'] as const).map((config) => ({
       sets: [{ protocol: 'distance-vector', config }],

@@ -1,11 +1,11 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { nodes } from '../nodes.ts';
 import type { Message } from './state.ts';
 
 const changeSlots = ['node', 'from', 'to', 'was', 'metric', 'told', 'cost', 'infinity', 'changed'] as const;
 
 /** How it looks and how heavy its notes are. */
-export const distanceVectorLooks: ProtocolLooks<Message> = {
+export const distanceVectorAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Distance vector', zh: '距离向量' },
   nodes,
   costs: true,
@@ -14,7 +14,7 @@ export const distanceVectorLooks: ProtocolLooks<Message> = {
     Response: { shape: 'hexagon', hue: 'violet' },
     Request: { shape: 'hexagon', hue: 'violet', hollow: true },
   },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'distance-vector.update': { weight: 12, slots: ['node', 'neighbours', 'entries'] },
     'distance-vector.triggered': { weight: 56, slots: ['node', 'neighbours', 'entries'] },

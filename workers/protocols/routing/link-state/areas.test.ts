@@ -9,7 +9,7 @@ import { partsOf } from './parts.ts';
 const BACKBONE = ['A', 'B', 'C'];
 const calm = { ...twoAreas, interventions: [] };
 const costOf = ({ kernel }: Run, from: string, to: string): number | undefined =>
-  tableGet(kernel.look.routes(from), to)?.cost;
+  tableGet(kernel.worldView.routes(from), to)?.cost;
 /** Who has run Dijkstra since a moment. */
 const computed = (done: Run, since: number): string[] =>
   [
@@ -35,7 +35,7 @@ describe('two areas and a border router (RFC 2328, section 3)', () => {
     const before = run(calm, 10 * SECOND);
     expect([costOf(before, 'A', 'D'), costOf(before, 'D', 'F'), costOf(before, 'A', 'F')]).toEqual([20, 20, 40]);
     expect([costOf(done, 'D', 'F'), costOf(done, 'A', 'F')]).toEqual([30, 50]);
-    expect(tableKeys(done.kernel.look.routes('D'))).toEqual(['A', 'B', 'C', 'E', 'F', 'G']);
+    expect(tableKeys(done.kernel.worldView.routes('D'))).toEqual(['A', 'B', 'C', 'E', 'F', 'G']);
     expect(violations(done)).toEqual([]);
   });
 
@@ -84,7 +84,7 @@ test('two areas hear of each other over the backbone, and take the nearer of two
   ] as const;
   const areas = ['p m q r', 'a p', 'q r z'];
   const done = run(network(edges, {}, { processes: linkStateWithProbe('a', 'z', { areas }) }), 40 * SECOND);
-  expect(tableGet(done.kernel.look.routes('a'), 'z')).toEqual({ cost: 9, next: [{ link: 'a-p', node: 'p' }] });
-  expect(tableGet(done.kernel.look.routes('m'), 'z')).toEqual({ cost: 3, next: [{ link: 'm-r', node: 'r' }] });
+  expect(tableGet(done.kernel.worldView.routes('a'), 'z')).toEqual({ cost: 9, next: [{ link: 'a-p', node: 'p' }] });
+  expect(tableGet(done.kernel.worldView.routes('m'), 'z')).toEqual({ cost: 3, next: [{ link: 'm-r', node: 'r' }] });
   expect(violations(done)).toEqual([]);
 });

@@ -4,7 +4,7 @@
 import { splitNames } from '../../../core/util/names.ts';
 import type { Interface, Routes } from '../../../core/model/protocol.ts';
 import type { Json } from '../../../core/util/json.ts';
-import type { Parcel } from '../../../core/model/packet.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { LinkId, NodeId, Topology } from '../../../core/model/topology.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { DrawKey } from '../../../core/model/protocol.ts';
@@ -76,8 +76,8 @@ export class AreaProcess implements Process {
   map(): Topology {
     return this.#self.map();
   }
-  carries(link: LinkId, from: NodeId): boolean {
-    return this.#self.carries(link, from);
+  isLinkUsable(link: LinkId, from: NodeId): boolean {
+    return this.#self.isLinkUsable(link, from);
   }
   bug(name: string): boolean {
     return this.#self.bug(name);
@@ -109,11 +109,11 @@ export class AreaProcess implements Process {
   tell(layer: string, data: Json): void {
     this.#self.tell(layer, data);
   }
-  deliver(parcel: Parcel): void {
-    this.#self.deliver(parcel);
+  deliver(carried: CarriedMessage): void {
+    this.#self.deliver(carried);
   }
-  abandon(parcel: Parcel): void {
-    this.#self.abandon(parcel);
+  abandon(carried: CarriedMessage): void {
+    this.#self.abandon(carried);
   }
   installRoutes(routes: Routes): void {
     this.#install(routes);

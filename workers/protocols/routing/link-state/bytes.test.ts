@@ -66,7 +66,7 @@ test('with the exchange of RFC 2328, the checksum of an LSA on the tape is the o
       to: node!,
       bytes: 0,
       state,
-      config: done.kernel.look.config(input.from, 'link-state') as Config,
+      config: done.kernel.worldView.config(input.from, 'link-state') as Config,
       addressOf: (one) => addresses.ipOf(one),
     });
     const bytes = encode(ospfv2, [fields].flat()[0]!, 'client').bytes;

@@ -19,18 +19,18 @@ const routesOptimal: Invariant = {
   on: [],
   initial: null,
   step: (value) => value,
-  settled(look) {
-    for (const { area, routers, edges, isOnly } of areasIn(look)) {
+  settled(worldView) {
+    for (const { area, routers, edges, isOnly } of areasIn(worldView)) {
       const told = edges.map((edge) =>
-        stateOf(look, routers[edge.from]!)!.withdrawn ? { ...edge, cost: MAX_LINK_METRIC } : edge,
+        stateOf(worldView, routers[edge.from]!)!.withdrawn ? { ...edge, cost: MAX_LINK_METRIC } : edge,
       );
       const oracle = new RouteOracle(routers.length, told);
       const fault = firstWrongRoute(oracle, routers, (node) =>
-        isOnly ? look.routes(node) : (stateIn(look, node, area).within ?? emptyTable<Route>()),
+        isOnly ? worldView.routes(node) : (stateIn(worldView, node, area).within ?? emptyTable<Route>()),
       );
       if (fault) return fault;
     }
-    return faultBetweenAreas(look);
+    return faultBetweenAreas(worldView);
   },
 };
 
@@ -41,12 +41,12 @@ const databasesAgree: Invariant = {
   on: [],
   initial: null,
   step: (value) => value,
-  settled(look) {
-    for (const { area, routers, edges } of areasIn(look)) {
+  settled(worldView) {
+    for (const { area, routers, edges } of areasIn(worldView)) {
       const part = partsOf(routers.length, edges);
       for (const [index, node] of routers.entries()) {
         const first = routers[part[index]!]!;
-        const differing = differenceOf(stateIn(look, first, area), stateIn(look, node, area));
+        const differing = differenceOf(stateIn(worldView, first, area), stateIn(worldView, node, area));
         if (differing !== null) return { node, neighbour: first, origin: differing };
       }
     }
@@ -101,18 +101,18 @@ const runsApart: Invariant = {
   sense: 'always',
   on: ['timer'],
   initial: emptyTable<Nanoseconds>(),
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const { node, time, input } = event;
     if (event.process !== 'link-state' || node === null || input.kind !== 'timer' || !isSpf(input.timer)) return value;
     const { area } = areaOfTimer(input.timer);
-    const { runs } = (area === null ? stateOf(look, node)! : stateIn(look, node, area)).spf;
+    const { runs } = (area === null ? stateOf(worldView, node)! : stateIn(worldView, node, area)).spf;
     const key = `${node} ${input.timer}`;
     const before = tableGet(value as Table<Nanoseconds>, key);
     // The first run after a start follows on no other. A clock runs at most twice as fast.
     const isEarly =
       runs > 1 &&
       before !== undefined &&
-      time - before < leastBetweenRuns(look.config(node, 'link-state') as Config) / 2;
+      time - before < leastBetweenRuns(worldView.config(node, 'link-state') as Config) / 2;
     if (isEarly) broken({ node, apart: millisecondsOf(time - before) });
     return tableSet(value as Table<Nanoseconds>, key, time);
   },

@@ -61,7 +61,7 @@ test('CheckAge: every 300 s an LSA is held against its checksum; a router whose 
   }, 400 * SECOND);
   // It looks whenever it says Hello, every 10 s.
   expect(timesOf(done, 'link-state.corrupted').map((time) => Math.floor(time / SECOND))).toEqual([300]);
-  expect(tableGet(done.kernel.look.routes('a'), 'b')?.cost).toBe(1);
+  expect(tableGet(done.kernel.worldView.routes('a'), 'b')?.cost).toBe(1);
 });
 
 test('MaxAgeDiff: of two instances whose ages differ by more than 900 s, the younger is newer', () => {
@@ -87,8 +87,8 @@ test.each([
     30 * SECOND,
   );
   expect([
-    tableGet(done.kernel.look.routes('b'), 'c')?.cost,
-    tableGet(done.kernel.look.routes('a'), 'c')?.cost,
+    tableGet(done.kernel.worldView.routes('b'), 'c')?.cost,
+    tableGet(done.kernel.worldView.routes('a'), 'c')?.cost,
   ]).toEqual([cost, found]);
 });
 

@@ -10,7 +10,7 @@ import { INITIAL_SEQUENCE, MAX_AGE, MAX_LINK_METRIC, MAX_SEQUENCE } from './cons
 import { heldAt, recordOf } from './records.ts';
 
 function routeOf({ kernel }: Run, node: string, to: string) {
-  return tableGet(kernel.look.routes(node), to);
+  return tableGet(kernel.worldView.routes(node), to);
 }
 
 const lsasOf = (done: Run, node: string) =>
@@ -124,7 +124,7 @@ describe('hellos and adjacencies', () => {
     const dead = notes(done, 'link-state.dead');
     // The last Hello was sent at 10 s and took 1 ms and a little.
     expect(dead.map(({ node, time }) => `${node} ${Math.floor(time / SECOND)}`).sort()).toEqual(['a 50', 'b 50']);
-    expect(tableKeys(done.kernel.look.routes('a'))).toEqual([]);
+    expect(tableKeys(done.kernel.worldView.routes('a'))).toEqual([]);
     expect(violations(done)).toEqual([]);
   });
 
@@ -422,7 +422,7 @@ describe('databases and routes', () => {
     ]).flat();
     const atOnce = run(network(mesh), 40 * SECOND);
     const paced = run(network(mesh, { floodPacing: 33 * MILLISECOND }), 40 * SECOND);
-    expect(paced.kernel.look.routes('r00')).toEqual(atOnce.kernel.look.routes('r00'));
+    expect(paced.kernel.worldView.routes('r00')).toEqual(atOnce.kernel.worldView.routes('r00'));
     expect(metric(paced, 'linkStateUpdates')).toBeLessThan(metric(atOnce, 'linkStateUpdates')! / 2);
     expect(violations(paced)).toEqual([]);
   });
@@ -449,7 +449,7 @@ describe('checks', () => {
   test('a table that does not hold the shortest paths is caught', () => {
     const done = run(ringOf(5), 5 * SECOND);
     const [record] = done.kernel.world.nodes;
-    record!.routes = done.kernel.look.routes('r1');
+    record!.routes = done.kernel.worldView.routes('r1');
     for (
       let event = done.kernel.step(40 * SECOND);
       event && !done.kernel.settled;

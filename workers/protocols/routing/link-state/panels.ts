@@ -12,7 +12,7 @@ import { partsOf } from './parts.ts';
 import { listedCount } from './retransmission.ts';
 import { previousRoutes, treeOf } from './routes/spf.ts';
 import type { Copy, Database, Learnt, LinkDescription, Lsa, Message, Neighbour, State } from './state.ts';
-import { linkStateLooks, versionOfLsa, WITHDRAWN } from './view.ts';
+import { linkStateAppearance, versionOfLsa, WITHDRAWN } from './view.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
@@ -235,7 +235,7 @@ function versionsOf({ database, recent }: State): readonly Version[] {
 }
 
 export const linkStateView: ProtocolView<State, Message> = {
-  ...linkStateLooks,
+  ...linkStateAppearance,
   project: (state) => {
     if (state.passive) return { glyph: 'segment', numbers: {}, ...groupsOf(state) };
     return {

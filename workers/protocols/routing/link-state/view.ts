@@ -1,4 +1,4 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Version } from '../../../core/model/presentation/view.ts';
 import { nodes } from '../nodes.ts';
 import type { Lsa, Message } from './state.ts';
@@ -12,7 +12,7 @@ export function versionOfLsa({ origin, sequence, area }: Lsa): Version {
 export const WITHDRAWN = 'max';
 
 /** How it looks and how heavy its notes are. */
-export const linkStateLooks: ProtocolLooks<Message> = {
+export const linkStateAppearance: ProtocolAppearance<Message> = {
   spelling: 'Link-State',
   title: { en: 'Link-State', zh: '链路状态' },
   nodes: { ...nodes, segment: { name: 'link-state.node.segment', outline: 'diamond', setting: 'segments' } },
@@ -36,7 +36,7 @@ export const linkStateLooks: ProtocolLooks<Message> = {
     },
     { id: 'return', fields: [], offered: ({ badge }) => badge === WITHDRAWN, request: () => ({ kind: 'return' }) },
   ],
-  carries: (message) => (message.kind === 'LinkStateUpdate' ? message.lsas.map(({ lsa }) => versionOfLsa(lsa)) : []),
+  versionsIn: (message) => (message.kind === 'LinkStateUpdate' ? message.lsas.map(({ lsa }) => versionOfLsa(lsa)) : []),
   notes: {
     'link-state.hello-sent': { weight: 2, slots: ['node', 'count', 'interval'] },
     'link-state.hello': { weight: 2, slots: ['node', 'neighbour'] },

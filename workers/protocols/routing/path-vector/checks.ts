@@ -1,4 +1,4 @@
-import type { Invariant, Look, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { tableForEach } from '../../../core/util/table.ts';
@@ -45,9 +45,9 @@ const settles: Invariant = {
   },
 };
 
-function configOf(look: Look): Config | undefined {
-  const [first] = look.nodes;
-  return first === undefined ? undefined : (look.config(first, 'path-vector') as Config | undefined);
+function configOf(worldView: WorldView): Config | undefined {
+  const [first] = worldView.nodes;
+  return first === undefined ? undefined : (worldView.config(first, 'path-vector') as Config | undefined);
 }
 
 /** Nobody carries traffic between two networks that both do not pay for it. */
@@ -58,11 +58,11 @@ const noValleys: Invariant = {
   on: [],
   initial: null,
   step: (value) => value,
-  settled(look) {
-    const config = configOf(look);
+  settled(worldView) {
+    const config = configOf(worldView);
     if (!config || config.providers.length === 0 || config.leaks.length > 0) return null;
-    for (const node of look.nodes) {
-      const state = look.state(node, 'path-vector') as State | undefined;
+    for (const node of worldView.nodes) {
+      const state = worldView.state(node, 'path-vector') as State | undefined;
       let found: string | null = null;
       if (state) tableForEach(state.choices, ({ path }) => void (found ??= valleyIn(config, path)));
       if (found !== null) return { node, through: found };
@@ -90,8 +90,8 @@ const outcomes: Metric = {
   on: [],
   initial: null,
   step: (value) => value,
-  read(_value, look) {
-    const config = configOf(look);
+  read(_value, worldView) {
+    const config = configOf(worldView);
     return config && config.rankings.length > 0 ? (stableOutcomes(config.rankings)?.length ?? null) : null;
   },
 };

@@ -2,7 +2,7 @@ import { tableForEach, tableGet } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Message, State } from './state.ts';
-import { pathVectorLooks } from './view.ts';
+import { pathVectorAppearance } from './view.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
 
@@ -58,7 +58,7 @@ function badgeOf({ id, destination, choices }: State): string | null {
 }
 
 export const pathVectorView: ProtocolView<State, Message> = {
-  ...pathVectorLooks,
+  ...pathVectorAppearance,
   project(state) {
     const badge = badgeOf(state);
     return {

@@ -26,7 +26,7 @@ function network(edges: readonly (readonly [string, string])[], config: Partial<
 }
 
 function wayOf({ kernel }: Run, from: string, to: string): string | undefined {
-  return tableGet((kernel.look.state(from, 'path-vector') as State).choices, to)?.path.join(' ');
+  return tableGet((kernel.worldView.state(from, 'path-vector') as State).choices, to)?.path.join(' ');
 }
 
 describe('RFC 4271', () => {

@@ -16,7 +16,7 @@ export const pathVectorPlacement: Placement = {
   },
   least: 1,
   routes: { costs: 'whole' },
-  put: (_network, destination) => ({
+  place: (_network, destination) => ({
     processes: [
       {
         protocol: 'path-vector',

@@ -1,10 +1,10 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message } from './state.ts';
 
 const choiceSlots = ['node', 'to', 'was', 'path', 'from', 'other', 'cost', 'otherCost'] as const;
 
 /** How it looks and how heavy its notes are. */
-export const pathVectorLooks: ProtocolLooks<Message> = {
+export const pathVectorAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Path vector', zh: '路径向量' },
   nodes: { network: { name: 'path-vector.node.network', outline: 'tag' } },
   costs: true,
@@ -14,7 +14,7 @@ export const pathVectorLooks: ProtocolLooks<Message> = {
     Open: { shape: 'hexagon', hue: 'orange', hollow: true },
     Keepalive: { shape: 'dot', hue: 'slate' },
   },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'path-vector.start': { weight: 10, slots: ['node', 'neighbours'] },
     'path-vector.open': { weight: 22, slots: ['node', 'neighbour'] },

@@ -1,7 +1,7 @@
 /** How much of the data each link carries just now: what a cut moves to the others is seen as their width. */
 import type { ChartFold, DataStream, LinkLoad } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Look } from '../../../core/model/invariant.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Config, Message, State } from './state.ts';
@@ -52,12 +52,16 @@ function loadsAt(last: Seen, time: Nanoseconds): readonly LinkLoad[] {
 }
 
 /** Who sends now, and to whom, each by its bytes a second. */
-function streamsNow(look: Look): readonly DataStream[] {
-  const rates = look.nodes.flatMap((node) => {
-    const state = look.state(node, 'probe') as State | undefined;
-    const { from, to, start, size, interval, count } = (look.config(node, 'probe') ?? {}) as Config;
+function streamsNow(worldView: WorldView): readonly DataStream[] {
+  const rates = worldView.nodes.flatMap((node) => {
+    const state = worldView.state(node, 'probe') as State | undefined;
+    const { from, to, start, size, interval, count } = (worldView.config(node, 'probe') ?? {}) as Config;
     const isSending =
-      state !== undefined && from === node && to !== '' && look.time >= start && (count === 0 || state.sent < count);
+      state !== undefined &&
+      from === node &&
+      to !== '' &&
+      worldView.time >= start &&
+      (count === 0 || state.sent < count);
     return isSending ? [{ from, to, rate: size / interval }] : [];
   });
   const whole = rates.reduce((sum, { rate }) => sum + rate, 0);
@@ -71,10 +75,10 @@ export const probeLoads: ChartFold = {
   on: ['hop', 'probe.sent'],
   initial: { since: 0, now: nothing, before: nothing },
   step: (value, event) => see(value as Seen, event),
-  read: (value, time, look) => ({
+  read: (value, time, worldView) => ({
     charts: [],
     warnings: [],
     loads: loadsAt(value as Seen, time),
-    streams: streamsNow(look),
+    streams: streamsNow(worldView),
   }),
 };

@@ -1,9 +1,9 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Message, State } from './state.ts';
-import { probeLooks } from './view.ts';
+import { probeAppearance } from './view.ts';
 
 export const probeView: ProtocolView<State, Message> = {
-  ...probeLooks,
+  ...probeAppearance,
   project: ({ sent, received, duplicated }) => ({ glyph: 'router', numbers: { sent, received, duplicated } }),
   panels(state) {
     if (state.sent === 0 && state.received === 0) return [];

@@ -121,7 +121,7 @@ describe('how much each link carries', () => {
     );
     return Object.fromEntries(
       done.kernel.folds
-        .chartReading(done.kernel.world, done.kernel.look)
+        .chartReading(done.kernel.world, done.kernel.worldView)
         .loads!.map(({ link, part }) => [link, Math.round(100 * part)]),
     );
   };

@@ -1,12 +1,12 @@
-import type { ProtocolLooks } from '../../../core/model/presentation/appearance.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { nodes } from '../nodes.ts';
 import type { Message } from './state.ts';
 
 /** How it looks and how heavy its notes are. */
-export const probeLooks: ProtocolLooks<Message> = {
+export const probeAppearance: ProtocolAppearance<Message> = {
   nodes,
   glyphs: { Probe: { shape: 'square', hue: 'blue' } },
-  carries: () => [],
+  versionsIn: () => [],
   notes: {
     'probe.sent': { weight: 5, slots: ['node', 'to', 'number', 'size'] },
     'probe.received': { weight: 6, slots: ['node', 'from', 'number', 'received', 'skipped', 'silence'] },

@@ -43,7 +43,7 @@ export class Recorder<Config, Message, Timer extends string> implements Self<Con
   map(): Topology {
     return this.topology;
   }
-  carries(): boolean {
+  isLinkUsable(): boolean {
     return true;
   }
   bug(): boolean {

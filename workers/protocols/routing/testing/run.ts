@@ -66,7 +66,7 @@ export function ringOf(size: number, config: JsonObject = {}): Scenario {
 }
 
 export function stateOf({ kernel }: Run, node: string): State {
-  const state = kernel.look.state(node, 'link-state');
+  const state = kernel.worldView.state(node, 'link-state');
   if (state === undefined) throw new Error(`${node} is down`);
   return state as State;
 }

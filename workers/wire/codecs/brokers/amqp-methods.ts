@@ -1,10 +1,10 @@
 /**
  * The methods of AMQP 0-9-1 with the extensions of RabbitMQ, by their numbers: arguments with their types, in order.
  */
-import type { Names } from '../../kinds/kind.ts';
+import type { ValueNames } from '../../kinds/kind.ts';
 
 type Method = { readonly name: string; readonly arguments: readonly (readonly [name: string, type: string])[] };
-type Class = { readonly name: string; readonly methods: ReadonlyMap<number, Method>; readonly names: Names };
+type Class = { readonly name: string; readonly methods: ReadonlyMap<number, Method>; readonly names: ValueNames };
 
 const text = `
 10 Connection

@@ -1,10 +1,10 @@
 /** AMQP 0-9-1 (amqp.org), with the field types that RabbitMQ and its clients use. */
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { classes } from './amqp-methods.ts';
-import type { Kind, Names } from '../../kinds/kind.ts';
+import type { Kind, ValueNames } from '../../kinds/kind.ts';
 import { boolean, double, float, i16, i32, i64, i8, u16, u32, u64, u8 } from '../../kinds/numbers.ts';
 import { bytesOfOctets, hex, octets, octetsOfSize, prefixed, text, type Octets } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { instant } from '../../kinds/timestamp.ts';
 import { unusualOf, type Unusual } from '../../unusual.ts';
 import type { Bits, Wire } from '../../wire.ts';
@@ -152,7 +152,7 @@ function argumentsOf(wire: Wire, list: readonly (readonly [name: string, type: s
   }
 }
 
-const classNames: Names = Object.fromEntries(Array.from(classes, ([number, { name }]) => [number, name]));
+const classNames: ValueNames = Object.fromEntries(Array.from(classes, ([number, { name }]) => [number, name]));
 
 function method(wire: Wire): void {
   const { names = {}, methods } = classes.get(wire.field('class', u16, classNames)) ?? {};
@@ -228,4 +228,4 @@ function message(wire: Wire): void {
   wire.literal(0xce);
 }
 
-export const amqp: Protocol = { begin: null, message };
+export const amqp: Codec = { begin: null, message };

@@ -1,8 +1,8 @@
 /** Numbers of Kafka's protocol, by the names that network analysers give them. */
-import type { Names } from '../../kinds/kind.ts';
+import type { ValueNames } from '../../kinds/kind.ts';
 import { apis } from './kafka-messages.ts';
 
-export const apiNames: Names = {
+export const apiNames: ValueNames = {
   4: 'LeaderAndIsr',
   5: 'StopReplica',
   6: 'UpdateMetadata',
@@ -26,7 +26,7 @@ export const apiNames: Names = {
   ...Object.fromEntries(Array.from(apis, ([key, { name }]) => [key, name])),
 };
 
-export const errors: Names = {
+export const errors: ValueNames = {
   [-1]: 'Unexpected Server Error',
   0: 'No Error',
   1: 'Offset Out Of Range',
@@ -92,7 +92,7 @@ export const errors: Names = {
   90: 'Producer Fenced',
 };
 
-export const acknowledgements: Names = { [-1]: 'Full ISR', 0: 'Not Required', 1: 'Leader' };
-export const isolationLevels: Names = { 0: 'Read Uncommitted', 1: 'Read Committed' };
-export const coordinatorTypes: Names = { 0: 'Group', 1: 'Transaction' };
-export const codecs: Names = { 0: 'None', 1: 'Gzip', 2: 'Snappy', 3: 'LZ4', 4: 'Zstandard' };
+export const acknowledgements: ValueNames = { [-1]: 'Full ISR', 0: 'Not Required', 1: 'Leader' };
+export const isolationLevels: ValueNames = { 0: 'Read Uncommitted', 1: 'Read Committed' };
+export const coordinatorTypes: ValueNames = { 0: 'Group', 1: 'Transaction' };
+export const codecs: ValueNames = { 0: 'None', 1: 'Gzip', 2: 'Snappy', 3: 'LZ4', 4: 'Zstandard' };

@@ -1,9 +1,9 @@
 /** Kafka between clients and brokers (kafka.apache.org/protocol). */
 import type { Json } from '../../../core/util/json.ts';
-import { readFrom, type Kind, type Names } from '../../kinds/kind.ts';
+import { readFrom, type Kind, type ValueNames } from '../../kinds/kind.ts';
 import { boolean, i16, i32, i64, i8, varint } from '../../kinds/numbers.ts';
 import { bytesOfOctets, digits, isTable, octets, octetsOf, raw, type Octets } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 import { apis, type Entry } from './kafka-messages.ts';
 import { acknowledgements, apiNames, coordinatorTypes, errors, isolationLevels } from './kafka-names.ts';
@@ -45,7 +45,7 @@ const always = (): boolean => true;
 const texts = { fixed: sizedBytes(i16, always), compact: sizedBytes(compact, always) };
 const buffers = { fixed: sizedBytes(i32), compact: sizedBytes(compact) };
 
-const numbers: { readonly [type: string]: readonly [kind: Kind<Json>, names?: Names] } = {
+const numbers: { readonly [type: string]: readonly [kind: Kind<Json>, names?: ValueNames] } = {
   i8: [i8],
   i16: [i16],
   i32: [i32],
@@ -191,7 +191,7 @@ function response(wire: KafkaWire): void {
   message(wire, 'response', key, version);
 }
 
-export const kafka: Protocol<Conversation> = {
+export const kafka: Codec<Conversation> = {
   begin: { asked: [] },
   message: (wire) => wire.sized('len', i32, () => (wire.sender === 'client' ? request(wire) : response(wire))),
 };

@@ -1,7 +1,7 @@
 /** Numbers of MQTT 3.1.1 and 5 (OASIS), by the names that network analysers give them. */
-import type { Names } from '../../kinds/kind.ts';
+import type { ValueNames } from '../../kinds/kind.ts';
 
-export const types: Names = {
+export const types: ValueNames = {
   0: 'Reserved',
   1: 'Connect Command',
   2: 'Connect Ack',
@@ -20,18 +20,18 @@ export const types: Names = {
   15: 'Authentication Exchange',
 };
 
-export const versions: Names = { 3: 'MQTT v3.1', 4: 'MQTT v3.1.1', 5: 'MQTT v5.0' };
+export const versions: ValueNames = { 3: 'MQTT v3.1', 4: 'MQTT v3.1.1', 5: 'MQTT v5.0' };
 
-export const qualities: Names = {
+export const qualities: ValueNames = {
   0: 'At most once delivery (Fire and Forget)',
   1: 'At least once delivery (Acknowledged deliver)',
   2: 'Exactly once delivery (Assured Delivery)',
   3: 'Reserved',
 };
 
-export const granted: Names = { ...qualities, 128: 'Failure' };
+export const granted: ValueNames = { ...qualities, 128: 'Failure' };
 
-export const returnCodes: Names = {
+export const returnCodes: ValueNames = {
   0: 'Connection Accepted',
   1: 'Connection Refused: unacceptable protocol version',
   2: 'Connection Refused: identifier rejected',
@@ -40,7 +40,7 @@ export const returnCodes: Names = {
   5: 'Connection Refused: not authorized',
 };
 
-export const retainHandling: Names = {
+export const retainHandling: ValueNames = {
   0: 'Send msgs at subscription time',
   1: 'Send msgs if subscription does not exist',
   2: 'Do not send msgs at subscription time',
@@ -48,7 +48,7 @@ export const retainHandling: Names = {
 };
 
 /** MQTT 5, section 2.4. */
-export const reasons: Names = {
+export const reasons: ValueNames = {
   0: 'Success',
   1: 'Granted QoS 1',
   2: 'Granted QoS 2',
@@ -95,5 +95,5 @@ export const reasons: Names = {
 };
 
 /** The same number is said differently in answers to SUBSCRIBE and in DISCONNECT. */
-export const subscribeReasons: Names = { ...reasons, 0: 'Granted QoS 0' };
-export const disconnectReasons: Names = { ...reasons, 0: 'Normal disconnection' };
+export const subscribeReasons: ValueNames = { ...reasons, 0: 'Granted QoS 0' };
+export const disconnectReasons: ValueNames = { ...reasons, 0: 'Normal disconnection' };

@@ -14,7 +14,7 @@ import {
   types,
   versions,
 } from './mqtt-names.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { sizedText, type Bits, type Wire } from '../../wire.ts';
 
 /** CONNECT says which version the messages after it have. */
@@ -197,5 +197,5 @@ function message(wire: MqttWire): void {
   wire.sized('len', length, () => bodies[type]?.(wire, quality));
 }
 
-export const mqtt311: Protocol<Conversation> = { begin: { version: 4 }, message };
-export const mqtt5: Protocol<Conversation> = { begin: { version: 5 }, message };
+export const mqtt311: Codec<Conversation> = { begin: { version: 4 }, message };
+export const mqtt5: Codec<Conversation> = { begin: { version: 5 }, message };

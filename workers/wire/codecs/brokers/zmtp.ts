@@ -2,7 +2,7 @@
 import type { Kind } from '../../kinds/kind.ts';
 import { u16, u32, u64, u8 } from '../../kinds/numbers.ts';
 import { digits, octets, padded, prefixed, text } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
 const FILLER = 31;
@@ -74,7 +74,7 @@ function frame(wire: Wire): void {
 }
 
 /** A connection begins with a greeting from either side; 0xff is no flag of a frame. */
-export const zmtp: Protocol = {
+export const zmtp: Codec = {
   begin: null,
   message: (wire) => (wire.peek() === 0xff || wire.given('signature') !== undefined ? greeting(wire) : frame(wire)),
 };

@@ -4,7 +4,7 @@ import { bytesBy, readFrom, type Input, type Kind } from '../../kinds/kind.ts';
 import { bytesOfHex, hexOf } from '../../kinds/hex.ts';
 import { asLong, double, float, longOf, u16, u32, u64, u8, type Long } from '../../kinds/numbers.ts';
 import { bytesOfOctets, isTable, octets, octetsOf, type Octets } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { unusualBytes, unusualOf, type Unusual } from '../../unusual.ts';
 import type { Wire } from '../../wire.ts';
 
@@ -174,7 +174,7 @@ function members(wire: Wire): void {
 }
 
 /** An object as CBOR, or a single value. */
-export const cbor: Protocol = {
+export const cbor: Codec = {
   begin: null,
   message: (wire) =>
     (wire.writing ? wire.given('value') === undefined || wire.names().length > 1 : (wire.peek() ?? 0) >> 5 === MAP)

@@ -1,8 +1,8 @@
 /** Bytes of which nobody has said what they mean. */
 import { octets } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 
-export const data: Protocol = {
+export const data: Codec = {
   begin: null,
   message(wire) {
     if (wire.more('data')) wire.field('data', octets);

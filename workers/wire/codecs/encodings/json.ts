@@ -4,7 +4,7 @@ import type { Input, Kind } from '../../kinds/kind.ts';
 import { u32 } from '../../kinds/numbers.ts';
 import { octets, plain, type Octets } from '../../kinds/octets.ts';
 import { bytesOf, textOf } from '../../kinds/utf8.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
 const [QUOTE, COMMA, COLON, BACKSLASH] = [0x22, 0x2c, 0x3a, 0x5c] as const;
@@ -139,7 +139,7 @@ function members(wire: Wire): void {
 }
 
 /** An object as JSON, or a single value. */
-export const json: Protocol = {
+export const json: Codec = {
   begin: null,
   message(wire) {
     const isWhole = wire.writing

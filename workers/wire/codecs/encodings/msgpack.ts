@@ -3,7 +3,7 @@ import type { Json } from '../../../core/util/json.ts';
 import type { Input, Kind, Output } from '../../kinds/kind.ts';
 import { double, float, i16, i32, i64, i8, u16, u32, u64, u8 } from '../../kinds/numbers.ts';
 import { bytesOfOctets, isTable, octets, octetsOf, rawOfSize, type Octets } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { unusualOf, type Unusual } from '../../unusual.ts';
 import type { Wire } from '../../wire.ts';
 
@@ -279,7 +279,7 @@ const never: Kind<Json> = {
 };
 
 /** An object as MessagePack, or a single value. */
-export const msgpack: Protocol = {
+export const msgpack: Codec = {
   begin: null,
   message(wire) {
     if (wire.writing ? wire.given('value') === undefined || wire.names().length > 1 : isMap(wire.peek())) {

@@ -3,7 +3,7 @@ import type { Json } from '../../../core/util/json.ts';
 import { readFrom, type Kind } from '../../kinds/kind.ts';
 import { double, float, i32, i64, lowestFirst, u32, u64, varint, varlong } from '../../kinds/numbers.ts';
 import { octets, rawOfSize, text } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
 export type Scalar =
@@ -138,6 +138,6 @@ export function protobuf(wire: Wire, message: Message): void {
 }
 
 /** Messages of one type on their own. Of one that nobody described, fields are told by their numbers. */
-export function protobufOf(message: Message): Protocol {
+export function protobufOf(message: Message): Codec {
   return { begin: null, message: (wire) => protobuf(wire, message) };
 }

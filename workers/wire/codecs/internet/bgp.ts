@@ -1,19 +1,19 @@
 /** BGP-4 (RFC 4271), numbers of networks in two bytes, with the accumulated cost of a way (RFC 7311). */
 import { ipv4 } from '../../kinds/addresses.ts';
-import type { Kind, Names } from '../../kinds/kind.ts';
+import type { Kind, ValueNames } from '../../kinds/kind.ts';
 import { u16, u32, u64, u8 } from '../../kinds/numbers.ts';
 import { hex, raw } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
-const messageTypes: Names = {
+const messageTypes: ValueNames = {
   1: 'OPEN Message',
   2: 'UPDATE Message',
   3: 'NOTIFICATION Message',
   4: 'KEEPALIVE Message',
   5: 'ROUTE-REFRESH Message',
 };
-const attributeTypes: Names = {
+const attributeTypes: ValueNames = {
   1: 'ORIGIN',
   2: 'AS_PATH',
   3: 'NEXT_HOP',
@@ -125,4 +125,4 @@ function message(wire: Wire): void {
   );
 }
 
-export const bgp: Protocol = { begin: null, message };
+export const bgp: Codec = { begin: null, message };

@@ -1,7 +1,7 @@
 /** Numbers of the DNS (IANA), by the names that network analysers give them. */
-import type { Names } from '../../kinds/kind.ts';
+import type { ValueNames } from '../../kinds/kind.ts';
 
-export const types: Names = {
+export const types: ValueNames = {
   1: 'A (Host Address)',
   2: 'NS (authoritative Name Server)',
   5: 'CNAME (Canonical NAME for an alias)',
@@ -25,15 +25,21 @@ export const types: Names = {
   257: 'CAA (Certification Authority Restriction)',
 };
 
-export const classes: Names = { '0x0001': 'IN', '0x0003': 'CH', '0x0004': 'HS', '0x00fe': 'NONE', '0x00ff': 'ANY' };
-export const opcodes: Names = {
+export const classes: ValueNames = {
+  '0x0001': 'IN',
+  '0x0003': 'CH',
+  '0x0004': 'HS',
+  '0x00fe': 'NONE',
+  '0x00ff': 'ANY',
+};
+export const opcodes: ValueNames = {
   0: 'Standard query',
   1: 'Inverse query',
   2: 'Server status request',
   4: 'Zone change notification',
   5: 'Dynamic update',
 };
-export const responseCodes: Names = {
+export const responseCodes: ValueNames = {
   0: 'No error',
   1: 'Format error',
   2: 'Server failure',

@@ -6,7 +6,7 @@ import { ipv4, ipv6 } from '../../kinds/addresses.ts';
 import { readFrom, type Kind } from '../../kinds/kind.ts';
 import { u16, u32, u8 } from '../../kinds/numbers.ts';
 import { bytesOfOctets, hex, octets, raw } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { unusualBytes } from '../../unusual.ts';
 import type { Bits, Wire } from '../../wire.ts';
 
@@ -258,4 +258,4 @@ function message(wire: Wire): void {
   sections.forEach(([, title], at) => section(wire, names, title, counts[at]!, at === 0 ? question : record));
 }
 
-export const dns: Protocol = { begin: null, message };
+export const dns: Codec = { begin: null, message };

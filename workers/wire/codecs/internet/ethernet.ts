@@ -1,9 +1,9 @@
 /** The header of an Ethernet frame (IEEE 802.3). */
 import { mac } from '../../kinds/addresses.ts';
 import { hex } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 
-export const ethernet: Protocol<null> = {
+export const ethernet: Codec<null> = {
   begin: null,
   message(wire) {
     wire.field('dst', mac);

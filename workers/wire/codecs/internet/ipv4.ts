@@ -2,7 +2,7 @@
 import { ipv4 as address } from '../../kinds/addresses.ts';
 import { u16, u8 } from '../../kinds/numbers.ts';
 import { hex, raw } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { internetChecksum, pairsOf } from './internet-checksum.ts';
 
 /** What the header says of the bytes behind it: their count. */
@@ -10,7 +10,7 @@ export type BehindIp = { readonly length: number };
 
 const HEAD_BYTES = 20;
 
-export const ipv4: Protocol<BehindIp> = {
+export const ipv4: Codec<BehindIp> = {
   begin: { length: 0 },
   message(wire) {
     const start = wire.position;

@@ -1,9 +1,9 @@
 /** The header of IP version 6 (RFC 8200). */
 import { ipv6 as address } from '../../kinds/addresses.ts';
 import { u16, u8 } from '../../kinds/numbers.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 
-export const ipv6: Protocol<null> = {
+export const ipv6: Codec<null> = {
   begin: null,
   message(wire) {
     wire.flatBits(null, 4, (bits) => {

@@ -2,7 +2,7 @@
 import { mac } from '../../kinds/addresses.ts';
 import { u16, u32, u8 } from '../../kinds/numbers.ts';
 import { hex } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 
 const etypes = { '0x0800': 'IPv4', '0x0806': 'ARP', '0x8100': '802.1Q Virtual LAN', '0x86dd': 'IPv6' };
 const packetTypes = {
@@ -14,7 +14,7 @@ const packetTypes = {
 };
 
 /** The tag of a virtual network (IEEE 802.1Q). */
-export const vlan: Protocol<null> = {
+export const vlan: Codec<null> = {
   begin: null,
   message(wire) {
     wire.flatBits(null, 2, (bits) => {
@@ -27,7 +27,7 @@ export const vlan: Protocol<null> = {
 };
 
 /** What Linux writes for packets of all its interfaces together (LINKTYPE_LINUX_SLL). */
-export const cooked: Protocol<null> = {
+export const cooked: Codec<null> = {
   begin: null,
   message(wire) {
     wire.field('pkttype', u16, packetTypes);
@@ -40,7 +40,7 @@ export const cooked: Protocol<null> = {
 };
 
 /** Its second version, which names the interface (LINKTYPE_LINUX_SLL2). */
-export const cooked2: Protocol<null> = {
+export const cooked2: Codec<null> = {
   begin: null,
   message(wire) {
     wire.field('etype', hex(2), etypes);
@@ -55,4 +55,4 @@ export const cooked2: Protocol<null> = {
 };
 
 /** The family of addresses, in the order of the machine (LINKTYPE_NULL) or of the network (LINKTYPE_LOOP). */
-export const loopback: Protocol<null> = { begin: null, message: (wire) => void wire.field('family', hex(4)) };
+export const loopback: Codec<null> = { begin: null, message: (wire) => void wire.field('family', hex(4)) };

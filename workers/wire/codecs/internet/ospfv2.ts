@@ -1,20 +1,20 @@
 /** OSPF version 2 (RFC 2328). */
 import { ipv4 } from '../../kinds/addresses.ts';
-import type { Kind, Names } from '../../kinds/kind.ts';
+import type { Kind, ValueNames } from '../../kinds/kind.ts';
 import { u16, u24, u32, u8 } from '../../kinds/numbers.ts';
 import { hex, padded, raw, rawOfSize } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { internetChecksum, pairsOf } from './internet-checksum.ts';
 import type { Bits, Wire } from '../../wire.ts';
 
-const messageTypes: Names = {
+const messageTypes: ValueNames = {
   1: 'Hello Packet',
   2: 'DB Description',
   3: 'LS Request',
   4: 'LS Update',
   5: 'LS Acknowledge',
 };
-const advertisementTypes: Names = {
+const advertisementTypes: ValueNames = {
   1: 'Router-LSA',
   2: 'Network-LSA',
   3: 'Summary-LSA (IP network)',
@@ -265,9 +265,9 @@ function message(wire: Wire): void {
   if (wire.more(behind)) wire.field(behind, raw);
 }
 
-export const ospfv2: Protocol = { begin: null, message };
+export const ospfv2: Codec = { begin: null, message };
 
 /**
  * An advertisement alone: how long it is, and its checksum, stand in its head wherever that is told without the rest.
  */
-export const advertisementAlone: Protocol = { begin: null, message: advertisement };
+export const advertisementAlone: Codec = { begin: null, message: advertisement };

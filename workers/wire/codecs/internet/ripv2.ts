@@ -3,7 +3,7 @@ import { ipv4 } from '../../kinds/addresses.ts';
 import { readFrom } from '../../kinds/kind.ts';
 import { u16, u32, u8 } from '../../kinds/numbers.ts';
 import { hex, padded, raw, rawOfSize } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
 /** Address families that say what an entry is. */
@@ -64,4 +64,4 @@ function message(wire: Wire): void {
   }
 }
 
-export const ripv2: Protocol = { begin: null, message };
+export const ripv2: Codec = { begin: null, message };

@@ -2,7 +2,7 @@
 import type { Kind } from '../../kinds/kind.ts';
 import { u16, u32, u8 } from '../../kinds/numbers.ts';
 import { hex, raw } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 import { internetChecksum, pairsOf } from './internet-checksum.ts';
 import type { BehindTransport } from './udp.ts';
@@ -58,7 +58,7 @@ function option(wire: Wire): void {
   wire.sized('len', u8, body, LENGTH_BESIDES);
 }
 
-export const tcp: Protocol<BehindTransport> = {
+export const tcp: Codec<BehindTransport> = {
   begin: { sum: 0, length: 0 },
   message(wire) {
     const start = wire.position;

@@ -1,7 +1,7 @@
 /** The header of a datagram (RFC 768). */
 import { u16 } from '../../kinds/numbers.ts';
 import { hex } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { internetChecksum, pairsOf } from './internet-checksum.ts';
 
 /** What is summed up besides the header (addresses, protocol, length, data), and how many bytes of data there are. */
@@ -9,7 +9,7 @@ export type BehindTransport = { readonly sum: number; readonly length: number };
 
 const HEAD_BYTES = 8;
 
-export const udp: Protocol<BehindTransport> = {
+export const udp: Codec<BehindTransport> = {
   begin: { sum: 0, length: 0 },
   message(wire) {
     const start = wire.position;

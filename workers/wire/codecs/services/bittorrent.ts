@@ -1,11 +1,11 @@
 /** What peers of BitTorrent say to each other (BEP 3, "peer protocol"). */
-import type { Names } from '../../kinds/kind.ts';
+import type { ValueNames } from '../../kinds/kind.ts';
 import { u32, u8 } from '../../kinds/numbers.ts';
 import { digits, octetsOfSize, raw, text } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { sizedText, type Wire } from '../../wire.ts';
 
-const types: Names = {
+const types: ValueNames = {
   0: 'Choke',
   1: 'Unchoke',
   2: 'Interested',
@@ -41,7 +41,7 @@ function message(wire: Wire): void {
   });
 }
 
-export const bittorrentPeer: Protocol = {
+export const bittorrentPeer: Codec = {
   begin: null,
   message: (wire) =>
     wire.peek() === NAME_LENGTH || wire.given('protocol_name') !== undefined ? handshake(wire) : message(wire),

@@ -1,15 +1,15 @@
 /** Serf above memberlist: gossip of members and events, as MessagePack. */
 import { isObject } from '../../../core/util/json.ts';
-import { readFrom, type Kind, type Names } from '../../kinds/kind.ts';
+import { readFrom, type Kind, type ValueNames } from '../../kinds/kind.ts';
 import { u16, u8 } from '../../kinds/numbers.ts';
 import { digits, isTable, raw } from '../../kinds/octets.ts';
-import { encode, type Protocol } from '../../codec.ts';
+import { encode, type Codec } from '../../codec.ts';
 import type { Packing, Wire } from '../../wire.ts';
 import { crc32 } from '../encodings/crc32.ts';
 import { lzwPacked, lzwUnpacked } from '../encodings/lzw.ts';
 import { bytesHead, isMap, listHead, packedMap, packedValue, type Habits } from '../encodings/msgpack.ts';
 
-const types: Names = {
+const types: ValueNames = {
   0: 'ping',
   1: 'indirectPing',
   2: 'ackResp',
@@ -25,7 +25,7 @@ const types: Names = {
   12: 'hasCrc',
   13: 'err',
 };
-const serfTypes: Names = {
+const serfTypes: ValueNames = {
   0: 'leave',
   1: 'join',
   2: 'pushPull',
@@ -175,4 +175,4 @@ function message(wire: Wire): void {
   else wire.group('body', () => packedMap(wire, old, { Meta: meta, Payload: payload }));
 }
 
-export const serf: Protocol = { begin: null, message };
+export const serf: Codec = { begin: null, message };

@@ -1,7 +1,7 @@
 /** Numbers of ZooKeeper's protocol (ZooDefs, KeeperException, Watcher). */
-import type { Names } from '../../kinds/kind.ts';
+import type { ValueNames } from '../../kinds/kind.ts';
 
-export const operations: Names = {
+export const operations: ValueNames = {
   [-11]: 'closeSession',
   [-10]: 'createSession',
   [-1]: 'error',
@@ -37,7 +37,7 @@ export const operations: Names = {
   107: 'whoAmI',
 };
 
-export const errors: Names = {
+export const errors: ValueNames = {
   0: 'OK',
   [-1]: 'SYSTEMERROR',
   [-2]: 'RUNTIMEINCONSISTENCY',
@@ -71,7 +71,7 @@ export const errors: Names = {
   [-127]: 'THROTTLEDOP',
 };
 
-export const modes: Names = {
+export const modes: ValueNames = {
   0: 'PERSISTENT',
   1: 'EPHEMERAL',
   2: 'PERSISTENT_SEQUENTIAL',
@@ -81,7 +81,7 @@ export const modes: Names = {
   6: 'PERSISTENT_SEQUENTIAL_WITH_TTL',
 };
 
-export const watchEvents: Names = {
+export const watchEvents: ValueNames = {
   [-1]: 'None',
   1: 'NodeCreated',
   2: 'NodeDeleted',
@@ -92,7 +92,7 @@ export const watchEvents: Names = {
   7: 'PersistentWatchRemoved',
 };
 
-export const states: Names = {
+export const states: ValueNames = {
   [-112]: 'Expired',
   [-1]: 'Unknown',
   0: 'Disconnected',

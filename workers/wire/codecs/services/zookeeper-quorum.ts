@@ -5,7 +5,7 @@
 import { boolean, i32 } from '../../kinds/numbers.ts';
 import { hex, octets } from '../../kinds/octets.ts';
 import { bytesOf } from '../../kinds/utf8.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { acl, buffer, longText, requests, vector, type KeeperWire } from './zookeeper.ts';
 import { errors, operations } from './zookeeper-names.ts';
 
@@ -165,11 +165,11 @@ function vote(wire: KeeperWire): void {
   });
 }
 
-export const zookeeperQuorum: Protocol<{ readonly asked: { readonly [xid: string]: number } }> = {
+export const zookeeperQuorum: Codec<{ readonly asked: { readonly [xid: string]: number } }> = {
   begin: { asked: {} },
   message: packet,
 };
-export const zookeeperElection: Protocol<{ readonly asked: { readonly [xid: string]: number } }> = {
+export const zookeeperElection: Codec<{ readonly asked: { readonly [xid: string]: number } }> = {
   begin: { asked: {} },
   message: vote,
 };

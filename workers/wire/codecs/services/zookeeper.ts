@@ -3,7 +3,7 @@ import { bytesOfHex, hexOf } from '../../kinds/hex.ts';
 import type { Kind } from '../../kinds/kind.ts';
 import { bigOf, boolean, i32, i64 } from '../../kinds/numbers.ts';
 import { bytesOfOctets, hex, octets, octetsOf, type Octets } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 import { errors, modes, operations, states, watchEvents } from './zookeeper-names.ts';
 
@@ -278,4 +278,4 @@ function message(wire: KeeperWire): void {
   });
 }
 
-export const zookeeper: Protocol<Conversation> = { begin: { asked: {} }, message };
+export const zookeeper: Codec<Conversation> = { begin: { asked: {} }, message };

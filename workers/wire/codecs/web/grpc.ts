@@ -4,7 +4,7 @@ import { readFrom } from '../../kinds/kind.ts';
 import { u32, u8 } from '../../kinds/numbers.ts';
 import { octets, octetsOfSize, plain } from '../../kinds/octets.ts';
 import { protobuf } from '../encodings/protobuf.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { methods } from '../services/services.ts';
 
 /** Compression, and the length of the message behind it. */
@@ -57,4 +57,4 @@ function data(wire: Http2Wire, stream: number): void {
   wire.again(start, () => void wire.attempt(() => pieces(wire, stream)));
 }
 
-export const grpc: Protocol<Http2Conversation> = { begin: emptyConversation, message: (wire) => frame(wire, data) };
+export const grpc: Codec<Http2Conversation> = { begin: emptyConversation, message: (wire) => frame(wire, data) };

@@ -2,7 +2,7 @@
 import type { Input, Kind } from '../../kinds/kind.ts';
 import { octets, octetsOf, octetsOfSize, plain, upTo, type Octets } from '../../kinds/octets.ts';
 import { bytesOf } from '../../kinds/utf8.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
 /**
@@ -159,4 +159,4 @@ function message(wire: Wire<Conversation>): void {
   }
 }
 
-export const http1: Protocol<Conversation> = { begin: { methods: [], later: null }, message };
+export const http1: Codec<Conversation> = { begin: { methods: [], later: null }, message };

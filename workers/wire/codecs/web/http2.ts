@@ -1,10 +1,10 @@
 /** HTTP/2 (RFC 9113). */
 import { bytesOfHex, hexOf } from '../../kinds/hex.ts';
 import { emptyTable, headerList, type HeaderTable } from './hpack.ts';
-import type { Names } from '../../kinds/kind.ts';
+import type { ValueNames } from '../../kinds/kind.ts';
 import { u16, u24, u32, u8 } from '../../kinds/numbers.ts';
 import { octets, octetsOfSize, raw, type Octets } from '../../kinds/octets.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import type { Bits, Packing, Sender, Wire } from '../../wire.ts';
 
 export type Http2Conversation = {
@@ -20,7 +20,7 @@ export type Http2Wire = Wire<Http2Conversation>;
 
 /** `PRI * HTTP/2.0` and what comes with it (section 3.4). */
 const PREFACE_BYTES = 24;
-const types: Names = {
+const types: ValueNames = {
   0: 'DATA',
   1: 'HEADERS',
   2: 'PRIORITY',
@@ -35,7 +35,7 @@ const types: Names = {
   12: 'ORIGIN',
   16: 'PRIORITY_UPDATE',
 };
-const errors: Names = {
+const errors: ValueNames = {
   0: 'NO_ERROR',
   1: 'PROTOCOL_ERROR',
   2: 'INTERNAL_ERROR',
@@ -51,7 +51,7 @@ const errors: Names = {
   12: 'INADEQUATE_SECURITY',
   13: 'HTTP_1_1_REQUIRED',
 };
-const settings: Names = {
+const settings: ValueNames = {
   1: 'Header table size',
   2: 'Enable PUSH',
   3: 'Max concurrent streams',
@@ -60,7 +60,7 @@ const settings: Names = {
   6: 'Max header list size',
   8: 'Extended CONNECT',
 };
-const settingFields: Names = {
+const settingFields: ValueNames = {
   1: 'header_table_size',
   2: 'enable_push',
   3: 'max_concurrent_streams',
@@ -241,7 +241,7 @@ export const emptyConversation: Http2Conversation = {
   unfinished: {},
 };
 
-export const http2: Protocol<Http2Conversation> = {
+export const http2: Codec<Http2Conversation> = {
   begin: emptyConversation,
   message: (wire) => frame(wire, () => void wire.field('data', octets)),
 };

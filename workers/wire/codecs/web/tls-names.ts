@@ -1,21 +1,21 @@
 /** Numbers of TLS (IANA), by the names that network analysers give them. */
-import type { Names } from '../../kinds/kind.ts';
+import type { ValueNames } from '../../kinds/kind.ts';
 
-export const contentTypes: Names = {
+export const contentTypes: ValueNames = {
   20: 'Change Cipher Spec',
   21: 'Alert',
   22: 'Handshake',
   23: 'Application Data',
   24: 'Heartbeat',
 };
-export const versions: Names = {
+export const versions: ValueNames = {
   '0x0300': 'SSL 3.0',
   '0x0301': 'TLS 1.0',
   '0x0302': 'TLS 1.1',
   '0x0303': 'TLS 1.2',
   '0x0304': 'TLS 1.3',
 };
-export const handshakeTypes: Names = {
+export const handshakeTypes: ValueNames = {
   0: 'Hello Request',
   1: 'Client Hello',
   2: 'Server Hello',
@@ -32,7 +32,7 @@ export const handshakeTypes: Names = {
   22: 'Certificate Status',
   24: 'Key Update',
 };
-export const extensionTypes: Names = {
+export const extensionTypes: ValueNames = {
   0: 'server_name',
   1: 'max_fragment_length',
   5: 'status_request',
@@ -75,16 +75,16 @@ const groupNumbers: readonly (readonly [number, string])[] = [
   [260, 'ffdhe8192'],
   [4588, 'X25519MLKEM768'],
 ];
-export const groups: Names = Object.fromEntries(groupNumbers);
-export const groupsByDigits: Names = Object.fromEntries(
+export const groups: ValueNames = Object.fromEntries(groupNumbers);
+export const groupsByDigits: ValueNames = Object.fromEntries(
   groupNumbers.map(([number, name]) => [`0x${number.toString(16).padStart(4, '0')}`, name]),
 );
-export const pointFormats: Names = {
+export const pointFormats: ValueNames = {
   0: 'uncompressed',
   1: 'ansiX962_compressed_prime',
   2: 'ansiX962_compressed_char2',
 };
-export const signatures: Names = {
+export const signatures: ValueNames = {
   '0x0201': 'rsa_pkcs1_sha1',
   '0x0203': 'ecdsa_sha1',
   '0x0301': 'SHA224 RSA',
@@ -108,7 +108,7 @@ export const signatures: Names = {
   '0x080a': 'rsa_pss_pss_sha384',
   '0x080b': 'rsa_pss_pss_sha512',
 };
-export const hashes: Names = {
+export const hashes: ValueNames = {
   0: 'None',
   1: 'MD5',
   2: 'SHA1',
@@ -118,9 +118,9 @@ export const hashes: Names = {
   6: 'SHA512',
   8: 'Intrinsic',
 };
-export const signers: Names = { 0: 'Anonymous', 1: 'RSA', 2: 'DSA', 3: 'ECDSA', 7: 'ED25519', 8: 'ED448' };
-export const alertLevels: Names = { 1: 'Warning', 2: 'Fatal' };
-export const alerts: Names = {
+export const signers: ValueNames = { 0: 'Anonymous', 1: 'RSA', 2: 'DSA', 3: 'ECDSA', 7: 'ED25519', 8: 'ED448' };
+export const alertLevels: ValueNames = { 1: 'Warning', 2: 'Fatal' };
+export const alerts: ValueNames = {
   0: 'Close Notify',
   10: 'Unexpected Message',
   20: 'Bad Record MAC',
@@ -219,7 +219,7 @@ c0af ECDHE_ECDSA_WITH_AES_256_CCM_8
 cca8 ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256
 cca9 ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256
 ccaa DHE_RSA_WITH_CHACHA20_POLY1305_SHA256`;
-export const cipherSuites: Names = Object.fromEntries(
+export const cipherSuites: ValueNames = Object.fromEntries(
   suites
     .trim()
     .split('\n')

@@ -1,11 +1,11 @@
 /**
  * TLS 1.2 and 1.3 (RFC 5246 and 8446) as anybody sees them on the way: without the keys, what is encrypted is bytes.
  */
-import type { Kind, Names } from '../../kinds/kind.ts';
+import type { Kind, ValueNames } from '../../kinds/kind.ts';
 import { asLong, u16, u24, u32, u8 } from '../../kinds/numbers.ts';
 import { hex, isTable, octets, raw, rawOfSize, text } from '../../kinds/octets.ts';
 import { instant } from '../../kinds/timestamp.ts';
-import type { Protocol } from '../../codec.ts';
+import type { Codec } from '../../codec.ts';
 import { sizedText, type Sender, type Wire } from '../../wire.ts';
 import {
   alertLevels,
@@ -56,7 +56,7 @@ function numbers<Value extends number | string>(
   group: string,
   name: string,
   kind: Kind<Value>,
-  names: Names,
+  names: ValueNames,
 ): void {
   wire.sized(length, lengthKind, () =>
     wire.group(group, () => wire.repeat(name, () => void wire.field(name, kind, names))),
@@ -320,5 +320,5 @@ function message(wire: TlsWire): void {
 }
 
 const open = { client: false, server: false };
-export const tls12: Protocol<Conversation> = { begin: { version: '1.2', encrypted: open }, message };
-export const tls13: Protocol<Conversation> = { begin: { version: '1.3', encrypted: open }, message };
+export const tls12: Codec<Conversation> = { begin: { version: '1.2', encrypted: open }, message };
+export const tls13: Codec<Conversation> = { begin: { version: '1.3', encrypted: open }, message };

@@ -1,7 +1,7 @@
 /** Charts of the whole: requests that come and are answered a second, and how many are under way. */
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { Look, Metric } from '../../../../core/model/invariant.ts';
+import type { WorldView, Metric } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { LATELY } from './latency.ts';
 import { latest, slicesAt, slicesOf, type Slices } from './slices.ts';
@@ -115,13 +115,13 @@ const record: Pick<Metric, 'on' | 'initial' | 'step'> = {
  * How many per cent of the requests that have lately come to an end were not answered; null where none has ended.
  * @param lost of those that nobody will answer, how many were sent since a time
  */
-export function failedLatelyMetric(name: string, lost: (look: Look, since: Nanoseconds) => number): Metric {
+export function failedLatelyMetric(name: string, lost: (worldView: WorldView, since: Nanoseconds) => number): Metric {
   return {
     name,
     ...record,
-    read(value, look) {
-      const { slices } = latest(slicesTo(value as Flow, look.time), look.time, LATELY);
-      const failed = slices.reduce((total, { dropped }) => total + dropped, lost(look, look.time - LATELY));
+    read(value, worldView) {
+      const { slices } = latest(slicesTo(value as Flow, worldView.time), worldView.time, LATELY);
+      const failed = slices.reduce((total, { dropped }) => total + dropped, lost(worldView, worldView.time - LATELY));
       const ended = slices.reduce((total, { done }) => total + done, failed);
       return ended === 0 ? null : (100 * failed) / ended;
     },

@@ -1,7 +1,7 @@
 /** Charts of the servers: who waits where, who gets how much, and who gets more than it can serve. */
 import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { Look, Metric } from '../../../../core/model/invariant.ts';
+import type { WorldView, Metric } from '../../../../core/model/invariant.ts';
 import type { Json } from '../../../../core/util/json.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -151,8 +151,8 @@ function emptied(seen: Seen, time: Nanoseconds, node: NodeId): Seen {
   return index < 0 ? seen : waitingAt(seen, time, index, 0);
 }
 
-function serverAt(look: Look, node: NodeId): ServerState | null {
-  const state = stateAt(look, node);
+function serverAt(worldView: WorldView, node: NodeId): ServerState | null {
+  const state = stateAt(worldView, node);
   return state?.role === 'server' ? state : null;
 }
 
@@ -180,16 +180,16 @@ function waitingOf({ names, waiting, slices: { step, past, current } }: Seen, ti
  * The servers in the order of their indices, and how many of them, from the first, get requests: all, unless there is
  * autoscaling.
  */
-function poolOf(look: Look): { readonly servers: readonly NodeId[]; readonly ready: number } {
-  const config = configOf(look);
-  const states = (config?.balancers ?? []).map((node) => stateAt(look, node));
+function poolOf(worldView: WorldView): { readonly servers: readonly NodeId[]; readonly ready: number } {
+  const config = configOf(worldView);
+  const states = (config?.balancers ?? []).map((node) => stateAt(worldView, node));
   const ready = states.flatMap((state) => (state?.role === 'balancer' ? [state.scale.ready] : []));
   return { servers: config?.servers ?? [], ready: ready.length === 0 ? Infinity : Math.max(...ready) };
 }
 
-function sharesOf({ picks }: Seen, look: Look): Chart {
-  const { servers, ready } = poolOf(look);
-  const rates = servers.map((node, index) => (index < ready ? (serverAt(look, node)?.rate ?? 0) : 0));
+function sharesOf({ picks }: Seen, worldView: WorldView): Chart {
+  const { servers, ready } = poolOf(worldView);
+  const rates = servers.map((node, index) => (index < ready ? (serverAt(worldView, node)?.rate ?? 0) : 0));
   const present = servers.flatMap((_node, index) => (index < ready || countAt(picks, index) > 0 ? [index] : []));
   const count = present.reduce((sum, index) => sum + countAt(picks, index), 0);
   const rate = rates.reduce(plus, 0);
@@ -207,13 +207,13 @@ function overloadedIn(
   window: Nanoseconds,
   { names, waiting, slices: all }: Seen,
   time: Nanoseconds,
-  look: Look,
+  worldView: WorldView,
 ): readonly Overload[] {
   const { from, slices } = latest(all, time, window);
   const seconds = (time - from) / SECOND;
   const gets = slices.reduce((sum, { picks }) => mergedCounts(sum, picks, plus), noCounts);
   return names.flatMap((node, index) => {
-    const serves = serverAt(look, node)?.rate ?? 0;
+    const serves = serverAt(worldView, node)?.rate ?? 0;
     const expected = serves * seconds;
     const count = countAt(gets, index);
     if (serves === 0 || countAt(waiting, index) === 0 || count <= expected + 2 * Math.sqrt(expected)) return [];
@@ -222,8 +222,8 @@ function overloadedIn(
 }
 
 /** Each of them once, the worst first. */
-function warnings(seen: Seen, time: Nanoseconds, look: Look): readonly TextRef[] {
-  const all = WINDOWS.flatMap((window) => overloadedIn(window, seen, time, look));
+function warnings(seen: Seen, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
+  const all = WINDOWS.flatMap((window) => overloadedIn(window, seen, time, worldView));
   const each = all.filter(({ node }, at) => all.findIndex((other) => other.node === node) === at);
   each.sort((a, b) => b.gets / b.serves - a.gets / a.serves);
   return each.map(({ node, gets, serves }) => ({
@@ -249,9 +249,9 @@ export const waitingChart: ChartFold = {
   name: 'balance.waiting',
   tab: { chart: 'waiting', name: 'balance.tab.waiting', place: 2 },
   ...record,
-  read(value, time, look) {
+  read(value, time, worldView) {
     const seen = seenUntil(value, time);
-    return { charts: [waitingOf(seen, time)], warnings: warnings(seen, time, look) };
+    return { charts: [waitingOf(seen, time)], warnings: warnings(seen, time, worldView) };
   },
 };
 
@@ -259,7 +259,7 @@ export const sharesChart: ChartFold = {
   tab: { chart: 'shares', name: 'balance.tab.shares', place: 3 },
   name: 'balance.shares',
   ...record,
-  read: (value, time, look) => ({ charts: [sharesOf(seenUntil(value, time), look)], warnings: [] }),
+  read: (value, time, worldView) => ({ charts: [sharesOf(seenUntil(value, time), worldView)], warnings: [] }),
 };
 
 /** How many wait at all servers together: now, and on average since the first time that somebody did. */

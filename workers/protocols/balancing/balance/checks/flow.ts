@@ -1,6 +1,6 @@
 /** What holds of requests on their way through any system: none is lost from the count, and Little's law. */
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { Invariant, Look } from '../../../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { configAt, stateAt } from '../world-view.ts';
@@ -24,10 +24,10 @@ export const conservation: Invariant = {
   sense: 'always',
   on: ['start', ...flowNotes],
   initial: noFlow,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const before = value as Flow;
     const client = event.node ?? '';
-    const state = stateAt(look, client);
+    const state = stateAt(worldView, client);
     if (state?.role !== 'client') return before;
     const known = tableGet(before.waiting, client) ?? 0;
     const notes = countsOf(event);
@@ -107,10 +107,10 @@ export const littlesLaw: Invariant = {
   sense: 'always',
   on: ['intervention', ...flowNotes],
   initial: noWindow,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const before = value as Window;
     if (before.phase === 'over') return before;
-    const phase = phaseAfter(before, event, look);
+    const phase = phaseAfter(before, event, worldView);
     const { arrived, done, failed, forgotten, took } = countsOf(event);
     const inSystem = before.inSystem + arrived - done - failed - forgotten;
     const window: Window = {
@@ -124,7 +124,7 @@ export const littlesLaw: Invariant = {
       phase,
     };
     if (window.ended === 0 || (inSystem > 0 && (phase !== 'open' || window.ended < WINDOW_REQUESTS))) return window;
-    const age = inSystem === 0 ? 0 : ageOf(look, event.time);
+    const age = inSystem === 0 ? 0 : ageOf(worldView, event.time);
     const wrong = phase === 'open' ? wrongOf(window, age) : null;
     if (wrong) broken(wrong);
     return {
@@ -140,27 +140,27 @@ export const littlesLaw: Invariant = {
   },
 };
 
-function phaseAfter({ phase }: Window, event: TapeEvent, look: Look): Window['phase'] {
+function phaseAfter({ phase }: Window, event: TapeEvent, worldView: WorldView): Window['phase'] {
   if (event.input.kind !== 'intervention') return phase;
   if (event.effects.some(({ kind }) => kind === 'clock')) return 'over';
   const isGone = event.effects.some(
     (effect) =>
       (effect.kind === 'node' || effect.kind === 'removed-node') &&
-      isClient(look, typeof effect.node === 'string' ? effect.node : ''),
+      isClient(worldView, typeof effect.node === 'string' ? effect.node : ''),
   );
   return isGone ? 'waits' : phase;
 }
 
-function isClient(look: Look, node: string): boolean {
-  const config = configAt(look, node);
+function isClient(worldView: WorldView, node: string): boolean {
+  const config = configAt(worldView, node);
   return config === undefined || !(config.servers.includes(node) || config.balancers.includes(node));
 }
 
 /** How old all requests together are that wait for their answer. */
-function ageOf(look: Look, now: Nanoseconds): Nanoseconds {
+function ageOf(worldView: WorldView, now: Nanoseconds): Nanoseconds {
   let age = 0;
-  for (const node of look.nodes) {
-    const state = stateAt(look, node);
+  for (const node of worldView.nodes) {
+    const state = stateAt(worldView, node);
     if (state?.role === 'client') tableForEach(state.pending, ({ at }) => (age += now - at));
   }
   return age;

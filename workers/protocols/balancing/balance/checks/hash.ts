@@ -51,12 +51,12 @@ function follower(
   return {
     on: ['start', 'balance.pick'],
     initial: emptyTable<Placed>(),
-    step(value, event, look, broken) {
+    step(value, event, worldView, broken) {
       let all = value as Table<Placed>;
       const node = event.node ?? '';
       if (event.input.kind === 'start') return tableRemove(all, node);
-      const state = stateAt(look, node);
-      const config = configAt(look, node);
+      const state = stateAt(worldView, node);
+      const config = configAt(worldView, node);
       if (state?.role !== 'balancer' || !config) return all;
       for (const effect of event.effects) {
         if (effect.kind !== 'note' || effect.key !== 'balance.pick' || effect.args['policy'] !== policy) continue;

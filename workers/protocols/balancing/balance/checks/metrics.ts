@@ -1,6 +1,6 @@
 /** Numbers of a run: how much was served, how fast, by whom. */
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { Look, Metric } from '../../../../core/model/invariant.ts';
+import type { WorldView, Metric } from '../../../../core/model/invariant.ts';
 import type { Json } from '../../../../core/util/json.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
@@ -144,16 +144,16 @@ function worked(before: Work, event: TapeEvent): Work {
 }
 
 /** Jain's index: 1 where all servers got the same, 1 / n where one got everything. */
-function fairness({ picks }: Work, look: Look): number | null {
-  const counts = (configOf(look)?.servers ?? []).map((_server, index) => countAt(picks, index));
+function fairness({ picks }: Work, worldView: WorldView): number | null {
+  const counts = (configOf(worldView)?.servers ?? []).map((_server, index) => countAt(picks, index));
   const sum = counts.reduce((total, count) => total + count, 0);
   const squares = counts.reduce((total, count) => total + count * count, 0);
   return over(sum * sum, counts.length * squares);
 }
 
 /** The part of the time in which a worker was busy, on average over all of them. */
-function utilisation({ busySum, firstAt, lastAt }: Work, look: Look): number | null {
-  const config = configOf(look);
+function utilisation({ busySum, firstAt, lastAt }: Work, worldView: WorldView): number | null {
+  const config = configOf(worldView);
   const workers = (config?.servers ?? []).length * (config?.workers ?? 0);
   return over(busySum, workers * (lastAt - (firstAt ?? lastAt)));
 }
@@ -163,15 +163,15 @@ function utilisation({ busySum, firstAt, lastAt }: Work, look: Look): number | n
  * way to it, when it was down. Read off the states as they are.
  * @param since only those that were sent there then or later
  */
-function lostWithServer(look: Look, since: Nanoseconds = 0): number {
+function lostWithServer(worldView: WorldView, since: Nanoseconds = 0): number {
   let lost = 0;
-  for (const balancer of configOf(look)?.balancers ?? []) {
-    const state = stateAt(look, balancer);
+  for (const balancer of configOf(worldView)?.balancers ?? []) {
+    const state = stateAt(worldView, balancer);
     if (state?.role !== 'balancer') continue;
-    const boots = state.servers.map(({ server }) => bootOf(look, server));
+    const boots = state.servers.map(({ server }) => bootOf(worldView, server));
     tableForEach(state.underway, ({ client, server, at, asked }) => {
       if (at < since || at >= boots[server]!) return;
-      const waits = stateAt(look, client);
+      const waits = stateAt(worldView, client);
       if (waits?.role === 'client' && tableGet(waits.pending, keyOf(asked)) !== undefined) lost += 1;
     });
   }
@@ -181,14 +181,16 @@ function lostWithServer(look: Look, since: Nanoseconds = 0): number {
 /**
  * Those of them that will never be answered: no timeout ends them or has them sent again, and no connection is closed.
  */
-function lostForGood(look: Look, since: Nanoseconds): number {
-  const { timeout = 0, attemptTimeout = 0, closeOnDown = false, healthInterval = 0 } = configOf(look) ?? {};
-  return timeout > 0 || attemptTimeout > 0 || (closeOnDown && healthInterval > 0) ? 0 : lostWithServer(look, since);
+function lostForGood(worldView: WorldView, since: Nanoseconds): number {
+  const { timeout = 0, attemptTimeout = 0, closeOnDown = false, healthInterval = 0 } = configOf(worldView) ?? {};
+  return timeout > 0 || attemptTimeout > 0 || (closeOnDown && healthInterval > 0)
+    ? 0
+    : lostWithServer(worldView, since);
 }
 
 /** Since when a server is there; whoever is down has yet to come. */
-function bootOf(look: Look, server: NodeId): Nanoseconds {
-  const state = stateAt(look, server);
+function bootOf(worldView: WorldView, server: NodeId): Nanoseconds {
+  const state = stateAt(worldView, server);
   return state?.role === 'server' ? state.bootedAt : Infinity;
 }
 
@@ -211,8 +213,8 @@ function ofRequests(name: string, read: (requests: Requests) => number | null): 
   return { name, ...requestsRecord, read: (value) => read(value as Requests) };
 }
 
-function ofWork(name: string, read: (work: Work, look: Look) => number | null): Metric {
-  return { name, ...workRecord, read: (value, look) => read(value as Work, look) };
+function ofWork(name: string, read: (work: Work, worldView: WorldView) => number | null): Metric {
+  return { name, ...workRecord, read: (value, worldView) => read(value as Work, worldView) };
 }
 
 export const balanceMetrics: readonly Metric[] = [
@@ -225,7 +227,7 @@ export const balanceMetrics: readonly Metric[] = [
     on: [],
     initial: null,
     step: (value) => value,
-    read: (_value, look) => lostWithServer(look),
+    read: (_value, worldView) => lostWithServer(worldView),
   },
   ofRequests('droppedTimeout', ({ drops }) => drops.timeouts),
   ofRequests('droppedError', ({ drops }) => drops.errors),

@@ -33,13 +33,13 @@ export const weightedCounts: Invariant = {
   // Servers may go and come back between two choices, and the policy begins anew all the same.
   on: ['start', 'balance.pick', 'balance.down', 'balance.up', 'balance.eject', 'balance.readmit', 'balance.return'],
   initial: emptyTable<Cycle>(),
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const cycles = value as Table<Cycle>;
     const node = event.node ?? '';
     // A balancer that starts remembers nothing.
     if (event.input.kind === 'start') return tableRemove(cycles, node);
-    const state = stateAt(look, node);
-    const config = configAt(look, node);
+    const state = stateAt(worldView, node);
+    const config = configAt(worldView, node);
     if (state?.role !== 'balancer' || !config) return cycles;
     let cycle = cycleAt(tableGet(cycles, node), state, config);
     for (const server of picksOf(event)) {

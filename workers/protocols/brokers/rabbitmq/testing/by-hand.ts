@@ -82,7 +82,7 @@ export function play(
         message.kind === 'Deliver' ? [`${message.number}${message.redelivered ? '*' : ''}`] : [],
       ),
     ready: (queue) =>
-      tableValues(tableGet((kernel.look.state('b', 'rabbitmq') as BrokerState).queues, queue)!.ready).map(
+      tableValues(tableGet((kernel.worldView.state('b', 'rabbitmq') as BrokerState).queues, queue)!.ready).map(
         ({ number }) => number,
       ),
   };

@@ -11,9 +11,9 @@ const electionSafety: Invariant = {
   sense: 'always',
   on: ['raft.leader'],
   initial: emptyTable<NodeId>(),
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const leaders = value as Table<NodeId>;
-    const state = changedServer(event, look);
+    const state = changedServer(event, worldView);
     if (state?.role !== 'leader') return value;
     const term = state.currentTerm;
     const other = tableGet(leaders, String(term));
@@ -21,8 +21,8 @@ const electionSafety: Invariant = {
     if (other !== event.node) broken({ node: event.node, other, term });
     return value;
   },
-  wrong(look) {
-    const leaders = serversIn(look).filter(({ state }) => state.role === 'leader');
+  wrong(worldView) {
+    const leaders = serversIn(worldView).filter(({ state }) => state.role === 'leader');
     for (const [at, { node, state }] of leaders.entries()) {
       const other = leaders.slice(at + 1).find((each) => each.state.currentTerm === state.currentTerm);
       if (other) return { node: other.node, other: node, term: state.currentTerm };
@@ -41,8 +41,8 @@ const oneVoteATerm: Invariant = {
   sense: 'always',
   on: DISK_CHANGES,
   initial: { newest: nobody, all: emptyTable<NodeId>() },
-  step(value, event, look, broken) {
-    const state = changedServer(event, look);
+  step(value, event, worldView, broken) {
+    const state = changedServer(event, worldView);
     if (state === null || state.votedFor === null || state.syncing) return value;
     const { currentTerm: term, votedFor } = state;
     const { newest, all } = value as Votes;
@@ -70,8 +70,8 @@ const termMonotonic: Invariant = {
   sense: 'always',
   on: DISK_CHANGES,
   initial: nobody,
-  step(value, event, look, broken) {
-    const state = changedServer(event, look);
+  step(value, event, worldView, broken) {
+    const state = changedServer(event, worldView);
     // A term that the disk does not have yet has been told to nobody.
     if (!state || state.syncing) return value;
     const terms = value as ByServer<number>;
@@ -91,8 +91,8 @@ const commitMonotonic: Invariant = {
   sense: 'always',
   on: [...DISK_CHANGES, 'raft.commit', 'raft.commit-learned'],
   initial: nobody,
-  step(value, event, look, broken) {
-    const state = changedServer(event, look);
+  step(value, event, worldView, broken) {
+    const state = changedServer(event, worldView);
     if (!state) return value;
     const { commitIndex: index, log } = state;
     const was = event.input.kind === 'start' ? 0 : (ofServer(value as ByServer<number>, event.node!) ?? 0);

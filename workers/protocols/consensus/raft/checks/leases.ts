@@ -15,9 +15,9 @@ const leaseHolds: Invariant = {
   sense: 'always',
   on: ['raft.leader', 'raft.read-lease'],
   initial: null,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const newest = value as Elected | null;
-    const state = look.state(event.node!, 'raft') as State | undefined;
+    const state = worldView.state(event.node!, 'raft') as State | undefined;
     if (!state) return value;
     const { currentTerm: term } = state;
     if (!newest || term > newest.term) return { node: event.node!, term };

@@ -1,5 +1,5 @@
 /** What must hold of logs and of what is committed. */
-import type { Invariant, Look } from '../../../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import {
   changedServer,
@@ -28,8 +28,8 @@ const leaderAppendOnly: Invariant = {
   sense: 'always',
   on: [...DISK_CHANGES, 'raft.leader'],
   initial: [],
-  step(value, event, look, broken) {
-    const state = changedServer(event, look);
+  step(value, event, worldView, broken) {
+    const state = changedServer(event, worldView);
     if (!state) return value;
     const leaders = value as readonly Led[];
     const before = leaders.find(({ node }) => node === event.node);
@@ -59,8 +59,8 @@ const logMatching: Invariant = {
   sense: 'always',
   on: DISK_CHANGES,
   initial: { logs: nobody, known: nothing },
-  step(value, event, look, broken) {
-    const state = changedServer(event, look);
+  step(value, event, worldView, broken) {
+    const state = changedServer(event, worldView);
     const { logs, known } = value as Matching;
     const before = state ? ofServer(logs, event.node!) : undefined;
     if (!state || before === state.log) return value;
@@ -95,8 +95,8 @@ const leaderCompleteness: Invariant = {
   sense: 'always',
   on: ['raft.leader', 'raft.commit'],
   initial: { committed: nothing, highest: 0, leader: null },
-  step(value, event, look, broken) {
-    const state = changedServer(event, look);
+  step(value, event, worldView, broken) {
+    const state = changedServer(event, worldView);
     if (!state) return value;
     const seen = value as Completeness;
     let { committed, highest, leader } = seen;
@@ -138,8 +138,8 @@ const stateMachineSafety: Invariant = {
   sense: 'always',
   on: ['raft.apply'],
   initial: nothing,
-  step(value, event, look, broken) {
-    const state = changedServer(event, look);
+  step(value, event, worldView, broken) {
+    const state = changedServer(event, worldView);
     if (!state) return value;
     let applied = value as ByIndex<Applied>;
     for (const effect of event.effects) {
@@ -155,8 +155,8 @@ const stateMachineSafety: Invariant = {
     }
     return applied;
   },
-  wrong(look) {
-    const servers = serversIn(look);
+  wrong(worldView) {
+    const servers = serversIn(worldView);
     for (const [at, { node, state }] of servers.entries()) {
       for (const other of servers.slice(at + 1)) {
         for (let index = 1; index <= Math.min(state.lastApplied, other.state.lastApplied); index++) {
@@ -183,12 +183,12 @@ const commitReplicated: Invariant = {
   sense: 'always',
   on: ['raft.commit'],
   initial: null,
-  step(value, event, look, broken) {
-    const state = changedServer(event, look);
+  step(value, event, worldView, broken) {
+    const state = changedServer(event, worldView);
     if (state?.role !== 'leader') return value;
     const { voters, votersOld } = state.configuration;
     for (const group of [voters, votersOld]) {
-      const holding = group.filter((server) => mayHold(look, server, state)).length;
+      const holding = group.filter((server) => mayHold(worldView, server, state)).length;
       const majority = Math.floor(group.length / 2) + 1;
       if (group.length === 0 || holding >= majority) continue;
       broken({ node: event.node, index: state.commitIndex, holding, servers: group.length, majority });
@@ -198,8 +198,8 @@ const commitReplicated: Invariant = {
 };
 
 /** Whether a server has the leader's newest committed entry. The disk of one that is down cannot be seen: it may. */
-function mayHold(look: Look, server: NodeId, leader: State): boolean {
-  const state = look.state(server, 'raft') as State | undefined;
+function mayHold(worldView: WorldView, server: NodeId, leader: State): boolean {
+  const state = worldView.state(server, 'raft') as State | undefined;
   if (!state || state.log.snapshotIndex >= leader.commitIndex) return true;
   return termAt(state.log, leader.commitIndex) === termAt(leader.log, leader.commitIndex);
 }

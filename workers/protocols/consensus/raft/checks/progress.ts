@@ -32,11 +32,11 @@ const followersCatchUp: Invariant = {
   sense: 'always',
   on: ['raft.heartbeat-sent', 'intervention'],
   initial: nobody,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     // A server that was restarted may begin again.
     if (event.input.kind === 'intervention') return nobody;
     const leader = event.node!;
-    const state = look.state(leader, 'raft') as State | undefined;
+    const state = worldView.state(leader, 'raft') as State | undefined;
     if (state?.role !== 'leader') return value;
     const { currentTerm: term, log, progress, round } = state;
     const before = ofServer(value as ByServer<Watch>, leader);

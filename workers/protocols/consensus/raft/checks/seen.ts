@@ -3,7 +3,7 @@
  * They run in every run, so what has not changed must cost next to nothing.
  */
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { Look } from '../../../../core/model/invariant.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { Json } from '../../../../core/util/json.ts';
 import { appended } from '../../../../core/util/list.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -17,20 +17,20 @@ let lookedAt: TapeEvent | null = null;
 let found: State | null = null;
 
 /** The state of the server that this event changed; null for an event of another process. */
-export function changedServer(event: TapeEvent, look: Look): State | null {
+export function changedServer(event: TapeEvent, worldView: WorldView): State | null {
   if (event === lookedAt) return found;
   lookedAt = event;
   found =
     event.process === 'raft' && event.node !== null
-      ? ((look.state(event.node, 'raft') as State | undefined) ?? null)
+      ? ((worldView.state(event.node, 'raft') as State | undefined) ?? null)
       : null;
   return found;
 }
 
 /** All servers that run. */
-export function serversIn(look: Look): readonly { readonly node: NodeId; readonly state: State }[] {
-  return look.nodes.flatMap((node) => {
-    const state = look.state(node, 'raft') as State | undefined;
+export function serversIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
+  return worldView.nodes.flatMap((node) => {
+    const state = worldView.state(node, 'raft') as State | undefined;
     return state ? [{ node, state }] : [];
   });
 }

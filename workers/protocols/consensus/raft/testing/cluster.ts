@@ -53,7 +53,7 @@ class Surroundings implements Self<Config, Message, Timer> {
   map(): Topology {
     return { nodes: [], links: [] };
   }
-  carries(): boolean {
+  isLinkUsable(): boolean {
     return true;
   }
   bug(name: string): boolean {

@@ -13,7 +13,7 @@ import type { Config, Request, State } from '../state.ts';
 
 export const ms = (time: number): number => time * MILLISECOND;
 
-export const stateOf = ({ kernel }: Run, node: NodeId): State => kernel.look.state(node, 'raft') as State;
+export const stateOf = ({ kernel }: Run, node: NodeId): State => kernel.worldView.state(node, 'raft') as State;
 
 /** The terms of a server's log, one digit each. */
 export function termsOf(done: Run, node: NodeId): string {

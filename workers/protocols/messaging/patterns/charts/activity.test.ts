@@ -5,7 +5,7 @@ import { network, runTo } from '../testing/network.ts';
 
 const readingOf = (config: Parameters<typeof network>[1], direction = {}, until?: number) => {
   const { kernel } = runTo(network(['a-b'], { senders: ['a'], receivers: ['b'], ...config }, direction), until);
-  return kernel.folds.chartReading(kernel.world, kernel.look);
+  return kernel.folds.chartReading(kernel.world, kernel.worldView);
 };
 
 test('synchronous: the sender waits from each message to its answer, while the receiver works', () => {

@@ -1,7 +1,7 @@
 /** What senders and receivers do over time: who waits, who works, and what gets lost. */
 import type { ActivityRow, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { Look } from '../../../../core/model/invariant.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
 import { appended } from '../../../../core/util/list.ts';
 import { joinNames, splitNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../../core/util/table.ts';
@@ -207,8 +207,8 @@ function allAfter(before: Table<Doings>, event: TapeEvent): Table<Doings> {
 }
 
 /** Senders and receivers have their rows before they do anything, so that no row moves. */
-function rowsOf(all: Table<Doings>, time: Nanoseconds, look: Look): readonly ActivityRow[] {
-  const { senders: named = [], receivers = [] } = configOf(look) ?? {};
+function rowsOf(all: Table<Doings>, time: Nanoseconds, worldView: WorldView): readonly ActivityRow[] {
+  const { senders: named = [], receivers = [] } = configOf(worldView) ?? {};
   const nodes = [...new Set([...named, ...receivers, ...tableKeys(all)])].map((node) => ({
     node,
     doings: tableGet(all, node) ?? nothing,
@@ -235,11 +235,11 @@ export const patternsActivity: ChartFold = {
     const ladder = all.size > 2 ? before.ladder : ladderAfter(before.ladder, event);
     return all === before.all && ladder === before.ladder ? before : { all, ladder };
   },
-  read(value, time, look) {
+  read(value, time, worldView) {
     const { all, ladder } = value as Value;
-    const rows = rowsOf(all, time, look);
+    const rows = rowsOf(all, time, worldView);
     const [top, bottom] = rows;
-    const isPair = top && bottom && look.nodes.length === 2;
+    const isPair = top && bottom && worldView.nodes.length === 2;
     return {
       charts: [],
       warnings: [],

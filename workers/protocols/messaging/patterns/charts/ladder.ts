@@ -1,11 +1,11 @@
 /** The packets between two programs, each from when its first bit leaves until its last one arrives or is lost. */
-import type { Band } from '../../../../core/model/presentation/chart.ts';
+import type { LadderPacket } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { PacketId } from '../../../../core/model/packet.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Message } from '../state.ts';
 
-export type Ladder = readonly (Omit<Band, 'down'> & { readonly packet: PacketId; readonly from: NodeId })[];
+export type Ladder = readonly (Omit<LadderPacket, 'down'> & { readonly packet: PacketId; readonly from: NodeId })[];
 
 /** So many of the newest are kept. */
 const KEPT = 120;
@@ -46,7 +46,7 @@ export function ladderAfter(before: Ladder, { input, effects, time, process }: T
 }
 
 /** @param top the node whose row is the upper one */
-export function bandsOf(ladder: Ladder, top: NodeId): readonly Band[] {
+export function bandsOf(ladder: Ladder, top: NodeId): readonly LadderPacket[] {
   return ladder.map(({ from, isAnswer, text, leaves, transmission, ends, part }) => ({
     down: from === top,
     isAnswer,

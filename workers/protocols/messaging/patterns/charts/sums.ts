@@ -1,6 +1,6 @@
 /** Delay, throughput and reliability as sums with the numbers of the run. */
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
-import type { Look } from '../../../../core/model/invariant.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { readingOf, type Encoding } from '../encoding.ts';
@@ -24,9 +24,9 @@ function delaySum({ delivered, delaySum: all, transmissionSum, propagationSum }:
 }
 
 /** What is set, which is the same for all nodes. */
-export function configOf(look: Look): Config | undefined {
-  const [node = ''] = look.nodes;
-  return look.config(node, 'patterns') as Config | undefined;
+export function configOf(worldView: WorldView): Config | undefined {
+  const [node = ''] = worldView.nodes;
+  return worldView.config(node, 'patterns') as Config | undefined;
 }
 
 const encodings: readonly Encoding[] = ['json', 'cbor', 'messagepack', 'protobuf'];
@@ -35,9 +35,9 @@ const encodings: readonly Encoding[] = ['json', 'cbor', 'messagepack', 'protobuf
  * The first reading in each encoding: its bytes with all headers, and how long its sender's link takes to transmit
  * them.
  */
-function encodingSums(look: Look): readonly TextRef[] {
-  const { encoding = 'none', readings = 0, senders: [sender = ''] = [] } = configOf(look) ?? {};
-  const link = look.links.find(({ ends }) => ends.includes(sender));
+function encodingSums(worldView: WorldView): readonly TextRef[] {
+  const { encoding = 'none', readings = 0, senders: [sender = ''] = [] } = configOf(worldView) ?? {};
+  const link = worldView.links.find(({ ends }) => ends.includes(sender));
   const bandwidth = link?.directions[link.ends[0] === sender ? 0 : 1].bandwidth ?? 0;
   if (encoding === 'none' || bandwidth === 0) return [];
   return encodings.map((form) => {
@@ -53,7 +53,7 @@ export const patternsSums: ChartFold = {
   name: 'patterns.sums',
   activity: true,
   ...tallied,
-  read(value, time, look) {
+  read(value, time, worldView) {
     const seen = value as Tally;
     const sent = seen.wanted - onTheWay(seen);
     const sums: readonly TextRef[] =
@@ -74,7 +74,7 @@ export const patternsSums: ChartFold = {
               args: { delivered: seen.delivered, sent, part: round((100 * seen.delivered) / sent) },
             },
             // Ways to tell everybody differ in what they cost.
-            ...(configOf(look)?.pattern === 'broadcast'
+            ...(configOf(worldView)?.pattern === 'broadcast'
               ? [
                   {
                     key: 'patterns.sum.copies',
@@ -86,7 +86,7 @@ export const patternsSums: ChartFold = {
     return {
       charts: [],
       warnings: [],
-      sums: [...sums, ...encodingSums(look).map((sum) => ({ ...sum, fixed: true as const }))],
+      sums: [...sums, ...encodingSums(worldView).map((sum) => ({ ...sum, fixed: true as const }))],
     };
   },
 };

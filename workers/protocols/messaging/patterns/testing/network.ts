@@ -11,7 +11,7 @@ import { link, nodesOf, patternsScenario } from '../../scenarios/build.ts';
 
 const text = { title: '', watch: '', try: '' };
 
-export type Line = {
+export type LoggedNote = {
   readonly time: number;
   readonly node: string | null;
   readonly key: string;
@@ -24,7 +24,7 @@ export type Done = {
   readonly metrics: { readonly [name: string]: number | null };
   readonly violations: readonly string[];
   /** The notes of these kinds, in their order. */
-  readonly notes: (...keys: readonly string[]) => readonly Line[];
+  readonly notes: (...keys: readonly string[]) => readonly LoggedNote[];
 };
 
 /** Links are written `a-b`; without a direction they take 1 ms and have no bandwidth. */

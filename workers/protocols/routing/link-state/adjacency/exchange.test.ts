@@ -29,8 +29,8 @@ function phases({ kernel, events }: Run, from: number, until: number): Neighbour
   const seen: NeighbourPhase[] = [];
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
     events.push(event);
-    const phase = (kernel.look.state('a', 'link-state') as { neighbours: { phase: NeighbourPhase }[] }).neighbours[0]!
-      .phase;
+    const phase = (kernel.worldView.state('a', 'link-state') as { neighbours: { phase: NeighbourPhase }[] })
+      .neighbours[0]!.phase;
     if (event.time >= from && phase !== seen.at(-1)) seen.push(phase);
   }
   return seen;

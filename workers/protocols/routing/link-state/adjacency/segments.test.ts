@@ -49,7 +49,10 @@ describe('five routers on a shared segment (RFC 2328, sections 9 and 10.4)', () 
   });
 
   test('16.1: off the segment a way costs nothing, and the next hop is the router behind it', () => {
-    expect(tableGet(done.kernel.look.routes('R1'), 'R2')).toEqual({ cost: 10, next: [{ link: 'R1-LAN', node: 'R2' }] });
+    expect(tableGet(done.kernel.worldView.routes('R1'), 'R2')).toEqual({
+      cost: 10,
+      next: [{ link: 'R1-LAN', node: 'R2' }],
+    });
     expect(violations(done)).toEqual([]);
   });
 

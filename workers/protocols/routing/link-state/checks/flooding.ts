@@ -1,6 +1,6 @@
 /** What holds for every LSA that a router takes from another one. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { Invariant, Look } from '../../../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import { millisecondsOf } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { MAX_AGE, MIN_LS_ARRIVAL } from '../constants.ts';
@@ -21,10 +21,10 @@ function updateIn(event: TapeEvent): readonly Copy[] | null {
 /** What a router has installed at this event. */
 function installedAt(
   event: TapeEvent,
-  look: Look,
+  worldView: WorldView,
 ): { readonly node: NodeId; readonly state: State; readonly last: Learnt } | null {
   const { node, time } = event;
-  const state = node !== null && updateIn(event) ? stateOf(look, node) : undefined;
+  const state = node !== null && updateIn(event) ? stateOf(worldView, node) : undefined;
   // Nothing was installed where the LSA learnt last is not of this moment.
   return state?.last && recordOf(state.database, state.last.lsa.origin)?.learnt === time
     ? { node: node!, state, last: state.last }
@@ -40,8 +40,8 @@ const floodedOnce: Invariant = {
   sense: 'always',
   on: ['receive'],
   initial: null,
-  step(value, event, look, broken) {
-    const installed = installedAt(event, look);
+  step(value, event, worldView, broken) {
+    const installed = installedAt(event, worldView);
     if (!installed) return value;
     const { node, state, last } = installed;
     for (const before of last.replaced) {
@@ -63,8 +63,8 @@ const arrivalsApart: Invariant = {
   sense: 'always',
   on: ['receive'],
   initial: null,
-  step(value, event, look, broken) {
-    const installed = installedAt(event, look);
+  step(value, event, worldView, broken) {
+    const installed = installedAt(event, worldView);
     const stood = installed?.last.stood ?? null;
     if (installed && stood !== null && stood < MIN_LS_ARRIVAL) {
       broken({ node: installed.node, from: installed.last.from, apart: millisecondsOf(stood) });
@@ -96,14 +96,14 @@ const awaitsAcknowledgement: Invariant = {
   sense: 'always',
   on: ['receive', 'timer', 'link'],
   initial: null,
-  step(value, event, look, broken) {
+  step(value, event, worldView, broken) {
     const { node, process, input, effects } = event;
     if (process !== 'link-state' || node === null) return value;
     for (const effect of effects) {
       if (effect.kind !== 'send' || (input.kind === 'receive' && effect.to === input.from)) continue;
       const message = effect.message as Message;
       if (message.kind !== 'LinkStateUpdate' || message.group) continue;
-      const state = stateOf(look, node);
+      const state = stateOf(worldView, node);
       const neighbour =
         state &&
         partsOf(state)

@@ -1,5 +1,5 @@
 /** The network as it really is, for those who judge what the routers have found. */
-import type { Look } from '../../../../core/model/invariant.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { realNetwork, type RealNetwork } from '../../real-network.ts';
@@ -7,20 +7,20 @@ import type { Edge } from '../../route-oracle.ts';
 import { areaBetween, areasOf } from '../areas.ts';
 import type { Config, State } from '../state.ts';
 
-export function stateOf(look: Look, node: NodeId): State | undefined {
-  return look.state(node, 'link-state') as State | undefined;
+export function stateOf(worldView: WorldView, node: NodeId): State | undefined {
+  return worldView.state(node, 'link-state') as State | undefined;
 }
 
 /** What a router knows in one of its areas. */
-export function stateIn(look: Look, node: NodeId, area: number): State {
-  const state = stateOf(look, node)!;
+export function stateIn(worldView: WorldView, node: NodeId, area: number): State {
+  const state = stateOf(worldView, node)!;
   return state.beyond?.find((part) => part.area === area) ?? state;
 }
 
 /** The routers and what joins them: a shared segment joins each of its routers to each. */
-function routerNetwork(look: Look): RealNetwork {
-  const whole = realNetwork(look, 'link-state');
-  const isRouter = whole.routers.map((node) => !stateOf(look, node)!.passive);
+function routerNetwork(worldView: WorldView): RealNetwork {
+  const whole = realNetwork(worldView, 'link-state');
+  const isRouter = whole.routers.map((node) => !stateOf(worldView, node)!.passive);
   if (!isRouter.includes(false)) return whole;
   const joined = whole.edges.flatMap((edge): Edge[] => {
     if (!isRouter[edge.from]) return [];
@@ -43,14 +43,16 @@ function only({ routers, edges }: RealNetwork, isIn: (node: NodeId, index: numbe
   return { routers: kept, edges: inside };
 }
 
-function configOf(look: Look, node: NodeId | undefined): Pick<Config, 'areas'> {
-  return node === undefined ? { areas: [] } : (look.config(node, 'link-state') as Config);
+function configOf(worldView: WorldView, node: NodeId | undefined): Pick<Config, 'areas'> {
+  return node === undefined ? { areas: [] } : (worldView.config(node, 'link-state') as Config);
 }
 
 /** Each area with its routers and links; `isOnly`: there is no other. */
-export function areasIn(look: Look): readonly (RealNetwork & { readonly area: number; readonly isOnly: boolean })[] {
-  const whole = routerNetwork(look);
-  const config = configOf(look, whole.routers[0]);
+export function areasIn(
+  worldView: WorldView,
+): readonly (RealNetwork & { readonly area: number; readonly isOnly: boolean })[] {
+  const whole = routerNetwork(worldView);
+  const config = configOf(worldView, whole.routers[0]);
   if (config.areas.length === 0) return [{ ...whole, area: 0, isOnly: true }];
   return config.areas.map((_members, area) => {
     const edges = whole.edges.filter(
@@ -72,15 +74,15 @@ type BeyondFault = {
 };
 
 /** To a router of another area it is as far as to the best border router, and from there on (16.2). */
-export function faultBetweenAreas(look: Look): BeyondFault | null {
-  const { routers } = routerNetwork(look);
-  const config = configOf(look, routers[0]);
+export function faultBetweenAreas(worldView: WorldView): BeyondFault | null {
+  const { routers } = routerNetwork(worldView);
+  const config = configOf(worldView, routers[0]);
   if (config.areas.length === 0) return null;
-  const costOf = (from: NodeId, to: NodeId): number => tableGet(look.routes(from), to)?.cost ?? Infinity;
+  const costOf = (from: NodeId, to: NodeId): number => tableGet(worldView.routes(from), to)?.cost ?? Infinity;
   for (const node of routers) {
     const own = areasOf(config, node);
     // Border routers believe only the backbone, and go only over it.
-    const { within } = stateIn(look, node, own[0]!);
+    const { within } = stateIn(worldView, node, own[0]!);
     const borders = routers.filter((other) => areasOf(config, other).length > 1 && within && tableGet(within, other));
     for (const to of routers) {
       if (areaBetween(config, node, to) !== null) continue;
