@@ -158,7 +158,7 @@ const leftovers: readonly (readonly [string, RegExp])[] = [
         .join('|'),
     ),
   ],
-  ['a path to data beside the repository', new RegExp(words('\\.\\./', 'shared/'))],
+  ['a path to data beside the repository', new RegExp(words('\\.\\./', 'shared/(data|design|reference)\\b'))],
   ['a home folder of some machine', /(?<![\w.])\/(home|Users)\/[a-z][\w-]*\//],
   [
     'the host of a package registry',

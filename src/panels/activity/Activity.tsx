@@ -68,11 +68,11 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   );
   const sizes = sizesFor(isBeside ? drawn.slice(0, 1) : drawn, height);
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
     <section
       ref={page}
       className={classes('drawerpage scrolls activity', { keyabove: isKeyAbove })}
       aria-label={text('drawer.activity')}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
       tabIndex={0}
     >
       <ActivityKey session={session} rows={drawn.flat()} />

@@ -43,12 +43,12 @@ export function Charts({ session, shown = all }: { readonly session: Session; re
   const fills = useMedia(FILLS) && groups.length === 1;
   const height = fills ? Math.min(TALLEST, Math.max(LOWEST, room - AROUND)) : low ? 138 : 184;
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
     <section
       ref={page}
       className="drawerpage scrolls charts"
       data-charts={groups.length}
       aria-label={text(runs.length > 1 ? 'drawer.compare' : 'drawer.charts')}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
       tabIndex={0}
     >
       {groups.map((group) => (

@@ -108,8 +108,9 @@ test(
           const waiting = world.processes
             .flatMap(({ timers }) => [...timers.values()])
             .filter(({ background, work }) => !background && work.kind === 'timer' && work.alarm !== null);
-          for (const { work } of waiting)
+          for (const { work } of waiting) {
             expect(world.eventQueue.entries()).toContain(work.kind === 'timer' && work.alarm);
+          }
           expect(world.foreground).toBe(live.length + waiting.length);
           expect(world.requests).toBe(live.filter((entry) => entry.work.kind === 'request').length);
         },

@@ -15,7 +15,7 @@ import { preferentialAttachment, type RandomGraph } from './graphs.ts';
 /** `routed`: all nodes talk to each other, through a router. */
 type Example = { readonly id: string; readonly copied: NodeId; readonly routed?: true; readonly transport?: string };
 
-/** Of the protocols that cannot be place onto any network: a built-in scenario, and the node that is copied in it. */
+/** Of the protocols that cannot be placed onto any network: a built-in scenario, and the node that is copied in it. */
 const examples: { readonly [protocol: string]: Example } = {
   kv: { id: 'raft-snapshot', copied: 'C1' },
   tcp: { id: 'broker-sensors', copied: 's2' },
