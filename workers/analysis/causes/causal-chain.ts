@@ -3,6 +3,7 @@
  * did *not* happen. A timer expires because nothing came that would have ended the wait, and that did not come because
  * it was lost.
  */
+import { partitionPoint } from '../../core/util/binary-search.ts';
 import { joinNames } from '../../core/util/names.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { Missing } from '../../core/model/invariant.ts';
@@ -27,13 +28,7 @@ function lossAt({ losses }: Facts, event: number): Loss | undefined {
 
 /** Place of the first loss at or after an event: they are in order. */
 function firstLoss(losses: readonly Loss[], event: number): number {
-  let [low, high] = [0, losses.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (losses[middle]!.event < event) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(losses, (loss) => loss.event < event);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { lastAtMost } from '../../core/util/binary-search.ts';
 import { InputError, shown } from './input-error.ts';
 
 /** More than any network that can be looked at needs, and little enough for a phone. */
@@ -14,14 +15,8 @@ export function placesIn(text: string): (offset: number) => TextPlace {
   const starts = [0];
   for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) starts.push(end + 1);
   return (offset) => {
-    let low = 0;
-    let high = starts.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if (starts[middle]! <= offset) low = middle;
-      else high = middle - 1;
-    }
-    return { line: low + 1, column: offset - starts[low]! + 1 };
+    const line = Math.max(0, lastAtMost(starts, offset));
+    return { line: line + 1, column: offset - starts[line]! + 1 };
   };
 }
 

@@ -1,4 +1,5 @@
 /** What a load-balancing policy is: whom it sees, what it chooses, and the arithmetic that it shows. */
+import { partitionPoint } from '../../../core/util/binary-search.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -129,12 +130,5 @@ export function greatestOf(candidates: readonly Candidate[], numberOf: (candidat
 export function placeAfter(candidates: readonly Candidate[], last: number): number {
   // Mostly everybody may be chosen, and it stands at its own index.
   if (candidates[last + 1]?.index === last + 1) return last + 1;
-  let low = 0;
-  let high = candidates.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (candidates[middle]!.index > last) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return partitionPoint(candidates, ({ index }) => index <= last);
 }

@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../../core/util/binary-search.ts';
 import { areMembers, membersOf, nobody, type Members } from './members.ts';
 import { placeAfter, tellEach, type Candidate, type Choice, type Policy } from './policy.ts';
 import { xxhash64 } from './xxhash64.ts';
@@ -80,14 +81,8 @@ function ringOf(last: Ring, candidates: readonly Candidate[], virtualNodes: numb
 
 /** The first place at or after `place`; past the last one, the first of all. */
 function firstFrom(places: readonly number[], place: number): number {
-  let low = 0;
-  let high = places.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (places[middle]! < place) low = middle + 1;
-    else high = middle;
-  }
-  return low === places.length ? 0 : low;
+  const first = partitionPoint(places, (each) => each < place);
+  return first === places.length ? 0 : first;
 }
 
 /**

@@ -2,6 +2,7 @@
  * A partition's log as a value: batches in chunks that are shared by all states that hold them, so that appending one
  * copies a chunk and not the log.
  */
+import { lastIndexWhere } from '../../../core/util/binary-search.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -107,16 +108,10 @@ export function append(log: Log, batch: Batch, segmentBytes: number): Log {
   };
 }
 
-/** Place of the last of these that begins at or before the offset; 0 where none does. */
+/** The index of the last item that begins at or before the offset; 0 if none does. */
 function placeOf<Item>(items: readonly Item[], offset: number, base: (item: Item) => number): number {
-  let low = 0;
-  let high = items.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (base(items[middle]!) <= offset) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  const last = lastIndexWhere(items, (item) => base(item) <= offset);
+  return Math.max(0, last);
 }
 
 /**

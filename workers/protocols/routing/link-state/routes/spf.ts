@@ -1,4 +1,5 @@
 import type { Route, Routes } from '../../../../core/model/protocol.ts';
+import { lastAtMost } from '../../../../core/util/binary-search.ts';
 import { emptyTable, tableDifferences } from '../../../../core/util/table.ts';
 import type { LinkId, NodeId } from '../../../../core/model/topology.ts';
 import { routesFrom } from '../../routes.ts';
@@ -234,12 +235,5 @@ function noteMost(
 
 /** The node that a row's edge leaves. */
 function sourceOf(graph: Graph, edge: number): number {
-  let low = 0;
-  let high = graph.size - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (graph.offsets[middle]! <= edge) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return lastAtMost(graph.offsets, edge);
 }
