@@ -52,7 +52,7 @@ function disturbed(scenario: Scenario): AddressedIntervention[] {
 test('a handler that changes the state or the message it was given is caught', () => {
   const careless = {
     ...courierEntry.protocol,
-    receive: (_self: never, state: Json): Json => ((state as { received: Json[] }).received.push(null), state),
+    receive: (_self: unknown, state: Json): Json => ((state as { received: Json[] }).received.push(null), state),
   };
   const scenario = scenarioOf(lineOf(['a', 'b']), [couriers], {
     workload: [errand(0, 'a', { do: 'send', to: 'b', bytes: 1 })],

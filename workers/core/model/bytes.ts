@@ -32,11 +32,11 @@ export interface MessageBytes<Message, State = Json, Config = JsonObject> {
   /** The description of its bytes, by its name in `workers/wire/codecs.ts`. */
   readonly format: string;
   /** The same, where not all messages are written alike. */
-  formatOf?(message: Message): string;
+  readonly formatOf?: (message: Message) => string;
   /**
    * Where a message is written as plain data that has a form of its own: the description by which these bytes are read.
    */
-  contentOf?(message: Message, config: Config): string | null;
+  readonly contentOf?: (message: Message, config: Config) => string | null;
   /** The address of all receivers together, where a link has no others. */
   readonly group?: string;
   /**
@@ -44,7 +44,11 @@ export interface MessageBytes<Message, State = Json, Config = JsonObject> {
    * only passes it on.
    * @param state the sender's
    */
-  addressed?(message: Message, to: NodeId, state: State): { readonly group: string | null; readonly from?: NodeId };
+  readonly addressed?: (
+    message: Message,
+    to: NodeId,
+    state: State,
+  ) => { readonly group: string | null; readonly from?: NodeId };
   /** Messages are as long as a setting says: zeros fill up what their fields leave. */
   readonly filled?: true;
   /**
@@ -53,9 +57,9 @@ export interface MessageBytes<Message, State = Json, Config = JsonObject> {
    */
   readonly opening?: { readonly client: readonly JsonObject[]; readonly server: readonly JsonObject[] };
   /** Whether whoever listens says it to whoever asked; without it, every sender asks. Only TCP has two sides. */
-  isAnswer?(message: Message): boolean;
+  readonly isAnswer?: (message: Message) => boolean;
   /** The fields of a message, in the words of its description; of several that follow each other, a list. */
-  fields(message: Message, carriage: Carriage<State, Config>): JsonObject | readonly JsonObject[];
+  readonly fields: (message: Message, carriage: Carriage<State, Config>) => JsonObject | readonly JsonObject[];
 }
 
 /**
@@ -80,13 +84,13 @@ export interface StreamBytes<Message> {
   /** Where everybody listens. */
   readonly port: number;
   /** Bytes of data. */
-  length(message: Message): number;
+  readonly length: (message: Message) => number;
   /**
    * The fields of the header (`workers/wire/codecs/internet/tcp.ts`).
    * @param stamps the sender's clock, and what it saw of the receiver's (RFC 7323)
    */
-  header(message: Message, stamps: { readonly tsval: number; readonly tsecr: number }): JsonObject;
-  parts(message: Message): readonly StreamPart[];
+  readonly header: (message: Message, stamps: { readonly tsval: number; readonly tsecr: number }) => JsonObject;
+  readonly parts: (message: Message) => readonly StreamPart[];
 }
 
 /** A protocol whose messages are whole packets, as somebody has captured them. */
@@ -96,13 +100,19 @@ export interface CapturedBytes<Message, Config = JsonObject> {
    * The type of its link (tcpdump.org/linktypes.html), its bytes in hexadecimal digits, and how many it had on the
    * wire; null where they are not known.
    */
-  packetOf(
+  readonly packetOf: (
     message: Message,
     config: Config,
-  ): { readonly link: number; readonly bytes: string; readonly length: number } | null;
+  ) => { readonly link: number; readonly bytes: string; readonly length: number } | null;
 }
 
-export type AnyMessageBytes = MessageBytes<Json> | StreamBytes<Json> | CapturedBytes<Json>;
+/** The three ways in which a protocol's messages become bytes. */
+export type ProtocolBytes<Message, State, Config> =
+  | MessageBytes<Message, State, Config>
+  | StreamBytes<Message>
+  | CapturedBytes<Message, Config>;
+
+export type AnyMessageBytes = ProtocolBytes<Json, Json, JsonObject>;
 
 /** How an analyser calls a protocol: without its version. */
 export const prefixOf = (format: string): string => format.replace(/[-v]?\d.*$/, '');

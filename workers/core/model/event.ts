@@ -7,7 +7,7 @@ import type { LinkDirection, LinkId, LinkSpec, NodeId, NodeSpec } from './topolo
 import type { View } from './presentation/view.ts';
 
 /** What set an event off. */
-export type Input =
+export type Input<Message = Json, Request = Json> =
   | { readonly kind: 'start'; readonly reason: 'boot' | 'restart' }
   | {
       readonly kind: 'receive';
@@ -15,7 +15,7 @@ export type Input =
       readonly from: NodeId;
       /** The last hop's link; null for what a node sent to itself. */
       readonly link: LinkId | null;
-      readonly message: Json;
+      readonly message: Message;
       readonly bytes: number;
       /** The three parts of the delay, over all hops (ns). */
       readonly queueing: Nanoseconds;
@@ -23,7 +23,7 @@ export type Input =
       readonly propagation: Nanoseconds;
     }
   | { readonly kind: 'timer'; readonly timer: string }
-  | { readonly kind: 'request'; readonly request: Json }
+  | { readonly kind: 'request'; readonly request: Request }
   | { readonly kind: 'told'; readonly layer: string; readonly data: Json }
   /** Carrier lost or back, or the administrator changed the interface. */
   | { readonly kind: 'link'; readonly link: LinkId; readonly up: boolean; readonly cost: number }
@@ -48,7 +48,7 @@ export type Input =
   | { readonly kind: 'intervention'; readonly intervention: AddressedIntervention; readonly applied: boolean };
 
 /** What an event did. */
-export type Effect =
+export type Effect<Message = Json> =
   | {
       readonly kind: 'send';
       readonly packet: PacketId;
@@ -57,7 +57,7 @@ export type Effect =
       /** The first link of the way; null when it did not get as far as a link, or is for the sender itself. */
       readonly link: LinkId | null;
       readonly bytes: number;
-      readonly message: Json;
+      readonly message: Message;
       /** Null when no link took it: a drop event says why. */
       readonly flight: Flight | null;
     }
@@ -106,7 +106,7 @@ export type LinkState = {
 };
 
 /** One event of a tape. It changes at most one process on one node. */
-export type TapeEvent = {
+export type TapeEvent<Message = Json, Request = Json> = {
   readonly event: number;
   readonly time: Nanoseconds;
   /** The event that caused this one; null for the first starts and for interventions. */
@@ -116,8 +116,8 @@ export type TapeEvent = {
   readonly process: string | null;
   /** The intervention that directly started it. */
   readonly by?: string;
-  readonly input: Input;
-  readonly effects: readonly Effect[];
+  readonly input: Input<Message, Request>;
+  readonly effects: readonly Effect<Message>[];
   /** What is shown of the process after the event; only in chunks and tapes, never in the digest. */
   readonly view?: View;
   /** The whole state after the event, where asked for; never in the digest. */

@@ -57,21 +57,21 @@ export type Circumstances = {
  * A statement about runs, as a fold over events.
  * Its value is JSON and stands in keyframes, outside the digest.
  */
-export interface Invariant {
+export interface Invariant<Value extends Json = Json> {
   readonly name: string;
   /** Paper and section, or RFC and section. */
   readonly source: string;
   readonly sense: 'always' | 'sometimes' | 'eventually';
   /** Input kinds and note keys that it wants to see; `persist` for the events that write to a disk. */
   readonly on: readonly string[];
-  readonly initial: Json;
+  readonly initial: Value;
   /** @returns the next value; calls `broken` when the statement is false at this event. */
   step(
-    value: Json,
+    value: Value,
     event: TapeEvent,
     worldView: WorldView,
     broken: (args: NoteArgs, more?: Circumstances) => void,
-  ): Json;
+  ): Value;
   /**
    * What is wrong with the world as it stands, as far as that can be told without what went before: `explore` judges
    * every state by it.
@@ -82,16 +82,16 @@ export interface Invariant {
    * @param value what was folded so far; undefined where states are explored, which have no past
    * @returns what is wrong, or null
    */
-  settled?(worldView: WorldView, value: Json | undefined): NoteArgs | null;
+  settled?(worldView: WorldView, value: Value | undefined): NoteArgs | null;
   /**
    * Whether its value says that it gave up: it ran out of its budget and cannot tell any more whether the statement is
    * true.
    */
-  unknown?(value: Json): boolean;
+  unknown?(value: Value): boolean;
   /**
    * The event from which on it is judged no longer, because what it assumes was changed there; null while it is judged.
    */
-  lapsedAt?(value: Json): number | null;
+  lapsedAt?(value: Value): number | null;
   /** With sense 'eventually': how long after the last disturbance the run must have become quiescent. */
   readonly deadline?: Nanoseconds;
 }
@@ -102,7 +102,7 @@ export interface Invariant {
  */
 export function ofState(
   statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'wrong'>>,
-): Invariant {
+): Invariant<null> {
   return {
     ...statement,
     sense: 'always',
@@ -115,13 +115,22 @@ export function ofState(
   };
 }
 
-/** A number derived from a run. The unit is part of the name (`delayMeanMs`), as in `--json`. */
-export interface Metric {
-  readonly name: string;
+/**
+ * A value that is accumulated over the events of a run. Metrics and charts with the same `on`, `initial` and `step`
+ * share one value. Only a fold's own functions are given its value, so folds of different types may stand in one list:
+ * `step` and `read` are declared as methods to allow that.
+ */
+export interface Fold<Value extends Json> {
+  /** The input kinds and note keys of the events that `step` is given. */
   readonly on: readonly string[];
-  readonly initial: Json;
-  step(value: Json, event: TapeEvent): Json;
-  read(value: Json, worldView: WorldView): number | null;
+  readonly initial: Value;
+  step(value: Value, event: TapeEvent): Value;
+}
+
+/** A number derived from a run. The unit is part of the name (`delayMeanMs`), as in `--json`. */
+export interface Metric<Value extends Json = Json> extends Fold<Value> {
+  readonly name: string;
+  read(value: Value, worldView: WorldView): number | null;
 }
 
 /** Violations of one invariant that are kept: the first is the cause, and later ones mostly repeat it. */

@@ -1,4 +1,4 @@
-import type { AnyMessageBytes } from './bytes.ts';
+import type { AnyMessageBytes, ProtocolBytes } from './bytes.ts';
 import type { ChartFold } from './presentation/chart.ts';
 import type { NoteArgs } from './event.ts';
 import type { Family } from './presentation/family.ts';
@@ -6,12 +6,12 @@ import type { Invariant, Metric } from './invariant.ts';
 import type { Json } from '../util/json.ts';
 import type { CarriedMessage } from './packet.ts';
 import type { Placement } from './placement.ts';
-import type { Requests, Settings } from './setting.ts';
+import type { ConfigOf, RequestOf, Requests, Settings } from './setting.ts';
 import type { SizeLimit } from './size-limit.ts';
 import type { Table } from '../util/table.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId, Topology } from './topology.ts';
-import type { AnyProtocolView } from './presentation/appearance.ts';
+import type { AnyProtocolView, ProtocolView } from './presentation/appearance.ts';
 
 /** A next hop: a neighbour, and the link to it. */
 export type NextHop = { readonly link: LinkId; readonly node: NodeId };
@@ -111,51 +111,62 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** Bytes of the headers below a message, a stated constant. */
   readonly header: number;
   /** The run is quiescent when only background work was left for this long (ns). */
-  settling(config: Config): Nanoseconds;
+  readonly settling: (config: Config) => Nanoseconds;
   /** Works on the map of the network: told at once (`linkChanged`) of every link that changes anywhere. */
   readonly seesMap?: true;
   /** Exact length of the message's encoding in bytes. */
-  size(message: Message): number;
+  readonly size: (message: Message) => number;
   /**
    * What a message is part of, and which part: (client, request, attempt, leg). The network's draws for its packet are
    * keyed by that; without it, or where it is null, by the packet's number from this sender to this receiver. So
    * whether the answer to a client's tenth request is lost does not depend on how many other messages went the same way
    * before.
    */
-  identity?(message: Message): DrawKey | null;
+  readonly identity?: (message: Message) => DrawKey | null;
   /**
    * The protocols on its nodes whose messages it carries, instead of letting them travel as packets of their own. It is
    * told of each (`told(PROTOCOL, parcel)`), and delivers it at the other end. They know nothing of it. What they send
    * over a certain link is meant for that neighbour's interface, and stays a packet.
    */
-  carriedProtocols?(config: Config): readonly string[];
+  readonly carriedProtocols?: (config: Config) => readonly string[];
   /**
    * Where it is carried over connections: over which of those to the same node a message travels; without it, over the
    * first (0).
    */
-  connection?(message: Message): number;
+  readonly connection?: (message: Message) => number;
   /**
    * Of a protocol that carries others: each stream of a connection is in order by itself. Then `stream` says of a
    * message to which it belongs.
    */
   readonly hasStreams?: true;
-  stream?(message: Message): number;
+  readonly stream?: (message: Message) => number;
   /** It is told when a connection that carries its messages ends: `News` in `messaging/tcp/socket.ts`. */
   readonly followsConnections?: true;
   /** Whether the scenario has this packet lost on its first link. */
-  shouldDrop?(message: Message, config: Config, sender: NodeId): boolean;
+  readonly shouldDrop?: (message: Message, config: Config, sender: NodeId) => boolean;
   /** @param reason whether the node begins, or comes back after a crash; with a lost disk, nothing else tells it */
-  start(self: Self<Config, Message, Timer>, config: Config, disk?: Json, reason?: 'boot' | 'restart'): State;
-  receive(self: Self<Config, Message, Timer>, state: State, from: NodeId, message: Message, link: LinkId | null): State;
-  expire?(self: Self<Config, Message, Timer>, state: State, timer: Timer): State;
-  request?(self: Self<Config, Message, Timer>, state: State, request: Request): State;
-  told?(self: Self<Config, Message, Timer>, state: State, layer: string, data: Json): State;
+  readonly start: (
+    self: Self<Config, Message, Timer>,
+    config: Config,
+    disk?: Json,
+    reason?: 'boot' | 'restart',
+  ) => State;
+  readonly receive: (
+    self: Self<Config, Message, Timer>,
+    state: State,
+    from: NodeId,
+    message: Message,
+    link: LinkId | null,
+  ) => State;
+  readonly expire?: (self: Self<Config, Message, Timer>, state: State, timer: Timer) => State;
+  readonly request?: (self: Self<Config, Message, Timer>, state: State, request: Request) => State;
+  readonly told?: (self: Self<Config, Message, Timer>, state: State, layer: string, data: Json) => State;
   /**
    * What the operating system still sends for a program that has crashed while the machine runs on (`DiskFate` 'kept').
    * @param state the last one; there is none after it
    */
-  onCrash?(self: Self<Config, Message, Timer>, state: State): void;
-  linkChanged?(self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean): State;
+  readonly onCrash?: (self: Self<Config, Message, Timer>, state: State) => void;
+  readonly linkChanged?: (self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean) => State;
 }
 
 export type AnyProtocol = Protocol<Json, Json, Json, string, Json>;
@@ -163,7 +174,10 @@ export type AnyProtocol = Protocol<Json, Json, Json, string, Json>;
 /** One rule of a paper that can be turned off, to see which check catches it. */
 export type BugSwitch = { readonly name: string; readonly rule: string };
 
-/** Everything that the simulator needs of a protocol: what `definition.ts` of its folder exports. */
+/**
+ * Everything that the simulator needs of a protocol, without the protocol's own types: what `defineProtocol` returns,
+ * and `definition.ts` of the protocol's folder exports.
+ */
 export interface ProtocolEntry {
   readonly protocol: AnyProtocol;
   readonly view: AnyProtocolView;
@@ -186,6 +200,40 @@ export interface ProtocolEntry {
   readonly requests?: Requests;
   /** Ways in which it runs on any network; without one, only where a scenario has it. */
   readonly placements?: readonly Placement[];
+}
+
+/**
+ * A `ProtocolEntry` whose parts are checked against each other. The state machine decides the types of state and
+ * message; `settings` and `requests` decide the types of configuration and request.
+ */
+export interface ProtocolDefinition<
+  S extends Settings,
+  R extends Requests,
+  State,
+  Message,
+  Timer extends string,
+> extends Omit<ProtocolEntry, 'protocol' | 'view' | 'bytes' | 'charts'> {
+  readonly settings: S;
+  readonly requests?: R;
+  readonly protocol: Protocol<NoInfer<ConfigOf<S>>, State, Message, Timer, NoInfer<RequestOf<R>>>;
+  readonly view: NoInfer<ProtocolView<State, Message, RequestOf<R>>>;
+  readonly bytes?: NoInfer<ProtocolBytes<Message, State, ConfigOf<S>>>;
+  readonly charts?: NoInfer<readonly ChartFold<Json, ConfigOf<S>>[]>;
+}
+
+/**
+ * Checks that the parts of a protocol fit together, and erases their types for the registry. Erasing is safe because
+ * each part is only given states, messages and configurations of its own protocol.
+ */
+export function defineProtocol<
+  const S extends Settings,
+  State extends Json,
+  Message extends Json,
+  Timer extends string,
+  const R extends Requests = never,
+>(definition: ProtocolDefinition<S, R, State, Message, Timer>): ProtocolEntry {
+  const erased: object = definition;
+  return erased as ProtocolEntry;
 }
 
 /** A family with its protocols: what `definition.ts` of its folder exports. */

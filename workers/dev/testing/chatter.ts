@@ -4,7 +4,7 @@
  * node.
  */
 import type { Json } from '../../core/util/json.ts';
-import type { Protocol, ProtocolEntry, Registry, Route, Self } from '../../core/model/protocol.ts';
+import { defineProtocol, type Protocol, type Registry, type Route, type Self } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { emptyTable, tableSet, type Table } from '../../core/util/table.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
@@ -150,7 +150,7 @@ const echoView: ProtocolView<{ readonly heard: number }, never> = {
   notes: {},
 };
 
-const chatterEntry: ProtocolEntry = {
+const chatterEntry = defineProtocol({
   protocol,
   view,
   invariants: [],
@@ -170,16 +170,16 @@ const chatterEntry: ProtocolEntry = {
     pause: { type: 'duration', default: 2 * MILLISECOND },
     size: { type: 'integer', default: 400 },
   },
-};
+});
 
-const echoEntry: ProtocolEntry = {
+const echoEntry = defineProtocol({
   protocol: echo,
   view: echoView,
   invariants: [],
   metrics: [],
   bugs: [],
   settings: {},
-};
+});
 
 export const chatterRegistry: Registry = [chatterEntry, echoEntry];
 

@@ -5,7 +5,7 @@
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Json } from '../../core/util/json.ts';
-import type { Protocol, ProtocolEntry, Route, Self } from '../../core/model/protocol.ts';
+import { defineProtocol, type Protocol, type Route, type Self } from '../../core/model/protocol.ts';
 import type { Scenario, WorkloadRequest } from '../../core/model/scenario.ts';
 import { emptyTable, tableSet, type Table } from '../../core/util/table.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -167,14 +167,14 @@ const view: ProtocolView<CourierState, Message> = {
   notes: {},
 };
 
-export const courierEntry: ProtocolEntry = {
+export const courierEntry = defineProtocol({
   protocol,
   view,
   invariants: [],
   metrics: [],
   bugs: [],
   settings: { settling: { type: 'duration', default: 0 } },
-};
+});
 
 /** The courier on every node. */
 export const couriers = { protocol: 'courier', nodes: 'all', config: {} } as const;

@@ -83,7 +83,7 @@ export type Challenge = { readonly id: string } & (
  * What the page shows of a protocol by itself, as data and pure selectors: the looks and the weights. `view.ts` of a
  * protocol exports it.
  */
-export interface ProtocolAppearance<Message> {
+export interface ProtocolAppearance<Message, Request = Json> {
   /** How its name is written in every language, where a capital letter is not all: `ZooKeeper`, `TCP`. */
   readonly spelling?: string;
   /** What a scenario that runs it is said to be about; without it, what its family is called. */
@@ -93,7 +93,7 @@ export interface ProtocolAppearance<Message> {
   /** The kinds of nodes that it makes, by the names that its views give them. */
   readonly nodes?: { readonly [glyph: string]: NodeKind };
   /** The term that a view tells of, a number that goes up with each new leader. */
-  termOf?(view: View): number | undefined;
+  readonly termOf?: (view: View) => number | undefined;
   /** What it calls a term, where that has another name: a text with the slot `term`. */
   readonly termName?: string;
   /** What a link costs matters to it, and is shown of each link. */
@@ -103,18 +103,18 @@ export interface ProtocolAppearance<Message> {
   /** By what messages are called. */
   readonly glyphs: { readonly [name: string]: MessageGlyph };
   /** How a message looks, where that does not depend on its name. */
-  glyph?(message: Message): MessageGlyph;
+  readonly glyph?: (message: Message) => MessageGlyph;
   /** What a message says besides its name, in a line; without it, all its fields. */
-  line?(message: Message): string;
+  readonly line?: (message: Message) => string;
   /** What a message is called where that is not its kind; the same in every language. */
-  called?(message: Message): string;
+  readonly called?: (message: Message) => string;
   /** The versions that a message carries, if it is one that spreads something. */
-  versionsIn(message: Message): readonly Version[];
+  readonly versionsIn: (message: Message) => readonly Version[];
   /** What is drawn on the glyph of this message, where a protocol's messages of one kind differ. */
-  marks?(message: Message): MessageMarks;
+  readonly marks?: (message: Message) => MessageMarks;
   readonly roles?: { readonly [role: string]: RoleAppearance };
   /** Of a protocol that carries others: the message that this one has in it. */
-  holds?(message: Message): { readonly process: string; readonly message: Json } | undefined;
+  readonly holds?: (message: Message) => { readonly process: string; readonly message: Json } | undefined;
   /** Where its messages are carried, they are seen in the place of what carries them. */
   readonly seenThrough?: true;
   /** Its charts say more than what its nodes do over time: the drawer opens there. */
@@ -127,19 +127,19 @@ export interface ProtocolAppearance<Message> {
   readonly asks?: readonly Ask[];
   readonly challenges?: readonly Challenge[];
   /** A request in a few characters that are the same in every language. */
-  requestText?(request: Json): string;
+  readonly requestText?: (request: Request) => string;
   /** What a receiver has of the same kind as a field of a message, to be shown beside it. */
   readonly compares?: { readonly [field: string]: (receiver: View) => number | undefined };
   /**
    * Whether, so configured, its clients ask again only when they are answered (a closed loop): two runs side by side
    * then cannot get the same requests.
    */
-  asksOnAnswers?(config: JsonObject): boolean;
+  readonly asksOnAnswers?: (config: JsonObject) => boolean;
   /**
    * Whether, so configured, its ends draw tickets (`View.ticket`): they then stand in a row below their line, and all
    * others below them.
    */
-  drawsTickets?(config: JsonObject): boolean;
+  readonly drawsTickets?: (config: JsonObject) => boolean;
   /**
    * Every note the protocol can write: how heavy it is when one sentence must be chosen (0 to 100), and the slots it
    * fills.
@@ -172,11 +172,11 @@ export type NoteKind = {
 };
 
 /** With what is made of a state where the simulation runs: the page gets the results and does not carry the code. */
-export interface ProtocolView<State, Message> extends ProtocolAppearance<Message> {
-  project(state: State): View;
+export interface ProtocolView<State, Message, Request = Json> extends ProtocolAppearance<Message, Request> {
+  readonly project: (state: State) => View;
   /** Name of the timer whose running out is shown around the node, if any. */
-  ring?(state: State): string | null;
-  panels(state: State): readonly Panel[];
+  readonly ring?: (state: State) => string | null;
+  readonly panels: (state: State) => readonly Panel[];
 }
 
 export type AnyProtocolAppearance = ProtocolAppearance<Json>;

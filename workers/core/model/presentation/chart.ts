@@ -1,6 +1,5 @@
-import type { TapeEvent } from '../event.ts';
-import type { WorldView } from '../invariant.ts';
-import type { Json } from '../../util/json.ts';
+import type { Fold, WorldView } from '../invariant.ts';
+import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { LinkId, NodeId } from '../topology.ts';
@@ -270,7 +269,7 @@ export type ChartReading = {
  * Charts of a run, as a fold over events like a metric: its value is JSON, stands in keyframes, and is bounded however
  * long the run is. So a chart can be read at any event, and is the same on the way back.
  */
-export interface ChartFold {
+export interface ChartFold<Value extends Json = Json, Config = JsonObject> extends Fold<Value> {
   /** It reads logs, which have a page of their own, and no charts. */
   readonly logs?: true;
   /** It tells what nodes do over time, which has a page of its own, and has no charts. */
@@ -286,12 +285,12 @@ export interface ChartFold {
   readonly tab?: ChartTab;
   /** It counts what happened of late (`seconds`): figures that stand beside the run's name. */
   readonly lately?: true;
-  /** Whether it has anything to tell where the protocol is set so; where none has, its page is not offered. */
-  concerns?(config: Json): boolean;
+  /**
+   * Whether the fold has anything to show with these settings; a page without such a fold is not offered.
+   * @param config what the scenario sets, without the defaults
+   */
+  readonly concerns?: (config: Partial<Config>) => boolean;
   readonly name: string;
-  readonly on: readonly string[];
-  readonly initial: Json;
-  step(value: Json, event: TapeEvent): Json;
   /** @param time that of the event under the playhead */
-  read(value: Json, time: Nanoseconds, worldView: WorldView): ChartReading;
+  read(value: Value, time: Nanoseconds, worldView: WorldView): ChartReading;
 }

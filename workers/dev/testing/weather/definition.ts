@@ -1,4 +1,4 @@
-import type { FamilyDefinition, ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol, type FamilyDefinition } from '../../../core/model/protocol.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { withPoint, type Curve } from '../../../protocols/shared/curves.ts';
 import { weather, weatherSettings, type Reading, type State } from './protocol.ts';
@@ -15,7 +15,7 @@ const view: ProtocolView<State, Reading> = {
   panels: () => [],
 };
 
-const definition: ProtocolEntry = {
+const definition = defineProtocol({
   protocol: weather,
   view,
   settings: weatherSettings,
@@ -47,6 +47,6 @@ const definition: ProtocolEntry = {
       }),
     },
   ],
-};
+});
 
 export const weatherFamily: FamilyDefinition = { ...family, protocols: [definition] };

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { bittorrentBytes } from './bytes.ts';
 import { bittorrentCharts } from './charts.ts';
 import { bittorrentBugs, bittorrentInvariants, bittorrentMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { bittorrentView } from './panels.ts';
 import { bittorrent } from './protocol.ts';
 import { bittorrentRequests, bittorrentSettings } from './settings.ts';
 
-export const bittorrentDefinition: ProtocolEntry = {
+export const bittorrentDefinition = defineProtocol({
   protocol: bittorrent,
   view: bittorrentView,
   settings: bittorrentSettings,
@@ -17,4 +17,4 @@ export const bittorrentDefinition: ProtocolEntry = {
   bugs: bittorrentBugs,
   bytes: bittorrentBytes,
   limit: { nodes: 50 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { fleetBytes } from './bytes.ts';
 import { fleetCharts } from './charts.ts';
 import { fleetBugs, fleetInvariants, fleetMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { fleetView } from './panels.ts';
 import { fleet } from './protocol.ts';
 import { fleetSettings } from './settings.ts';
 
-export const fleetDefinition: ProtocolEntry = {
+export const fleetDefinition = defineProtocol({
   protocol: fleet,
   view: fleetView,
   settings: fleetSettings,
@@ -16,4 +16,4 @@ export const fleetDefinition: ProtocolEntry = {
   bugs: fleetBugs,
   bytes: fleetBytes,
   limit: { nodes: 1_000 },
-};
+});

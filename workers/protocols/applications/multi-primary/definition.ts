@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { multiPrimaryBytes } from './bytes.ts';
 import { multiPrimaryCharts } from './charts.ts';
 import { multiPrimaryBugs, multiPrimaryInvariants, multiPrimaryMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { multiPrimaryView } from './panels.ts';
 import { multiPrimary } from './protocol.ts';
 import { multiPrimarySettings } from './settings.ts';
 
-export const multiPrimaryDefinition: ProtocolEntry = {
+export const multiPrimaryDefinition = defineProtocol({
   protocol: multiPrimary,
   view: multiPrimaryView,
   settings: multiPrimarySettings,
@@ -16,4 +16,4 @@ export const multiPrimaryDefinition: ProtocolEntry = {
   bugs: multiPrimaryBugs,
   bytes: multiPrimaryBytes,
   limit: { nodes: 50 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { replicationBytes } from './bytes.ts';
 import { replicationCharts } from './charts.ts';
 import { replicationBugs, replicationInvariants, replicationMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { replicationView } from './panels.ts';
 import { replication } from './protocol.ts';
 import { replicationRequests, replicationSettings } from './settings.ts';
 
-export const replicationDefinition: ProtocolEntry = {
+export const replicationDefinition = defineProtocol({
   protocol: replication,
   view: replicationView,
   bytes: replicationBytes,
@@ -17,4 +17,4 @@ export const replicationDefinition: ProtocolEntry = {
   charts: replicationCharts,
   bugs: replicationBugs,
   limit: { nodes: 500 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { balanceBytes } from './bytes.ts';
 import { balanceCharts } from './charts.ts';
 import { balanceBugs, balanceInvariants, balanceMetrics } from './checks.ts';
@@ -7,7 +7,7 @@ import { balance } from './protocol.ts';
 import { balancePlacement } from './placement.ts';
 import { balanceRequests, balanceSettings } from './settings.ts';
 
-export const balanceDefinition: ProtocolEntry = {
+export const balanceDefinition = defineProtocol({
   protocol: balance,
   view: balanceView,
   settings: balanceSettings,
@@ -19,4 +19,4 @@ export const balanceDefinition: ProtocolEntry = {
   bugs: balanceBugs,
   placements: [balancePlacement],
   limit: { nodes: 1_000 },
-};
+});

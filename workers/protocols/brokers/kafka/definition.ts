@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { deliveries } from '../delivery/deliveries.ts';
 import { handledRate } from '../delivery/throughput.ts';
 import { kafkaUnsimulated } from '../unsimulated.ts';
@@ -10,7 +10,7 @@ import { kafkaView } from './panels.ts';
 import { kafka } from './protocol.ts';
 import { kafkaRequests, kafkaSettings } from './settings.ts';
 
-export const kafkaDefinition: ProtocolEntry = {
+export const kafkaDefinition = defineProtocol({
   protocol: kafka,
   bytes: kafkaBytes,
   view: kafkaView,
@@ -22,4 +22,4 @@ export const kafkaDefinition: ProtocolEntry = {
   charts: [leaderless, kafkaLag, handledRate, deliveries, underReplicated],
   bugs: kafkaBugs,
   limit: { nodes: 200 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { mqttUnsimulated } from '../unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
@@ -8,7 +8,7 @@ import { mqttView } from './panels.ts';
 import { mqtt } from './protocol.ts';
 import { mqttRequests, mqttSettings } from './settings.ts';
 
-export const mqttDefinition: ProtocolEntry = {
+export const mqttDefinition = defineProtocol({
   protocol: mqtt,
   bytes: mqttBytes,
   view: mqttView,
@@ -20,4 +20,4 @@ export const mqttDefinition: ProtocolEntry = {
   charts: [mqttDeliveries, publishedRate, handledRate],
   bugs: mqttBugs,
   limit: { nodes: 500 },
-};
+});

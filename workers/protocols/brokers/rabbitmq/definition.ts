@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { deliveries } from '../delivery/deliveries.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { rabbitmqUnsimulated } from '../unsimulated.ts';
@@ -8,7 +8,7 @@ import { rabbitmqView } from './panels.ts';
 import { rabbitmq } from './protocol.ts';
 import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
 
-export const rabbitmqDefinition: ProtocolEntry = {
+export const rabbitmqDefinition = defineProtocol({
   protocol: rabbitmq,
   bytes: rabbitmqBytes,
   view: rabbitmqView,
@@ -20,4 +20,4 @@ export const rabbitmqDefinition: ProtocolEntry = {
   charts: [deliveries, publishedRate, handledRate],
   bugs: rabbitmqBugs,
   limit: { nodes: 500 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { deliveries } from '../delivery/deliveries.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { zeromqUnsimulated } from '../unsimulated.ts';
@@ -8,7 +8,7 @@ import { zeromqView } from './panels.ts';
 import { zeromq } from './protocol.ts';
 import { zeromqRequests, zeromqSettings } from './settings.ts';
 
-export const zeromqDefinition: ProtocolEntry = {
+export const zeromqDefinition = defineProtocol({
   protocol: zeromq,
   bytes: zeromqBytes,
   view: zeromqView,
@@ -20,4 +20,4 @@ export const zeromqDefinition: ProtocolEntry = {
   charts: [deliveries, publishedRate, handledRate],
   bugs: zeromqBugs,
   limit: { nodes: 200 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { commitBytes } from './bytes.ts';
 import { commitBugs } from './bugs.ts';
 import { commitCharts } from './charts.ts';
@@ -8,7 +8,7 @@ import { commit } from './protocol.ts';
 import { commitPlacement } from './placement.ts';
 import { commitRequests, commitSettings } from './settings.ts';
 
-export const commitDefinition: ProtocolEntry = {
+export const commitDefinition = defineProtocol({
   protocol: commit,
   view: commitView,
   settings: commitSettings,
@@ -20,4 +20,4 @@ export const commitDefinition: ProtocolEntry = {
   bugs: commitBugs,
   placements: [commitPlacement],
   limit: { nodes: 100 },
-};
+});

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { kvBytes } from './bytes.ts';
 import { kvInvariants, kvMetrics } from './checks.ts';
 import { kvView } from './panels.ts';
 import { kv } from './protocol.ts';
 import { kvRequests, kvSettings } from './settings.ts';
 
-export const kvDefinition: ProtocolEntry = {
+export const kvDefinition = defineProtocol({
   protocol: kv,
   view: kvView,
   settings: kvSettings,
@@ -15,4 +15,4 @@ export const kvDefinition: ProtocolEntry = {
   bytes: kvBytes,
   bugs: [],
   limit: { nodes: 200 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { raftBytes } from './bytes.ts';
 import { raftCharts } from './charts.ts';
 import { raftBugs, raftInvariants, raftMetrics } from './checks.ts';
@@ -7,7 +7,7 @@ import { raft } from './protocol.ts';
 import { raftPlacement } from './placement.ts';
 import { raftRequests, raftSettings } from './settings.ts';
 
-export const raftDefinition: ProtocolEntry = {
+export const raftDefinition = defineProtocol({
   protocol: raft,
   view: raftView,
   settings: raftSettings,
@@ -19,4 +19,4 @@ export const raftDefinition: ProtocolEntry = {
   bugs: raftBugs,
   placements: [raftPlacement],
   limit: { nodes: 100 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { consulBytes } from './bytes.ts';
 import { answerChart, lockChart } from './charts.ts';
 import { consulBugs, consulInvariants, consulMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { consulView } from './panels.ts';
 import { consul } from './protocol.ts';
 import { consulRequests, consulSettings } from './settings.ts';
 
-export const consulDefinition: ProtocolEntry = {
+export const consulDefinition = defineProtocol({
   protocol: consul,
   bytes: consulBytes,
   view: consulView,
@@ -17,4 +17,4 @@ export const consulDefinition: ProtocolEntry = {
   charts: [answerChart, lockChart],
   bugs: consulBugs,
   limit: { nodes: 500 },
-};
+});

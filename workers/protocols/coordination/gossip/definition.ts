@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { gossipBytes } from './bytes.ts';
 import { accusationChart, rumourCharts } from './charts.ts';
 import { gossipBugs, gossipInvariants, gossipMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { gossipView } from './panels.ts';
 import { gossipProtocol } from './protocol.ts';
 import { gossipRequests, gossipSettings } from './settings.ts';
 
-export const gossipDefinition: ProtocolEntry = {
+export const gossipDefinition = defineProtocol({
   protocol: gossipProtocol,
   bytes: gossipBytes,
   view: gossipView,
@@ -17,4 +17,4 @@ export const gossipDefinition: ProtocolEntry = {
   charts: [rumourCharts, accusationChart],
   bugs: gossipBugs,
   limit: { nodes: 2_000 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { zookeeperBytes } from './bytes.ts';
 import { zookeeperCharts } from './charts.ts';
 import { zookeeperBugs, zookeeperInvariants } from './checks.ts';
@@ -6,7 +6,7 @@ import { zookeeperView } from './panels.ts';
 import { zookeeper } from './protocol.ts';
 import { zookeeperRequests, zookeeperSettings } from './settings.ts';
 
-export const zookeeperDefinition: ProtocolEntry = {
+export const zookeeperDefinition = defineProtocol({
   protocol: zookeeper,
   bytes: zookeeperBytes,
   view: zookeeperView,
@@ -17,4 +17,4 @@ export const zookeeperDefinition: ProtocolEntry = {
   charts: zookeeperCharts,
   bugs: zookeeperBugs,
   limit: { nodes: 200 },
-};
+});

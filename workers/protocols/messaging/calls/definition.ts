@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { callsBytes } from './bytes.ts';
 import { callsCharts } from './charts.ts';
 import { callsBugs, callsInvariants, callsMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { callsView } from './panels.ts';
 import { calls } from './protocol.ts';
 import { callsSettings } from './settings.ts';
 
-export const callsDefinition: ProtocolEntry = {
+export const callsDefinition = defineProtocol({
   protocol: calls,
   view: callsView,
   bytes: callsBytes,
@@ -16,4 +16,4 @@ export const callsDefinition: ProtocolEntry = {
   charts: callsCharts,
   bugs: callsBugs,
   limit: { nodes: 1_000 },
-};
+});

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { captureBytes } from './bytes.ts';
 import { captureView } from './panels.ts';
 import { capture } from './protocol.ts';
 import { captureSettings } from './settings.ts';
 import { captureWaterfall } from './waterfall.ts';
 
-export const captureDefinition: ProtocolEntry = {
+export const captureDefinition = defineProtocol({
   protocol: capture,
   view: captureView,
   settings: captureSettings,
@@ -15,4 +15,4 @@ export const captureDefinition: ProtocolEntry = {
   bugs: [],
   bytes: captureBytes,
   limit: { nodes: 5_000 },
-};
+});

@@ -1,5 +1,5 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { dnsBytes } from './bytes.ts';
 import { dns } from './protocol.ts';
 import { dnsSettings } from './settings.ts';
@@ -12,7 +12,7 @@ const view: ProtocolView<State, Message> = {
   panels: () => [],
 };
 
-export const dnsDefinition: ProtocolEntry = {
+export const dnsDefinition = defineProtocol({
   protocol: dns,
   view,
   settings: dnsSettings,
@@ -21,4 +21,4 @@ export const dnsDefinition: ProtocolEntry = {
   bugs: [],
   bytes: dnsBytes,
   limit: { nodes: 1_000 },
-};
+});

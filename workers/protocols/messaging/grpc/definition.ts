@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { grpcStreamBytes } from './bytes.ts';
 import { grpcCharts } from './charts.ts';
 import { grpcBugs, grpcInvariants, grpcMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { grpcView } from './panels.ts';
 import { grpc } from './protocol.ts';
 import { grpcSettings } from './settings.ts';
 
-export const grpcDefinition: ProtocolEntry = {
+export const grpcDefinition = defineProtocol({
   protocol: grpc,
   view: grpcView,
   settings: grpcSettings,
@@ -16,4 +16,4 @@ export const grpcDefinition: ProtocolEntry = {
   bugs: grpcBugs,
   bytes: grpcStreamBytes,
   limit: { nodes: 1_000 },
-};
+});

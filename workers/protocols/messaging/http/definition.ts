@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { httpBytes } from './bytes.ts';
 import { httpCharts } from './charts.ts';
 import { httpBugs, httpInvariants, httpMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { httpView } from './panels.ts';
 import { http } from './protocol.ts';
 import { httpSettings } from './settings.ts';
 
-export const httpDefinition: ProtocolEntry = {
+export const httpDefinition = defineProtocol({
   protocol: http,
   view: httpView,
   settings: httpSettings,
@@ -16,4 +16,4 @@ export const httpDefinition: ProtocolEntry = {
   bugs: httpBugs,
   bytes: httpBytes,
   limit: { nodes: 1_000 },
-};
+});

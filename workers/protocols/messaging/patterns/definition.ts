@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { patternsBytes } from './bytes.ts';
 import { patternsActivity } from './charts/activity.ts';
 import { patternsBugs, patternsInvariants, patternsMetrics } from './checks.ts';
@@ -8,7 +8,7 @@ import { patternsPlacements } from './placement.ts';
 import { patternsSums } from './charts/sums.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 
-export const patternsDefinition: ProtocolEntry = {
+export const patternsDefinition = defineProtocol({
   protocol: patterns,
   view: patternsView,
   settings: patternsSettings,
@@ -20,4 +20,4 @@ export const patternsDefinition: ProtocolEntry = {
   bugs: patternsBugs,
   placements: patternsPlacements,
   limit: { nodes: 200 },
-};
+});

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { quicBytes } from './bytes.ts';
 import { quicBugs, quicInvariants } from './checks.ts';
 import { quicView } from './panels.ts';
 import { quic } from './protocol.ts';
 import { quicSettings } from './settings.ts';
 
-export const quicDefinition: ProtocolEntry = {
+export const quicDefinition = defineProtocol({
   protocol: quic,
   view: quicView,
   settings: quicSettings,
@@ -14,4 +14,4 @@ export const quicDefinition: ProtocolEntry = {
   bugs: quicBugs,
   bytes: quicBytes,
   limit: { nodes: 1_000 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { tcpBytes } from './bytes.ts';
 import { tcpCharts } from './charts.ts';
 import { tcpMetrics } from './checks/metrics.ts';
@@ -7,7 +7,7 @@ import { tcpView } from './panels.ts';
 import { tcp } from './protocol.ts';
 import { tcpRequests, tcpSettings } from './settings.ts';
 
-export const tcpDefinition: ProtocolEntry = {
+export const tcpDefinition = defineProtocol({
   protocol: tcp,
   view: tcpView,
   settings: tcpSettings,
@@ -18,4 +18,4 @@ export const tcpDefinition: ProtocolEntry = {
   bytes: tcpBytes,
   bugs: tcpBugs,
   limit: { nodes: 500 },
-};
+});

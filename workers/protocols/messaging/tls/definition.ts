@@ -1,10 +1,10 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { tlsBytes } from './bytes.ts';
 import { tlsView } from './panels.ts';
 import { tls } from './protocol.ts';
 import { tlsSettings } from './settings.ts';
 
-export const tlsDefinition: ProtocolEntry = {
+export const tlsDefinition = defineProtocol({
   protocol: tls,
   view: tlsView,
   settings: tlsSettings,
@@ -13,4 +13,4 @@ export const tlsDefinition: ProtocolEntry = {
   bugs: [],
   bytes: tlsBytes,
   limit: { nodes: 1_000 },
-};
+});

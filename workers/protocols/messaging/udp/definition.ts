@@ -1,10 +1,10 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { discardBytes } from '../../shared/discard.ts';
 import { udpView } from './panels.ts';
 import { udp } from './protocol.ts';
 import { udpSettings } from './settings.ts';
 
-export const udpDefinition: ProtocolEntry = {
+export const udpDefinition = defineProtocol({
   protocol: udp,
   view: udpView,
   settings: udpSettings,
@@ -13,4 +13,4 @@ export const udpDefinition: ProtocolEntry = {
   bugs: [],
   bytes: discardBytes,
   limit: { nodes: 1_000 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { multiPaxosBytes } from './bytes.ts';
 import { multiPaxosBugs } from './bugs.ts';
 import { multiPaxosCharts } from './charts.ts';
@@ -8,7 +8,7 @@ import { multiPaxos } from './protocol.ts';
 import { multiPaxosPlacement } from './placement.ts';
 import { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
 
-export const multiPaxosDefinition: ProtocolEntry = {
+export const multiPaxosDefinition = defineProtocol({
   protocol: multiPaxos,
   view: multiPaxosView,
   settings: multiPaxosSettings,
@@ -20,4 +20,4 @@ export const multiPaxosDefinition: ProtocolEntry = {
   bugs: multiPaxosBugs,
   placements: [multiPaxosPlacement],
   limit: { nodes: 100 },
-};
+});

@@ -5,8 +5,10 @@ import type { Json } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { configOf, isEventOf, stateOf } from '../../shared/access.ts';
+import { paxos } from './protocol.ts';
 import { majorityOf } from './roles.ts';
-import type { Config, Message, State } from './state.ts';
+import type { Message, State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;
 
@@ -19,7 +21,7 @@ function outcomeOf(state: State): string | null {
 function disagreement(worldView: WorldView): NoteArgs | null {
   let first: { readonly node: NodeId; readonly value: string } | null = null;
   for (const node of worldView.nodes) {
-    const state = worldView.state(node, 'paxos') as State | undefined;
+    const state = stateOf(paxos, worldView, node);
     const value = state ? outcomeOf(state) : null;
     if (value === null) continue;
     if (first && first.value !== value) return { node: first.node, value: first.value, other: node, otherValue: value };
@@ -42,7 +44,7 @@ function acceptedAt(
   worldView: WorldView,
 ): { readonly node: NodeId; readonly ballot: number; readonly value: string } | null {
   if (process !== 'paxos' || node === null || !effects.some(({ kind }) => kind === 'persist')) return null;
-  const state = worldView.state(node, 'paxos') as State | undefined;
+  const state = stateOf(paxos, worldView, node);
   return state?.role === 'server' && state.accepted
     ? { node, ballot: state.accepted.ballot, value: state.accepted.wish.value }
     : null;
@@ -65,11 +67,12 @@ const validity: Invariant = {
 };
 
 /** The value that somebody asks for at this event. */
-function askedFor({ input, process }: TapeEvent): string | null {
-  if (process !== 'paxos') return null;
-  if (input.kind === 'request') return (input.request as { readonly value: string }).value;
+function askedFor(event: TapeEvent): string | null {
+  if (!isEventOf(paxos, event)) return null;
+  const { input } = event;
+  if (input.kind === 'request') return input.request.value;
   if (input.kind !== 'receive') return null;
-  const message = input.message as Message;
+  const { message } = input;
   return message.kind === 'Propose' ? message.wish.value : null;
 }
 
@@ -124,7 +127,7 @@ const chosenStays: Invariant = {
     }
     const now = { ballot, value: accepted.value, by: [...(before?.by ?? []), node] };
     const all = [...ballots.accepted.filter((known) => known !== before), now];
-    const config = worldView.config(node, 'paxos') as Config;
+    const config = configOf(paxos, worldView, node)!;
     const majority = majorityOf({
       config,
       peers: worldView.nodes.filter((other) => worldView.config(other, 'paxos') !== undefined),

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { paxosBytes } from './bytes.ts';
 import { paxosBugs } from './bugs.ts';
 import { paxosCharts } from './charts.ts';
@@ -8,7 +8,7 @@ import { paxos } from './protocol.ts';
 import { paxosPlacement } from './placement.ts';
 import { paxosRequests, paxosSettings } from './settings.ts';
 
-export const paxosDefinition: ProtocolEntry = {
+export const paxosDefinition = defineProtocol({
   protocol: paxos,
   view: paxosView,
   settings: paxosSettings,
@@ -20,4 +20,4 @@ export const paxosDefinition: ProtocolEntry = {
   bugs: paxosBugs,
   placements: [paxosPlacement],
   limit: { nodes: 200 },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
 import { viewstampedCharts } from './charts.ts';
@@ -8,7 +8,7 @@ import { viewstamped } from './protocol.ts';
 import { viewstampedPlacement } from './placement.ts';
 import { viewstampedRequests, viewstampedSettings } from './settings.ts';
 
-export const viewstampedDefinition: ProtocolEntry = {
+export const viewstampedDefinition = defineProtocol({
   protocol: viewstamped,
   view: viewstampedView,
   settings: viewstampedSettings,
@@ -20,4 +20,4 @@ export const viewstampedDefinition: ProtocolEntry = {
   bugs: viewstampedBugs,
   placements: [viewstampedPlacement],
   limit: { nodes: 100 },
-};
+});

@@ -1,11 +1,11 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { dijkstraBugs, dijkstraInvariants } from './checks.ts';
 import { dijkstraView } from './panels.ts';
 import { dijkstra } from './protocol.ts';
 import { dijkstraPlacement } from './placement.ts';
 import { dijkstraSettings } from './settings.ts';
 
-export const dijkstraDefinition: ProtocolEntry = {
+export const dijkstraDefinition = defineProtocol({
   protocol: dijkstra,
   view: dijkstraView,
   settings: dijkstraSettings,
@@ -14,4 +14,4 @@ export const dijkstraDefinition: ProtocolEntry = {
   bugs: dijkstraBugs,
   placements: [dijkstraPlacement],
   limit: { nodes: 1_000 },
-};
+});

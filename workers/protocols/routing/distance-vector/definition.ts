@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { exchangeConvergence } from '../convergence-track.ts';
 import { convergenceTime } from '../convergence.ts';
 import { distanceVectorBytes } from './bytes.ts';
@@ -10,7 +10,7 @@ import { distanceVector } from './protocol.ts';
 import { distanceVectorPlacement } from './placement.ts';
 import { distanceVectorSettings } from './settings.ts';
 
-export const distanceVectorDefinition: ProtocolEntry = {
+export const distanceVectorDefinition = defineProtocol({
   protocol: distanceVector,
   view: distanceVectorView,
   settings: distanceVectorSettings,
@@ -21,4 +21,4 @@ export const distanceVectorDefinition: ProtocolEntry = {
   placements: [distanceVectorPlacement],
   bugs: distanceVectorBugs,
   limit: { nodes: 500, links: 1_000, memory: distanceVectorMemory },
-};
+});

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { linkStateBugs } from './bugs.ts';
 import { linkStateBytes } from './bytes.ts';
 import { linkStateCharts } from './charts.ts';
@@ -8,7 +8,7 @@ import { linkState } from './protocol.ts';
 import { linkStatePlacement } from './placement.ts';
 import { linkStateRequests, linkStateSettings } from './settings.ts';
 
-export const linkStateDefinition: ProtocolEntry = {
+export const linkStateDefinition = defineProtocol({
   protocol: linkState,
   view: linkStateView,
   settings: linkStateSettings,
@@ -20,4 +20,4 @@ export const linkStateDefinition: ProtocolEntry = {
   bugs: linkStateBugs,
   placements: [linkStatePlacement],
   limit: { nodes: 1_000, links: 2_000 },
-};
+});

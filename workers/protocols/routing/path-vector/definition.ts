@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { exchangeConvergence } from '../convergence-track.ts';
 import { convergenceTime } from '../convergence.ts';
 import { pathVectorBytes } from './bytes.ts';
@@ -9,7 +9,7 @@ import { pathVector } from './protocol.ts';
 import { pathVectorPlacement } from './placement.ts';
 import { pathVectorSettings } from './settings.ts';
 
-export const pathVectorDefinition: ProtocolEntry = {
+export const pathVectorDefinition = defineProtocol({
   protocol: pathVector,
   view: pathVectorView,
   settings: pathVectorSettings,
@@ -20,4 +20,4 @@ export const pathVectorDefinition: ProtocolEntry = {
   placements: [pathVectorPlacement],
   bugs: pathVectorBugs,
   limit: { nodes: 200, links: 400, memory: pathVectorMemory },
-};
+});

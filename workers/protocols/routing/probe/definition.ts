@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { discardBytes } from '../../shared/discard.ts';
 import { probeCharts } from './charts.ts';
 import { probeMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { probeView } from './panels.ts';
 import { probe } from './protocol.ts';
 import { probeSettings } from './settings.ts';
 
-export const probeDefinition: ProtocolEntry = {
+export const probeDefinition = defineProtocol({
   protocol: probe,
   view: probeView,
   settings: probeSettings,
@@ -16,4 +16,4 @@ export const probeDefinition: ProtocolEntry = {
   bytes: discardBytes,
   bugs: [],
   limit: { nodes: 1_000 },
-};
+});

@@ -1,0 +1,38 @@
+/**
+ * Typed access for invariants, metrics and charts. World views and events hold the data of all protocols as JSON; a
+ * protocol's name says which data is its own, and so of which types.
+ */
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { WorldView } from '../../core/model/invariant.ts';
+import type { Protocol } from '../../core/model/protocol.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import type { Json } from '../../core/util/json.ts';
+
+/** The state of the protocol's process on a node; undefined where that process does not run. */
+export function stateOf<Config, State, Message, Timer extends string, Request>(
+  protocol: Protocol<Config, State, Message, Timer, Request>,
+  worldView: WorldView,
+  node: NodeId,
+): State | undefined {
+  return worldView.state(node, protocol.name) as State | undefined;
+}
+
+/** The configuration of the protocol's process on a node, up or down; undefined where the node has no such process. */
+export function configOf<Config, State, Message, Timer extends string, Request>(
+  protocol: Protocol<Config, State, Message, Timer, Request>,
+  worldView: WorldView,
+  node: NodeId,
+): Config | undefined {
+  return worldView.config(node, protocol.name) as Config | undefined;
+}
+
+/** An event that a process handled: it has a node, and the messages and requests of the process's protocol. */
+export type ProcessEvent<Message, Request = Json> = TapeEvent<Message, Request> & { readonly node: NodeId };
+
+/** Whether a process of the protocol handled the event. */
+export function isEventOf<Config, State, Message extends Json, Timer extends string, Request extends Json>(
+  protocol: Protocol<Config, State, Message, Timer, Request>,
+  event: TapeEvent,
+): event is ProcessEvent<Message, Request> {
+  return event.process === protocol.name;
+}
