@@ -12,8 +12,8 @@ import type { Session } from '../run/state/types.ts';
 import { carriedOf } from './paint/glyphs.ts';
 import type { KeyLine } from './lanes/LaneKey.tsx';
 import type { LanesDescription } from './scene/description.ts';
-import type { Size } from './paint/layers.ts';
 import { RingKey } from './RingKey.tsx';
+import type { Size } from './layout/geometry.ts';
 
 const LaneKey = part(
   () => import('./lanes/LaneKey.tsx'),

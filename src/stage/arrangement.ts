@@ -8,17 +8,18 @@ import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';
 import type { Camera } from './paint/camera.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX } from './layout/detail.ts';
-import { anyOverlap, type Point } from './layout/geometry.ts';
+import { anyOverlap, type Point, type Size } from './layout/geometry.ts';
 import { insetsOf, isCramped } from './paint/insets.ts';
 import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';
 import type * as LaneKit from './lanes/kit.ts';
-import type { SearchView } from './overlays/search/kit.ts';
-import type { Layers, Size } from './paint/layers.ts';
+import type { Layers } from './paint/layers.ts';
 import { layOut, placeBesideNeighbours } from './layout/layout.ts';
-import type { Sheet } from './layout/positions.ts';
+import type { Sheet } from './scene/positions.ts';
 import { searchIn } from './scene/node-status.ts';
 import { Scene, type NodeMark } from './scene/scene.ts';
 import { inSlices } from './layout/time-slices.ts';
+import type { SearchView } from './scene/search-view.ts';
+import type { LaneView } from './scene/lane-view.ts';
 
 /** Marks are added in portions of at least this many, so that a network of a thousand nodes does not hold the page. */
 const PORTION = 60;
@@ -56,7 +57,7 @@ export class Arrangement {
   readonly moved = new Set<string>();
   size: Size = { width: 1, height: 1 };
   /** What happens on the lanes, where nodes stand in lanes. */
-  lanes: LaneKit.LaneView | null = null;
+  lanes: LaneView | null = null;
   /** The search that is drawn, where one is. */
   search: SearchView | null = null;
   /** Where the camera stood when everything was placed. */

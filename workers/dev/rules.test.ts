@@ -6,7 +6,14 @@ import { describe, expect, test } from 'vitest';
 import type { ProtocolEntry } from '../core/model/protocol.ts';
 import { families, registry } from '../protocols/registry.ts';
 import { bannedUses } from './testing/bans.ts';
-import { brokenLayers, rules } from './testing/layering.ts';
+import {
+  brokenLayers,
+  rules,
+  crossingsOf,
+  crowdedFolders,
+  importsInCycles,
+  upwardImports,
+} from './testing/layering.ts';
 import { filesUnder, generated, isTest, lineAt, root } from './testing/sources.ts';
 import type { SourceFile } from './testing/sources.ts';
 
@@ -52,6 +59,54 @@ describe('layers', () => {
     ['workers/core/kernel/world.test.ts', "import { ring } from '../../protocols/ring/protocol.ts'"],
   ])('%s may say %s', (file, text) => {
     expect(brokenLayers([{ path: file, text }])).toEqual([]);
+  });
+});
+
+describe('folders', () => {
+  const crossings = crossingsOf(code);
+  const crossingsIn = (files: { readonly [file: string]: string }): typeof crossings =>
+    crossingsOf(Object.entries(files).map(([file, text]) => ({ path: file, text })));
+
+  test('import from lower layers only', () => {
+    expect(crossings.length).toBeGreaterThan(1000);
+    expect(upwardImports(crossings)).toEqual([]);
+  });
+
+  test('form no cycle with their siblings, at any depth', () => {
+    expect(importsInCycles(crossings.filter(({ from }) => from.startsWith('src/')))).toEqual([]);
+  });
+
+  test('hold at most 25 source files each', () => {
+    expect(crowdedFolders(code)).toEqual([]);
+  });
+
+  test.each([
+    ['src/base/ui/a.ts', "import type { B } from '../../app/shell/b.ts'", 1],
+    ['src/panels/drawer/a.ts', "const b = import('../../dialogs/hunt/b.ts')", 1],
+    ['workers/io/a.ts', "export { b } from '../analysis/b.ts'", 1],
+    ['src/app/a.ts', "import { b } from '../no-layer/b.ts'", 1],
+    ['src/app/a.ts', "import { b } from '../base/b.ts'", 0],
+    ['src/base/a.test.ts', "import { b } from '../app/b.ts'", 0],
+    ['src/base/testing/a.ts', "import { b } from '../../app/b.ts'", 0],
+  ])('in %s, `%s` counts as %i upward', (file, text, count) => {
+    expect(upwardImports(crossingsIn({ [file]: text }))).toHaveLength(count);
+  });
+
+  test('a cycle through three folders is found, and an import into the cycle is no part of it', () => {
+    const cycle = crossingsIn({
+      'src/run/a/deep/a.ts': "import '../../b/b.ts'",
+      'src/run/b/b.ts': "import '../c/c.ts'",
+      'src/run/c/c.ts': "import type { A } from '../a/other.ts'",
+      'src/run/d/d.ts': "import '../a/other.ts'",
+    });
+    expect(importsInCycles(cycle)).toHaveLength(3);
+  });
+
+  test('the 26th source file is one too many, a test or a text is not', () => {
+    const full = Array.from({ length: 25 }, (_, index) => `${index}.ts`);
+    const crowdedWith = (name: string): string[] =>
+      crowdedFolders([...full, name].map((file) => ({ path: `src/run/${file}`, text: '' })));
+    expect(['a.ts', 'a.test.ts', 'text.en.ts'].map((name) => crowdedWith(name).length)).toEqual([1, 0, 0]);
   });
 });
 

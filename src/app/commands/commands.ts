@@ -1,10 +1,10 @@
 /** What can be done with a run as a whole: its keys, the palette and the sheet of shortcuts all take it from here. */
-import { firstPage } from '../../panels/drawer/pages.ts';
+import { firstPage } from '../../panels/shared/drawer-pages.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 import { nextSpeed } from '../../run/playback/speeds.ts';
 import type { Session } from '../../run/state/types.ts';
-import { ask } from '../../panels/why/ask.ts';
+import { ask } from '../../panels/shared/ask-why.ts';
 
 export type CommandActions = {
   readonly session: Session;

@@ -6,7 +6,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
-import { CompareContext } from '../../run/state/compare-context.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 
 type Way = { readonly name: string; readonly possible: boolean };
 

@@ -5,16 +5,16 @@ import { isWaiting, positionAt } from '../../../workers/core/model/packet.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { GlyphShape } from '../../base/protocols/Glyph.tsx';
 import { glyphOf, kindsIn, marksOf, plainNode } from '../../base/protocols/appearance.ts';
-import { pathOf, piece } from '../../stage/layout/geometry.ts';
-import { choicesOf, laneRole, type LaneRole } from '../../stage/lanes/choices.ts';
+import { pathOf, piece, type Size } from '../../stage/layout/geometry.ts';
+import { choicesOf, laneRole } from '../../stage/lanes/choices.ts';
 import { putLines } from '../../stage/lanes/kit.ts';
 import { lanesOf } from '../../stage/lanes/lanes.ts';
 import { lineOf } from '../../stage/lanes/lines.ts';
 import { planLanes, type Ground } from '../../stage/lanes/plan.ts';
 import { shadeOf } from '../../stage/lanes/slots.ts';
-import type { Size } from '../../stage/paint/layers.ts';
 import { placeOfHop } from '../../stage/paint/packets.ts';
 import { Scene, type NodeMark } from '../../stage/scene/scene.ts';
+import type { LaneRole } from '../../stage/scene/lane-view.ts';
 
 /** Columns of the picture on a card (px). */
 const ground: Ground = {

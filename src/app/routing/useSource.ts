@@ -3,10 +3,9 @@ import type { OpenFileRequest, OpenRequest, Simulator } from '../../../workers/s
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { blankSheet, isSheet } from '../../stage/editor/sheet.ts';
 import { randomId } from '../../base/util/random-id.ts';
-import type { Source } from '../../run/state/source.ts';
+import type { Source, KeptRun } from '../../run/state/source.ts';
 import { completedRun, recentRuns } from '../../run/persistence/run-list.ts';
 import { isReturn, keptRun } from '../../run/persistence/tab-run.ts';
-import type { KeptRun } from '../../run/persistence/types.ts';
 import { FILE_HASH, fileHash, parseRoute, useHash } from '../../run/persistence/route.ts';
 
 /** What is open at an address; each opening has its number. */

@@ -7,15 +7,15 @@ import { part } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { LanguageButton, ThemeButton } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
-import { CompareContext } from '../../run/state/compare-context.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { Hello } from './Hello.tsx';
-import type { OpenedMenu } from './MoreMenu.tsx';
 import { NewerPage } from './NewerPage.tsx';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
 import { useHistory } from '../commands/useHistory.ts';
 import { useShortcuts } from '../commands/useShortcuts.ts';
 import { useTypedAhead } from '../commands/useTypedAhead.ts';
+import type { OpenedMenu } from '../../base/ui/open-menu.ts';
 
 const MoreMenu = part(
   () => import('./MoreMenu.tsx'),

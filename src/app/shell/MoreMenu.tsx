@@ -11,12 +11,13 @@ import type { Session } from '../../run/state/types.ts';
 import { setPreference, usePreference } from '../../base/preferences/preferences.ts';
 import { useTheme } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
-import { CompareContext } from '../../run/state/compare-context.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import { openMenuItems } from './open-menu-items.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { useHistory } from '../commands/useHistory.ts';
 import type { Typed } from '../commands/useTypedAhead.ts';
 import { NavigationContext } from '../routing/navigation.ts';
+import type { OpenedMenu } from '../../base/ui/open-menu.ts';
 
 const Palette = part(
   () => import('../palette/Palette.tsx'),
@@ -46,9 +47,6 @@ const SettingsDialog = part(
   () => import('../../panels/settings/SettingsDialog.tsx'),
   (module) => module.SettingsDialog,
 );
-
-/** What a person opens first: the menu, or what keys and buttons open directly. */
-export type OpenedMenu = 'menu' | 'palette' | 'shortcuts' | 'share' | 'settings' | null;
 
 type Props = {
   readonly actions: CommandActions;
@@ -90,7 +88,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   const charts = useStore(session.store, (state) => state.info.charts === true);
   const hasSettings = useStore(session.store, (state) => state.info.scenario.parameters.length > 0);
   const drawable = useStore(session.store, ({ info }) => !info.fixed && !info.scenario.runs);
-  const [asking, ask] = useState<OpenedMenu | 'compare' | 'hunt' | 'explore'>(first);
+  const [asking, ask] = useState<OpenedMenu | 'compare' | 'explore'>(first);
   const close = (): void => ask(null);
   const tellDone = useEffectEvent(done);
   useEffect(() => {

@@ -4,7 +4,7 @@ import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs, Scenario } from '../../../workers/core/model/scenario.ts';
 import { loadProtocols } from '../../base/i18n/text.ts';
 import type * as Beside from '../../panels/compare/beside.ts';
-import { firstPage } from '../../panels/drawer/pages.ts';
+import { firstPage } from '../../panels/shared/drawer-pages.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { SimulatorClient } from '../../run/worker/client.ts';
 import type { Pair } from '../../run/session/pair.ts';
@@ -12,22 +12,13 @@ import { createSession, type OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
 import type { Session } from '../../run/state/types.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
+import type { Comparing } from '../../run/session/compare-context.ts';
 
 export type Opened =
   | { readonly kind: 'opening' }
   | { readonly kind: 'open'; readonly session: OpenSession; readonly pair: Pair | null }
   | { readonly kind: 'refused'; readonly problem: Problem }
   | { readonly kind: 'failed'; readonly reason: string };
-
-/** How a second run comes to stand beside the one that is open, and goes. */
-export type Comparing = {
-  /** @param runs what the second one runs on the same network, where that is something else */
-  readonly compare: (set: JsonObject, runs?: Runs) => Promise<void>;
-  /** The same run as it went in another branch. */
-  readonly compareBranch: (branch: BranchId) => Promise<void>;
-  /** The focused one of two runs goes on alone. */
-  readonly separate: () => void;
-};
 
 /** Opens a run for as long as the component is there, with a second one beside it where its scenario has one. */
 export function useSession(

@@ -1,10 +1,29 @@
 import { useStore } from 'zustand';
 import { createJSONStorage, persist, type StateStorage } from 'zustand/middleware';
 import { createStore } from 'zustand/vanilla';
-import type { SessionState } from '../../run/state/types.ts';
 
 export type Theme = 'light' | 'dark' | 'system';
 export type Language = 'en' | 'zh';
+
+const drawerPages = [
+  'closed',
+  'search',
+  'activity',
+  'streams',
+  'charts',
+  'logs',
+  'moments',
+  'layers',
+  'spacetime',
+  'operations',
+  'events',
+  'branches',
+  'checks',
+  'metrics',
+  'packets',
+] as const;
+/** The page that the drawer shows. */
+export type DrawerPage = (typeof drawerPages)[number];
 
 /** What a person has chosen for every run: kept on this machine, never part of a run. */
 export type Preferences = {
@@ -19,7 +38,7 @@ export type Preferences = {
   /** The columns of the list of packets, where others than the usual ones were chosen. */
   readonly columns: readonly string[] | null;
   /** The drawer as it was left, for each family of scenarios. */
-  readonly drawers: { readonly [family: string]: SessionState['drawer'] };
+  readonly drawers: { readonly [family: string]: DrawerPage };
 };
 
 /** Chinese for whoever's browser asks for it, otherwise English. */
@@ -46,23 +65,6 @@ function tried<Value>(use: () => Value): Value | null {
 
 const themes: readonly unknown[] = ['light', 'dark', 'system'] satisfies Theme[];
 const languages: readonly unknown[] = ['en', 'zh'] satisfies Language[];
-const drawers = {
-  closed: true,
-  search: true,
-  activity: true,
-  streams: true,
-  charts: true,
-  logs: true,
-  moments: true,
-  layers: true,
-  spacetime: true,
-  operations: true,
-  events: true,
-  branches: true,
-  checks: true,
-  metrics: true,
-  packets: true,
-} satisfies Record<SessionState['drawer'], true>;
 
 /** What is stored may be damaged, or of another version: what this one does not know is left out. */
 function soundOf(stored: unknown): Partial<Preferences> {
@@ -84,7 +86,7 @@ function soundOf(stored: unknown): Partial<Preferences> {
     ...(typeof greeted === 'boolean' && { greeted }),
     ...(Array.isArray(columns) && { columns: columns.map(String) }),
     ...(left && {
-      drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => Object.hasOwn(drawers, drawer))),
+      drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => drawerPages.includes(drawer))),
     }),
   };
 }

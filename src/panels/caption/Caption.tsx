@@ -11,7 +11,7 @@ import { part } from '../../base/ui/lazy-component.tsx';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { ask } from '../why/ask.ts';
+import { ask } from '../shared/ask-why.ts';
 import { useChallenges } from './Challenges.tsx';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext, type Spoken } from './describe.ts';
@@ -32,7 +32,7 @@ const StoryCaption = part(
   (module) => module.StoryCaption,
 );
 const CaptionOfTwo = part(
-  () => import('../compare/CaptionOfTwo.tsx'),
+  () => import('./CaptionOfTwo.tsx'),
   (module) => module.CaptionOfTwo,
 );
 

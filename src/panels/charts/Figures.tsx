@@ -4,7 +4,7 @@ import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import { latency, type Amount } from './amounts.ts';
 import { failedPercent, percentileOf, windowOf } from './figures.ts';
-import { useMeasures } from './measures.ts';
+import { useMeasures } from '../../run/state/measures.ts';
 import './figures.css';
 
 /**

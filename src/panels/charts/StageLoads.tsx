@@ -1,5 +1,5 @@
 import { useEffect, useRef, type ReactNode, type RefObject } from 'react';
-import { useMeasures } from './measures.ts';
+import { useMeasures } from '../../run/state/measures.ts';
 import type { Session } from '../../run/state/types.ts';
 
 /** The broadest link carries all data; what comes by several times makes it no broader. */

@@ -4,7 +4,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { useMeasures } from './measures.ts';
+import { useMeasures } from '../../run/state/measures.ts';
 
 /**
  * What most deserves a look in this run now, as a chip that leads to its node. The run's name stands close by: there is

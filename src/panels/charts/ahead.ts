@@ -5,7 +5,7 @@
 import { useSyncExternalStore } from 'react';
 import type { Measures } from '../../../workers/service/contract.ts';
 import type { Session } from '../../run/state/types.ts';
-import { measuresAt, type MeasuresStore } from './measures.ts';
+import { measuresAt, type MeasuresStore } from '../../run/state/measures.ts';
 import { stretchAt, type LengthOf } from './stretch.ts';
 
 /** The last event that is loaded and lies in the stretch around the playhead. */

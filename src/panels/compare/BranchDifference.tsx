@@ -1,7 +1,7 @@
 import { use, useEffect, useState, type ReactNode } from 'react';
 import type { BranchId, Measures, EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
-import { CompareContext } from '../../run/state/compare-context.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import { describe } from '../caption/describe.ts';
 import { sceneOf } from '../caption/scene.ts';
 import { formatInstant, formatNumber } from '../../base/i18n/format.ts';

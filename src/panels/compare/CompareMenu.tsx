@@ -11,7 +11,7 @@ import { setByHand } from '../settings/by-hand.ts';
 import { shownOf } from '../settings/groups.ts';
 import { nameOf, valueName } from '../settings/names.ts';
 import type { Session } from '../../run/state/types.ts';
-import { valuesOf } from './compared.ts';
+import { valuesOf } from '../../run/settings/compared.ts';
 
 type Props = {
   readonly session: Session;

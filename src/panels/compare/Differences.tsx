@@ -10,7 +10,7 @@ import { setByHand } from '../settings/by-hand.ts';
 import { shownOf } from '../settings/groups.ts';
 import { nameOf, valueName } from '../settings/names.ts';
 import type { Session } from '../../run/state/types.ts';
-import { differencesOf, differingParameters, valuesOf } from './compared.ts';
+import { differencesOf, differingParameters, valuesOf } from '../../run/settings/compared.ts';
 
 type Props = { readonly session: Session; readonly other: Session };
 

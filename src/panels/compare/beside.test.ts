@@ -6,7 +6,7 @@ import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import { parametersSet } from '../settings/by-hand.ts';
 import { anewOfTwo } from './beside.ts';
-import { differencesOf, differingParameters, isAlone, valuesOf } from './compared.ts';
+import { differencesOf, differingParameters, isAlone, valuesOf } from '../../run/settings/compared.ts';
 
 const unequal = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
 const configure = (set: JsonObject) => ({ kind: 'configure', process: 'balance', set }) as const;

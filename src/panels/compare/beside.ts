@@ -7,7 +7,7 @@ import type { OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
 import { setByHand } from '../settings/by-hand.ts';
 import type { Session } from '../../run/state/types.ts';
-import { comparedParameters, isAlone, valuesOf } from './compared.ts';
+import { comparedParameters, isAlone, valuesOf } from '../../run/settings/compared.ts';
 
 /** Opens a second run beside a session, with other values of its parameters, or with something else on its network. */
 export function openBeside(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Answer<Pair>> {

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import { controlsOf } from '../../run/settings/catalogue.ts';
-import { Act } from '../inspector/Head.tsx';
+import { Act } from '../shared/Head.tsx';
 import { EachField, FIELDS_MAX, OneField, SettingField, Switch } from './fields.tsx';
 import { offersAt } from '../../run/settings/offered-changes.ts';
 import { ChoiceButton } from './PolicyButton.tsx';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
-import { useMeasures } from '../charts/measures.ts';
+import { useMeasures } from '../../run/state/measures.ts';
 import { formatBandwidth, formatCount, formatDuration, formatPercent } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Detours } from '../../../workers/service/contract.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
-import { measuresOf, useMeasures } from '../charts/measures.ts';
+import { measuresOf, useMeasures } from '../../run/state/measures.ts';
 import type { Session } from '../../run/state/types.ts';
 
 type Asked = { readonly question: string; readonly answer: Promise<Detours | null> };

@@ -7,7 +7,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { translate, useText } from '../../base/i18n/text.ts';
 import { part } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { Page } from './Page.tsx';
+import { Page } from '../shared/Page.tsx';
 
 const BranchDifference = part(
   () => import('../compare/BranchDifference.tsx'),

@@ -1,18 +1,13 @@
-import { Suspense, useState, type ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
 import { brokenLine, invariantLine } from '../../run/checks/violations.ts';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { Page } from './Page.tsx';
-
-const HuntDialog = part(
-  () => import('../../dialogs/hunt/HuntDialog.tsx'),
-  (module) => module.HuntDialog,
-);
+import { Page } from '../shared/Page.tsx';
+import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 
 /**
  * What must hold in this run, where that is written, and whether it has held so far. A click goes to where it did not.
@@ -26,7 +21,7 @@ export function Checks({ session }: { readonly session: Session }): ReactNode {
   return (
     <Page name={text('drawer.checks')}>
       {invariants.length === 0 ? <p className="empty">{text('drawer.checks.none')}</p> : null}
-      <FindBug session={session} />
+      <FindBug />
       <ul className="checks">
         {invariants.map(({ name, source, broken, atRest, lapsedAt = null }) => {
           const line = invariantLine(name);
@@ -86,20 +81,15 @@ export function Checks({ session }: { readonly session: Session }): ReactNode {
 }
 
 /** Who wants to see a check broken lets the machine look for a run that breaks it. */
-function FindBug({ session }: { readonly session: Session }): ReactNode {
+function FindBug(): ReactNode {
   const text = useText();
-  const [hunting, setHunting] = useState(false);
+  const open = use(OpenMenuContext);
   return (
     <div className="panelacts">
-      <button type="button" className="btn ghost" onClick={() => setHunting(true)}>
+      <button type="button" className="btn ghost" onClick={() => open('hunt')}>
         <Icon name="search" />
         {text('app.hunt')}
       </button>
-      {hunting ? (
-        <Suspense>
-          <HuntDialog session={session} close={() => setHunting(false)} />
-        </Suspense>
-      ) : null}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { part } from '../../base/ui/lazy-component.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { firstPage } from './pages.ts';
+import { firstPage } from '../shared/drawer-pages.ts';
 
 // The first screen is shown before anybody opens the drawer.
 /** Drawings in it are made once, so their words have to be there. */

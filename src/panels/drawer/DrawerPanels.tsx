@@ -21,8 +21,8 @@ import { Branches } from './Branches.tsx';
 import { Checks } from './Checks.tsx';
 import { Events } from './Events.tsx';
 import { Metrics } from './Metrics.tsx';
-import { Moments } from './Moments.tsx';
-import { firstPage, hasStreams, isStacked } from './pages.ts';
+import { Moments } from '../moments/Moments.tsx';
+import { firstPage, hasStreams, isStacked } from '../shared/drawer-pages.ts';
 import './drawer.css';
 
 // Charts bring scales of their own.

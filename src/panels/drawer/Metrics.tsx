@@ -1,12 +1,12 @@
 import { useRef, type ReactNode } from 'react';
 import type { Measures } from '../../../workers/service/contract.ts';
-import { useMeasuresOf } from '../charts/measures.ts';
+import { useMeasuresOf } from '../../run/state/measures.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { hasText, useText, type Translate } from '../../base/i18n/text.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { useWidth } from '../timeline/useWidth.ts';
-import { Page } from './Page.tsx';
+import { useWidth } from '../../base/ui/useWidth.ts';
+import { Page } from '../shared/Page.tsx';
 
 /** A run and its numbers. */
 type Measured = { readonly letter: RunOnPage['letter']; readonly measures: Measures };

@@ -4,7 +4,8 @@ import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
-import { Act, Section } from './Head.tsx';
+import { Act } from '../shared/Head.tsx';
+import { Section } from '../../base/ui/Section.tsx';
 
 type Props = { readonly session: Session; readonly frame: Frame; readonly node: NodeAt };
 

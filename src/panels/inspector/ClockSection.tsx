@@ -5,9 +5,10 @@ import { formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
-import { Acts, Section } from './Head.tsx';
+import { Acts } from '../shared/Head.tsx';
 import { clockQuantities } from './quantities.ts';
 import { QuantityField } from './QuantityField.tsx';
+import { Section } from '../../base/ui/Section.tsx';
 
 /** A node's own clock: what it shows, how it is off, and what can be done to it. */
 export function ClockSection({

@@ -10,10 +10,11 @@ import { Menu } from '../../base/ui/Menu.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
 import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, Session } from '../../run/state/types.ts';
-import { Acts, Head, Section } from './Head.tsx';
+import { Acts, Head } from '../shared/Head.tsx';
 import { Pages } from './Pages.tsx';
 import { quantities } from './quantities.ts';
 import { QuantityField } from './QuantityField.tsx';
+import { Section } from '../../base/ui/Section.tsx';
 
 // It measures the run, as charts do.
 const LinkDelays = part(

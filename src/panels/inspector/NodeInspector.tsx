@@ -3,7 +3,7 @@ import type { LinkId } from '../../../workers/core/model/topology.ts';
 import { otherEnd } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import { actsOnNode } from '../../run/actions/actions.ts';
-import { useMeasures } from '../charts/measures.ts';
+import { useMeasures } from '../../run/state/measures.ts';
 import { offersControls } from '../../run/settings/offers.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
@@ -14,11 +14,12 @@ import { viewOf } from '../../base/protocols/appearance.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
 import { ClockSection } from './ClockSection.tsx';
-import { Acts, Head, Section } from './Head.tsx';
+import { Acts, Head } from '../shared/Head.tsx';
 import { NodePicture } from './NodePicture.tsx';
 import { Pages } from './Pages.tsx';
 import { PanelView } from './PanelView.tsx';
 import { roleLine } from './role.ts';
+import { Section } from '../../base/ui/Section.tsx';
 
 // Few protocols have anything that can be asked of them, or set while they run.
 const AskSections = part(

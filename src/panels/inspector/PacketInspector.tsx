@@ -14,9 +14,10 @@ import { part } from '../../base/ui/lazy-component.tsx';
 import { glyphOf, marksOf, messageName, viewOf } from '../../base/protocols/appearance.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { DelayBar } from './DelayBar.tsx';
-import { Act, Acts, Head, Section } from './Head.tsx';
+import { Act, Acts, Head } from '../shared/Head.tsx';
 import { JsonFields } from './JsonFields.tsx';
 import { Sender } from './Sender.tsx';
+import { Section } from '../../base/ui/Section.tsx';
 
 const ChangeForm = part(
   () => import('../packets/ChangeForm.tsx'),

@@ -8,8 +8,8 @@ import { hasText, useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { Section } from './Head.tsx';
 import { Pages } from './Pages.tsx';
+import { Section } from '../../base/ui/Section.tsx';
 
 // Drawn of balancers that choose by a hash alone.
 const HashPanel = part(

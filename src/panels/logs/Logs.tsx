@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { LogCell, LogRow } from '../../../workers/core/model/presentation/chart.ts';
-import { useMeasures } from '../charts/measures.ts';
-import { Moments } from '../drawer/Moments.tsx';
+import { useMeasures } from '../../run/state/measures.ts';
+import { Moments } from '../moments/Moments.tsx';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';

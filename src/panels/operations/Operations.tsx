@@ -11,7 +11,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { ticksOf } from '../spacetime/model/ticks.ts';
 import { extentOf, following, moved, toX, zoomed, type Extent, type Span } from '../timeline/axis.ts';
-import { useWidth } from '../timeline/useWidth.ts';
+import { useWidth } from '../../base/ui/useWidth.ts';
 import { useGestures, walk } from './gestures.ts';
 import { OperationBar } from './OperationBar.tsx';
 import { OperationDetail } from './OperationDetail.tsx';

@@ -6,7 +6,6 @@ import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { Section } from '../inspector/Head.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { messageName } from '../../base/protocols/appearance.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -14,6 +13,7 @@ import { Hex, type Place } from './Hex.tsx';
 import { DamageForm } from './DamageForm.tsx';
 import { describeMessage } from './info.ts';
 import { endsOf } from './protocols.ts';
+import { Section } from '../../base/ui/Section.tsx';
 import './packets.css';
 
 type Field = Layer['fields'][number];

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { Act } from '../inspector/Head.tsx';
+import { Act } from '../shared/Head.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { changedBy, leavesOf } from './leaves.ts';
 import { PacketForm } from './PacketForm.tsx';

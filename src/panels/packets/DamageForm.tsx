@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { Act } from '../inspector/Head.tsx';
+import { Act } from '../shared/Head.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { hexOf } from './Hex.tsx';
 import { PacketForm } from './PacketForm.tsx';

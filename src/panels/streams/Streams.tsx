@@ -4,7 +4,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
-import { useWidth } from '../timeline/useWidth.ts';
+import { useWidth } from '../../base/ui/useWidth.ts';
 import { cellBytes, endsIn, reachOf, receivedCells, sentCells, type Cell, type Ends, type Reach } from './strips.ts';
 import './streams.css';
 

@@ -26,7 +26,7 @@ import { lanesOf, placeLanes } from './lanes.ts';
 import { LANE_DROP, lanePath, Lanes } from './Lanes.tsx';
 import { PlayheadSlider } from './PlayheadSlider.tsx';
 import { useRailGestures, type PlacedMark } from './useRailGestures.ts';
-import { useWidth } from './useWidth.ts';
+import { useWidth } from '../../base/ui/useWidth.ts';
 
 /** Where the rail lies, and how high the silhouette stands on it (px). With lanes below it, it makes room. */
 const HEIGHT = 56;

@@ -8,7 +8,7 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
-import { useWidth } from '../timeline/useWidth.ts';
+import { useWidth } from '../../base/ui/useWidth.ts';
 import { layerName, layerOf, layersOf, sayingOf, useAnswer, wayIn } from './reasons.ts';
 import './layers.css';
 

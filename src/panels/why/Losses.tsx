@@ -5,7 +5,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
-import { ask } from './ask.ts';
+import { ask } from '../shared/ask-why.ts';
 
 /** What was lost although nothing failed, a chip a statement. It leads to the last loss, and says why. */
 export function Losses({ session }: { readonly session: Session }): ReactNode {

@@ -2,7 +2,7 @@ import { use, useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Change, Trial } from '../../../workers/service/contract.ts';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
-import { CompareContext } from '../../run/state/compare-context.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';

@@ -3,7 +3,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../state/types.ts';
-import { changesBetween, networkOf } from '../../stage/editor/network.ts';
+import { changesBetween, networkOf } from './network-changes.ts';
 
 /**
  * A node that is drawn takes part in what runs. Where the parts are given out at the start, as in a cluster, the run

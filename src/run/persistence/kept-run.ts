@@ -14,7 +14,7 @@ import { noteFailedWrite } from './failed-writes.ts';
 import { outlined, setKey, sizeOf } from './outline.ts';
 import { askForPersistence, withRecent } from './run-list.ts';
 import { TAB_KEY } from './tab-run.ts';
-import type { KeptRun } from './types.ts';
+import type { KeptRun } from '../state/source.ts';
 
 /** What is dragged is written when it has been at rest for so long (ms). */
 const DRAGGING = 300;

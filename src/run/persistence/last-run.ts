@@ -2,7 +2,7 @@
 import type { BranchId, OpenRequest, Recording, RunId, Simulator } from '../../../workers/service/contract.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { isAlone } from '../../panels/compare/compared.ts';
+import { isAlone } from '../settings/compared.ts';
 import type { RecentRun } from './types.ts';
 
 type LastRun = {

@@ -5,7 +5,7 @@
 import type { Recording } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { randomId } from '../../base/util/random-id.ts';
-import type { KeptRun } from './types.ts';
+import type { KeptRun } from '../state/source.ts';
 
 /** Characters of JSON up to which scenarios stay in their record. */
 const INLINE_MAX = 500_000;

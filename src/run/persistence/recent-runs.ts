@@ -6,7 +6,8 @@ import { FILE_HASH, fileHash } from './route.ts';
 import { hasFailedSince } from './failed-writes.ts';
 import { takenOver } from './last-run.ts';
 import { outlined, scenariosOf, withScenarios } from './outline.ts';
-import type { KeptRun, RecentRun } from './types.ts';
+import type { RecentRun } from './types.ts';
+import type { KeptRun } from '../state/source.ts';
 
 /** Of the runs that were only viewed, so many are kept: the newest. */
 const VIEWED_MAX = 30;

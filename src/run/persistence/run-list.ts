@@ -2,7 +2,8 @@
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { lazyImport } from '../../base/util/lazy-import.ts';
 import type * as RecentRuns from './recent-runs.ts';
-import type { KeptRun, RecentRun } from './types.ts';
+import type { RecentRun } from './types.ts';
+import type { KeptRun } from '../state/source.ts';
 
 let last: Promise<unknown> = Promise.resolve();
 

@@ -1,7 +1,7 @@
 /**
  * The run that a tab keeps for a reload. Reading it comes with the first picture; writing (`kept-run.ts`) comes after.
  */
-import type { KeptRun } from './types.ts';
+import type { KeptRun } from '../state/source.ts';
 
 export const TAB_KEY = 'netsplit.run';
 

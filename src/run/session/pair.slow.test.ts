@@ -6,7 +6,7 @@ import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import { link } from '../../../workers/protocols/routing/scenarios/build.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
-import { isAlone } from '../../panels/compare/compared.ts';
+import { isAlone } from '../settings/compared.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { connect, type SimulatorClient } from '../worker/client.ts';
 import { createPair, type Pair } from './pair.ts';

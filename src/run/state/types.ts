@@ -24,6 +24,7 @@ import type { StoryAt } from '../../../workers/core/model/presentation/story.ts'
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
+import type { DrawerPage } from '../../base/preferences/preferences.ts';
 
 /** Where the person is looking: after `event` (−1: before the first), at `time`, which is before the next event's. */
 export type Playhead = { readonly event: number; readonly time: Nanoseconds };
@@ -109,22 +110,7 @@ export type SessionState = {
   readonly previewed?: readonly LinkId[];
   readonly tool: Tool;
   readonly stroke?: Stroke | null;
-  readonly drawer:
-    | 'closed'
-    | 'search'
-    | 'activity'
-    | 'streams'
-    | 'charts'
-    | 'logs'
-    | 'moments'
-    | 'layers'
-    | 'spacetime'
-    | 'operations'
-    | 'events'
-    | 'branches'
-    | 'checks'
-    | 'metrics'
-    | 'packets';
+  readonly drawer: DrawerPage;
   /** The story that is told in this run. */
   readonly story?: StoryAt | null;
   /** A display filter, and the packets that match it; null while that is not known. */

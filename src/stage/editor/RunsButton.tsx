@@ -4,12 +4,12 @@ import type { Offer } from '../../../workers/service/contract.ts';
 import type { InEachLanguage } from '../../../workers/core/model/presentation/language.ts';
 import type { Runs } from '../../../workers/core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
-import { CompareContext } from '../../run/state/compare-context.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { changesBetween, networkOf } from './network.ts';
+import { changesBetween, networkOf } from '../../run/actions/network-changes.ts';
 import { Popover } from './Popover.tsx';
 import './draw.css';
 

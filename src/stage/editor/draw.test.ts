@@ -4,7 +4,7 @@ import { sheetOf } from '../../../workers/core/model/sheet.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { listOf, readList } from './list.ts';
-import { changesBetween, planned, renamedIn, type Plan } from './network.ts';
+import { changesBetween, planned, renamedIn, type Plan } from '../../run/actions/network-changes.ts';
 import { restartWith } from '../../run/actions/newcomers.ts';
 import { placesFor } from './places.ts';
 import { shaped, shapes, type Shape } from './shapes.ts';

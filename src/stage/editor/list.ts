@@ -1,6 +1,6 @@
 /** A network as a list of its links, one a line, or as a matrix of costs. Pure. */
 import type { Topology } from '../../../workers/core/model/topology.ts';
-import type { Plan } from './network.ts';
+import type { Plan } from '../../run/actions/network-changes.ts';
 
 /** What cannot be read, and in which line. */
 export type Unread = { readonly line: number; readonly why: 'cost' | 'words' | 'row' };

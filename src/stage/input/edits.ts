@@ -5,7 +5,7 @@ import { freshLink, freshNode } from '../../run/actions/fresh.ts';
 import type { Coming } from './name-field.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { StageContext } from './context.ts';
-import type { Sheet } from '../layout/positions.ts';
+import type { Sheet } from '../scene/positions.ts';
 
 /** @param stage the context of which they are a part */
 export function editsOf(

@@ -11,7 +11,7 @@ import type { Focus } from './focus.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { StageMenu } from './menu.ts';
 import type { StagePicture } from '../picture.ts';
-import type { Sheet } from '../layout/positions.ts';
+import type { Sheet } from '../scene/positions.ts';
 import type { NodeMark } from '../scene/scene.ts';
 
 export type ContextParts = {

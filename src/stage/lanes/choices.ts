@@ -2,9 +2,7 @@ import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { LaneChoice } from '../../../workers/core/model/presentation/view.ts';
 import { translate } from '../../base/i18n/text.ts';
-
-/** What a lane was in its balancer's last choice; `out`: its server gets nothing now. */
-export type LaneRole = 'pick' | 'cand' | 'out';
+import type { LaneRole } from '../scene/lane-view.ts';
 
 export type Why = LaneChoice['out'][number]['why'];
 

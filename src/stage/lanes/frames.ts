@@ -2,7 +2,7 @@
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
-import type { Size } from '../paint/layers.ts';
+import type { Size } from '../layout/geometry.ts';
 
 /** Half the size of a frame (px). */
 export type FrameSize = { readonly halfWidth: number; readonly halfHeight: number };

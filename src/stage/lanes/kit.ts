@@ -4,25 +4,22 @@ import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, NodeAt } from '../../run/state/types.ts';
 import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
-import type { Box, Curve } from '../layout/geometry.ts';
+import type { Box, Curve, Size } from '../layout/geometry.ts';
 import type { Kinds } from '../scene/kinds.ts';
-import type { Size } from '../paint/layers.ts';
-import type { Lanes, LinkMark, NodeMark, Scene } from '../scene/scene.ts';
+import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
 import { labelsIn, saysOf } from '../scene/node-status.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import { coveredByBand, mountBand } from './band.ts';
-import { choicesOf, laneRole, outText, type Choices, type LaneRole } from './choices.ts';
+import { choicesOf, laneRole, outText, type Choices } from './choices.ts';
 import { lanesOf } from './lanes.ts';
 import { lineOf, mountLines } from './lines.ts';
-import { planLanes, type LanePlan } from './plan.ts';
+import { planLanes } from './plan.ts';
 import { mountQueues } from './queues.ts';
 import { planRows, rowsOf } from './rows.ts';
 import { slotsOf, type Slots } from './slots.ts';
+import type { Laid, LaneView } from '../scene/lane-view.ts';
 
 export { rowsIn } from './frames.ts';
-
-/** Where nodes stand on a stage, and how they and their links are drawn there. */
-export type Laid = Pick<LanePlan, 'positions' | 'words'> & { readonly lanes: Lanes };
 
 /**
  * In rows where tickets are drawn and there is room, otherwise in columns.
@@ -43,26 +40,6 @@ export function lay(
   const columns = planLanes(kinds, links, size, null, queues);
   return columns && { ...columns, lanes: lanesOf(columns) };
 }
-
-/** What happens on the lanes of one stage. */
-export type LaneView = {
-  /** Takes up a picture: where the lines end, and what the balancers have chosen. */
-  update(frame: Frame, scene: Scene): void;
-  /** Draws the lines and the servers' work, as they were taken up, on a stage of this width (px). */
-  draw(width: number): void;
-  /** What is drawn besides nodes and links, and words keep clear of. */
-  covered(scene: Scene): readonly Box[];
-  roleOf(link: LinkMark): LaneRole | null;
-  /** A balancer looked at servers that it did not take. */
-  readonly appearanceAround: boolean;
-  readonly chooses: boolean;
-  readonly waits: boolean;
-  readonly watches: boolean;
-  /** Nodes stand in rows below a line of tickets. */
-  readonly hasBand: boolean;
-  /** Why a server gets nothing; empty for one that does. */
-  outText(node: NodeId): string;
-};
 
 /** Answers pass so far above those who wait (px). */
 const ABOVE = 3;

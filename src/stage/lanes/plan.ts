@@ -1,14 +1,12 @@
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
 import type { Detail } from '../layout/detail.ts';
-import type { Point } from '../layout/geometry.ts';
-import type { Size } from '../paint/layers.ts';
+import type { Point, Size } from '../layout/geometry.ts';
 import { placeFrames, type FrameSize } from './frames.ts';
+import type { Laid } from '../scene/lane-view.ts';
 
 /** Where nodes stand in columns on a stage of a certain size, and how much room each of them has there. */
-export type LanePlan = {
-  /** In px of that stage. */
-  readonly positions: ReadonlyMap<NodeId, Point>;
+export type LanePlan = Pick<Laid, 'positions' | 'words'> & {
   /** In which column each node stands, counted from the left. */
   readonly places: ReadonlyMap<NodeId, number>;
   /**
@@ -23,8 +21,6 @@ export type LanePlan = {
   readonly frames: ReadonlyMap<NodeId, FrameSize>;
   /** How far a lane goes until it has come to the height of its box (px). */
   readonly reach: number;
-  /** Where words beside the drawing stand (px): their left edge, the first lane, the middle of all lanes. */
-  readonly words: { readonly left: number; readonly top: number; readonly middle: number };
 };
 
 /** What a column is made of: marks of other outlines take as much room as one of these. */

@@ -4,22 +4,10 @@
  */
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Curve, Point } from '../layout/geometry.ts';
-import type { Size } from '../paint/layers.ts';
-import type { Lanes, LinkMark, MarkSize, NodeMark } from '../scene/scene.ts';
+import type { Curve, Point, Size } from '../layout/geometry.ts';
+import type { Lanes, LinkMark, MarkSize, NodeMark, TicketRow } from '../scene/scene.ts';
 import type { FrameSize } from './frames.ts';
 import { NARROW, type LanePlan } from './plan.ts';
-
-/**
- * The frame of the line (px): its edges, its height, and how far its lower edge is above the middle of those who stand
- * in it.
- */
-export type TicketRow = {
-  readonly left: number;
-  readonly right: number;
-  readonly height: number;
-  readonly above: number;
-};
 
 export type RowPlan = Pick<LanePlan, 'positions' | 'narrow' | 'frames' | 'words'> & { readonly band: TicketRow };
 

@@ -1,3 +1,9 @@
+/** A text's place beside its node: where its baseline begins or ends, counted from the node's middle. */
+export type Beside = { readonly dx: number; readonly dy: number; readonly anchor: 'start' | 'middle' | 'end' };
+
+/** Width and height of the stage (px). */
+export type Size = { readonly width: number; readonly height: number };
+
 /** A place in the plane: in px of the stage, or in units of the layout. */
 export type Point = { readonly x: number; readonly y: number };
 

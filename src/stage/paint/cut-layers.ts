@@ -1,9 +1,8 @@
 /** What the stage needs once something is cut: loaded with the first cut that is to be seen. */
 import type { Frame, SessionState } from '../../run/state/types.ts';
 import { mountCracks, type CrackLayer } from './cracks.ts';
-import { pointAt, type Box } from '../layout/geometry.ts';
+import { pointAt, type Box, type Size } from '../layout/geometry.ts';
 import { drawIslands } from './island-notes.ts';
-import type { Size } from './layers.ts';
 import type { Pill } from './overlay.ts';
 import type { Scene } from '../scene/scene.ts';
 import { islandNotes, pillOn, splitter, type Splits } from '../scene/split.ts';

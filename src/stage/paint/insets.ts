@@ -1,7 +1,7 @@
-import type { SearchView } from '../overlays/search/kit.ts';
 import type { Insets } from './camera.ts';
-import type { Size } from './layers.ts';
 import { SOME, type Lanes, type Scene } from '../scene/scene.ts';
+import type { Size } from '../layout/geometry.ts';
+import type { SearchView } from '../scene/search-view.ts';
 
 /** Below this width (px) the edges are narrow. */
 const ROOMY_WIDTH = 560;

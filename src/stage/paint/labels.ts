@@ -1,7 +1,4 @@
-import { lengthInside, overlap, pointAt, type Box, type Curve, type Point } from '../layout/geometry.ts';
-
-/** A text's place beside its node: where its baseline begins or ends, counted from the node's middle. */
-export type Beside = { readonly dx: number; readonly dy: number; readonly anchor: 'start' | 'middle' | 'end' };
+import { lengthInside, overlap, pointAt, type Box, type Curve, type Point, type Beside } from '../layout/geometry.ts';
 
 /** What a text should keep clear of. */
 export type Obstacles = {

@@ -1,8 +1,5 @@
-import type { Box } from '../layout/geometry.ts';
+import type { Box, Size } from '../layout/geometry.ts';
 import type { Detail } from '../layout/detail.ts';
-
-/** Width and height of the stage (px). */
-export type Size = { readonly width: number; readonly height: number };
 
 export type Layers = {
   /** Holds all layers: moved as a whole while the camera is on its way. */

@@ -1,7 +1,16 @@
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll } from '../layout/detail.ts';
-import { chords, lengthOf, overlap, pointAt, textWidth, type Box, type Point } from '../layout/geometry.ts';
-import { placeBeside, placeOn, type Beside, type Obstacles } from './labels.ts';
+import {
+  chords,
+  lengthOf,
+  overlap,
+  pointAt,
+  textWidth,
+  type Box,
+  type Point,
+  type Beside,
+} from '../layout/geometry.ts';
+import { placeBeside, placeOn, type Obstacles } from './labels.ts';
 import { crackScale, type LinkText } from './links.ts';
 import { costText } from '../scene/link-appearance.ts';
 import type { Appearance } from '../scene/appearance.ts';

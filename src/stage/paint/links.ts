@@ -14,21 +14,7 @@ import {
 import { brackets } from './nodes.ts';
 import { Portions } from './portions.ts';
 import type { LinkMark, Scene } from '../scene/scene.ts';
-
-/** How a link looks just now. */
-export type LinkAppearance = {
-  readonly className: string;
-  /** Its accessible name. */
-  readonly name: string;
-  /** Where it is cut, as a fraction from its first end; null where it is whole. */
-  readonly cut: number | null;
-  /** Only what enters at this end is cut; null where both directions are. */
-  readonly oneWay: 0 | 1 | null;
-  readonly selected: boolean;
-  readonly focused: boolean;
-  /** The crack opens before one's eyes, because one's hand has just made it. */
-  readonly opening: boolean;
-};
+import type { LinkAppearance } from '../scene/link-appearance.ts';
 
 /** A cost or a loss rate written on a link. */
 export type LinkText = {

@@ -1,37 +1,13 @@
 import { select } from 'd3';
-import { ownTime, type Clock } from '../../../workers/core/model/clock.ts';
+import { ownTime } from '../../../workers/core/model/clock.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { RoleAppearance } from '../../../workers/core/model/presentation/appearance.ts';
-import type { Ring } from '../../../workers/core/model/presentation/view.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
 import { textWidth, type Box } from '../layout/geometry.ts';
-import type { Beside } from './labels.ts';
 import { Portions } from './portions.ts';
 import { drawBlock, moveRing, type Block, type Moving } from '../scene/roles.ts';
 import { RIM, type NodeMark, type Scene } from '../scene/scene.ts';
-
-/** How a node looks just now. */
-export type NodeAppearance = {
-  readonly className: string;
-  /** Its accessible name. */
-  readonly name: string;
-  readonly selected: boolean;
-  readonly focused: boolean;
-  /** Written under the label, inside the outline. */
-  readonly badge: string;
-  /** Written beside the node; null where there is no room for words. */
-  readonly beside: {
-    readonly text: string;
-    readonly value: string;
-    readonly block: Block | null;
-    readonly place: Beside;
-  } | null;
-  readonly role: RoleAppearance['look'] | null;
-  /** A timer that runs out around it, and the clock by which it runs where that is not virtual time. */
-  readonly ring: Ring | null;
-  readonly clock: Clock | null;
-};
+import type { NodeAppearance } from '../scene/node-appearance.ts';
 
 type Written = {
   readonly look: NodeAppearance;

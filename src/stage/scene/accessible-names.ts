@@ -2,12 +2,12 @@ import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { capital } from '../../base/i18n/format.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
-import type { SearchView } from '../overlays/search/kit.ts';
 import type { Detail } from '../layout/detail.ts';
 import type { Appearance } from './appearance.ts';
 import { roleOf, roleText, type Block } from './roles.ts';
 import { saysOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
+import type { SearchView } from './search-view.ts';
 
 /** Letters that fit into the discs of a column, where these are not many. */
 const SHORT_LABEL = 4;

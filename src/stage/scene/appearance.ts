@@ -6,8 +6,8 @@ import { cutOf } from '../../run/frames/connection.ts';
 import { ById } from './by-id.ts';
 import { labelsIn } from './node-status.ts';
 import { islandsOf, powerless, type Islands } from './islands.ts';
-import type { LaneView } from '../lanes/kit.ts';
-import type { SearchView } from '../overlays/search/kit.ts';
+import type { LaneView } from './lane-view.ts';
+import type { SearchView } from './search-view.ts';
 
 /** What somebody looks at, beyond what the run says. */
 export type Attention = {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { LaneView } from '../lanes/kit.ts';
+import type { LaneView } from './lane-view.ts';
 
 /** What the words around the drawing need to know of it. */
 export type StageDescription = {

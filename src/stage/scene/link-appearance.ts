@@ -4,10 +4,24 @@ import { isolated } from '../../base/i18n/isolate.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { classes } from './classes.ts';
 import { cutOf } from '../../run/frames/connection.ts';
-import type { LaneRole } from '../lanes/choices.ts';
-import type { LinkAppearance } from '../paint/links.ts';
 import type { Appearance } from './appearance.ts';
 import type { LinkMark } from './scene.ts';
+import type { LaneRole } from './lane-view.ts';
+
+/** How a link looks just now. */
+export type LinkAppearance = {
+  readonly className: string;
+  /** Its accessible name. */
+  readonly name: string;
+  /** Where it is cut, as a fraction from its first end; null where it is whole. */
+  readonly cut: number | null;
+  /** Only what enters at this end is cut; null where both directions are. */
+  readonly oneWay: 0 | 1 | null;
+  readonly selected: boolean;
+  readonly focused: boolean;
+  /** The crack opens before one's eyes, because one's hand has just made it. */
+  readonly opening: boolean;
+};
 
 /** What a link's look follows from. */
 type LinkFacts = {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { SearchView } from '../overlays/search/kit.ts';
 import { Appearance } from './appearance.ts';
 import { News } from './version-spread.ts';
 import { NodeAppearances } from './node-appearance.ts';
 import { Scene } from './scene.ts';
 import { frameOf, node, nodeKnowing } from '../testing/network.ts';
+import type { SearchView } from './search-view.ts';
 
 /** A search that has just found a shorter path to every node. */
 function searchAt(distance: number): SearchView {

@@ -5,14 +5,36 @@ import type { Ring } from '../../../workers/core/model/presentation/view.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { classes } from './classes.ts';
 import { termNameOf, termOf } from '../../base/protocols/appearance.ts';
-import type { Beside } from '../paint/labels.ts';
 import type { Appearance } from './appearance.ts';
 import type { News } from './version-spread.ts';
-import type { NodeAppearance } from '../paint/nodes.ts';
 import { roleOf, roleText, type Block } from './roles.ts';
 import { saysOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { NodeWords } from './accessible-names.ts';
+import type { Beside } from '../layout/geometry.ts';
+import type { Clock } from '../../../workers/core/model/clock.ts';
+
+/** How a node looks just now. */
+export type NodeAppearance = {
+  readonly className: string;
+  /** Its accessible name. */
+  readonly name: string;
+  readonly selected: boolean;
+  readonly focused: boolean;
+  /** Written under the label, inside the outline. */
+  readonly badge: string;
+  /** Written beside the node; null where there is no room for words. */
+  readonly beside: {
+    readonly text: string;
+    readonly value: string;
+    readonly block: Block | null;
+    readonly place: Beside;
+  } | null;
+  readonly role: RoleAppearance['look'] | null;
+  /** A timer that runs out around it, and the clock by which it runs where that is not virtual time. */
+  readonly ring: Ring | null;
+  readonly clock: Clock | null;
+};
 
 /** What one node's look depends on, besides what all depend on (`epoch`). */
 type NodeInputs = {

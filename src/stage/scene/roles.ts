@@ -7,8 +7,7 @@ import type { Ring, Strip, View } from '../../../workers/core/model/presentation
 import { formatDuration } from '../../base/i18n/format.ts';
 import { hasText, translate } from '../../base/i18n/text.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
-import { textWidth } from '../layout/geometry.ts';
-import type { Beside } from '../paint/labels.ts';
+import { textWidth, type Beside } from '../layout/geometry.ts';
 
 /** What a node plays, and how that is drawn. */
 export type Role = { readonly name: string; readonly look: RoleAppearance };

@@ -13,7 +13,17 @@ import {
   type Curve,
   type Point,
 } from '../layout/geometry.ts';
-import type { TicketRow } from '../lanes/rows.ts';
+
+/**
+ * The frame of the line (px): its edges, its height, and how far its lower edge is above the middle of those who stand
+ * in it.
+ */
+export type TicketRow = {
+  readonly left: number;
+  readonly right: number;
+  readonly height: number;
+  readonly above: number;
+};
 
 /** A node as it is drawn. */
 export type NodeMark = {

@@ -2,9 +2,17 @@ import type { Frame, SessionState } from '../../run/state/types.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { boxesAlong, crackOn, sheetCrack, type SheetCrack } from './crack.ts';
 import { cutGroups, type CutGroup } from './cuts.ts';
-import { anyOverlap, crossing, distance, overlap, pointAt, type Box, type Point } from '../layout/geometry.ts';
+import {
+  anyOverlap,
+  crossing,
+  distance,
+  overlap,
+  pointAt,
+  type Box,
+  type Point,
+  type Size,
+} from '../layout/geometry.ts';
 import type { Island, Islands } from './islands.ts';
-import type { Size } from '../paint/layers.ts';
 import type { Appearance } from './appearance.ts';
 import { betweenRows } from './row-crack.ts';
 import type { LinkMark, NodeMark, Scene } from './scene.ts';

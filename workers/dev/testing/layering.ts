@@ -159,3 +159,86 @@ export function brokenLayers(files: readonly SourceFile[]): string[] {
     );
   });
 }
+
+/** The layers of each program, from the lowest. */
+const layers: { readonly [folder: string]: readonly string[] } = {
+  src: ['base', 'run', 'stage', 'panels', 'dialogs', 'app'],
+  workers: ['core', 'wire', 'protocols', 'io', 'analysis', 'service', 'cli', 'dev'],
+};
+
+/** An import from one folder into a sibling, both named by their paths. */
+interface Crossing {
+  readonly from: string;
+  readonly to: string;
+  /** The file, the line and what it imports. */
+  readonly place: string;
+}
+
+/** The sibling folders in which two files lie; null where one of the files lies directly in the common folder. */
+function siblingFolders(one: string, other: string): readonly [string, string] | null {
+  const first = path.posix.dirname(one).split('/');
+  const second = path.posix.dirname(other).split('/');
+  const depth = first.findIndex((name, index) => name !== second[index]);
+  if (depth < 0 || depth >= second.length) return null;
+  return [first.slice(0, depth + 1).join('/'), second.slice(0, depth + 1).join('/')];
+}
+
+/** The one import against the order of the layers: `netsplit bench` loads the benchmarks when it is called. */
+const isBenchCommand = (file: string, target: string): boolean =>
+  file === 'workers/cli/commands/bench.ts' && target === 'workers/dev/bench/main.ts';
+
+/** The imports between sibling folders at any depth. Tests may import from anywhere, and are left out. */
+export function crossingsOf(files: readonly SourceFile[]): Crossing[] {
+  return files
+    .filter((file) => !isTest(file.path))
+    .flatMap((file) =>
+      importsOf(file).flatMap(({ kind, target, specifier, offset }) => {
+        const folders = kind === 'file' ? siblingFolders(file.path, target) : null;
+        if (!folders || isBenchCommand(file.path, target)) return [];
+        const [from, to] = folders;
+        return [{ from, to, place: `${file.path}:${lineAt(file.text, offset)} imports ${specifier}` }];
+      }),
+    );
+}
+
+/** Each import into a higher layer, and each one from or into a folder that is no layer. */
+export function upwardImports(crossings: readonly Crossing[]): string[] {
+  return crossings.flatMap(({ from, to, place }) => {
+    const order = layers[path.posix.dirname(from)];
+    if (!order) return [];
+    const own = order.indexOf(path.posix.basename(from));
+    const imported = order.indexOf(path.posix.basename(to));
+    return imported >= 0 && imported < own ? [] : [`${place}: imports go downward only (${order.join(' < ')})`];
+  });
+}
+
+/** Each import that is part of a cycle between sibling folders. */
+export function importsInCycles(crossings: readonly Crossing[]): string[] {
+  const imported = new Map<string, Set<string>>();
+  for (const { from, to } of crossings) imported.set(from, (imported.get(from) ?? new Set<string>()).add(to));
+  const reachableFrom = (start: string): ReadonlySet<string> => {
+    const reached = new Set([start]);
+    for (const folder of reached) for (const next of imported.get(folder) ?? []) reached.add(next);
+    return reached;
+  };
+  return crossings
+    .filter(({ from, to }) => reachableFrom(to).has(from))
+    .map(({ from, to, place }) => `${place}: ${to} depends on ${from} in turn`);
+}
+
+const FILES_IN_FOLDER_MAX = 25;
+
+/** Each folder with too many source files directly in it. Tests and texts are not counted. */
+export function crowdedFolders(files: readonly SourceFile[]): string[] {
+  const counts = new Map<string, number>();
+  for (const { path: file } of files) {
+    if (isTest(file) || /\btext\.\w+\.ts$/.test(file)) continue;
+    const folder = path.posix.dirname(file);
+    counts.set(folder, (counts.get(folder) ?? 0) + 1);
+  }
+  return [...counts]
+    .filter(([, count]) => count > FILES_IN_FOLDER_MAX)
+    .map(
+      ([folder, count]) => `${folder} holds ${count} source files, at most ${FILES_IN_FOLDER_MAX}: split the folder`,
+    );
+}

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useMeasuresOf } from '../measures.ts';
+import { useMeasuresOf } from '../../../run/state/measures.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import type { RunOnPage } from '../../../run/state/runs.ts';
 import { formatFigure } from './FigureTable.tsx';

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState, type CSSProperties, type ReactNode } from 
 import { useStore } from 'zustand';
 import type { Track } from '../../../../workers/core/model/presentation/chart.ts';
 import { aheadBy } from '../ahead.ts';
-import { useMeasures } from '../measures.ts';
+import { useMeasures } from '../../../run/state/measures.ts';
 import { Past } from '../drawings/Past.tsx';
 import type { Scale } from '../scales.ts';
 import { useStretch, type Stretch } from '../stretch.ts';
@@ -17,7 +17,7 @@ import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { useRuns, type RunOnPage } from '../../../run/state/runs.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { drawerWindow } from '../../timeline/drawer-window.ts';
-import { useWidth } from '../../timeline/useWidth.ts';
+import { useWidth } from '../../../base/ui/useWidth.ts';
 import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
 import { FigureTable } from './FigureTable.tsx';

@@ -1,38 +1,16 @@
 /** What the stage needs to draw a search step by step: loaded when the first one is to be seen. */
 import { select } from 'd3-selection';
 import './search.css';
-import type { LinkId, LinkSpec, NodeId } from '../../../../workers/core/model/topology.ts';
+import type { LinkId, NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/view.ts';
 import { translate } from '../../../base/i18n/text.ts';
-import type { Layers, Size } from '../../paint/layers.ts';
-import type { MarkSize, NodeMark, Scene } from '../../scene/scene.ts';
+import type { Layers } from '../../paint/layers.ts';
 import { drawFaces } from './faces.ts';
 import { lengthText, ordinal } from './said.ts';
 import { faceSize, sizeOfFace, type FaceSize } from './sizes.ts';
 import { drawTried } from './tried.ts';
-
-/** A search as it is drawn on one stage. */
-export type SearchView = {
-  /** What is drawn: another object with every step. */
-  readonly search: Search;
-  /** Takes the room that there is. */
-  resize(nodes: readonly NodeMark[], scale: number, stage: Size): void;
-  /** Draws what stands in the nodes, and the link that is being tried. */
-  draw(scene: Scene): void;
-  /** Size of the letters on links, where nodes have their distances written in them (px); null elsewhere. */
-  readonly costSize: number | null;
-  /** Null where distances have no room in the nodes. */
-  sizeOf(node: NodeMark): MarkSize | null;
-  /** How certain a node's distance is: as class names, in words, and in a few of them beside the node. */
-  classOfNode(node: NodeId): string;
-  said(node: NodeId): string;
-  tag(node: NodeId): string;
-  distance(node: NodeId): string;
-  /** What the way that was just given up came to: `old path 0 + 5 = 5`; null for other links. */
-  sumOf(link: LinkSpec, directions: LinkSpec['directions']): string | null;
-  /** Whether the best way to a node ends with this link: for good, so far, or until just now. */
-  classOfLink(link: LinkId): 'shortest' | 'best' | 'given-up' | 'trying' | '';
-};
+import type { Size } from '../../layout/geometry.ts';
+import type { SearchView } from '../../scene/search-view.ts';
 
 /** @returns takes up what is searched just now, and says how it is drawn; null where nothing is searched */
 export function mountSearch({

@@ -1,8 +1,17 @@
 import { select, type Selection } from 'd3-selection';
 import type { Search, TriedLink } from '../../../../workers/core/model/presentation/view.ts';
 import { translate } from '../../../base/i18n/text.ts';
-import { angleAt, lengthOf, overlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
-import type { Size } from '../../paint/layers.ts';
+import {
+  angleAt,
+  lengthOf,
+  overlap,
+  pathOf,
+  piece,
+  pointAt,
+  textWidth,
+  type Box,
+  type Size,
+} from '../../layout/geometry.ts';
 import type { LinkMark, Scene } from '../../scene/scene.ts';
 import { lengthText } from './said.ts';
 import type { FaceSize } from './sizes.ts';

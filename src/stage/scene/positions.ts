@@ -1,7 +1,7 @@
 import type { GeographicPosition, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Session } from '../../run/state/types.ts';
-import type { Point } from './geometry.ts';
-import type { Laid } from '../lanes/kit.ts';
+import type { Point } from '../layout/geometry.ts';
+import type { Laid } from './lane-view.ts';
 
 /** Where the nodes of one run are drawn. Positions belong to the page: they never change a run. */
 export type Sheet = {

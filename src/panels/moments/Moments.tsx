@@ -10,7 +10,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
-import { Page } from './Page.tsx';
+import { Page } from '../shared/Page.tsx';
 
 /** Something to come back to: a note that matters, what somebody did, or what broke. */
 type Item = {

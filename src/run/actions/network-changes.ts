@@ -8,8 +8,8 @@ import {
   type Topology,
 } from '../../../workers/core/model/topology.ts';
 import type { NetworkChange } from '../../../workers/core/model/intervention.ts';
-import { freshLink, freshNode } from '../../run/actions/fresh.ts';
-import type { Frame } from '../../run/state/types.ts';
+import { freshLink, freshNode } from './fresh.ts';
+import type { Frame } from '../state/types.ts';
 
 /** Nodes by their names, links by the names of their ends, with what each way costs. */
 export type Plan = {

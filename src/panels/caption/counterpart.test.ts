@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
 import { loadProtocols } from '../../base/i18n/text.ts';
-import { describeBoth, twinOf } from './twin.ts';
+import { describeBoth, twinOf } from './counterpart.ts';
 
 beforeAll(() => loadProtocols(['balance']));
 

@@ -10,7 +10,7 @@ import type {
   RunInfo,
   Simulator,
 } from '../../../workers/service/contract.ts';
-import type { Playhead, Session } from '../../run/state/types.ts';
+import type { Playhead, Session } from './types.ts';
 
 /**
  * At most so often (ms) while the run plays, and while the playhead is moved by hand. The first of several steps is

@@ -3,7 +3,7 @@ import type { Control } from '../../../workers/core/model/presentation/control.t
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
-import { controlsOf, namingControl } from '../../run/settings/catalogue.ts';
+import { controlsOf, namingControl } from './catalogue.ts';
 
 /** Who is told of a setting, by the key of the configuration that names them. */
 function toldOf({ at, to }: Control): string | null {

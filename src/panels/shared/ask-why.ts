@@ -1,5 +1,5 @@
 import type { Violation } from '../../../workers/core/model/invariant.ts';
-import { isStacked } from '../drawer/pages.ts';
+import { isStacked } from './drawer-pages.ts';
 import type { Session } from '../../run/state/types.ts';
 
 /**

@@ -1,17 +1,17 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { LiveRegion, type SaidLines } from '../caption/LiveRegion.tsx';
-import { describeNext } from '../caption/describe.ts';
-import { Say } from '../caption/Say.tsx';
-import { sceneOf } from '../caption/scene.ts';
-import { useTopic, type Topic } from '../caption/useTopic.ts';
+import { LiveRegion, type SaidLines } from './LiveRegion.tsx';
+import { describeNext } from './describe.ts';
+import { Say } from './Say.tsx';
+import { sceneOf } from './scene.ts';
+import { useTopic, type Topic } from './useTopic.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { describeBoth, twinOf, type Part, type SaidOfTwo, type Told } from './twin.ts';
+import { describeBoth, twinOf, type Part, type SaidOfTwo, type Told } from './counterpart.ts';
 
 type Props = { readonly session: Session; readonly runs: readonly RunOnPage[] };
 

@@ -1,5 +1,5 @@
 import type { RefObject } from 'react';
-import { useMeasured } from '../../base/ui/useMeasured.ts';
+import { useMeasured } from './useMeasured.ts';
 
 const widthOf = (box: HTMLElement): number => Math.round(box.getBoundingClientRect().width);
 

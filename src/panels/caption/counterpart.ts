@@ -1,9 +1,9 @@
 /** What two runs side by side make of the same thing. Pure. */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
-import { describe, type CaptionContext } from '../caption/describe.ts';
+import { describe, type CaptionContext } from './describe.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
-import { heaviestNote } from '../caption/notes.ts';
+import { heaviestNote } from './notes.ts';
 import { hasText } from '../../base/i18n/text.ts';
 import { noteKindOf } from '../../base/protocols/appearance.ts';
 
