@@ -26,13 +26,13 @@ export interface Encoded<Conversation> {
 
 /** The fields of one whole message. @throws WireError that names the place where the bytes stop being one */
 export function decode<Conversation>(
-  protocol: Codec<Conversation>,
+  codec: Codec<Conversation>,
   bytes: Uint8Array,
   sender: Sender,
-  conversation: Conversation = protocol.begin,
+  conversation: Conversation = codec.begin,
 ): Decoded<Conversation> {
   const wire = new Decoder(bytes, sender, conversation);
-  protocol.message(wire);
+  codec.message(wire);
   wire.finish();
   return { fields: wire.fields, conversation: wire.conversation };
 }
@@ -46,14 +46,14 @@ export type First<Conversation> = Decoded<Conversation> & { readonly length: num
  * @throws WireError that names the place where the bytes stop being one
  */
 export function decodeNext<Conversation>(
-  protocol: Codec<Conversation>,
+  codec: Codec<Conversation>,
   stream: Uint8Array,
   sender: Sender,
-  conversation: Conversation = protocol.begin,
+  conversation: Conversation = codec.begin,
 ): First<Conversation> | { readonly missing: number } {
   const wire = new Decoder(stream, sender, conversation);
   try {
-    protocol.message(wire);
+    codec.message(wire);
   } catch (error) {
     if (error instanceof WireError && error.key === 'wire.short') {
       return { missing: Math.max(1, Number(error.args['missing'])) };
@@ -65,12 +65,12 @@ export function decodeNext<Conversation>(
 
 /** The same, or null where it is not whole. */
 export function decodeFirst<Conversation>(
-  protocol: Codec<Conversation>,
+  codec: Codec<Conversation>,
   stream: Uint8Array,
   sender: Sender,
-  conversation: Conversation = protocol.begin,
+  conversation: Conversation = codec.begin,
 ): First<Conversation> | null {
-  const found = decodeNext(protocol, stream, sender, conversation);
+  const found = decodeNext(codec, stream, sender, conversation);
   return 'missing' in found ? null : found;
 }
 
@@ -80,12 +80,12 @@ export function decodeFirst<Conversation>(
  * @throws WireError that names a field that is missing or impossible
  */
 export function encode<Conversation>(
-  protocol: Codec<Conversation>,
+  codec: Codec<Conversation>,
   values: JsonObject,
   sender: Sender,
-  conversation: Conversation = protocol.begin,
+  conversation: Conversation = codec.begin,
 ): Encoded<Conversation> {
   const wire = new Encoder(values, sender, conversation);
-  protocol.message(wire);
+  codec.message(wire);
   return { bytes: wire.since(0), conversation: wire.conversation };
 }

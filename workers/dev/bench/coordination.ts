@@ -6,7 +6,7 @@ import { KeyframeStore } from '../../core/tape/keyframes.ts';
 import { Tape } from '../../core/tape/tape.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { registry } from '../../protocols/registry.ts';
-import { link, nodesOf, scenarioOf } from '../../protocols/shared/scenario.ts';
+import { link, nodesOf, scenarioOf } from '../../protocols/shared/scenarios/builder.ts';
 import { heapUsed } from './support/million.ts';
 import { goal, table, type Cell } from './support/table.ts';
 

@@ -8,7 +8,7 @@ import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { LinkSpec } from '../../core/model/topology.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { registry } from '../../protocols/registry.ts';
-import { link, nodesOf, scenarioOf as scenarioWith } from '../../protocols/shared/scenario.ts';
+import { link, nodesOf, scenarioOf as scenarioWith } from '../../protocols/shared/scenarios/builder.ts';
 import { heapUsed } from './support/million.ts';
 import { digits, table, type Cell } from './support/table.ts';
 

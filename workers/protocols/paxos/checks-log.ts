@@ -8,7 +8,7 @@ import type { Json } from '../../core/util/json.ts';
 import type { Table } from '../../core/util/table.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import { isSame, nothing, valueAt, withValue, type ByIndex } from '../consensus/raft/checks/seen.ts';
+import { isSame, nothing, valueAt, withValue, type ByIndex } from '../shared/folds/by-index.ts';
 import { placeAt } from './log.ts';
 
 /** The notes by which a protocol tells of its log, and the slot in which the place stands. */

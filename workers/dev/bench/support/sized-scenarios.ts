@@ -8,8 +8,8 @@ import { sheetOf } from '../../../core/model/sheet.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { builtinScenarios, registry } from '../../../protocols/registry.ts';
-import { link, nodesOf } from '../../../protocols/shared/scenario.ts';
-import { waysIn } from '../../../protocols/shared/reachability.ts';
+import { link, nodesOf } from '../../../protocols/shared/scenarios/builder.ts';
+import { routingIfNeeded } from '../../../protocols/shared/scenarios/reachability.ts';
 import { preferentialAttachment, type RandomGraph } from './graphs.ts';
 
 /** `routed`: all nodes talk to each other, through a router. */
@@ -97,7 +97,7 @@ function withCopies({ id, copied, routed, transport }: Example, protocol: string
       nodes: nodesOf(['router', ...all]),
       links: all.map((node) => link('router', node, { latency: MILLISECOND })),
     };
-    return { ...scenario, topology, processes: [...waysIn(topology), ...processes], interventions: [] };
+    return { ...scenario, topology, processes: [...routingIfNeeded(topology), ...processes], interventions: [] };
   }
   const { links } = scenario.topology;
   const neighbours = links.flatMap(({ ends }) => (ends.includes(copied) ? ends.filter((end) => end !== copied) : []));

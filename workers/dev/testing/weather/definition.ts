@@ -1,6 +1,6 @@
 import { defineProtocol, type FamilyDefinition } from '../../../core/model/protocol.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
-import { withPoint, type Curve } from '../../../protocols/shared/curves.ts';
+import { withPoint, type Curve } from '../../../protocols/shared/charts/curves.ts';
 import { weather, weatherSettings, type Reading, type State } from './protocol.ts';
 import { family } from './scenarios.ts';
 import { weatherAppearance } from './view.ts';

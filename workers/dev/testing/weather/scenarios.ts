@@ -1,7 +1,7 @@
 import type { Family } from '../../../core/model/presentation/family.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { link, nodesOf, scenarioOf } from '../../../protocols/shared/scenario.ts';
+import { link, nodesOf, scenarioOf } from '../../../protocols/shared/scenarios/builder.ts';
 import { weatherSettings } from './protocol.ts';
 
 const thermometers = ['T1', 'T2', 'T3'];

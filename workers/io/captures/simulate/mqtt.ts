@@ -3,7 +3,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { mqttSettings } from '../../../protocols/brokers/mqtt/settings.ts';
-import { matches } from '../../../protocols/messaging/patterns/topics.ts';
+import { matches } from '../../../protocols/shared/streams/topics.ts';
 import { distinct, every, handlingOf, median, rateOf, type Message, type Receipts } from './messages.ts';
 import type { Simulated } from './setting.ts';
 

@@ -1,8 +1,8 @@
 /** How many pieces each peer has, and when they had all. */
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
-import { notesOf } from '../../shared/notes.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 
 /** `complete`: downloads that have ended, the last one at `completeAt`. */
 type Progress = { readonly curves: readonly Curve[]; readonly complete: number; readonly completeAt: Nanoseconds };

@@ -3,7 +3,7 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { counter, notesOf } from '../../shared/notes.ts';
+import { counter, notesOf } from '../../shared/folds/notes.ts';
 import type { Message, State } from './state.ts';
 import { has } from './swarm.ts';
 

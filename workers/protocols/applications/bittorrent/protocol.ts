@@ -1,7 +1,7 @@
 import { emptyTable, tableSet } from '../../../core/util/table.ts';
 import type { Protocol, Routes } from '../../../core/model/protocol.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import type { News, Room } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded, SocketWritable } from '../../shared/layers/socket.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { decide, letIn } from './choking.ts';
 import { ask, askAll, serve, take } from './pieces.ts';
 import { sizeOf } from './size.ts';
@@ -12,7 +12,7 @@ import { connect, ended, greet, has, linkAt, tellTcp, updateInterest, withLink, 
 export const bittorrent: Protocol<Config, State, Message, Timer, Request> = {
   name: 'bittorrent',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: ({ unchokeInterval, reconnect }) => 2 * (unchokeInterval + reconnect),
   size: sizeOf,
   connection: ({ connection }) => connection,
@@ -56,7 +56,7 @@ export const bittorrent: Protocol<Config, State, Message, Timer, Request> = {
   },
   told(self, state, layer, data) {
     if (layer !== 'tcp') return state;
-    const news = data as News | Room;
+    const news = data as ConnectionEnded | SocketWritable;
     if (news.kind === 'ended') return askAll(self, ended(self, state, news));
     const link = linkAt(state, news.peer, news.connection);
     return link ? serve(self, state, { ...link, isBusy: false }) : state;

@@ -1,14 +1,14 @@
 /** Connections to other peers, and what each of them has. */
 import { extended } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { News, Room, Wish } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded, SocketWritable, SocketCall } from '../../shared/layers/socket.ts';
 import type { Link, Process, State, Unsent } from './state.ts';
 
 /** The largest number by which a connection is named. */
 const CONNECTIONS = 2_000_000_000;
 
-export function tellTcp(self: Process, wish: Wish): void {
-  self.tell('tcp', wish);
+export function tellTcp(self: Process, call: SocketCall): void {
+  self.tell('tcp', call);
 }
 
 export function say(self: Process, { peer, connection }: Pick<Link, 'peer' | 'connection'>, message: Unsent): void {
@@ -98,7 +98,7 @@ export function updateInterest(self: Process, state: State, link: Link): State {
   return withLink(state, { ...link, isInterested });
 }
 
-export function ended(self: Process, state: State, { peer, connection }: News | Room): State {
+export function ended(self: Process, state: State, { peer, connection }: ConnectionEnded | SocketWritable): State {
   const link = linkAt(state, peer, connection);
   if (!link) return state;
   if (link.isReady) self.note('bittorrent.lost', { node: self.id, peer, asked: link.asked.length });

@@ -1,6 +1,6 @@
 import { fleetService } from '../../../wire/codecs/services/application-services.ts';
 import { grpcFrames } from '../../../wire/codecs/services/grpc-messages.ts';
-import { grpcBytes } from '../../shared/grpc.ts';
+import { grpcBytes } from '../../shared/packets/grpc.ts';
 import { withReadings } from './readings.ts';
 import type { Message } from './state.ts';
 

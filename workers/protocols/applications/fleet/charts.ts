@@ -1,7 +1,7 @@
 /** How long alarms took, beside their deadline. */
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 
 export const fleetCharts: readonly ChartFold[] = [
   {

@@ -3,7 +3,7 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
-import { notesOf } from '../../shared/notes.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import type { State } from './state.ts';
 
 /** Alarms that are under way at most: of one that is older nobody asks any more. */

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { fleetService } from '../../../wire/codecs/services/application-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { raise, report, sendAgain, sendBatch, startGateway, stored } from './gateway.ts';
 import { startLog, store } from './log.ts';
 import { withReadings } from './readings.ts';
@@ -13,7 +13,7 @@ const lengthOf = grpcLengths(fleetService);
 export const fleet: Protocol<Config, State, Message, Timer, never> = {
   name: 'fleet',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: ({ requestTimeout }) => 2 * requestTimeout,
   size: (message) => lengthOf(withReadings(message)),
   start: (self, { log }, disk) =>

@@ -1,5 +1,5 @@
 import { databaseService } from '../../../wire/codecs/services/application-services.ts';
-import { grpcBytes } from '../../shared/grpc.ts';
+import { grpcBytes } from '../../shared/packets/grpc.ts';
 import type { Message } from './state.ts';
 
 export const multiPrimaryBytes = grpcBytes<Message>(databaseService, '/netsplit.Database/Talk', [

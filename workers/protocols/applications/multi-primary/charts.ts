@@ -1,6 +1,6 @@
 /** How far the databases have moved apart. */
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 
 const changing = ['multi-primary.write', 'multi-primary.take', 'multi-primary.conflict', 'multi-primary.reached'];
 

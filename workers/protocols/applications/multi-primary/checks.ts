@@ -3,7 +3,7 @@ import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { counter, notesIn } from '../../shared/notes.ts';
+import { counter, notesIn } from '../../shared/folds/notes.ts';
 import type { Dot, Resolution, ServerState, State } from './state.ts';
 import { covers, itemsOf, knows } from './versions.ts';
 

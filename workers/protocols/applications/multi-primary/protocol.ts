@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { databaseService } from '../../../wire/codecs/services/application-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { begin, change, giveUp, saved, startClient } from './client.ts';
 import { compare, compared, find, reconcile, startServer, write } from './server.ts';
 import type { ClientDisk, Config, Message, Process, ServerDisk, ServerState, State, Timer } from './state.ts';
@@ -10,7 +10,7 @@ import type { ClientDisk, Config, Message, Process, ServerDisk, ServerState, Sta
 export const multiPrimary: Protocol<Config, State, Message, Timer, never> = {
   name: 'multi-primary',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: ({ antiEntropy }) => 2 * antiEntropy,
   size: grpcLengths(databaseService),
   start: (self, { servers }, disk) =>

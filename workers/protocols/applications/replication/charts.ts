@@ -7,8 +7,8 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
-import { notesIn } from '../../shared/notes.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { notesIn } from '../../shared/folds/notes.ts';
 import { slice } from './log.ts';
 import type { Config, ServerState, State } from './state.ts';
 

@@ -4,7 +4,7 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { counter, notesIn } from '../../shared/notes.ts';
+import { counter, notesIn } from '../../shared/folds/notes.ts';
 import { entryAt } from './log.ts';
 import type { Entry, ServerState, State } from './state.ts';
 

@@ -1,13 +1,13 @@
 /** A server's log, and where two logs part. */
 import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { keyOf } from '../../messaging/patterns/names.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
 import type { Entry, Log, Place } from './state.ts';
 
 export const noLog: Log = { entries: emptyTable(), length: 0 };
 
 export function entryAt({ entries }: Log, index: number): Entry | undefined {
-  return tableGet(entries, keyOf(index));
+  return tableGet(entries, numberKey(index));
 }
 
 /** Timeline of the entry at this place; 0 before the first. */
@@ -21,14 +21,14 @@ export function placeOf(log: Log, length = log.length): Place {
 
 export function append({ entries, length }: Log, added: readonly Entry[]): Log {
   return {
-    entries: added.reduce((table, entry, at) => tableSet(table, keyOf(length + 1 + at), entry), entries),
+    entries: added.reduce((table, entry, at) => tableSet(table, numberKey(length + 1 + at), entry), entries),
     length: length + added.length,
   };
 }
 
 export function cutAfter(log: Log, length: number): Log {
   let { entries } = log;
-  for (let index = log.length; index > length; index--) entries = tableRemove(entries, keyOf(index));
+  for (let index = log.length; index > length; index--) entries = tableRemove(entries, numberKey(index));
   return { entries, length };
 }
 

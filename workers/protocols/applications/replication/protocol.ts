@@ -1,5 +1,6 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { jsonSize, LOWER_HEADERS } from '../../consensus/raft/size.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
+import { jsonSize } from '../../shared/packets/json-size.ts';
 import { giveUp, refused, row, writeNext, written } from './client.ts';
 import { noLog, timelineOf } from './log.ts';
 import { answered, check, hasStopped } from './monitor.ts';
@@ -11,7 +12,7 @@ import type { Config, Disk, Message, MonitorState, Process, Request, ServerState
 export const replication: Protocol<Config, State, Message, Timer, Request> = {
   name: 'replication',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: ({ keepalive }) => 2 * keepalive,
   size: jsonSize,
   start(self, { servers, monitor, writing }, disk) {

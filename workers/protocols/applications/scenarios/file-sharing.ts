@@ -5,7 +5,7 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { happens, link, nodesOf, scenarioOf } from '../../shared/scenario.ts';
+import { happens, link, nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { bittorrentSettings } from '../bittorrent/settings.ts';
 
 const peers: readonly NodeId[] = ['origin', 'p1', 'p2', 'p3', 'p4'];

@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { mqttSettings } from '../../brokers/mqtt/settings.ts';
 import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { happens, link, nodesOf, scenarioOf } from '../../shared/scenario.ts';
+import { happens, link, nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { fleetSettings } from '../fleet/settings.ts';
 
 const gateways: readonly NodeId[] = ['port', 'hill', 'mill'];

@@ -6,7 +6,7 @@ import { tcpSettings } from '../../messaging/tcp/settings.ts';
 import { linkStateSettings } from '../../routing/link-state/settings.ts';
 import { abilene } from '../../routing/scenarios/abilene.ts';
 import { city } from '../../routing/scenarios/build.ts';
-import { happens, link, scenarioOf } from '../../shared/scenario.ts';
+import { happens, link, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { replicationSettings } from '../replication/settings.ts';
 
 /** Machines in Los Angeles, and one in Chicago; each is linked to the router of its city. */

@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens, link, nodesOf, scenarioOf } from '../../shared/scenario.ts';
+import { happens, link, nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { multiPrimarySettings } from '../multi-primary/settings.ts';
 
 const near = { latency: 5 * MILLISECOND };

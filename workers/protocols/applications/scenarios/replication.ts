@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
-import { happens, link, scenarioOf } from '../../shared/scenario.ts';
+import { happens, link, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { placed } from '../../messaging/scenarios/build.ts';
 import { replicationSettings } from '../replication/settings.ts';
 

@@ -11,8 +11,8 @@ import { chosenFrom, policyIn } from './choosing.ts';
 import { keyOf } from './client.ts';
 import { checkAll, checkAnswered, knowsNothing, planChecks } from './health.ts';
 import { judged, planSweep, sweep } from './outliers.ts';
-import { placingAfter, reconfigurePlacing, startPlacing } from './placing.ts';
-import type { Again, BalancerState, Config, Message, State, Status, Timer, Underway } from './state.ts';
+import { keyAssignmentAfter, reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
+import type { PendingRetry, BalancerState, Config, Message, State, Status, Timer, ForwardedRequest } from './state.ts';
 
 type Process = Self<Config, Message, Timer>;
 
@@ -38,7 +38,7 @@ export function startBalancer(self: Process, config: Config): State {
     scale,
     bucket: { level: config.rateBurst, at: self.now },
     held: emptyTable(),
-    placing: startPlacing(self),
+    placing: startKeyAssignment(self),
     chosen: { to: null, among: [] },
     isEased: false,
     ...availability(self, { servers, scale }),
@@ -63,7 +63,7 @@ export function reconfigureBalancer(self: Process, state: BalancerState): Balanc
       memory,
       scale,
       servers,
-      placing: reconfigurePlacing(self, state.placing),
+      placing: reconfigureKeyAssignment(self, state.placing),
     }),
   );
 }
@@ -72,7 +72,17 @@ export function receiveAtBalancer(self: Process, state: BalancerState, from: Nod
   switch (message.kind) {
     case 'Request': {
       const { client, request, key, demand, bytes, answer, stream } = message;
-      const asked: Again = { client, request, key, demand, bytes, answer, asked: stream, attempt: 1, due: self.now };
+      const asked: PendingRetry = {
+        client,
+        request,
+        key,
+        demand,
+        bytes,
+        answer,
+        asked: stream,
+        attempt: 1,
+        due: self.now,
+      };
       const { scale } = state;
       return admitted(self, scale.on ? { ...state, scale: { ...scale, requests: scale.requests + 1 } } : state, asked);
     }
@@ -105,7 +115,7 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
 }
 
 /** A bucket of tokens, filled at the rate limit: no token, no entry. */
-function admitted(self: Process, state: BalancerState, asked: Again): BalancerState {
+function admitted(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { rateLimit, rateBurst } = self.config;
   if (rateLimit === 0) return dispatch(self, state, asked);
   const level = Math.min(rateBurst, state.bucket.level + ((self.now - state.bucket.at) * rateLimit) / SECOND);
@@ -121,7 +131,7 @@ function roomOf({ config: { connectionsMax } }: Process): number {
 }
 
 /** Sends it on, unless so many requests are under way that it has to wait, or is refused. */
-function dispatch(self: Process, state: BalancerState, asked: Again): BalancerState {
+function dispatch(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { pendingMax } = self.config;
   if (state.underway.size < roomOf(self)) return sendOn(self, state, asked);
   const { client, request } = asked;
@@ -150,7 +160,7 @@ function admitWaiting(self: Process, state: BalancerState): BalancerState {
 const AMONG_MAX = 8;
 
 /** Chooses a server and sends the request there. */
-function sendOn(self: Process, state: BalancerState, asked: Again): BalancerState {
+function sendOn(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { config } = self;
   const { client, request, attempt, key, demand, bytes, answer } = asked;
   const candidates = candidatesOf(self, state);
@@ -187,7 +197,7 @@ function sendOn(self: Process, state: BalancerState, asked: Again): BalancerStat
   const servers =
     state.policy === 'peak-ewma' ? withAppearance(self, state.servers, choice.drawn ?? []) : state.servers;
   const known = servers[server]!;
-  const underway: Underway = {
+  const underway: ForwardedRequest = {
     client,
     request,
     attempt,
@@ -213,7 +223,7 @@ function sendOn(self: Process, state: BalancerState, asked: Again): BalancerStat
       underway: tableSet(state.underway, keyOf(stream), underway),
       retrying: state.retrying + (attempt > 1 ? 1 : 0),
       held: config.sticky ? tableSet(state.held, key, server) : state.held,
-      placing: placingAfter(state.placing, state.policy, candidates),
+      placing: keyAssignmentAfter(state.placing, state.policy, candidates),
       isEased: config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight),
       chosen: {
         to: target,
@@ -298,7 +308,7 @@ function closed(self: Process, before: BalancerState, after: BalancerState): Bal
 function settled(
   { now, config }: Process,
   state: BalancerState,
-  { stream, server, attempt, at }: Underway,
+  { stream, server, attempt, at }: ForwardedRequest,
   known = state.servers[server]!,
 ): BalancerState {
   const { latency, latencyAt } = observed(known, now - at, now, config.decay);
@@ -347,7 +357,13 @@ function answered(
 }
 
 /** It failed at this server: sent again, if it may be, or reported to the client. */
-function failedAt(self: Process, state: BalancerState, asked: Underway, status: Status, queue: number): BalancerState {
+function failedAt(
+  self: Process,
+  state: BalancerState,
+  asked: ForwardedRequest,
+  status: Status,
+  queue: number,
+): BalancerState {
   const { attempts, backOff, retryBudget } = self.config;
   const { client, request, attempt } = asked;
   if (attempt >= attempts) return reply(self, state, asked, status, self.config.servers[asked.server]!, queue);
@@ -372,7 +388,7 @@ function failedAt(self: Process, state: BalancerState, asked: Underway, status: 
     retries: retries + 1,
     allowed,
   });
-  const again: Again = {
+  const again: PendingRetry = {
     client,
     request,
     key: asked.key,
@@ -402,7 +418,13 @@ function sendAgain(self: Process, state: BalancerState): BalancerState {
 function reply(
   self: Process,
   state: BalancerState,
-  { client, request, attempt, asked, answer }: Pick<Again, 'client' | 'request' | 'attempt' | 'asked' | 'answer'>,
+  {
+    client,
+    request,
+    attempt,
+    asked,
+    answer,
+  }: Pick<PendingRetry, 'client' | 'request' | 'attempt' | 'asked' | 'answer'>,
   status: Status,
   server: NodeId,
   queue: number,

@@ -3,7 +3,7 @@ import type { Self } from '../../../core/model/protocol.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { Candidate, Choice, PolicyId } from '../policies/policy.ts';
 import { policyOf } from '../policies/policies.ts';
-import type { Again, BalancerState, Config, Message, Timer } from './state.ts';
+import type { PendingRetry, BalancerState, Config, Message, Timer } from './state.ts';
 
 type Process = Self<Config, Message, Timer>;
 
@@ -20,7 +20,7 @@ export function policyIn(self: Process): PolicyId {
 export function chosenFrom(
   self: Process,
   state: BalancerState,
-  asked: Again,
+  asked: PendingRetry,
   candidates: readonly Candidate[],
 ): Chosen | null {
   if (candidates.length === 0) return null;
@@ -42,7 +42,7 @@ function heldTo(
 function chosenBy(
   self: Process,
   state: BalancerState,
-  { client, request, attempt, key }: Again,
+  { client, request, attempt, key }: PendingRetry,
   candidates: readonly Candidate[],
 ): Chosen {
   let draws = 0;

@@ -4,8 +4,8 @@ import type { Json } from '../../../core/util/json.ts';
 import { policyOf } from '../policies/policies.ts';
 import type { Candidate, PolicyId, PolicySettings } from '../policies/policy.ts';
 import { hashPanels } from './panels-hash.ts';
-import { placingAfter } from './placing.ts';
-import type { Placing } from './state.ts';
+import { keyAssignmentAfter } from './key-assignment.ts';
+import type { KeyAssignment } from './state.ts';
 
 const servers = Array.from({ length: 10 }, (_item, index) => `S${index + 1}`);
 const settings: PolicySettings = { choices: 1, tableSize: 1009, virtualNodes: 100, loadBound: 0, decay: 0 };
@@ -20,7 +20,7 @@ const everybody = servers.map((server, index): Candidate => ({
   latencyAt: 0,
 }));
 const withoutS3 = everybody.filter(({ server }) => server !== 'S3');
-const unplaced: Placing = {
+const unplaced: KeyAssignment = {
   servers,
   keys: Array.from({ length: 500 }, (_item, number) => `user-${number + 1}`),
   now: { indices: [], weights: [] },
@@ -39,7 +39,7 @@ function memoryOf(policy: PolicyId, candidates: readonly Candidate[]): Json {
 }
 
 function panelAfterLoss(policy: PolicyId) {
-  const placing = placingAfter(placingAfter(unplaced, policy, everybody), policy, withoutS3);
+  const placing = keyAssignmentAfter(keyAssignmentAfter(unplaced, policy, everybody), policy, withoutS3);
   const [panel] = hashPanels({ policy, memory: memoryOf(policy, withoutS3), placing });
   if (panel?.kind !== 'hash-ring' && panel?.kind !== 'hash-table') throw new Error('no panel of keys');
   return panel;
@@ -79,7 +79,7 @@ describe('when one of ten servers goes', () => {
 });
 
 test.each(['ring-hash', 'maglev'] as const)('%s draws nothing between being chosen and its first request', (policy) => {
-  const placing = placingAfter(unplaced, 'source-hash', everybody);
+  const placing = keyAssignmentAfter(unplaced, 'source-hash', everybody);
   expect(hashPanels({ policy, memory: policyOf(policy).initial(servers.length), placing })).toEqual([]);
 });
 
@@ -102,7 +102,7 @@ describe('what is drawn', () => {
   });
 
   test('the same object as long as nothing has changed, nothing without a hash, no move where the set never changed', () => {
-    const placing = placingAfter(unplaced, 'ring-hash', everybody);
+    const placing = keyAssignmentAfter(unplaced, 'ring-hash', everybody);
     const state = { policy: 'ring-hash' as const, memory: memoryOf('ring-hash', everybody), placing };
     expect(hashPanels(state)[0]).toBe(hashPanels({ ...state })[0]);
     expect(hashPanels(state)[0]).toMatchObject({ aside: { key: 'balance.keys', args: { keys: 500 } } });
@@ -112,9 +112,9 @@ describe('what is drawn', () => {
 
 describe('what a set was before', () => {
   test('is remembered by policies that hash alone, and stays when another of them takes over', () => {
-    const onRing = placingAfter(placingAfter(unplaced, 'ring-hash', everybody), 'ring-hash', withoutS3);
-    expect(placingAfter(onRing, 'maglev', withoutS3)).toBe(onRing);
+    const onRing = keyAssignmentAfter(keyAssignmentAfter(unplaced, 'ring-hash', everybody), 'ring-hash', withoutS3);
+    expect(keyAssignmentAfter(onRing, 'maglev', withoutS3)).toBe(onRing);
     expect(onRing.before?.indices.length).toBe(10);
-    expect(placingAfter(unplaced, 'random', everybody)).toBe(unplaced);
+    expect(keyAssignmentAfter(unplaced, 'random', everybody)).toBe(unplaced);
   });
 });

@@ -11,8 +11,8 @@ import type { Candidate, PolicyId, PolicySettings } from '../policies/policy.ts'
 import { policyOf } from '../policies/policies.ts';
 import { placeOf, RING_SIZE } from '../policies/ring-hash.ts';
 import { remainderOf, xxhash64 } from '../policies/xxhash64.ts';
-import { isHashing } from './placing.ts';
-import type { BalancerState, Placing } from './state.ts';
+import { isHashing } from './key-assignment.ts';
+import type { BalancerState, KeyAssignment } from './state.ts';
 
 /** What the three policies remember, as far as it is drawn. */
 type Memory = {
@@ -29,7 +29,7 @@ type Layout = { readonly memory: Memory; readonly owners: readonly number[] };
 const POINTS_MAX = 1024;
 const CELLS_MAX = 512;
 
-const made = new WeakMap<Placing, { readonly memory: Json; readonly panel: Panel }>();
+const made = new WeakMap<KeyAssignment, { readonly memory: Json; readonly panel: Panel }>();
 
 /** The panel of a balancer that chooses by a hash: the same object as long as nothing in it has changed. */
 export function hashPanels({
@@ -51,7 +51,7 @@ function hasMadeNothing(memory: Json): boolean {
   return table?.length === 0 || places?.length === 0;
 }
 
-function hashPanel(policy: PolicyId, memory: Json, placing: Placing): Panel {
+function hashPanel(policy: PolicyId, memory: Json, placing: KeyAssignment): Panel {
   const { servers, keys: names, now, before } = placing;
   const { table = [], virtualNodes = 0 } = (memory ?? {}) as Memory;
   const settings = { choices: 1, tableSize: table.length, virtualNodes, loadBound: 0, decay: 0 };
@@ -97,7 +97,7 @@ function hashPanel(policy: PolicyId, memory: Json, placing: Placing): Panel {
 function layoutOf(
   by: PolicyId,
   { indices, weights }: Members,
-  { servers, keys }: Placing,
+  { servers, keys }: KeyAssignment,
   settings: PolicySettings,
   from: Json = policyOf(by).initial(servers.length),
 ): Layout {

@@ -1,6 +1,6 @@
 import type { Placement } from '../../../core/model/placement.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { waysIn } from '../../shared/reachability.ts';
+import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['policy', 'rate', 'arrivals', 'service', 'serviceMean'];
 
@@ -21,7 +21,7 @@ export const balancePlacement: Placement = {
     const [_client, ...servers] = network.nodes.flatMap(({ id }) => (id === balancer ? [] : [id]));
     return {
       processes: [
-        ...waysIn(network),
+        ...routingIfNeeded(network),
         {
           protocol: 'balance',
           nodes: 'all',

@@ -1,15 +1,16 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
+import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBalancer, receiveAtBalancer, reconfigureBalancer, startBalancer } from './balancer.ts';
 import { ask, expireAtClient, receiveAtClient, reconfigureClient, startClient } from './client.ts';
 import { expireAtServer, receiveAtServer, reconfigureServer, startServer } from './server.ts';
-import { LOWER_HEADERS, sizeOf } from './size.ts';
+import { sizeOf } from './size.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 
 /** Balancers and servers where the configuration says so, and clients on all other nodes that run this protocol. */
 export const balance: Protocol<Config, State, Message, Timer, Request> = {
   name: 'balance',
   behaviour: 3,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: sizeOf,
   identity: (message) => ('client' in message ? [message.client, message.request, message.attempt, message.leg] : null),

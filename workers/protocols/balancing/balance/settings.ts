@@ -2,6 +2,7 @@ import type { Live } from '../../../core/model/presentation/control.ts';
 import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { distributions } from '../../shared/variates.ts';
+import { policyIds } from '../policies/policy.ts';
 
 const HOUR = 3600 * SECOND;
 /** More than any sensible count of requests or servers. */
@@ -30,23 +31,7 @@ export const balanceSettings = {
 
   policy: {
     type: 'text',
-    choices: [
-      'round-robin',
-      'random',
-      'weighted-random',
-      'wrr',
-      'interleaved-wrr',
-      'smooth-wrr',
-      'edf',
-      'least-connections',
-      'weighted-least-connections',
-      'peak-ewma',
-      'power-of-two',
-      'shortest-queue',
-      'source-hash',
-      'ring-hash',
-      'maglev',
-    ],
+    choices: policyIds,
     default: 'round-robin',
     group: 'first',
     live: {

@@ -12,7 +12,7 @@ import type { balanceRequests, balanceSettings } from './settings.ts';
 export type Config = ConfigOf<typeof balanceSettings>;
 
 /** Where keys lie: who could be chosen at the last choice by a hash, and before that set changed last. */
-export type Placing = {
+export type KeyAssignment = {
   readonly servers: readonly NodeId[];
   readonly keys: readonly string[];
   readonly now: Members;
@@ -21,7 +21,7 @@ export type Placing = {
 };
 
 /** What a request is, wherever it is. */
-export type Asked = {
+export type ClientRequest = {
   readonly client: NodeId;
   readonly request: number;
   readonly key: string;
@@ -37,7 +37,12 @@ export type Asked = {
  * HTTP/2.
  */
 export type Message =
-  | (Asked & { readonly kind: 'Request'; readonly attempt: number; readonly leg: 1 | 2; readonly stream: number })
+  | (ClientRequest & {
+      readonly kind: 'Request';
+      readonly attempt: number;
+      readonly leg: 1 | 2;
+      readonly stream: number;
+    })
   | {
       readonly kind: 'Response';
       readonly client: NodeId;
@@ -92,7 +97,7 @@ export type Known = Candidate & {
 };
 
 /** A request that this balancer has sent to a server. */
-export type Underway = Asked & {
+export type ForwardedRequest = ClientRequest & {
   readonly attempt: number;
   readonly server: number;
   readonly at: Nanoseconds;
@@ -102,7 +107,11 @@ export type Underway = Asked & {
 };
 
 /** A request that waits to be sent again. */
-export type Again = Asked & { readonly attempt: number; readonly asked: number; readonly due: Nanoseconds };
+export type PendingRetry = ClientRequest & {
+  readonly attempt: number;
+  readonly asked: number;
+  readonly due: Nanoseconds;
+};
 
 type Counted = { readonly at: Nanoseconds; readonly count: number };
 
@@ -130,8 +139,8 @@ export type BalancerState = {
   readonly servers: readonly Known[];
   readonly streams: number;
   /** By stream, so the oldest is the first. */
-  readonly underway: Table<Underway>;
-  readonly again: readonly Again[];
+  readonly underway: Table<ForwardedRequest>;
+  readonly again: readonly PendingRetry[];
   /** Requests under way that are not the first attempt. */
   readonly retrying: number;
   readonly checks: number;
@@ -140,12 +149,12 @@ export type BalancerState = {
   /** When it was last seen who may come back from an ejection. */
   readonly sweptAt: Nanoseconds;
   /** Requests that wait for one under way to end, in their order. */
-  readonly waiting: Table<Again>;
+  readonly waiting: Table<PendingRetry>;
   readonly scale: Scale;
   readonly bucket: { readonly level: number; readonly at: Nanoseconds };
   /** Keys that are held to a server, by its index. */
   readonly held: Table<number>;
-  readonly placing: Placing;
+  readonly placing: KeyAssignment;
   /** Where the last request was sent, and whom its policy drew besides. */
   readonly chosen: { readonly to: NodeId | null; readonly among: readonly NodeId[] };
   /** Whether one of them was in its slow start then. */

@@ -1,15 +1,29 @@
 /** What a load-balancing policy is: whom it sees, what it chooses, and the arithmetic that it shows. */
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import type { Json } from '../../../core/util/json.ts';
-import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { balanceSettings } from '../balance/settings.ts';
 
-type Config = ConfigOf<typeof balanceSettings>;
+/** Each name follows the real system whose rule the policy implements: see the policy's module. */
+export const policyIds = [
+  'round-robin',
+  'random',
+  'weighted-random',
+  'wrr',
+  'interleaved-wrr',
+  'smooth-wrr',
+  'edf',
+  'least-connections',
+  'weighted-least-connections',
+  'peak-ewma',
+  'power-of-two',
+  'shortest-queue',
+  'source-hash',
+  'ring-hash',
+  'maglev',
+] as const;
 
-/** Names follow the real system whose rule they are: see each policy's module. */
-export type PolicyId = Config['policy'];
+export type PolicyId = (typeof policyIds)[number];
 
 /** What a policy sees of a server that may be chosen. `index` is its place among all servers, from 0. */
 export type Candidate = {
@@ -28,7 +42,7 @@ export type Candidate = {
 };
 
 /** What a policy may know of a request. `key` is what hashing goes by. */
-export type Asked = {
+export type PolicyRequest = {
   readonly client: NodeId;
   readonly request: number;
   readonly attempt: number;
@@ -42,13 +56,13 @@ export type Asked = {
  * the rule with its numbers (`i = (1 + 1) mod 3 = 2`), the last of which decides; and what is reckoned once it is
  * decided.
  */
-export type Why = { readonly steps: readonly string[]; readonly after?: string };
+export type Explanation = { readonly steps: readonly string[]; readonly after?: string };
 
 export type Choice<State extends Json> = {
   /** Index of the server chosen. */
   readonly server: number;
   readonly state: State;
-  readonly why: Why;
+  readonly why: Explanation;
   /** Indices of those that were drawn to be compared, where a policy looks at a few alone. */
   readonly drawn?: readonly number[];
 };
@@ -69,13 +83,20 @@ export interface Policy<State extends Json = Json> {
   pick(
     state: State,
     candidates: readonly Candidate[],
-    asked: Asked,
+    asked: PolicyRequest,
     random: (below: number) => number,
     settings: PolicySettings,
   ): Choice<State>;
 }
 
-export type PolicySettings = Pick<Config, 'choices' | 'tableSize' | 'virtualNodes' | 'loadBound' | 'decay'>;
+/** The settings of a balancer that policies read. `balance/settings.ts` declares their ranges. */
+export type PolicySettings = {
+  readonly choices: number;
+  readonly tableSize: number;
+  readonly virtualNodes: number;
+  readonly loadBound: number;
+  readonly decay: Nanoseconds;
+};
 
 /** So many candidates are told of; with more, a caption would be a table. */
 const TOLD_MAX = 12;

@@ -9,10 +9,10 @@ import {
   type NodeId,
   type Topology,
 } from '../../../core/model/topology.ts';
-import { scenarioOf } from '../../shared/scenario.ts';
+import { scenarioOf } from '../../shared/scenarios/builder.ts';
 import { balanceSettings } from '../balance/settings.ts';
 
-export { happens } from '../../shared/scenario.ts';
+export { happens } from '../../shared/scenarios/builder.ts';
 
 /** `C1` to `C3`. */
 function named(letter: string, count: number): readonly NodeId[] {

@@ -4,7 +4,7 @@ import { joinNames } from '../../../core/util/names.ts';
 import { tableValues } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import type { Span } from '../../shared/spans.ts';
+import type { Span } from '../../shared/charts/spans.ts';
 import { fold } from './delivery.ts';
 import type { Attempt, Copy, Ledger } from './ledger.ts';
 

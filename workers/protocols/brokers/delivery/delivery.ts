@@ -13,7 +13,7 @@ import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { tableValues } from '../../../core/util/table.ts';
-import { isHad } from '../../messaging/patterns/duplicates.ts';
+import { hasSeen } from '../../shared/streams/duplicates.ts';
 import { noLedger, record, recorded, type Copy, type Ledger } from './ledger.ts';
 
 /** All readers share one record, which is folded once. */
@@ -84,8 +84,8 @@ export function handledOnce({ source, promised }: Assurance): Invariant {
       );
       for (const copy of twice) {
         const { origin, group, number, attempts } = copy;
-        if (isHad(after.repeated, { origin, topic: '', number })) continue;
-        if (isHad(before.had, { origin, topic: group, number }) && promised(worldView, copy)) {
+        if (hasSeen(after.repeated, { origin, topic: '', number })) continue;
+        if (hasSeen(before.had, { origin, topic: group, number }) && promised(worldView, copy)) {
           broken({ node: attempts.at(-1)!.node, origin, number, group });
         }
       }
@@ -104,7 +104,7 @@ export function nothingLost({
   keeps,
 }: Assurance & { readonly keeps: (worldView: WorldView, copy: Copy) => boolean }): Invariant {
   const isConfirmed = ({ confirmed }: Ledger, { origin, number }: Copy): boolean =>
-    isHad(confirmed, { origin, topic: '', number });
+    hasSeen(confirmed, { origin, topic: '', number });
   return {
     name: 'broker.kept',
     source,

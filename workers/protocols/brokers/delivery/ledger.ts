@@ -14,11 +14,10 @@ import {
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { PacketId } from '../../../core/model/packet.ts';
-import { isHad, withHad } from '../../messaging/patterns/duplicates.ts';
-import { keyOf } from '../../messaging/patterns/names.ts';
-import type { Had } from '../../messaging/patterns/state.ts';
-import { sharedStep } from '../../shared/shared-step.ts';
-import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './flying.ts';
+import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
+import { sharedStep } from '../../shared/folds/shared-step.ts';
+import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './in-flight.ts';
 import { deliveryNotes } from './notes.ts';
 
 /** One consumer's try: since when it has the message, since when it works on it, and how that ended. */
@@ -60,10 +59,10 @@ export type Ledger = {
   /** The groups that have handled something more than once. */
   readonly repeaters: readonly string[];
   /** By origin, and by origin and group: which messages were confirmed, and which handled. */
-  readonly confirmed: Table<Had>;
-  readonly had: Table<Had>;
+  readonly confirmed: Table<SeenNumbers>;
+  readonly had: Table<SeenNumbers>;
   /** By origin: what it has sent more than once. */
-  readonly repeated: Table<Had>;
+  readonly repeated: Table<SeenNumbers>;
   /** Copies of which something may still be heard, and the newest of the others. */
   readonly open: Table<Copy>;
   readonly done: Table<Copy>;
@@ -108,7 +107,7 @@ function newCopy({ origin, number, group }: CopyName, storedAt: Nanoseconds): Co
 }
 
 function copyKey({ origin, number, group }: CopyName): string {
-  return `${keyOf(number)} ${escapedName(origin)} ${group}`;
+  return `${numberKey(number)} ${escapedName(origin)} ${group}`;
 }
 
 export const record = sharedStep((before: Ledger, event): Ledger => {
@@ -134,11 +133,11 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     return {
       ...ledger,
       confirms: ledger.confirms + 1,
-      confirmed: withHad(ledger.confirmed, { origin: node, topic: '', number }),
+      confirmed: withSeen(ledger.confirmed, { origin: node, topic: '', number }),
     };
   }
   if (key === 'broker.repeat') {
-    return { ...ledger, repeated: withHad(ledger.repeated, { origin: node, topic: '', number }) };
+    return { ...ledger, repeated: withSeen(ledger.repeated, { origin: node, topic: '', number }) };
   }
   const name = { origin: String(args['origin']), number, group: String(args['group']) };
   const place = copyKey(name);
@@ -201,7 +200,7 @@ function settled(ledger: Ledger, copy: Copy, event: TapeEvent): Ledger {
 /** What was handled is not missed, and what several replicas drop is lost once. */
 function dropped(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {
   if (copy.lost !== null) return ledger;
-  if (!isHad(ledger.had, { origin: copy.origin, topic: copy.group, number: copy.number })) {
+  if (!hasSeen(ledger.had, { origin: copy.origin, topic: copy.group, number: copy.number })) {
     return lost(ledger, copy, node, at, reason);
   }
   return copy.attempts.length > 0 ? kept(ledger, { ...copy, keeper: null }) : ledger;
@@ -271,11 +270,11 @@ function kept(ledger: Ledger, copy: Copy): Ledger {
 
 function handled(ledger: Ledger, copy: Copy): Ledger {
   const name = { origin: copy.origin, topic: copy.group, number: copy.number };
-  const again = isHad(ledger.had, name);
+  const again = hasSeen(ledger.had, name);
   // A broker may have lost a message while its consumer was still at work.
   const after = copy.lost ? kept({ ...ledger, lost: ledger.lost - 1 }, { ...copy, lost: null }) : kept(ledger, copy);
   if (again) return { ...after, again: after.again + 1, repeaters: [...new Set([...after.repeaters, copy.group])] };
-  return { ...after, handled: after.handled + 1, had: withHad(after.had, name) };
+  return { ...after, handled: after.handled + 1, had: withSeen(after.had, name) };
 }
 
 function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {

@@ -2,7 +2,7 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { emptyTable, tableFrom, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 
 /** `counts`: by node, in the second that ends at `until`. */
 type Rates = { readonly until: Nanoseconds; readonly counts: Table<number>; readonly curves: readonly Curve[] };

@@ -12,10 +12,10 @@ import { CORRELATIONS } from './connections.ts';
 import { valueBytesOf } from './records.ts';
 import { CLIENT, hostOf } from './size.ts';
 import type { Batch, Entry } from './log.ts';
-import type { Answered, Asked, ErrorName, Message } from './messages.ts';
+import type { ResponseBody, RequestBody, ErrorName, Message } from './messages.ts';
 import type { Config, State } from './state.ts';
 
-type Ask = Asked['kind'];
+type Ask = RequestBody['kind'];
 
 /** The number of each API, and the version that is spoken. */
 const apis: { readonly [kind in Ask]: readonly [key: number, version: number] } = {
@@ -195,7 +195,7 @@ function producer({
 
 const milliseconds = (time: number): number => Math.min(2_147_483_647, Math.floor(time / MILLISECOND));
 
-function asked(message: Asked, config: Config, bytes: number): JsonObject {
+function asked(message: RequestBody, config: Config, bytes: number): JsonObject {
   switch (message.kind) {
     case 'Produce':
       return {
@@ -309,7 +309,7 @@ function brokerNumber(node: NodeId, { brokers }: Config): number {
 }
 
 function metadata(
-  { brokers: count, leaders }: Extract<Answered, { kind: 'MetadataResponse' }>,
+  { brokers: count, leaders }: Extract<ResponseBody, { kind: 'MetadataResponse' }>,
   config: Config,
   state: State,
 ): JsonObject {
@@ -343,7 +343,7 @@ function metadata(
   };
 }
 
-function answered(message: Answered, config: Config, state: State): JsonObject {
+function answered(message: ResponseBody, config: Config, state: State): JsonObject {
   const error = 'error' in message ? errors[message.error] : 0;
   const head = { throttle_time: 0, error };
   switch (message.kind) {
@@ -448,7 +448,7 @@ function answered(message: Answered, config: Config, state: State): JsonObject {
   }
 }
 
-function isAnswer(message: Message): message is Answered & Message {
+function isAnswer(message: Message): message is ResponseBody & Message {
   return message.kind.endsWith('Response');
 }
 

@@ -4,7 +4,7 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { brokerAt } from './checks.ts';
 import { offsetKey } from './broker/coordinator.ts';
 import { isInternal } from './metadata.ts';

@@ -1,6 +1,6 @@
 /** Connections that a program opens to brokers. Whoever is asked answers over the same one. */
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { News, Wish } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded, SocketCall } from '../../shared/layers/socket.ts';
 import type { Message } from './messages.ts';
 import type { BrokerConnection, Process } from './state.ts';
 
@@ -34,27 +34,27 @@ export function nextRequest(
     ];
   }
   const connection = to === self.id ? 0 : 1 + self.random(CONNECTIONS);
-  if (connection > 0) wish(self, { kind: 'open', peer: to, connection });
+  if (connection > 0) call(self, { kind: 'open', peer: to, connection });
   return [[...lines, { to, connection, asked: 1 }], connection * CORRELATIONS + 1];
 }
 
-function wish(self: Process, what: Wish): void {
+function call(self: Process, what: SocketCall): void {
   self.tell(BELOW, what);
 }
 
 /** Gives up a connection over which nobody answers. */
 export function hangUp(self: Process, lines: readonly BrokerConnection[], to: NodeId): readonly BrokerConnection[] {
   const known = lines.find((line) => line.to === to);
-  if (known && known.connection > 0) wish(self, { kind: 'abort', peer: to, connection: known.connection });
+  if (known && known.connection > 0) call(self, { kind: 'abort', peer: to, connection: known.connection });
   return lines.filter((line) => line !== known);
 }
 
 /** Nobody is served here yet: whoever asks is told so by the end of the connection, and tries again. */
 export function turnAway(self: Process, from: NodeId, message: Message): void {
-  wish(self, { kind: 'abort', peer: from, connection: connectionOf(message) });
+  call(self, { kind: 'abort', peer: from, connection: connectionOf(message) });
 }
 
 /** Who is no longer reached, by what TCP says; null where that was none of these connections. */
-export function lostBy(lines: readonly BrokerConnection[], { peer, connection }: News): NodeId | null {
+export function lostBy(lines: readonly BrokerConnection[], { peer, connection }: ConnectionEnded): NodeId | null {
   return lines.some((line) => line.to === peer && line.connection === connection) ? peer : null;
 }

@@ -68,7 +68,7 @@ type GroupMember = { readonly group: string; readonly generation: number; readon
 type ByProducer = { readonly transactional: string; readonly producer: number; readonly epoch: number };
 
 /** What is asked. `id` is the correlation id: the answer has the same. */
-export type Asked =
+export type RequestBody =
   | { readonly kind: 'Metadata'; readonly topics: readonly string[] }
   | {
       readonly kind: 'Produce';
@@ -124,7 +124,7 @@ export type Asked =
       readonly isr: readonly NodeId[];
     };
 
-export type Answered =
+export type ResponseBody =
   | { readonly kind: 'MetadataResponse'; readonly brokers: number; readonly leaders: readonly LeaderOf[] }
   | {
       readonly kind: 'ProduceResponse';
@@ -169,4 +169,4 @@ export type Answered =
       readonly epoch: number;
     };
 
-export type Message = (Asked | Answered) & { readonly id: number };
+export type Message = (RequestBody | ResponseBody) & { readonly id: number };

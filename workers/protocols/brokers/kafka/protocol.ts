@@ -1,7 +1,8 @@
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import type { News } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBroker, receiveAtBroker, startBroker, toldAtBroker } from './broker/broker.ts';
 import { answeredBy, disconnected, learn, look, overdue, refresh, refreshLater } from './clients/client.ts';
 import { beginAt, fetchedFrom, fetchMore, newConsumer, noteCommitted, seek, workedOn } from './clients/consumer.ts';
@@ -19,7 +20,7 @@ import {
   withProducer,
 } from './clients/producer.ts';
 import { foundForTransactions, interrupted, transact, transacted } from './clients/transacting.ts';
-import { LOWER_HEADERS, sizeOf } from './size.ts';
+import { sizeOf } from './size.ts';
 import type { Message } from './messages.ts';
 import type { BrokerDisk, ClientState, Config, Pending, Process, Request, State } from './state.ts';
 
@@ -106,7 +107,7 @@ function lose(self: Process, rest: ClientState, lost: readonly Pending[]): Clien
   return fetchMore(self, state);
 }
 
-function toldAtClient(self: Process, state: ClientState, news: News): ClientState {
+function toldAtClient(self: Process, state: ClientState, news: ConnectionEnded): ClientState {
   const broker = lostBy(state.lines, news);
   return broker === null ? state : lose(self, ...disconnected(state, broker));
 }
@@ -149,7 +150,7 @@ function requestAtClient(self: Process, state: ClientState, request: Request): C
 export const kafka: Protocol<Config, State, Message, string, Request> = {
   name: 'kafka',
   behaviour: 4,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS - FRAME_CHECK,
   // So long nobody may notice that somebody is gone.
   settling: (config) => Math.max(config['session.timeout.ms'], config['broker.session.timeout.ms']) * MILLISECOND,
   size: sizeOf,
@@ -167,6 +168,6 @@ export const kafka: Protocol<Config, State, Message, string, Request> = {
   connection: connectionOf,
   told(self, state, layer, data) {
     if (state.role === 'broker') return toldAtBroker(self, state, layer, data);
-    return layer === 'tcp' ? toldAtClient(self, state, data as News) : state;
+    return layer === 'tcp' ? toldAtClient(self, state, data as ConnectionEnded) : state;
   },
 };

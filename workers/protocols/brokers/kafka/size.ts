@@ -18,9 +18,6 @@ export function hostOf(broker: number): string {
 const ASKED = 4 + 2 + 2 + 4 + text(CLIENT);
 const ANSWERED = 4 + 4;
 
-/** Ethernet 14, IPv4 20, TCP 20 and its timestamps 12: where no simulated TCP is below. */
-export const LOWER_HEADERS = 66;
-
 function text(value: string): number {
   return 2 + lengthOf(value);
 }

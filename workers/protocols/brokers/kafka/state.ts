@@ -10,7 +10,7 @@ import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Entry, Log } from './log.ts';
-import type { Asked, ErrorName, LeaderOf, Message } from './messages.ts';
+import type { RequestBody, ErrorName, LeaderOf, Message } from './messages.ts';
 import type { kafkaRequests, kafkaSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof kafkaSettings>;
@@ -107,7 +107,7 @@ export type WaitingFetch = {
   readonly from: NodeId;
   readonly id: number;
   readonly until: Nanoseconds;
-  readonly request: Extract<Asked, { kind: 'Fetch' }>;
+  readonly request: Extract<RequestBody, { kind: 'Fetch' }>;
 };
 
 export type GroupPhase = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable';
@@ -189,7 +189,7 @@ export type Pending = {
   readonly to: NodeId;
   readonly at: Nanoseconds;
   readonly until: Nanoseconds;
-  readonly request: Asked;
+  readonly request: RequestBody;
 };
 
 /** A batch that its producer still has. */

@@ -5,7 +5,7 @@ import { joinNames } from '../../../core/util/names.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { News, Wish } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded, SocketCall } from '../../shared/layers/socket.ts';
 import { aboutOf, fill, isCounted, wayOf } from './copies.ts';
 import { acknowledged, forget, keep, released, say } from './flow.ts';
 import { isTopic, subscriptionOf } from './filters.ts';
@@ -17,8 +17,8 @@ import type { BrokerState, Copy, Message, Process, Publish, Session } from './st
 export const SWEEP = 5 * SECOND;
 
 export function startBroker(self: Process, disk: BrokerState | undefined): BrokerState {
-  const wish: Wish = { kind: 'listen' };
-  self.tell('tcp', wish);
+  const call: SocketCall = { kind: 'listen' };
+  self.tell('tcp', call);
   self.setTimer('sweep', SWEEP, true);
   if (self.config.persistence) self.setTimer('save', self.config.autosave_interval, true);
   const state: BrokerState = disk ?? {
@@ -174,7 +174,7 @@ function unsubscribe(
 }
 
 /** TCP says that a connection has ended. */
-export function hear(self: Process, state: BrokerState, { peer, connection }: News): BrokerState {
+export function hear(self: Process, state: BrokerState, { peer, connection }: ConnectionEnded): BrokerState {
   const session = sessionAt(state, peer, connection);
   return session ? endConnection(self, state, session.client, 'lost') : state;
 }

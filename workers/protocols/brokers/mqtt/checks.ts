@@ -2,9 +2,8 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableValues, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { isHad, withHad } from '../../messaging/patterns/duplicates.ts';
-import { streamKey } from '../../messaging/patterns/names.ts';
-import type { Had } from '../../messaging/patterns/state.ts';
+import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
+import { streamKey } from '../../shared/streams/message-id.ts';
 import { deliveryMetrics, handledOnce, nothingLost, untilChanged } from '../delivery/delivery.ts';
 import type { BrokerState, Config, Content, State } from './state.ts';
 
@@ -41,9 +40,9 @@ const inOrder: Invariant = {
     'MQTT 3.1.1, section 4.6, [MQTT-4.6.0-6]: to each subscriber a topic’s messages are sent in the order in which they were received',
   sense: 'always',
   on: ['broker.deliver'],
-  initial: emptyTable<Had>(),
+  initial: emptyTable<SeenNumbers>(),
   step(value, { effects }, _look, broken) {
-    let had = value as Table<Had>;
+    let had = value as Table<SeenNumbers>;
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'broker.deliver' || effect.args['node'] !== effect.args['group']) {
         continue;
@@ -54,11 +53,11 @@ const inOrder: Invariant = {
         Number(effect.args['number']),
       ];
       const name = { origin, topic: group, number };
-      if (isHad(had, name)) continue;
+      if (hasSeen(had, name)) continue;
       const before = tableGet(had, streamKey(origin, group));
       const newest = before?.after.at(-1) ?? before?.until ?? 0;
       if (number < newest) broken({ node: group, origin, number, newest });
-      had = withHad(had, name);
+      had = withSeen(had, name);
     }
     return had;
   },

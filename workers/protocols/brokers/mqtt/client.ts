@@ -5,7 +5,7 @@
 import { emptyTable, tableForEach } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
-import type { Wish } from '../../messaging/tcp/socket.ts';
+import type { SocketCall } from '../../shared/layers/socket.ts';
 import { subscriptionOf } from './filters.ts';
 import { identifierOf, nothingSent, publish, repeat, say } from './flow.ts';
 import { planPublish } from '../workload.ts';
@@ -71,8 +71,8 @@ export function remember(self: Process, before: ClientState, after: ClientState)
 }
 
 function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', connection: number): void {
-  const wish: Wish = { kind, peer: self.config.broker, connection };
-  self.tell('tcp', wish);
+  const call: SocketCall = { kind, peer: self.config.broker, connection };
+  self.tell('tcp', call);
 }
 
 /** What the broker is to publish for this client when its connection is lost. */

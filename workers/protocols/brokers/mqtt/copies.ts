@@ -1,7 +1,7 @@
 /** A client's copies of messages: under way to it, or waiting (MQTT 4.5, 4.6, 4.9). */
 import { extended } from '../../../core/util/json.ts';
 import { tableRemove, tableSet } from '../../../core/util/table.ts';
-import { keyOf } from '../../messaging/patterns/names.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
 import { publish, type Way } from './flow.ts';
 import type { Copy, Process, Session } from './state.ts';
 
@@ -47,7 +47,7 @@ export function offer(self: Process, session: Session, copy: Copy): Session {
   if (isCounted(copy)) {
     self.note('broker.store', extended(aboutOf(self, copy), { lasting: false, waiting: queue.size + 1 }));
   }
-  return fill(self, { ...session, queued, queue: tableSet(queue, keyOf(queued), copy) });
+  return fill(self, { ...session, queued, queue: tableSet(queue, numberKey(queued), copy) });
 }
 
 /** Sends what waits for a client, as far as it has room. */

@@ -5,7 +5,7 @@
 import { extended } from '../../../core/util/json.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { keyOf } from '../../messaging/patterns/names.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
 import type { Copy, MqttConnection, Packet, Process, Publish, Receiving, Sending, Sent } from './state.ts';
 
 /** Packet identifiers are 1 to 65,535, in turn. */
@@ -19,7 +19,7 @@ export function identifierOf(number: number): number {
 
 /** The newest packet that has this identifier. */
 function keyFor({ last }: Sending, identifier: number): string {
-  return keyOf(last - ((identifierOf(last) - identifier + IDENTIFIERS) % IDENTIFIERS));
+  return numberKey(last - ((identifierOf(last) - identifier + IDENTIFIERS) % IDENTIFIERS));
 }
 
 /** One end of a connection, as it is spoken over. */
@@ -65,7 +65,7 @@ export function publish(self: Process, way: Way, sending: Sending, copy: Copy): 
   const { content, group, qos, retain } = copy;
   return {
     last,
-    flight: tableSet(sending.flight, keyOf(last), {
+    flight: tableSet(sending.flight, numberKey(last), {
       content,
       group,
       qos,

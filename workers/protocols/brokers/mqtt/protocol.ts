@@ -1,8 +1,8 @@
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import type { News } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBroker, hear, receiveAtBroker, startBroker, SWEEP } from './broker.ts';
 import {
   connect,
@@ -41,7 +41,7 @@ function requested(self: Process, state: ClientState, request: Request): ClientS
 export const mqtt: Protocol<Config, State, Message, string, Request> = {
   name: 'mqtt',
   behaviour: 2,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   // Until the broker has noticed that somebody says nothing any more.
   settling: ({ keepalive }) => (keepalive === 0 ? 0 : Math.ceil((keepalive * 3) / 2) + 2 * SWEEP),
   size: sizeOf,
@@ -67,7 +67,7 @@ export const mqtt: Protocol<Config, State, Message, string, Request> = {
     }
     if (layer === 'config' && state.role !== 'broker') return remember(self, state, followQuality(self, state));
     if (layer !== 'tcp') return state;
-    const news = data as News;
+    const news = data as ConnectionEnded;
     if (state.role === 'broker') return hear(self, state, news);
     return news.connection === state.connection && state.phase !== 'away'
       ? lose(self, state, state.phase === 'connecting' && !news.closed ? 'refused' : null)

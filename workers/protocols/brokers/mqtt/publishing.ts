@@ -2,10 +2,10 @@
 import { tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { keyOf } from '../../messaging/patterns/names.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
 import { keyAt, planPublish } from '../workload.ts';
 import { acknowledged, publish, type Way } from './flow.ts';
-import type { ClientState, Content, Copy, Manner, Message, Process } from './state.ts';
+import type { ClientState, Content, Copy, PublishFlags, Message, Process } from './state.ts';
 
 /** Where a program publishes that was given no topics. */
 const TOPIC = 'data/%c';
@@ -32,7 +32,7 @@ export function publishAt(
   self: Process,
   state: ClientState,
   pattern: string,
-  { qos, retain }: Manner,
+  { qos, retain }: PublishFlags,
   bytes: number,
   says: Pick<Content, 'text' | 'parcel'> = {},
 ): ClientState {
@@ -46,7 +46,7 @@ export function publishAt(
     self.note('broker.lose', { node: id, origin: id, number: published, group: topic, form: 'unconnected' });
     return next;
   }
-  const waiting = tableSet(state.waiting, keyOf(published), { content, group: '', qos, retain });
+  const waiting = tableSet(state.waiting, numberKey(published), { content, group: '', qos, retain });
   return sendWaiting(self, wayOf(self, state), { ...next, waiting });
 }
 

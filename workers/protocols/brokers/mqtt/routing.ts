@@ -3,7 +3,7 @@ import { splitNames } from '../../../core/util/names.ts';
 import { tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { offer } from './copies.ts';
 import { isMatch } from './filters.ts';
-import type { BrokerState, Content, Manner, Process, Session, Subscription } from './state.ts';
+import type { BrokerState, Content, PublishFlags, Process, Session, Subscription } from './state.ts';
 
 function contentOf({ topic, origin, number, bytes, text, parcel }: Content): Content {
   return { topic, origin, number, bytes, ...(text !== undefined && { text }), ...(parcel && { parcel }) };
@@ -13,7 +13,7 @@ function contentOf({ topic, origin, number, bytes, text, parcel }: Content): Con
  * Gives a message to all who want it: a copy each, with the lower one of both qualities of service, and one to those
  * who share a subscription.
  */
-export function route(self: Process, state: BrokerState, message: Content & Manner): BrokerState {
+export function route(self: Process, state: BrokerState, message: Content & PublishFlags): BrokerState {
   const content = contentOf(message);
   const { topic, origin, number } = content;
   const kept = message.retain ? retain(self, state, content, message.qos) : state;

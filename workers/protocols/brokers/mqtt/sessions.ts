@@ -2,7 +2,7 @@
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Wish } from '../../messaging/tcp/socket.ts';
+import type { SocketCall } from '../../shared/layers/socket.ts';
 import { aboutOf, fill, isCounted, wayOf } from './copies.ts';
 import { nothingSent, repeat, say } from './flow.ts';
 import { route } from './routing.ts';
@@ -98,8 +98,8 @@ export function endConnection(
   const session = tableGet(before.sessions, client)!;
   const { node, connection, expiry, will, sending } = session;
   if (ending !== 'lost' && ending !== 'left' && connection !== null) {
-    const wish: Wish = { kind: ending === 'silent' ? 'abort' : 'close', peer: node, connection };
-    self.tell('tcp', wish);
+    const call: SocketCall = { kind: ending === 'silent' ? 'abort' : 'close', peer: node, connection };
+    self.tell('tcp', call);
   }
   self.note('mqtt.gone', { node: self.id, client: node, unfinished: sending.flight.size, form: ending });
   const state: BrokerState = {

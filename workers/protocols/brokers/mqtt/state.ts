@@ -29,9 +29,9 @@ export type Content = {
  * How a message is handed over: its quality of service, and whether it is, or is to become, the one that its topic
  * retains.
  */
-export type Manner = { readonly qos: number; readonly retain: boolean };
+export type PublishFlags = { readonly qos: number; readonly retain: boolean };
 
-export type Will = { readonly content: Content; readonly delay: Nanoseconds } & Manner;
+export type Will = { readonly content: Content; readonly delay: Nanoseconds } & PublishFlags;
 
 /** Over which connection to its peer a packet travels, and in which version it is written. */
 export type MqttConnection = { readonly connection: number; readonly version: number };
@@ -54,7 +54,7 @@ export type Packet =
       /** From the second on it has the flag DUP. */
       readonly attempt: number;
     } & Content &
-      Manner)
+      PublishFlags)
   | { readonly kind: 'PUBACK' | 'PUBREC' | 'PUBREL' | 'PUBCOMP' | 'UNSUBACK'; readonly id: number }
   | { readonly kind: 'SUBSCRIBE'; readonly id: number; readonly filter: string; readonly qos: number }
   | { readonly kind: 'SUBACK'; readonly id: number; readonly qos: number }
@@ -68,7 +68,7 @@ export type Publish = Extract<Message, { kind: 'PUBLISH' }>;
  * A message for one receiver. `group`: for whom it is (a subscriber, or those who share a subscription); empty on its
  * way to the broker.
  */
-export type Copy = { readonly content: Content; readonly group: string } & Manner;
+export type Copy = { readonly content: Content; readonly group: string } & PublishFlags;
 
 /**
  * A message with QoS 1 or 2 that is not finished: published, or (QoS 2) received by the other end, which is told to
@@ -146,7 +146,7 @@ export type BrokerState = {
   readonly since: Nanoseconds;
   readonly sessions: Table<Session>;
   /** By topic. */
-  readonly retained: Table<Content & Manner>;
+  readonly retained: Table<Content & PublishFlags>;
   /** Who shares a subscription, by group and filter, the next one to get a message first. */
   readonly turns: Table<readonly string[]>;
 };

@@ -10,7 +10,7 @@ import {
   tableValues,
 } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Told } from '../../consensus/raft/state.ts';
+import type { LogNotification } from '../../shared/layers/replicated-log.ts';
 import {
   beat,
   closeChannel,
@@ -25,7 +25,7 @@ import {
 import { askWhoLeads, hasCopies, isSpare, isTold, takeOver } from './quorum-queues.ts';
 import { declaredQueue, definitionsOf, type QueueRules } from './definitions.ts';
 import { handshake } from './handshake.ts';
-import { pulse } from './link.ts';
+import { startHeartbeats } from './connection.ts';
 import { emptyQueue, headOf, recovered } from './queue.ts';
 import {
   deliver,
@@ -44,7 +44,7 @@ import {
 } from './queueing.ts';
 import { route } from './routing.ts';
 import type { BrokerState, Channel, Logged, Message, Process, Queue } from './state.ts';
-import { deleteIfUnused, renew, UNUSED } from './unused.ts';
+import { deleteIfUnused, renew, UNUSED } from './queue-expiry.ts';
 
 type Disk = { readonly queues: BrokerState['queues']; readonly rules: readonly QueueRules[] };
 
@@ -68,7 +68,7 @@ export function startBroker(self: Process, disk: Json | undefined): BrokerState 
     self.note('rabbitmq.recover', { node: self.id, messages: queues.reduce((sum, { ready }) => sum + ready.size, 0) });
   }
   self.tell('tcp', { kind: 'listen' });
-  pulse(self);
+  startHeartbeats(self);
   watchDeliveries(self);
   const state: BrokerState = {
     role: 'broker',
@@ -269,7 +269,7 @@ function answer(
 }
 
 /** What the Raft on the same node says. */
-export function heardOfRaft(self: Process, state: BrokerState, told: Told): BrokerState {
+export function heardOfRaft(self: Process, state: BrokerState, told: LogNotification): BrokerState {
   switch (told.kind) {
     case 'apply':
       return isTold(told.data)

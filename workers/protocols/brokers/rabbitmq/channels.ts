@@ -6,7 +6,7 @@ import { tableFirst, tableForEach, tableGet, tableRemove, tableSet, tableValues 
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { deliver, requeued, say } from './queueing.ts';
 import type { BrokerState, Process } from './state.ts';
-import { renew } from './unused.ts';
+import { renew } from './queue-expiry.ts';
 
 /** So many messages are named in a sentence. */
 const NAMED_MAX = 6;

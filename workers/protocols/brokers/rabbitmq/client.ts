@@ -4,7 +4,7 @@ import { emptyTable, tableValues } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { hasOldPrefetch, receiveDelivery } from './consumer.ts';
 import { handshake } from './handshake.ts';
-import { isOpen, pulse, say } from './link.ts';
+import { isOpen, startHeartbeats, say } from './connection.ts';
 import { planPublish } from '../workload.ts';
 import { confirmed, sendWaiting } from './producer.ts';
 import type { ClientState, Link, Message, Process, Request } from './state.ts';
@@ -42,7 +42,7 @@ function connect(self: Process, state: ClientState, onward = 1): ClientState {
   if (broker === undefined) return state;
   const connection = 1 + self.random(CONNECTIONS);
   self.tell('tcp', { kind: 'open', peer: broker, connection });
-  pulse(self);
+  startHeartbeats(self);
   return say(
     self,
     { ...state, published: 0, link: { ...noLink, broker, connection, step: 0 } },

@@ -2,7 +2,7 @@
 import { extended } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { timeFor } from '../workload.ts';
-import { say } from './link.ts';
+import { say } from './connection.ts';
 import type { ClientState, Message, Process } from './state.ts';
 
 export function receiveDelivery(

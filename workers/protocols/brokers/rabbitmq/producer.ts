@@ -4,7 +4,7 @@ import { tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/t
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { keyed } from '../delivery/notes.ts';
 import { keyAt, planPublish } from '../workload.ts';
-import { isOpen, say } from './link.ts';
+import { isOpen, say } from './connection.ts';
 import { tagKey } from './queueing.ts';
 import type { ClientState, Config, Content, Process } from './state.ts';
 

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import type { Told } from '../../consensus/raft/state.ts';
-import type { News } from '../../messaging/tcp/socket.ts';
+import type { LogNotification } from '../../shared/layers/replicated-log.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { connectionEnded, expireAtBroker, followPolicy, heardOfRaft, receiveAtBroker, startBroker } from './broker.ts';
 import { askClient, endedAtClient, followPrefetch, pulseAtClient, receiveAtClient, startClient } from './client.ts';
 import { finishWork } from './consumer.ts';
@@ -13,7 +13,7 @@ import type { Config, Message, Request, State, Timer } from './state.ts';
 export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
   name: 'rabbitmq',
   behaviour: 3,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: sizeOf,
   connection: ({ connection }) => connection,
@@ -27,10 +27,10 @@ export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
   },
   request: (self, state, request) => (state.role === 'client' ? askClient(self, state, request) : state),
   told(self, state, layer, data) {
-    if (layer === 'raft' && state.role === 'broker') return heardOfRaft(self, state, data as Told);
+    if (layer === 'raft' && state.role === 'broker') return heardOfRaft(self, state, data as LogNotification);
     if (layer === 'config') return state.role === 'client' ? followPrefetch(self, state) : followPolicy(self, state);
     if (layer !== 'tcp') return state;
-    const { peer, connection } = data as News;
+    const { peer, connection } = data as ConnectionEnded;
     return state.role === 'broker'
       ? connectionEnded(self, state, peer, connection)
       : endedAtClient(self, state, peer, connection);

@@ -18,7 +18,7 @@ import type {
   Process,
   Queue,
   Reason,
-  Said,
+  Frame,
 } from './state.ts';
 
 /** What holds for a queue: its own arguments, and the policy for all. Where both say a number, the lower one. */
@@ -45,7 +45,7 @@ function withQueue(state: BrokerState, queue: Queue): BrokerState {
 }
 
 /** Says something on a channel. */
-export function say(self: Process, state: BrokerState, key: string, said: Said): BrokerState {
+export function say(self: Process, state: BrokerState, key: string, said: Frame): BrokerState {
   const channel = tableGet(state.channels, key);
   if (!channel) return state;
   self.send(channel.peer, extended(said, { connection: channel.connection }), undefined, said.kind === 'Heartbeat');

@@ -4,7 +4,7 @@
  */
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
-import { matches } from '../../messaging/patterns/topics.ts';
+import { matches } from '../../shared/streams/topics.ts';
 import type { Binding, Definitions, Exchange } from './definitions.ts';
 
 /** What of a message decides its way. */

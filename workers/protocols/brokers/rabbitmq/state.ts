@@ -42,7 +42,7 @@ export type Content = {
 };
 
 /** What goes over a connection between a program and a broker. */
-export type Said =
+export type Frame =
   /** A step of the handshake (`handshake.ts`). */
   | { readonly kind: 'Handshake'; readonly step: number }
   | {
@@ -75,8 +75,8 @@ export type Said =
   | { readonly kind: 'Nack'; readonly tag: number; readonly multiple: boolean; readonly requeue: boolean }
   | { readonly kind: 'Close'; readonly code: number; readonly text: string }
   | { readonly kind: 'Heartbeat' };
-export type Message = Said & { /** Over which connection. */ readonly connection: number };
-export type Delivery = Extract<Said, { kind: 'Deliver' }>;
+export type Message = Frame & { /** Over which connection. */ readonly connection: number };
+export type Delivery = Extract<Frame, { kind: 'Deliver' }>;
 
 /** A message in a queue. */
 export type Item = Content & {
@@ -117,10 +117,10 @@ export type Channel = {
   readonly delivered: number;
   /** By delivery tag: where the item lies, and when it was delivered. */
   readonly unacknowledged: Table<{ readonly queue: string; readonly place: string; readonly at: Nanoseconds }>;
-} & Pulse;
+} & HeartbeatState;
 
 /** Whether anything went out or came in since the last looks, and how often nothing had come. */
-export type Pulse = { readonly said: boolean; readonly heard: boolean; readonly missed: number };
+export type HeartbeatState = { readonly said: boolean; readonly heard: boolean; readonly missed: number };
 
 export type BrokerState = {
   readonly role: 'broker';
@@ -150,7 +150,11 @@ export type Logged =
  * How a program stands to its broker: `connection` 0: there is none; `step`: how far the handshake is; null: it is
  * open.
  */
-export type Link = { readonly connection: number; readonly broker: NodeId; readonly step: number | null } & Pulse;
+export type Link = {
+  readonly connection: number;
+  readonly broker: NodeId;
+  readonly step: number | null;
+} & HeartbeatState;
 
 /** A message that may have to be sent again; `again`: it was sent before. */
 export type Publication = {

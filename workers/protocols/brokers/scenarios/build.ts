@@ -6,7 +6,7 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { LinkDirection, NodeId } from '../../../core/model/topology.ts';
 import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { link, nodesOf, scenarioOf } from '../../shared/scenario.ts';
+import { link, nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
 
 type Draft = {
   readonly id: string;

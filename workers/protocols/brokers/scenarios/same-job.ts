@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './kafka/build.ts';
 
 /** The same orders, the same workers and the same crash, for a log and for a queue. */

@@ -1,7 +1,7 @@
 /** ZeroMQ: what its sockets do with messages when a peer is slow, late or dead. */
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { zeromqSettings } from '../zeromq/settings.ts';
 import { brokerScenario } from './build.ts';
 

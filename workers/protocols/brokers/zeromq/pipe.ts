@@ -1,8 +1,8 @@
 /** What a socket keeps for one peer: a queue with a high-water mark, before TCP's own buffers. */
 import { emptyTable, tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { keyOf } from '../../messaging/patterns/names.ts';
-import type { Wish } from '../../messaging/tcp/socket.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
+import type { SocketCall } from '../../shared/layers/socket.ts';
 import { sizeOf } from './size.ts';
 import type { Carried, Outgoing, Pipe, Process } from './state.ts';
 
@@ -37,8 +37,8 @@ export function isFull({ config: { SNDHWM } }: Process, { written, read }: Pipe)
   return SNDHWM > 0 && written - (read - (read % lowWaterOf(SNDHWM))) >= SNDHWM;
 }
 
-export function tellTcp(self: Process, wish: Wish): void {
-  self.tell('tcp', wish);
+export function tellTcp(self: Process, call: SocketCall): void {
+  self.tell('tcp', call);
 }
 
 function hasEnvelope({ config: { pattern } }: Process): boolean {
@@ -52,7 +52,7 @@ export function write(self: Process, pipe: Pipe, message: Outgoing, group: strin
   if (kind === 'Message') {
     self.note('broker.store', { node: self.id, origin, number, group, lasting: false, waiting: pipe.queue.size + 1 });
   }
-  return flush(self, { ...pipe, written, queue: tableSet(pipe.queue, keyOf(written), message) }, group);
+  return flush(self, { ...pipe, written, queue: tableSet(pipe.queue, numberKey(written), message) }, group);
 }
 
 /** Hands over to TCP as much as it takes. From then on nobody keeps it here. */

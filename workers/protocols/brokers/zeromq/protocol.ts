@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import type { News, Room } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded, SocketWritable } from '../../shared/layers/socket.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { tellTcp } from './pipe.ts';
 import { planPublish } from '../workload.ts';
 import { arrive, finish, make, sendBlocked } from './programs.ts';
@@ -21,7 +21,7 @@ function begin(self: Process, closed: State): State {
 export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
   name: 'zeromq',
   behaviour: 2,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: sizeOf,
   connection: ({ connection }) => connection,
@@ -68,5 +68,5 @@ export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
   },
   request: (self, state, request) => (state.socket === 'SUB' ? subscribe(self, state, request) : state),
   told: (self, state, layer, data) =>
-    layer === 'tcp' ? sendBlocked(self, hear(self, state, data as News | Room)) : state,
+    layer === 'tcp' ? sendBlocked(self, hear(self, state, data as ConnectionEnded | SocketWritable)) : state,
 };

@@ -1,7 +1,7 @@
 /** A socket: its connections (ZMTP 3.1), and to whom it sends (ZeroMQ RFC 28 to 31). */
 import { tableValues } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { News, Room } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded, SocketWritable } from '../../shared/layers/socket.ts';
 import { flush, isFull, lowWaterOf, newPipe, tellTcp, write } from './pipe.ts';
 import type { Carried, Content, Message, Pipe, Process, Request, State, Task } from './state.ts';
 
@@ -124,7 +124,7 @@ function discard(self: Process, state: State, { peer, queue }: Pipe): void {
   }
 }
 
-export function hear(self: Process, state: State, news: News | Room): State {
+export function hear(self: Process, state: State, news: ConnectionEnded | SocketWritable): State {
   const { peer, connection } = news;
   const pipe = pipeAt(state, peer, connection);
   if (!pipe) return state;

@@ -6,8 +6,8 @@ import type { ActivityRow, ChartFold, Track } from '../../../core/model/presenta
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import { notesIn } from '../../shared/notes.ts';
-import { openSpan, withCrashes, withSpan, type Span, type SpanRow, type SpanRows } from '../../shared/spans.ts';
+import { notesIn } from '../../shared/folds/notes.ts';
+import { openSpan, withCrashes, withSpan, type Span, type SpanRow, type SpanRows } from '../../shared/charts/spans.ts';
 import { roleOf } from './panels.ts';
 import type { State } from './state.ts';
 

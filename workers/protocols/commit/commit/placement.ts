@@ -1,6 +1,6 @@
 import type { Placement } from '../../../core/model/placement.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { waysIn } from '../../shared/reachability.ts';
+import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 /** One node coordinates a transaction in which all others take part. */
 export const commitPlacement: Placement = {
@@ -13,7 +13,7 @@ export const commitPlacement: Placement = {
   },
   least: 2,
   place: (network, coordinator) => ({
-    processes: [...waysIn(network), { protocol: 'commit', nodes: 'all', config: { coordinator } }],
+    processes: [...routingIfNeeded(network), { protocol: 'commit', nodes: 'all', config: { coordinator } }],
     parameters: ['phases', 'work', 'patience', 'timeout', 'silence'].map((config) => ({
       sets: [{ protocol: 'commit', config }],
     })),

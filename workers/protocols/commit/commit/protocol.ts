@@ -1,8 +1,8 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { begin, decide, giveUp, receiveAtCoordinator, startCoordinator } from './coordinator.ts';
 import { breakSilence, prepare, receiveAtManager, refuse, startManager } from './manager.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { commitService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
@@ -10,7 +10,7 @@ import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 export const commit: Protocol<Config, State, Message, Timer, Request> = {
   name: 'commit',
   behaviour: 4,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(commitService),
   start: (self, config, disk) =>

@@ -3,7 +3,7 @@ import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../core/model/topology.ts';
 import { meshOf } from '../../consensus/scenarios/build.ts';
-import { scenarioOf, type ScenarioDraft } from '../../shared/scenario.ts';
+import { scenarioOf, type ScenarioDraft } from '../../shared/scenarios/builder.ts';
 import { commitSettings } from '../commit/settings.ts';
 
 /** The coordinator above, the managers in a row below. */

@@ -1,5 +1,5 @@
 import { storeService } from '../../../wire/codecs/services/consensus-services.ts';
-import { grpcBytes } from '../../shared/grpc.ts';
+import { grpcBytes } from '../../shared/packets/grpc.ts';
 import type { Message } from './state.ts';
 
 export const kvBytes = grpcBytes<Message>(storeService, '/netsplit.Store/Talk', [

@@ -2,7 +2,7 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { advance, emptyLive, liveEvents, type Live } from './live.ts';
+import { advance, emptyLive, liveEvents, type Live } from './online-linearizability.ts';
 
 const initialLive: Live & Json = emptyLive;
 

@@ -1,10 +1,10 @@
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
-import type { Told } from '../raft/state.ts';
+import type { LogNotification } from '../../shared/layers/replicated-log.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtClient, receiveAtClient, requestAtClient, startClient } from './client.ts';
 import { receiveAtServer, startServer, toldAtServer } from './server.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
-import { LOWER_HEADERS } from '../raft/size.ts';
 import { storeService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
@@ -12,7 +12,7 @@ import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 export const kv: Protocol<Config, State, Message, Timer, Request> = {
   name: 'kv',
   behaviour: 2,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(storeService),
   start: (self, config, disk) =>
@@ -26,6 +26,6 @@ export const kv: Protocol<Config, State, Message, Timer, Request> = {
     state.role === 'server' && layer === self.config.log && isTold(data) ? toldAtServer(self, state, data) : state,
 };
 
-function isTold(data: Json): data is Told & Json {
+function isTold(data: Json): data is LogNotification & Json {
   return typeof data === 'object' && data !== null && 'kind' in data;
 }

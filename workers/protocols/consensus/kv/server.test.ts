@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Json } from '../../../core/util/json.ts';
 import { Recorder } from '../../routing/testing/recorder.ts';
-import type { Told } from '../raft/state.ts';
+import type { LogNotification } from '../../shared/layers/replicated-log.ts';
 import { kv } from './protocol.ts';
 import { kvDefaults } from './settings.ts';
 import type { Command, Config, Message, Operation, State, Timer } from './state.ts';
@@ -24,7 +24,7 @@ class Server extends Recorder<Config, Message, Timer> {
     this.state = kv.receive(this, this.state, 'C1', message, null);
   }
 
-  told(told: Told): void {
+  told(told: LogNotification): void {
     this.state = kv.told!(this, this.state, 'raft', told);
   }
 

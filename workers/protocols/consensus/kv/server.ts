@@ -7,7 +7,8 @@ import { appended } from '../../../core/util/list.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Request as RaftRequest, Told } from '../raft/state.ts';
+import type { LogNotification } from '../../shared/layers/replicated-log.ts';
+import type { Request as RaftRequest } from '../raft/state.ts';
 import {
   serverDraft,
   type Command,
@@ -99,7 +100,7 @@ function query(
   return after;
 }
 
-export function toldAtServer(self: Process, state: ServerState, told: Told): ServerState {
+export function toldAtServer(self: Process, state: ServerState, told: LogNotification): ServerState {
   switch (told.kind) {
     case 'proposed':
       return proposed(self, state, told.ref, told.index, told.term);

@@ -2,7 +2,7 @@
 import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { leadershipCharts } from '../../shared/leadership.ts';
+import { leadershipCharts } from '../../shared/charts/leadership.ts';
 import { nobody, ofServer, withServer, type ByServer } from './checks/seen.ts';
 import { commandLabel } from './command.ts';
 import { slice } from './log.ts';

@@ -1,4 +1,5 @@
-import { isObject, type Json } from '../../../core/util/json.ts';
+import { isObject } from '../../../core/util/json.ts';
+import { dataText, valueText } from '../../shared/layers/command-text.ts';
 import type { Entry } from './state.ts';
 
 /**
@@ -23,30 +24,14 @@ export function commandText(entry: Entry): string {
  */
 export function commandLabel(entry: Entry): string {
   const written = commandText(entry);
-  if (entry.kind !== 'command' || !isObject(entry.data) || written !== text(entry.data)) return written;
+  if (entry.kind !== 'command' || !isObject(entry.data) || written !== valueText(entry.data)) return written;
   const { kind, ...fields } = entry.data;
   return typeof kind === 'string'
     ? [
         kind,
         ...Object.keys(fields)
           .sort()
-          .map((name) => `${name}=${text(fields[name])}`),
+          .map((name) => `${name}=${valueText(fields[name])}`),
       ].join(' ')
     : written;
-}
-
-function text(value: Json | undefined): string {
-  return typeof value === 'string' ? value : JSON.stringify(value ?? null);
-}
-
-/** A key-value store's commands are written as what they do; everything else as JSON. */
-export function dataText(data: Json): string {
-  if (!isObject(data)) return text(data);
-  if (data['kind'] === 'register') return `+ ${text(data['client'])}`;
-  const operation = data['operation'];
-  if (!isObject(operation)) return text(data);
-  const key = text(operation['key']);
-  if (operation['op'] === 'get') return `${key} ?`;
-  const set = `${key} ← ${text(operation['value'])}`;
-  return operation['op'] === 'cas' ? `${set} (${text(operation['expected'] ?? '∅')})` : set;
 }

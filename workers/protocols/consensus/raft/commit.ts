@@ -1,6 +1,6 @@
 /** What is committed, and is applied in order (paper, section 5.3; the rule of section 5.4.2 and Figure 8). */
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from './above.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { commandText } from './command.ts';
 import { entryAt, termAt } from './log.ts';
 import type { Process } from './persistence.ts';
@@ -51,7 +51,9 @@ export function applyUpTo(self: Process, state: Draft, commitIndex: number): Sta
     const entry = entryAt(state.log, index);
     if (!entry) continue;
     self.note('raft.apply', { node: self.id, index, term: entry.term, command: commandText(entry) });
-    if (entry.kind === 'command') tellAbove(self, { kind: 'apply', index, term: entry.term, data: entry.data });
+    if (entry.kind === 'command') {
+      notifyStateMachine(self, { kind: 'apply', index, term: entry.term, data: entry.data });
+    }
   }
   state.commitIndex = commitIndex;
   state.lastApplied = commitIndex;

@@ -1,7 +1,7 @@
 /** Becoming a follower, and waiting for a leader. */
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from './above.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import type { Process } from './persistence.ts';
 import { changed, type Draft, type State } from './state.ts';
 
@@ -61,8 +61,8 @@ function resign(self: Process, state: State, term: number, leader: NodeId | null
   self.clearTimer('heartbeat');
   self.clearTimer('transfer');
   resetElectionTimer(self);
-  for (const { ref } of state.reads) tellAbove(self, { kind: 'refused', ref, leader });
-  tellAbove(self, { kind: 'stepped-down', term, leader });
+  for (const { ref } of state.reads) notifyStateMachine(self, { kind: 'refused', ref, leader });
+  notifyStateMachine(self, { kind: 'stepped-down', term, leader });
 }
 
 /**

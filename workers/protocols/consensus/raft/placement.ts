@@ -1,6 +1,6 @@
 import type { Placement } from '../../../core/model/placement.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import { waysIn } from '../../shared/reachability.ts';
+import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval', 'preVote', 'checkQuorum'];
 
@@ -15,7 +15,7 @@ export const raftPlacement: Placement = {
   },
   least: 1,
   place: (network) => ({
-    processes: [...waysIn(network), { protocol: 'raft', nodes: 'all', config: {} }],
+    processes: [...routingIfNeeded(network), { protocol: 'raft', nodes: 'all', config: {} }],
     parameters: settings.map((config) => ({ sets: [{ protocol: 'raft', config }] })),
     horizon: 10 * SECOND,
     speed: 0.02,

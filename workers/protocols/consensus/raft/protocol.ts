@@ -2,7 +2,8 @@ import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from './above.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { receiveAppendEntries } from './append.ts';
 import { advanceCommit } from './commit.ts';
 import { count, electionExpired, receiveRequestVoteReply, standNow } from './election.ts';
@@ -13,7 +14,7 @@ import { configurationAtStart } from './membership/members.ts';
 import { settle, synced, type Process } from './persistence.ts';
 import { read, serveReads } from './reads.ts';
 import { heartbeatExpired, propose, receiveAppendEntriesReply } from './replication.ts';
-import { LOWER_HEADERS, sizeOf } from './size.ts';
+import { sizeOf } from './size.ts';
 import { receiveInstallSnapshot } from './snapshots/install.ts';
 import { receiveInstallSnapshotReply } from './snapshots/send.ts';
 import { compactIfDue, takeSnapshot } from './snapshots/compaction.ts';
@@ -28,7 +29,7 @@ import { receiveRequestVote } from './vote.ts';
 export const raft: Protocol<Config, State, Message, Timer, Request> = {
   name: 'raft',
   behaviour: 3,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   // A leader that crashed is missed after one election timeout; the others leave room for split votes.
   settling: (config) => 10 * config.electionTimeoutMax,
   size: sizeOf,
@@ -94,7 +95,7 @@ function start(self: Process, config: Config, disk: Disk | undefined): State {
     timeout,
   };
   if (disk === undefined) self.persist(kept);
-  if (kept.snapshot) tellAbove(self, { kind: 'restore', index: snapshotIndex, data: kept.snapshot.data });
+  if (kept.snapshot) notifyStateMachine(self, { kind: 'restore', index: snapshotIndex, data: kept.snapshot.data });
   self.note(disk === undefined ? 'raft.start' : 'raft.recover', args);
   return state;
 }

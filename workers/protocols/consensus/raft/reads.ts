@@ -1,7 +1,7 @@
 /** Reads that do not go through the log (dissertation, section 6.4), and leases (section 6.4.1). */
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from './above.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { termAt } from './log.ts';
 import type { Process } from './persistence.ts';
 import { isQuorum, neededOf, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
@@ -15,11 +15,11 @@ const NO_ROUND = 0;
 export function read(self: Process, state: State, ref: string, unchecked = false): State {
   if (state.role !== 'leader') {
     self.note('raft.read-refused', { node: self.id, leader: state.leaderId, term: state.currentTerm });
-    tellAbove(self, { kind: 'refused', ref, leader: state.leaderId });
+    notifyStateMachine(self, { kind: 'refused', ref, leader: state.leaderId });
     return state;
   }
   if (unchecked) {
-    tellAbove(self, { kind: 'readable', ref });
+    notifyStateMachine(self, { kind: 'readable', ref });
     return state;
   }
   if (!hasCommittedOwn(state)) {
@@ -75,7 +75,7 @@ export function serveReads(self: Process, state: State): State {
   for (const { ref, index, round } of ready) {
     const answered = tallyOf(self, state.configuration, (server) => hasAnswered(self, state, server, round));
     self.note('raft.read', withTally({ node: self.id, index, round, lastApplied: state.lastApplied }, answered));
-    tellAbove(self, { kind: 'readable', ref });
+    notifyStateMachine(self, { kind: 'readable', ref });
   }
   const served = draftOf(state);
   served.reads = state.reads.filter((pending) => !ready.includes(pending));
@@ -104,7 +104,7 @@ function readInLease(self: Process, state: State, ref: string, left: Nanoseconds
     timeout: millisecondsOf(electionTimeoutMin),
     drift,
   });
-  tellAbove(self, { kind: 'readable', ref });
+  notifyStateMachine(self, { kind: 'readable', ref });
   return state;
 }
 

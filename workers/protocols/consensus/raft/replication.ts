@@ -3,7 +3,7 @@ import type { Json } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from './above.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { advanceCommit } from './commit.ts';
 import { becomeFollower } from './follower.ts';
 import { append, slice, termAt } from './log.ts';
@@ -100,7 +100,7 @@ export function propose(self: Process, state: State, data: Json, ref: string | u
     const { leaderId: leader, transferTo: to, currentTerm: term } = state;
     if (to === null) self.note('raft.propose-refused', { node: self.id, leader, term });
     else self.note('raft.propose-refused-transfer', { node: self.id, to, term });
-    if (ref !== undefined) tellAbove(self, { kind: 'refused', ref, leader: state.leaderId });
+    if (ref !== undefined) notifyStateMachine(self, { kind: 'refused', ref, leader: state.leaderId });
     return state;
   }
   const after = appendOwn(self, state, { term: state.currentTerm, kind: 'command', data });
@@ -109,7 +109,7 @@ export function propose(self: Process, state: State, data: Json, ref: string | u
     'raft.propose',
     withTally({ node: self.id, index, term: after.currentTerm }, neededOf(self, after.configuration)),
   );
-  if (ref !== undefined) tellAbove(self, { kind: 'proposed', ref, index, term: after.currentTerm });
+  if (ref !== undefined) notifyStateMachine(self, { kind: 'proposed', ref, index, term: after.currentTerm });
   return after;
 }
 

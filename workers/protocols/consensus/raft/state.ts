@@ -123,20 +123,6 @@ export type Timer = 'election' | 'heartbeat' | 'sync' | 'transfer';
 
 export type Request = RequestOf<typeof raftRequests>;
 
-/** What a server tells the process above it. */
-export type Told =
-  | { readonly kind: 'apply'; readonly index: number; readonly term: number; readonly data: Json }
-  /** The proposal has this place in the log; it is committed if `apply` comes with the same term at this index. */
-  | { readonly kind: 'proposed'; readonly ref: string; readonly index: number; readonly term: number }
-  /** Not taken: this server does not lead. `leader` as far as it knows. */
-  | { readonly kind: 'refused'; readonly ref: string; readonly leader: NodeId | null }
-  /** The read may be answered from the state now. */
-  | { readonly kind: 'readable'; readonly ref: string }
-  /** Leadership is lost: what was proposed here and not applied may or may not be committed by another leader. */
-  | { readonly kind: 'stepped-down'; readonly term: number; readonly leader: NodeId | null }
-  | { readonly kind: 'take-snapshot'; readonly index: number }
-  | { readonly kind: 'restore'; readonly index: number; readonly data: Json };
-
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /** What a leader knows of another server (paper, Figure 2, "Volatile state on leaders"). */

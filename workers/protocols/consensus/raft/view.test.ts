@@ -3,11 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import { run } from '../../routing/testing/run.ts';
+import { jsonSize } from '../../shared/packets/json-size.ts';
 import { consensusScenarios } from '../scenarios.ts';
 import { command as commandEntry, Lone } from './testing/lone.ts';
 import { commandLabel, commandText } from './command.ts';
 import { raftView } from './panels.ts';
-import { jsonSize, sizeOf } from './size.ts';
+import { sizeOf } from './size.ts';
 import type { Message } from './state.ts';
 import { texts } from './text.en.ts';
 

@@ -1,6 +1,6 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { server } from '../nodes.ts';
-import { raftAsks, requestText } from './asks.ts';
+import { raftAsks, requestText } from './user-requests.ts';
 import type { Message } from './state.ts';
 
 /**

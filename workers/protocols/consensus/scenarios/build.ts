@@ -10,13 +10,13 @@ import {
   type LinkSpec,
   type NodeId,
 } from '../../../core/model/topology.ts';
-import { scenarioOf, type ScenarioDraft } from '../../shared/scenario.ts';
+import { scenarioOf, type ScenarioDraft } from '../../shared/scenarios/builder.ts';
 import { linkStateSettings } from '../../routing/link-state/settings.ts';
 import { kvSettings } from '../kv/settings.ts';
 import { raftSettings } from '../raft/settings.ts';
 import type { Config } from '../raft/state.ts';
 
-export { happens, nodesOf } from '../../shared/scenario.ts';
+export { happens, nodesOf } from '../../shared/scenarios/builder.ts';
 
 /** `S1` to `S5`. */
 export function serversOf(count: number): readonly NodeId[] {

@@ -5,8 +5,8 @@ import type { ActivityRow, ChartFold } from '../../../core/model/presentation/ch
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
-import { notesIn } from '../../shared/notes.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { notesIn } from '../../shared/folds/notes.ts';
 import type { Config } from './state.ts';
 
 /** So many answers of a row are remembered. */

@@ -2,8 +2,8 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { consulService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import type { Told } from '../../consensus/raft/state.ts';
+import type { LogNotification } from '../../shared/layers/replicated-log.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import type { Standing } from '../gossip/state.ts';
 import { changeProgram, expireAtAgent, hearOfMember, receiveAtAgent, startAgent } from './agent.ts';
 import { receiveAtServer, reconcile, startServer, toldByGossip, toldByRaft, watchSessions } from './server.ts';
@@ -13,7 +13,7 @@ import type { Config, Message, Request, State, Timer } from './state.ts';
 export const consul: Protocol<Config, State, Message, Timer, Request> = {
   name: 'consul',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(consulService),
   start: (self, { servers }) => (servers.includes(self.id) ? startServer(self) : startAgent(self)),
@@ -32,6 +32,6 @@ export const consul: Protocol<Config, State, Message, Timer, Request> = {
         ? toldByGossip(self, state, member, standing)
         : hearOfMember(self, state, member, standing === 'dead' || standing === 'left');
     }
-    return state.role === 'server' && layer === 'raft' ? toldByRaft(self, state, data as Told) : state;
+    return state.role === 'server' && layer === 'raft' ? toldByRaft(self, state, data as LogNotification) : state;
   },
 };

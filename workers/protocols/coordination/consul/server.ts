@@ -11,7 +11,7 @@ import {
 } from '../../../core/util/table.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Told } from '../../consensus/raft/state.ts';
+import type { LogNotification } from '../../shared/layers/replicated-log.ts';
 import type { Standing } from '../gossip/state.ts';
 import type { Command, Message, Pending, Process, ServerState, Status } from './state.ts';
 import { apply, emptyStore, heldBy, sessionsOf, usable } from './store.ts';
@@ -201,7 +201,7 @@ function applied(self: Process, before: ServerState, index: number, command: Com
 
 const isSame = (a: Command, b: Command): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-export function toldByRaft(self: Process, state: ServerState, told: Told): ServerState {
+export function toldByRaft(self: Process, state: ServerState, told: LogNotification): ServerState {
   switch (told.kind) {
     case 'apply':
       return isCommand(told.data) ? applied(self, state, told.index, told.data) : { ...state, index: told.index };

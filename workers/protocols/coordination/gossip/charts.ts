@@ -6,7 +6,7 @@ import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import type { Config } from './state.ts';
 import { expectedShare } from './timing.ts';
 

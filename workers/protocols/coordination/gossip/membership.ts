@@ -1,7 +1,7 @@
 /** What a member makes of what it hears about others and about itself (SWIM, section 4.2; memberlist `state.go`). */
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { eventName, versionIn } from './news.ts';
+import { eventName, versionIn } from './versions.ts';
 import { learnt, spread, untilNext } from './rumours.ts';
 import type { Member, Process, Rumour, State } from './state.ts';
 import { confirmed, suspicionOf, watch } from './suspicions.ts';

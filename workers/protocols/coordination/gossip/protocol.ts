@@ -1,6 +1,7 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableFrom, tableGet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { hear, hearDead, hearEvent } from './membership.ts';
 import { askToJoin, exchange, merge, planExchange, reconnect } from './exchange.ts';
 import { acknowledged, askOthers, judge, probeNext, send, tellSilence, tryFor, wayOut } from './probing.ts';
@@ -9,8 +10,6 @@ import { sizeOf } from './size.ts';
 import type { Config, Member, Message, Process, Request, State, Timer } from './state.ts';
 import { watch } from './suspicions.ts';
 
-/** Ethernet 14 and 4, IPv4 20, UDP 8. */
-const LOWER_HEADERS = 46;
 /** How long a member that leaves still answers, once everybody can know (Serf's `LeavePropagateDelay`). */
 const PROPAGATION = 1_000_000_000;
 
@@ -151,7 +150,7 @@ function answer(self: Process, state: State, from: NodeId, message: Message): St
 export const gossipProtocol: Protocol<Config, State, Message, Timer, Request> = {
   name: 'gossip',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: UDP_HEADERS,
   settling: () => 0,
   size: sizeOf,
 

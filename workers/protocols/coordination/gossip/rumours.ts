@@ -1,9 +1,9 @@
 /** What a member still has to tell: each rumour a limited number of times, with whatever else it sends. */
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { eventName } from './news.ts';
+import { eventName } from './versions.ts';
 import { sizeOfRumour } from './size.ts';
-import type { News, Process, Rumour, State } from './state.ts';
+import type { LearntVersion, Process, Rumour, State } from './state.ts';
 import { retransmitLimit } from './timing.ts';
 
 /** Bytes of a packet for all that is told in it, and of the length before each rumour. */
@@ -65,7 +65,7 @@ export function taken(self: Process, state: State): { readonly state: State; rea
 }
 
 /** Remembers what it learnt last, and from whom. */
-export function learnt(state: State, news: News): State {
+export function learnt(state: State, news: LearntVersion): State {
   return { ...state, news: [...state.news.filter(({ item }) => item !== news.item), news].slice(-NEWS_MAX) };
 }
 

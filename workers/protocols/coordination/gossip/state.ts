@@ -63,7 +63,12 @@ export type Timer =
   | 'away';
 
 /** A rumour that is still to be told. One about the same thing replaces it. */
-export type Told = { readonly about: string; readonly rumour: Rumour; readonly times: number; readonly order: number };
+export type QueuedRumour = {
+  readonly about: string;
+  readonly rumour: Rumour;
+  readonly times: number;
+  readonly order: number;
+};
 
 /** A probe that has not been answered. */
 export type Probe = {
@@ -98,7 +103,7 @@ export type Suspicion = {
 };
 
 /** What it learnt of something that spreads, the version, and from whom. */
-export type News = { readonly item: string; readonly version: number; readonly from: NodeId };
+export type LearntVersion = { readonly item: string; readonly version: number; readonly from: NodeId };
 
 export type State = {
   readonly id: NodeId;
@@ -114,13 +119,13 @@ export type State = {
   /** 0 is healthy: how often it could not tell whether the silence is its own. */
   readonly health: number;
   readonly suspicions: Table<Suspicion>;
-  readonly queue: readonly Told[];
+  readonly queue: readonly QueuedRumour[];
   readonly queued: number;
   /** Lamport's clock of what members were asked to tell. */
   readonly time: number;
   readonly events: readonly string[];
   /** Newest last. */
-  readonly news: readonly News[];
+  readonly news: readonly LearntVersion[];
   /** When the periodic tasks of this member fall: the first time of each. */
   readonly phases: {
     readonly probe: Nanoseconds;

@@ -1,6 +1,6 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Version } from '../../../core/model/presentation/view.ts';
-import { versionOf } from './news.ts';
+import { versionOf } from './versions.ts';
 import type { Message } from './state.ts';
 
 const about = ['node', 'member'];

@@ -7,7 +7,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { raftSettings } from '../../consensus/raft/settings.ts';
 import { campaignAt, meshOf, raftOn } from '../../consensus/scenarios/build.ts';
-import { nodesOf, scenarioOf } from '../../shared/scenario.ts';
+import { nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { consulSettings } from '../consul/settings.ts';
 import { gossipSettings } from '../gossip/settings.ts';
 

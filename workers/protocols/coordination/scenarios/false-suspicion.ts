@@ -1,5 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { deafen, gossipScenario, undeafen } from './gossip-build.ts';
 
 const MEMBERS = 8;

@@ -6,7 +6,7 @@ import type { Scenario, ScenarioText, WorkloadRequest } from '../../../core/mode
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { LinkDirection, NodeId } from '../../../core/model/topology.ts';
 import { meshOf } from '../../consensus/scenarios/build.ts';
-import { nodesOf, scenarioOf } from '../../shared/scenario.ts';
+import { nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { gossipSettings } from '../gossip/settings.ts';
 
 type Draft = {

@@ -1,5 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { gossipScenario } from './gossip-build.ts';
 
 /** One member says that it goes, another one loses its power at the same moment. */

@@ -1,5 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { registryScenario } from './consul-build.ts';
 
 /** Two instances want to be the one that works; the one that has the lock loses its power. */

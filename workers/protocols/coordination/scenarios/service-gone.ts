@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { registryScenario } from './consul-build.ts';
 
 /** One instance breaks, another one loses its machine: two ways out of the catalogue. */

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { lock } from './lock.ts';
 import { zookeeperScenario } from './zookeeper-build.ts';
 

@@ -6,7 +6,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { NO_SESSION } from './deliver.ts';
 import type {
   Answer,
-  Asks,
+  LeaderRequest,
   Change,
   Database,
   ErrorName,
@@ -100,7 +100,7 @@ function writeFields(write: Write): JsonObject {
   return { type: types.create, path, data, acl, flags: (ephemeral ? 1 : 0) + (sequential ? 2 : 0) };
 }
 
-function operationFields(operation: Operation | Exclude<Asks, { type: 'sync' }>): JsonObject {
+function operationFields(operation: Operation | Exclude<LeaderRequest, { type: 'sync' }>): JsonObject {
   switch (operation.type) {
     case 'create':
     case 'delete':

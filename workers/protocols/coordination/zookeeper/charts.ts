@@ -7,9 +7,9 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
-import { notesIn } from '../../shared/notes.ts';
-import { openSpan, withCrashes, withMark, withSpan, type SpanRow, type SpanRows } from '../../shared/spans.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { notesIn } from '../../shared/folds/notes.ts';
+import { openSpan, withCrashes, withMark, withSpan, type SpanRow, type SpanRows } from '../../shared/charts/spans.ts';
 import { beliefsIn } from './beliefs.ts';
 import type { Config } from './state.ts';
 

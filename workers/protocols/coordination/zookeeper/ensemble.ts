@@ -1,7 +1,7 @@
 /** Who the servers are, and how they reach each other. */
 import { extended } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Wish } from '../../messaging/tcp/socket.ts';
+import type { SocketCall } from '../../shared/layers/socket.ts';
 import type { Config, ClientConnection, Message, Process } from './state.ts';
 
 /** The largest number by which a connection is named. */
@@ -25,8 +25,8 @@ export function newConnection(self: Process): number {
 }
 
 export function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', peer: NodeId, connection: number): void {
-  const wish: Wish = { kind, peer, connection };
-  self.tell('tcp', wish);
+  const call: SocketCall = { kind, peer, connection };
+  self.tell('tcp', call);
 }
 
 type Unsent<Sent> = Sent extends ClientConnection ? Omit<Sent, 'connection'> : never;

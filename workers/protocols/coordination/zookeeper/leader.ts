@@ -19,7 +19,17 @@ import { between, lastOf, logged, replayed, written } from './disk.ts';
 import { majorityOf, say, tellTcp } from './ensemble.ts';
 import { isVoter } from './election.ts';
 import { beginSessions } from './sessions.ts';
-import type { Asks, Learner, Message, Process, Reign, ServerState, SessionId, Transaction, Zxid } from './state.ts';
+import type {
+  LeaderRequest,
+  Learner,
+  Message,
+  Process,
+  Leadership,
+  ServerState,
+  SessionId,
+  Transaction,
+  Zxid,
+} from './state.ts';
 import { applied, emptyDatabase, prepared } from './tree.ts';
 import { logKey, zxidOf, zxidText } from './zxid.ts';
 
@@ -37,7 +47,7 @@ export function lead(self: Process, before: ServerState): ServerState {
   });
   self.setTimer('patience', initLimit * tickTime);
   self.setTimer('tick', Math.ceil(tickTime / 2), true);
-  const reign: Reign = {
+  const reign: Leadership = {
     stage: 'discovery',
     epoch: 0,
     learners: emptyTable(),
@@ -50,16 +60,16 @@ export function lead(self: Process, before: ServerState): ServerState {
   return discover(self, { ...before, standing: 'LEADING', reign });
 }
 
-function withReign(state: ServerState, reign: Partial<Reign>): ServerState {
+function withLeadership(state: ServerState, reign: Partial<Leadership>): ServerState {
   return { ...state, reign: { ...state.reign!, ...reign } };
 }
 
 function withLearner(state: ServerState, learner: Learner): ServerState {
-  return withReign(state, { learners: tableSet(state.reign!.learners, learner.node, learner) });
+  return withLeadership(state, { learners: tableSet(state.reign!.learners, learner.node, learner) });
 }
 
 /** Voters that have come so far, the leader itself included. */
-function countOf({ learners }: Reign, isThere: (learner: Learner) => boolean): number {
+function countOf({ learners }: Leadership, isThere: (learner: Learner) => boolean): number {
   return 1 + tableValues(learners).filter((learner) => learner.votes && isThere(learner)).length;
 }
 
@@ -72,7 +82,7 @@ function discover(self: Process, before: ServerState): ServerState {
   const epoch =
     1 + Math.max(before.disk.acceptedEpoch, ...tableValues(learners).map(({ acceptedEpoch }) => acceptedEpoch));
   self.note('zookeeper.epoch', { node: self.id, epoch, was: before.disk.acceptedEpoch });
-  const state = withReign(written(self, before, { ...before.disk, acceptedEpoch: epoch }), { epoch });
+  const state = withLeadership(written(self, before, { ...before.disk, acceptedEpoch: epoch }), { epoch });
   tableForEach(learners, (learner) => say(self, learner, { kind: 'LEADERINFO', epoch }));
   return agree(self, state);
 }
@@ -86,7 +96,7 @@ function agree(self: Process, before: ServerState): ServerState {
   const { reign, disk } = before;
   const { epoch, learners } = reign!;
   if (countOf(reign!, isAcknowledged) < majorityOf(self)) return before;
-  const state = withReign(written(self, before, { ...disk, currentEpoch: epoch }), {
+  const state = withLeadership(written(self, before, { ...disk, currentEpoch: epoch }), {
     stage: 'synchronisation',
     last: zxidOf(epoch, 0),
     ahead: replayed(disk, lastOf(disk)),
@@ -148,7 +158,11 @@ function establish(self: Process, before: ServerState): ServerState {
   const { servers } = self.config;
   self.note('zookeeper.leads', { node: self.id, epoch, count, majority: majorityOf(self), servers: servers.length });
   self.clearTimer('patience');
-  const state = deliver(self, { ...withReign(before, { stage: 'broadcast' }), vote: { ...vote, epoch } }, lastOf(disk));
+  const state = deliver(
+    self,
+    { ...withLeadership(before, { stage: 'broadcast' }), vote: { ...vote, epoch } },
+    lastOf(disk),
+  );
   tableForEach(learners, (learner) => {
     if (isSynchronised(learner)) say(self, learner, { kind: 'UPTODATE', zxid: state.delivered });
   });
@@ -163,7 +177,7 @@ export function propose(
   before: ServerState,
   session: SessionId,
   cxid: number,
-  asks: Exclude<Asks, { type: 'sync' }>,
+  asks: Exclude<LeaderRequest, { type: 'sync' }>,
 ): ServerState {
   const { last, ahead, learners, acknowledged } = before.reign!;
   const circumstances = { zxid: last + 1, time: self.now, session };
@@ -187,7 +201,7 @@ export function propose(
   });
   return commit(
     self,
-    withReign(state, {
+    withLeadership(state, {
       last: zxid,
       ahead: applied(ahead, transaction),
       acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [self.id] }),
@@ -218,7 +232,7 @@ function commit(self: Process, before: ServerState): ServerState {
     });
     state = finishSyncs(
       self,
-      deliver(self, withReign(state, { acknowledged: tableRemove(acknowledged, logKey(zxid)) }), zxid),
+      deliver(self, withLeadership(state, { acknowledged: tableRemove(acknowledged, logKey(zxid)) }), zxid),
     );
   }
 }
@@ -232,7 +246,7 @@ export function bringUpToDate(
   cxid: number,
 ): ServerState {
   const { last, syncs } = state.reign!;
-  return finishSyncs(self, withReign(state, { syncs: [...syncs, { after: last, node, session, cxid }] }));
+  return finishSyncs(self, withLeadership(state, { syncs: [...syncs, { after: last, node, session, cxid }] }));
 }
 
 function finishSyncs(self: Process, state: ServerState): ServerState {
@@ -240,7 +254,7 @@ function finishSyncs(self: Process, state: ServerState): ServerState {
   const isDone = (after: Zxid): boolean => acknowledged.size === 0 || after <= state.delivered;
   const done = syncs.filter(({ after }) => isDone(after));
   if (done.length === 0) return state;
-  let after = withReign(state, { syncs: syncs.filter((sync) => !isDone(sync.after)) });
+  let after = withLeadership(state, { syncs: syncs.filter((sync) => !isDone(sync.after)) });
   for (const { node, session, cxid } of done) {
     const learner = tableGet(learners, node);
     if (learner) say(self, learner, { kind: 'SYNC', session, cxid });
@@ -263,7 +277,9 @@ function acknowledge(self: Process, state: ServerState, learner: Learner, zxid: 
   if (!known || !learner.votes || known.by.includes(learner.node)) return state;
   return commit(
     self,
-    withReign(state, { acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [...known.by, learner.node] }) }),
+    withLeadership(state, {
+      acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [...known.by, learner.node] }),
+    }),
   );
 }
 
@@ -312,7 +328,7 @@ export function hearLearner(
 }
 
 export function loseLearner(state: ServerState, node: NodeId): ServerState {
-  return withReign(state, { learners: tableRemove(state.reign!.learners, node) });
+  return withLeadership(state, { learners: tableRemove(state.reign!.learners, node) });
 }
 
 /** Every half tick it asks whether its learners are there; without a majority for too long it must not lead. */

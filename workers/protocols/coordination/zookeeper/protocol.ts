@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
-import type { News } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { startClient } from './clients/client.ts';
 import { endAtProgram, expireAtProgram, receiveAtProgram, requestAtProgram } from './clients/program.ts';
 import { expireAtServer, hearEnd, receiveAtServer, startServer } from './server.ts';
@@ -12,7 +12,7 @@ import { receiveAtStorage, startStorage } from './clients/storage.ts';
 export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   name: 'zookeeper',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   // Until a session has ended of which nobody hears any more.
   settling: ({ sessionTimeout, tickTime, syncLimit }) => sessionTimeout + (syncLimit + 2) * tickTime,
   size: sizeOf,
@@ -34,7 +34,7 @@ export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   request: (self, state, request) => (state.role === 'client' ? requestAtProgram(self, state, request) : state),
   told(self, state, layer, data) {
     if (layer !== 'tcp') return state;
-    const news = data as News;
+    const news = data as ConnectionEnded;
     if (state.role === 'server') return hearEnd(self, state, news);
     return state.role === 'client' ? endAtProgram(self, state, news.connection) : state;
   },

@@ -1,7 +1,7 @@
 /** A server: it looks for a leader, leads or follows, and serves clients while there is a majority. */
 import { emptyTable, tableGet, tableValues } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { News, Wish } from '../../messaging/tcp/socket.ts';
+import type { ConnectionEnded, SocketCall } from '../../shared/layers/socket.ts';
 import { dismiss, nameOfConnection, synced, withoutConnection } from './deliver.ts';
 import { emptyDisk } from './disk.ts';
 import { hearVote, isVoter, look, lookOn, nobody, supportOf } from './election.ts';
@@ -13,8 +13,8 @@ import { isServing, lead as take, open, request, revalidated, serve } from './se
 import type { Disk, Message, Process, ServerState, Vote } from './state.ts';
 
 export function startServer(self: Process, disk: Disk = emptyDisk): ServerState {
-  const wish: Wish = { kind: 'listen' };
-  self.tell('tcp', wish);
+  const call: SocketCall = { kind: 'listen' };
+  self.tell('tcp', call);
   const { zxid, database } = disk.snapshot;
   return look(self, {
     role: 'server',
@@ -96,7 +96,7 @@ export function receiveAtServer(self: Process, state: ServerState, from: NodeId,
 }
 
 /** TCP says that a connection has ended. */
-export function hearEnd(self: Process, state: ServerState, { peer, connection }: News): ServerState {
+export function hearEnd(self: Process, state: ServerState, { peer, connection }: ConnectionEnded): ServerState {
   if (connection === ELECTION) return { ...state, reached: state.reached.filter((server) => server !== peer) };
   if (state.following?.connection === connection) return retry(self, state, giveUp(self));
   const learner = state.reign ? tableGet(state.reign.learners, peer) : undefined;

@@ -12,7 +12,7 @@ import { lineOf } from './learner.ts';
 import { touched } from './sessions.ts';
 import type {
   Answer,
-  Asks,
+  LeaderRequest,
   Config,
   Connected,
   EventType,
@@ -35,7 +35,7 @@ export function isServing({ reign, following }: ServerState): boolean {
 }
 
 /** Gives something to the leader, which may be this server itself. */
-function submit(self: Process, state: ServerState, session: SessionId, cxid: number, asks: Asks): ServerState {
+function submit(self: Process, state: ServerState, session: SessionId, cxid: number, asks: LeaderRequest): ServerState {
   if (!state.reign) {
     say(self, lineOf(state.following!), { kind: 'REQUEST', session, cxid, asks });
     return state;
@@ -50,7 +50,7 @@ export function lead(
   from: NodeId,
   session: SessionId,
   cxid: number,
-  asks: Asks,
+  asks: LeaderRequest,
 ): ServerState {
   const after = touched(self, state, [session]);
   if (asks.type !== 'sync') return propose(self, after, session, cxid, asks);
@@ -210,7 +210,7 @@ function serveFirst(self: Process, before: ServerState, connected: Connected): S
       return withConnection(watchAgain(self, before, connected, operation), { ...connected, waits });
     }
     default: {
-      const asks: Asks = operation.type === 'sync' ? { type: 'sync' } : operation;
+      const asks: LeaderRequest = operation.type === 'sync' ? { type: 'sync' } : operation;
       return submit(self, withConnection(before, { ...connected, isBusy: true }), connected.session, xid, asks);
     }
   }

@@ -3,7 +3,7 @@
  */
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { Process, Reign, ServerState, SessionId } from './state.ts';
+import type { Process, Leadership, ServerState, SessionId } from './state.ts';
 
 /** Seconds with one digit. */
 export function secondsOf(time: Nanoseconds): number {
@@ -17,7 +17,7 @@ function endOf(now: Nanoseconds, timeout: Nanoseconds, tick: Nanoseconds): Nanos
 
 /** Somebody has heard of these clients. */
 export function touched(self: Process, state: ServerState, sessions: readonly SessionId[]): ServerState {
-  let known: Reign['sessions'] = state.reign!.sessions;
+  let known: Leadership['sessions'] = state.reign!.sessions;
   for (const session of sessions) {
     const record = tableGet(state.database.sessions, session);
     if (record) {

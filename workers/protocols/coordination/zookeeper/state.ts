@@ -156,7 +156,7 @@ export type QuorumPacket =
   | { readonly kind: 'DIFF' | 'TRUNC' | 'NEWLEADER' | 'UPTODATE' | 'ACK' | 'COMMIT'; readonly zxid: Zxid }
   | { readonly kind: 'SNAP'; readonly zxid: Zxid; readonly database: Database }
   | { readonly kind: 'PROPOSAL' | 'INFORM'; readonly transaction: Transaction }
-  | { readonly kind: 'REQUEST'; readonly session: SessionId; readonly cxid: number; readonly asks: Asks }
+  | { readonly kind: 'REQUEST'; readonly session: SessionId; readonly cxid: number; readonly asks: LeaderRequest }
   | { readonly kind: 'SYNC'; readonly session: SessionId; readonly cxid: number }
   /** The leader asks whether a server is there; the answer says which sessions were heard of. */
   | { readonly kind: 'PING'; readonly zxid: Zxid; readonly touched: readonly SessionId[] | null }
@@ -167,8 +167,8 @@ export type QuorumPacket =
       readonly valid: boolean | null;
     };
 
-/** What goes to the leader. */
-export type Asks =
+/** A request that only the leader may execute. */
+export type LeaderRequest =
   | Write
   | { readonly type: 'multi'; readonly operations: readonly Write[] }
   | ({ readonly type: 'createSession' } & Session)
@@ -234,8 +234,8 @@ export type Learner = {
   readonly heardAt: Nanoseconds;
 };
 
-/** What a leader knows of its reign. */
-export type Reign = {
+/** The leader's state during its epoch. */
+export type Leadership = {
   readonly stage: 'discovery' | 'synchronisation' | 'broadcast';
   /** 0 until a majority has said what it has accepted. */
   readonly epoch: number;
@@ -282,7 +282,7 @@ export type ServerState = {
   /** What others have said: of this round, and of those who already have a leader. */
   readonly heard: Table<Notification>;
   readonly patience: Nanoseconds;
-  readonly reign: Reign | null;
+  readonly reign: Leadership | null;
   readonly following: Following | null;
   readonly connections: Table<Connected>;
   readonly watches: Watches;

@@ -4,7 +4,18 @@
  */
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import type { Asks, Change, Database, ErrorName, SessionId, Stat, Transaction, Write, Zxid, Znode } from './state.ts';
+import type {
+  LeaderRequest,
+  Change,
+  Database,
+  ErrorName,
+  SessionId,
+  Stat,
+  Transaction,
+  Write,
+  Zxid,
+  Znode,
+} from './state.ts';
 
 const ROOT: Znode = {
   data: '',
@@ -182,7 +193,7 @@ function prepareAll(database: Database, writes: readonly Write[], circumstances:
  */
 export function prepared(
   database: Database,
-  asks: Exclude<Asks, { type: 'sync' }>,
+  asks: Exclude<LeaderRequest, { type: 'sync' }>,
   circumstances: Circumstances,
 ): Change {
   if (asks.type === 'createSession' || asks.type === 'closeSession') return asks;

@@ -1,7 +1,7 @@
 /** Who waits and who works for a call, on one clock: also those for whom nobody waits any more. */
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Span } from '../../shared/spans.ts';
+import type { Span } from '../../shared/charts/spans.ts';
 import type { Config } from './state.ts';
 
 type Rows = readonly { readonly node: NodeId; readonly spans: readonly Span[] }[];

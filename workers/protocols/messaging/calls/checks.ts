@@ -2,7 +2,7 @@
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
-import { notesOf } from '../../shared/notes.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import type { Config } from './state.ts';
 
 /** Calls that ended last: none ends again much later. */

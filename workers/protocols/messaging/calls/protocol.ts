@@ -1,7 +1,8 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
+import { TCP_HEADERS, TCP_TIMESTAMPS } from '../../shared/packets/header-sizes.ts';
 import { sizeOf } from './bytes.ts';
 import { cancel, call, end, expireAtClient } from './client.ts';
-import type { News } from '../tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { begin, disconnect, expireAtService, pass, stop } from './service.ts';
 import type { Config, Message, State, Timer } from './state.ts';
 
@@ -9,8 +10,7 @@ import type { Config, Message, State, Timer } from './state.ts';
 export const calls: Protocol<Config, State, Message, Timer, never> = {
   name: 'calls',
   behaviour: 1,
-  // Below HTTP/2: TCP 20, IPv4 20, Ethernet 14 and 4.
-  header: 58,
+  header: TCP_HEADERS - TCP_TIMESTAMPS,
   settling: () => 0,
   size: sizeOf,
   followsConnections: true,
@@ -49,7 +49,7 @@ export const calls: Protocol<Config, State, Message, Timer, never> = {
   // Where they travel over TCP: with a connection all its streams end (grpc.io, guide "Status Codes": UNAVAILABLE).
   told(self, state, layer, data) {
     if (layer === 'config') return state;
-    const { peer } = data as News;
+    const { peer } = data as ConnectionEnded;
     return state.role === 'client'
       ? state.pending.reduce((before, { call: number }) => end(self, before, number, 'UNAVAILABLE'), state)
       : disconnect(self, state, peer);

@@ -1,7 +1,7 @@
 /** The HTTP requests of an archive or a capture with their phases, as browsers show them. */
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
-import type { Span } from '../../shared/spans.ts';
+import type { Span } from '../../shared/charts/spans.ts';
 import type { Config } from './state.ts';
 
 /** How each of a request's `phases` is drawn. */

@@ -1,14 +1,13 @@
 import type { Protocol, Self } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import type { Config, Found, Lookup, Message, Query, Response, State } from './state.ts';
 
 type Timer = 'again' | 'recursion';
 type Process = Self<Config, Message, Timer>;
 type Asking = NonNullable<State['asking']>;
 
-/** Ethernet 14 and 4, IPv4 20, UDP 8. */
-const LOWER_HEADERS = 46;
 /**
  * The header, and a question without the letters of its name; a record whose name points to the question (RFC 1035,
  * section 4.1).
@@ -72,7 +71,7 @@ function resolve(self: Process, state: State, from: NodeId, query: Query): State
 export const dns: Protocol<Config, State, Message, Timer, never> = {
   name: 'dns',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: UDP_HEADERS,
   settling: () => 0,
   size: (message) =>
     QUERY_BYTES + message.name.length + (message.kind === 'Response' && message.node !== null ? RECORD_BYTES : 0),

@@ -2,7 +2,7 @@
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import type { Span } from '../../shared/spans.ts';
+import type { Span } from '../../shared/charts/spans.ts';
 import { lengthOf } from './bytes.ts';
 import type { Config } from './state.ts';
 

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { sizeOf } from './bytes.ts';
 import { cancel, end, stop } from './ending.ts';
 import { handle, take } from './incoming.ts';
@@ -52,7 +52,7 @@ function begin(self: Process, { path, timeout, window }: Extract<Message, { kind
 export const grpc: Protocol<Config, State, Message, Timer, never> = {
   name: 'grpc',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: sizeOf,
   followsConnections: true,

@@ -2,7 +2,7 @@
 import { lookUp } from '../../../core/util/names.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { Found, Lookup } from '../dns/state.ts';
-import type { News } from '../tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { entryOf, filesOf, HOST, ORDERS, PAGE } from './paths.ts';
 import { bodyLength, told } from './post.ts';
 import { LARGEST } from './settings.ts';
@@ -80,7 +80,11 @@ function get(self: Process, state: BrowserState, path: string, connection: numbe
  * that was such a repetition is not repeated, nor is a POST: perhaps it was done, and only its answer is missing (RFC
  * 9110, section 9.2.2).
  */
-export function reconnect(self: Process, state: BrowserState, { peer: server, connection }: News): BrowserState {
+export function reconnect(
+  self: Process,
+  state: BrowserState,
+  { peer: server, connection }: ConnectionEnded,
+): BrowserState {
   const open = state.files.filter(
     (file) => file.server === server && file.connection === connection && file.doneAt === null,
   );

@@ -1,6 +1,6 @@
 /** How much of each file the browser can read: lines that stand still together wait for the same gap. */
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { waterfall } from './waterfall.ts';
 
 export const httpCharts: readonly ChartFold[] = [

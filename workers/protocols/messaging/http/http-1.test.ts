@@ -7,7 +7,7 @@ import { encode } from '../../../wire/codec.ts';
 import { http1 } from '../../../wire/codecs/web/http1.ts';
 import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { registry } from '../../registry.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { chunks } from '../scenarios/web/chunks.ts';
 import { pipelining } from '../scenarios/web/pipelining.ts';
 import { httpBytes } from './bytes.ts';

@@ -1,9 +1,9 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { find, leave, lookedUp, receiveAtBrowser, reconnect, startBrowser, take } from './browser.ts';
 import { dropAnswers, goAway, make, receiveAtServer, receiveUpdate, startServer, write } from './server.ts';
 import type { Found } from '../dns/state.ts';
-import type { News } from '../tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { sizeOf } from './size.ts';
 import type { BrowserState, Config, Message, Process, ServerState, State, Timer } from './state.ts';
 
@@ -11,7 +11,7 @@ import type { BrowserState, Config, Message, Process, ServerState, State, Timer 
 export const http: Protocol<Config, State, Message, Timer, never> = {
   name: 'http',
   behaviour: 2,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: sizeOf,
   connection: ({ connection }) => connection,
@@ -28,7 +28,7 @@ export const http: Protocol<Config, State, Message, Timer, never> = {
   told(self, state, layer, data) {
     if (layer === 'config') return state;
     if (layer === 'dns') return state.role === 'browser' ? lookedUp(self, state, data as Found) : state;
-    const news = data as News;
+    const news = data as ConnectionEnded;
     return state.role === 'browser' ? reconnect(self, state, news) : dropAnswers(self, state, news);
   },
   expire(self, state, timer) {

@@ -1,7 +1,7 @@
 /** The server: it writes a piece of each answer in turn, so that no file waits until another one is through. */
 import type { Json } from '../../../core/util/json.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
-import type { News } from '../tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { bytesOf, entryOf } from './paths.ts';
 import { outcomeOf, told } from './post.ts';
 import { LARGEST } from './settings.ts';
@@ -71,7 +71,7 @@ export function receiveAtServer(self: Process, before: ServerState, request: Req
 }
 
 /** A connection is no more: nobody waits for the answers on it, and what was agreed on it is forgotten. */
-export function dropAnswers(self: Process, state: ServerState, { peer, connection }: News): ServerState {
+export function dropAnswers(self: Process, state: ServerState, { peer, connection }: ConnectionEnded): ServerState {
   if (peer !== self.config.browser) return state;
   const dropped = state.answers.filter(({ request }) => request.connection === connection);
   for (const {

@@ -7,7 +7,7 @@ import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
-import type { Span } from '../../shared/spans.ts';
+import type { Span } from '../../shared/charts/spans.ts';
 import type { Packet } from '../quic/state.ts';
 import type { Segment } from '../tcp/state.ts';
 import type { Data, Message as TlsMessage } from '../tls/state.ts';

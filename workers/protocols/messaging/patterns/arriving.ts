@@ -2,12 +2,12 @@
 import { tableGet, tableSet, tableValues } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { prune, setParent } from './spanning-tree.ts';
-import { isHad, withHad } from './duplicates.ts';
-import { labelOf, nameKey, nameOf } from './names.ts';
-import { answer, answered, sendCopies } from './passing.ts';
+import { hasSeen, withSeen } from '../../shared/streams/duplicates.ts';
+import { labelOf, messageKey, messageIdOf, type MessageId } from '../../shared/streams/message-id.ts';
+import { answer, answered, sendCopies } from './retransmission.ts';
 import { hasRoom, isLate, seenTo, takeIn } from './receiving.ts';
 import { sequence } from './sending.ts';
-import { changed, type Data, type Name, type Process, type State } from './state.ts';
+import { changed, type Data, type Process, type State } from './state.ts';
 import { isAnswered, isFor, isSame, nextOf } from './next-hops.ts';
 
 /** Whether a node knows a message when it comes again. A flood would never end without that. */
@@ -18,12 +18,12 @@ function remembers(self: Process): boolean {
 }
 
 export function arrive(self: Process, state: State, from: NodeId, data: Data): State {
-  const isNew = !remembers(self) || !isHad(state.had, data);
+  const isNew = !remembers(self) || !hasSeen(state.had, data);
   if (!isNew) return arriveAgain(self, state, from, data);
   // It is still being seen to here: its sender has lost patience too early.
-  if (tableGet(state.tasks, nameKey(data))) return state;
+  if (tableGet(state.tasks, messageKey(data))) return state;
   if (isFor(self, data) && !hasRoom(self, state, data)) return refuse(self, state, from, data);
-  const after = remembers(self) ? changed(state, { had: withHad(state.had, data) }) : state;
+  const after = remembers(self) ? changed(state, { had: withSeen(state.had, data) }) : state;
   if (self.config.manner === 'asynchronous' && isAnswered(self.config)) answer(self, from, data, data.attempt, 0);
   if (data.sequencer === self.id) return sequence(self, after, from, data);
   return takeIfMine(self, passOn(self, after, from, data), from, data);
@@ -41,7 +41,7 @@ function refuse(self: Process, state: State, from: NodeId, data: Data): State {
   });
   const after = changed(state, { refused: state.refused + 1 });
   if (isAnswered(self.config)) return after;
-  return passOn(self, remembers(self) ? changed(after, { had: withHad(after.had, data) }) : after, from, data);
+  return passOn(self, remembers(self) ? changed(after, { had: withSeen(after.had, data) }) : after, from, data);
 }
 
 function takeIfMine(self: Process, state: State, from: NodeId, data: Data): State {
@@ -63,7 +63,7 @@ function passOn(self: Process, state: State, from: NodeId, data: Data): State {
   self.note('patterns.pass', { node: self.id, origin: data.origin, message: labelOf(data), from, to });
   const task = {
     from,
-    name: nameOf(data),
+    name: messageIdOf(data),
     attempt: data.attempt,
     copies: to.length,
     handling: isFor(self, data),
@@ -72,7 +72,7 @@ function passOn(self: Process, state: State, from: NodeId, data: Data): State {
   };
   const after =
     manner === 'synchronous' && isAnswered(self.config)
-      ? changed(parented, { tasks: tableSet(parented.tasks, nameKey(data), task) })
+      ? changed(parented, { tasks: tableSet(parented.tasks, messageKey(data), task) })
       : parented;
   return sendCopies(self, after, { ...data, attempt: 1, hops: data.hops - 1 }, to);
 }
@@ -82,7 +82,7 @@ function arriveAgain(self: Process, state: State, from: NodeId, data: Data): Sta
   self.note('patterns.known', { node: self.id, origin: data.origin, message: labelOf(data), from });
   const { pattern, spread, manner } = self.config;
   if (pattern === 'broadcast' && spread === 'tree' && tableGet(state.branches, data.origin)?.parent !== from) {
-    self.send(from, { kind: 'Prune', ...nameOf(data), attempt: data.attempt });
+    self.send(from, { kind: 'Prune', ...messageIdOf(data), attempt: data.attempt });
     return prune(state, data.origin, from);
   }
   if (isAnswered(self.config) && (manner === 'asynchronous' || !isPending(state, from, data))) {
@@ -92,14 +92,14 @@ function arriveAgain(self: Process, state: State, from: NodeId, data: Data): Sta
 }
 
 /** Whether whoever sent this will be answered for the copy that came before. */
-function isPending({ tasks, line, held, working }: State, from: NodeId, data: Name): boolean {
-  const task = tableGet(tasks, nameKey(data));
+function isPending({ tasks, line, held, working }: State, from: NodeId, data: MessageId): boolean {
+  const task = tableGet(tasks, messageKey(data));
   if (task) return task.from === from;
   const jobs = [...(working ? [working.job] : []), ...tableValues(line), ...tableValues(held)];
   return jobs.some((job) => job.from === from && isSame(job.data, data));
 }
 
 /** Its receiver has it by another way: that is an answer, too. */
-export function pruned(self: Process, state: State, from: NodeId, name: Name): State {
+export function pruned(self: Process, state: State, from: NodeId, name: MessageId): State {
   return answered(self, prune(state, name.origin, from), from, name, 0);
 }

@@ -14,7 +14,7 @@ import {
   tableSet,
   type Table,
 } from '../../../core/util/table.ts';
-import { keyOf, streamKey } from './names.ts';
+import { numberKey, streamKey } from '../../shared/streams/message-id.ts';
 import type { Config } from './state.ts';
 
 /** Notes of one kind. */
@@ -79,7 +79,7 @@ function joined(a: Counts, b: Counts): Counts {
 function sent({ known, before, passed }: Causes, node: string, number: number, topic: string): Causes {
   const stream = streamKey(node, topic);
   const own = tableGet(known, node) ?? emptyTable<number>();
-  const key = `${keyOf(number)} ${stream}`;
+  const key = `${numberKey(number)} ${stream}`;
   const all = tableSet(before, key, own);
   const kept = all.size > BEFORE_MAX ? tableRemove(all, tableKeys(all)[0]!) : all;
   return { known: tableSet(known, node, tableSet(own, stream, number)), before: kept, passed };
@@ -101,7 +101,7 @@ export const causalOrder: Invariant = {
       const number = Number(args['number']);
       const passed = tableGet(causes.passed, node) ?? emptyTable<number>();
       if (number <= (tableGet(passed, stream) ?? 0)) broken({ node, origin: String(args['origin']), number });
-      const before = tableGet(causes.before, `${keyOf(number)} ${stream}`) ?? emptyTable<number>();
+      const before = tableGet(causes.before, `${numberKey(number)} ${stream}`) ?? emptyTable<number>();
       const known = joined(tableGet(causes.known, node) ?? emptyTable<number>(), tableSet(before, stream, number));
       causes = {
         ...causes,
@@ -140,7 +140,7 @@ export const totalOrder: Invariant = {
     for (const args of notesOf(event, 'patterns.handled')) {
       const [node, topic, place] = [String(args['node']), String(args['topic']), Number(args['place'])];
       const message = `${String(args['origin'])} ${Number(args['number'])}`;
-      const key = `${keyOf(place)} ${topic}`;
+      const key = `${numberKey(place)} ${topic}`;
       const before = tableGet(last, joinNames([node, topic])) ?? 0;
       if (place <= before || (tableGet(messages, key) ?? message) !== message) {
         broken({ node, origin: String(args['origin']), number: Number(args['number']), place, last: before });

@@ -3,9 +3,9 @@ import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { MessageId } from '../../shared/streams/message-id.ts';
 import { causalOrder, configOf, fifoOrder, notesOf, totalOrder } from './checks-order.ts';
-import { isHad, withHad } from './duplicates.ts';
-import type { Had, Name } from './state.ts';
+import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { onTheWay, tallied, type Tally } from './tally.ts';
 import { isAnswered } from './next-hops.ts';
 
@@ -27,20 +27,20 @@ const exactlyOnce: Invariant = {
   source: 'MQTT 5.0, section 4.3.3, "Exactly once delivery"',
   sense: 'always',
   on: ['patterns.handled'],
-  initial: emptyTable<Table<Had>>(),
+  initial: emptyTable<Table<SeenNumbers>>(),
   step(value, event, worldView, broken) {
-    let all = value as Table<Table<Had>>;
+    let all = value as Table<Table<SeenNumbers>>;
     if (configOf(worldView, event)?.delivery !== 'exactly-once') return all;
     for (const args of notesOf(event, 'patterns.handled')) {
       const node = String(args['node']);
-      const name: Name = {
+      const name: MessageId = {
         origin: String(args['origin']),
         topic: String(args['topic']),
         number: Number(args['number']),
       };
-      const had = tableGet(all, node) ?? emptyTable<Had>();
-      if (isHad(had, name)) broken({ node, origin: name.origin, number: name.number });
-      all = tableSet(all, node, withHad(had, name));
+      const had = tableGet(all, node) ?? emptyTable<SeenNumbers>();
+      if (hasSeen(had, name)) broken({ node, origin: name.origin, number: name.number });
+      all = tableSet(all, node, withSeen(had, name));
     }
     return all;
   },

@@ -1,8 +1,9 @@
 /** To whom a message goes next. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableGet } from '../../../core/util/table.ts';
-import { matches } from './topics.ts';
-import type { Config, Data, Name, Process, State } from './state.ts';
+import type { MessageId } from '../../shared/streams/message-id.ts';
+import { matches } from '../../shared/streams/topics.ts';
+import type { Config, Data, Process, State } from './state.ts';
 
 /**
  * Whether senders hear of their messages: where they wait for it, limit what is under way, or send again what was lost.
@@ -72,6 +73,6 @@ export function countFor({ id, config, peers }: Process, topic: string): number 
 }
 
 /** Whether two names are the same. */
-export function isSame(a: Name, b: Name): boolean {
+export function isSame(a: MessageId, b: MessageId): boolean {
   return a.number === b.number && a.origin === b.origin && a.topic === b.topic;
 }

@@ -4,7 +4,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { RequestQueue, View } from '../../../core/model/presentation/view.ts';
-import { labelOf } from './names.ts';
+import { labelOf } from '../../shared/streams/message-id.ts';
 import type { Job, Message, State } from './state.ts';
 import { patternsAppearance } from './view.ts';
 

@@ -2,14 +2,14 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { Placement, Placed } from '../../../core/model/placement.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../core/model/topology.ts';
-import { waysIn } from '../../shared/reachability.ts';
+import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['manner', 'rate', 'bytes', 'handling', 'delivery'];
 
 function sending(network: Topology, sender: NodeId, config: JsonObject, more: readonly string[] = []): Placed {
   return {
     processes: [
-      ...waysIn(network),
+      ...routingIfNeeded(network),
       {
         protocol: 'patterns',
         nodes: 'all',

@@ -2,7 +2,7 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable } from '../../../core/util/table.ts';
 import { arrive, pruned } from './arriving.ts';
 import { graft, lose } from './spanning-tree.ts';
-import { answered, resend, watch } from './passing.ts';
+import { answered, resend, watch } from './retransmission.ts';
 import { finishWork, resume, skipGap } from './receiving.ts';
 import { comesDue, issue, planNext, sendDue } from './sending.ts';
 import { HEADERS, sizeWithin } from './size.ts';

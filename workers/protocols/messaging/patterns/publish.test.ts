@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { network, runTo } from './testing/network.ts';
-import { matches } from './topics.ts';
+import { matches } from '../../shared/streams/topics.ts';
 
 test.each([
   ['stock.*', 'stock.usd', true],

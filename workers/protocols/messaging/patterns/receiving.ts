@@ -5,9 +5,16 @@ import { tableFirst, tableGet, tableKeys, tableRemove, tableSet } from '../../..
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { variate } from '../../shared/variates.ts';
-import { keyOf, labelOf, nameKey, nameOf, streamKey } from './names.ts';
-import { answer, handledHere } from './passing.ts';
-import { changed, type Config, type Data, type Job, type Name, type Process, type State } from './state.ts';
+import {
+  numberKey,
+  labelOf,
+  messageKey,
+  messageIdOf,
+  streamKey,
+  type MessageId,
+} from '../../shared/streams/message-id.ts';
+import { answer, handledHere } from './retransmission.ts';
+import { changed, type Config, type Data, type Job, type Process, type State } from './state.ts';
 import { isAnswered } from './next-hops.ts';
 
 /** The last number of a stream that has been put into the line. */
@@ -60,7 +67,7 @@ export function takeIn(self: Process, state: State, job: Job): State {
   });
   const after = changed(state, {
     arrived: state.arrived + 1,
-    held: tableSet(state.held, keyOf(state.arrived + 1), job),
+    held: tableSet(state.held, numberKey(state.arrived + 1), job),
   });
   if (state.held.size === 0) self.setTimer('gap', patience(self.config));
   return after;
@@ -126,7 +133,7 @@ export function skipGap(self: Process, state: State): State {
 export function putInLine(self: Process, state: State, job: Job): State {
   const after = changed(state, {
     arrived: state.arrived + 1,
-    line: tableSet(state.line, keyOf(state.arrived + 1), job),
+    line: tableSet(state.line, numberKey(state.arrived + 1), job),
   });
   if (after.working === null) return startNext(self, after);
   const name = job.data.of ?? job.data;
@@ -168,7 +175,7 @@ function startNext(self: Process, state: State): State {
 function timeFor(self: Process, data: Data): Nanoseconds {
   const { handling, handlingSpread, receivers } = self.config;
   const mean = handling[Math.min(Math.max(0, receivers.indexOf(self.id)), handling.length - 1)] ?? 0;
-  return variate(handlingSpread, mean, 0, (n, below) => self.draw(['handling', nameKey(data.of ?? data), n], below));
+  return variate(handlingSpread, mean, 0, (n, below) => self.draw(['handling', messageKey(data.of ?? data), n], below));
 }
 
 /** Goes on after a restart with what it was at. */
@@ -177,15 +184,15 @@ export function resume(self: Process, state: State): State {
   if (state.working === null) return startNext(self, state);
   // What was interrupted is done from the beginning.
   const { job } = state.working;
-  return startNext(self, changed(state, { working: null, line: tableSet(state.line, keyOf(0), job) }));
+  return startNext(self, changed(state, { working: null, line: tableSet(state.line, numberKey(0), job) }));
 }
 
 /** The message at hand is done. `replyTo` is set where this receiver answers with a message of its own. */
-export function finishWork(self: Process, state: State): { readonly after: State; readonly replyTo: Name | null } {
+export function finishWork(self: Process, state: State): { readonly after: State; readonly replyTo: MessageId | null } {
   const { working } = state;
   if (!working) return { after: state, replyTo: null };
   const { data, from, since } = working.job;
-  const name = data.of ?? nameOf(data);
+  const name = data.of ?? messageIdOf(data);
   self.note('patterns.handled', {
     node: self.id,
     origin: name.origin,
@@ -209,7 +216,7 @@ export function finishWork(self: Process, state: State): { readonly after: State
  * @param spent how long it was here
  */
 export function seenTo(self: Process, state: State, from: NodeId, data: Data, spent: Nanoseconds): State {
-  if (tableGet(state.tasks, nameKey(data))) return handledHere(self, state, data);
+  if (tableGet(state.tasks, messageKey(data))) return handledHere(self, state, data);
   answer(self, from, data, data.attempt, spent);
   return state;
 }

@@ -5,12 +5,12 @@ import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { variate } from '../../shared/variates.ts';
 import { readingOf } from './encoding.ts';
-import { withHad } from './duplicates.ts';
-import { labelOf, nameKey, nameOf, streamKey } from './names.ts';
-import { sendCopies, settle } from './passing.ts';
+import { withSeen } from '../../shared/streams/duplicates.ts';
+import { labelOf, messageKey, messageIdOf, streamKey, type MessageId } from '../../shared/streams/message-id.ts';
+import { sendCopies, settle } from './retransmission.ts';
 import { putInLine } from './receiving.ts';
 import { HEADERS, SMALLEST } from './size.ts';
-import { changed, type Data, type Name, type Process, type State } from './state.ts';
+import { changed, type Data, type Process, type State } from './state.ts';
 import { countFor, isAnswered, isFor, nextOf, sequencerOf } from './next-hops.ts';
 
 /** Whether messages come to this node to be sent; who only replies has none of its own. */
@@ -72,7 +72,7 @@ function sizeOf({ id, config: { encoding, readings, bytes } }: Process, { begun 
 }
 
 /** Sends a message of its own. */
-export function issue(self: Process, state: State, topic: string, re: Name | null): State {
+export function issue(self: Process, state: State, topic: string, re: MessageId | null): State {
   const sequencer = sequencerOf(self);
   const { data, after } = named(self, state, topic, {
     re,
@@ -101,7 +101,7 @@ export function issue(self: Process, state: State, topic: string, re: Name | nul
     isExpected ? changed(after, { open: after.open + 1, waitsSince: waits ? self.now : null }) : after,
     data,
     to,
-    { from: null, name: nameOf(data), attempt: 1 },
+    { from: null, name: messageIdOf(data), attempt: 1 },
   );
 }
 
@@ -152,13 +152,13 @@ function named(
     data,
     after: changed(state, {
       numbers: tableSet(state.numbers, topic, number),
-      had: withHad(state.had, data),
+      had: withSeen(state.had, data),
       delivered: tableSet(state.delivered, streamKey(id, topic), number),
     }),
   };
 }
 
-type Asked = { readonly from: NodeId | null; readonly name: Name; readonly attempt: number };
+type Asked = { readonly from: NodeId | null; readonly name: MessageId; readonly attempt: number };
 
 function spread(self: Process, state: State, data: Data, to: readonly NodeId[], asked: Asked): State {
   const isOwn = isFor(self, data);
@@ -171,7 +171,7 @@ function spread(self: Process, state: State, data: Data, to: readonly NodeId[], 
   });
   const sent = sendCopies(
     self,
-    isTask ? changed(state, { tasks: tableSet(state.tasks, nameKey(data), task) }) : state,
+    isTask ? changed(state, { tasks: tableSet(state.tasks, messageKey(data), task) }) : state,
     data,
     to,
   );

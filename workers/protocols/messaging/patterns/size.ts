@@ -1,8 +1,9 @@
 /** Sizes on the link (bytes). */
+import { FRAME_CHECK, UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import type { Message } from './state.ts';
 
-/** Ethernet 14, IPv4 20, UDP 8. */
-export const HEADERS = 42;
+/** The bytes below each message. */
+export const HEADERS = UDP_HEADERS - FRAME_CHECK;
 
 /** The smallest Ethernet frame (IEEE 802.3, 3.2.8): as large is an answer. */
 export const SMALLEST = 64;

@@ -4,6 +4,8 @@ import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import type { SeenNumbers } from '../../shared/streams/duplicates.ts';
+import type { MessageId } from '../../shared/streams/message-id.ts';
 import type { patternsRequests, patternsSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof patternsSettings>;
@@ -11,10 +13,7 @@ export type Request = RequestOf<typeof patternsRequests>;
 export type Timer = 'next' | 'again' | 'handled' | 'gap';
 export type Process = Self<Config, Message, Timer>;
 
-/** What names a message: who sent it, and its number among those that it sent on this topic. */
-export type Name = { readonly origin: NodeId; readonly topic: string; readonly number: number };
-
-export type Data = Name & {
+export type Data = MessageId & {
   readonly kind: 'Message';
   readonly attempt: number;
   /** On the link, all headers included. */
@@ -22,7 +21,7 @@ export type Data = Name & {
   /** How often a blind broadcast may still be copied on. */
   readonly hops: number;
   /** The message that it answers. */
-  readonly re: Name | null;
+  readonly re: MessageId | null;
   /**
    * With causal order: how many messages of each sender on this topic its own sender had got, in the order of the
    * senders.
@@ -31,15 +30,15 @@ export type Data = Name & {
   /** With total order: who puts it in its place and sends it to all, until that has happened. */
   readonly sequencer: NodeId | null;
   /** The message that has been put in its place by this one. */
-  readonly of: Name | null;
+  readonly of: MessageId | null;
 };
 
 export type Message =
   | Data
   /** It has been handled, or taken in. `spent`: how long the receiver had it. */
-  | (Name & { readonly kind: 'Reply' | 'Ack'; readonly attempt: number; readonly spent: Nanoseconds })
+  | (MessageId & { readonly kind: 'Reply' | 'Ack'; readonly attempt: number; readonly spent: Nanoseconds })
   /** It came by another way before: broadcasts of this origin need not take this link. */
-  | (Name & { readonly kind: 'Prune'; readonly attempt: number })
+  | (MessageId & { readonly kind: 'Prune'; readonly attempt: number })
   /** Broadcasts of this origin shall take this link again. */
   | { readonly kind: 'Graft'; readonly origin: NodeId };
 
@@ -50,7 +49,7 @@ export type Copy = { readonly data: Data; readonly to: NodeId; readonly sentAt: 
 export type Task = {
   /** Whom to tell when it is finished, and by which name; null where it began here. */
   readonly from: NodeId | null;
-  readonly name: Name;
+  readonly name: MessageId;
   readonly attempt: number;
   readonly copies: number;
   readonly handling: boolean;
@@ -68,9 +67,6 @@ export type Job = {
 };
 
 export type Working = { readonly job: Job; readonly startedAt: Nanoseconds; readonly until: Nanoseconds };
-
-/** Which numbers of a stream have been had: all up to `until`, and these after it. */
-export type Had = { readonly until: number; readonly after: readonly number[] };
 
 /** A tree for the broadcasts of one origin: from whom they come, and who does not need them from here. */
 export type Branch = { readonly parent: NodeId | null; readonly pruned: readonly NodeId[] };
@@ -96,7 +92,7 @@ export type State = {
   readonly turns: Table<string>;
   readonly tasks: Table<Task>;
   // Receiving
-  readonly had: Table<Had>;
+  readonly had: Table<SeenNumbers>;
   /** The last number of each stream that has been put into the line. */
   readonly delivered: Table<number>;
   /** What waits for messages that belong before it. */

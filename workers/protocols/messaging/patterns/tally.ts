@@ -13,8 +13,8 @@ import {
 } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { nameKey } from './names.ts';
-import type { Data, Message, Name } from './state.ts';
+import { messageKey, type MessageId } from '../../shared/streams/message-id.ts';
+import type { Data, Message } from './state.ts';
 
 /** A message that not everybody has, or of which copies are on their way. */
 type Open = {
@@ -142,7 +142,7 @@ function withPackets({ sentAt, bytes, receivers, got, ways }: Open, packets: num
 }
 
 /** The name by which a message was sent first. */
-function originalOf(data: Data): Name {
+function originalOf(data: Data): MessageId {
   return data.of ?? data;
 }
 
@@ -155,7 +155,7 @@ function leave(draft: Draft, effect: Effect, event: TapeEvent): void {
   const message = effect.message as Message;
   if (message.kind !== 'Message') return;
   if (effect.kind === 'send') draft.copies++;
-  const key = nameKey(originalOf(message));
+  const key = messageKey(originalOf(message));
   const known =
     tableGet(draft.open, key) ??
     (message.origin === event.node && message.of === null && message.attempt === 1 ? first(event, message) : undefined);
@@ -180,7 +180,7 @@ const takenIn: ReadonlySet<string> = new Set(['patterns.handle', 'patterns.wait'
 function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Received): void {
   const message = input.message as Message;
   if (message.kind !== 'Message' || node === null) return;
-  const key = nameKey(originalOf(message));
+  const key = messageKey(originalOf(message));
   const open = tableGet(draft.open, key);
   const isTaken = effects.some((effect) => effect.kind === 'note' && takenIn.has(effect.key));
   const isDelivered = isTaken && open !== undefined && !open.got.includes(node);

@@ -1,5 +1,5 @@
 import type { MessageBytes } from '../../../core/model/bytes.ts';
-import { noiseOf } from '../tls/noise.ts';
+import { pseudoCiphertextOf } from '../tls/pseudo-ciphertext.ts';
 import type { Packet } from './state.ts';
 
 /** Nearly everything in QUIC is encrypted, so its datagrams are shown as bytes that nobody can read. */
@@ -7,5 +7,5 @@ export const quicBytes: MessageBytes<Packet> = {
   below: { udp: 9 },
   format: 'data',
   filled: true,
-  fields: (_packet, { packet, bytes }) => ({ data: noiseOf(packet)(bytes) }),
+  fields: (_packet, { packet, bytes }) => ({ data: pseudoCiphertextOf(packet)(bytes) }),
 };

@@ -2,10 +2,11 @@ import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { News } from '../tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { take, tell } from './receiving.ts';
 import { acknowledge, findLost, probe, pump, wait } from './sending.ts';
-import { FRAME_MAX, LOWER_HEADERS, sizeOf } from './size.ts';
+import { FRAME_MAX, sizeOf } from './size.ts';
 import type { Config, Connection, Frame, Packet, Process, State, Timer } from './state.ts';
 
 /** So many connections can be told apart. */
@@ -43,7 +44,7 @@ function withConnection(state: State, connection: Connection): State {
 
 /** A connection is no more: what it still had to carry is lost, and whoever used it hears of that. */
 function lose(self: Process, state: State, { id, peer, queue, flight }: Connection): State {
-  const news: News = { kind: 'ended', closed: false, peer, connection: 0 };
+  const news: ConnectionEnded = { kind: 'ended', closed: false, peer, connection: 0 };
   for (const follower of self.followers) self.tell(follower, news);
   for (const { parcel } of [...flight.map(({ frame }) => frame), ...queue]) if (parcel) self.abandon(parcel);
   for (const timer of ['probe', 'acknowledge', 'late'] as const) self.clearTimer(`${timer}:${id}`);
@@ -101,7 +102,7 @@ function opened(self: Process, connection: Connection): Connection {
 export const quic: Protocol<Config, State, Packet, Timer, never> = {
   name: 'quic',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: UDP_HEADERS,
   settling: () => 0,
   size: sizeOf,
   carriedProtocols: ({ carries }) => carries,

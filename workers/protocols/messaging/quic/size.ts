@@ -1,7 +1,5 @@
 import type { Packet } from './state.ts';
 
-/** Ethernet 14 and 4, IPv4 20, UDP 8. */
-export const LOWER_HEADERS = 46;
 /** The first datagrams are filled up to this size (RFC 9000, section 14.1). */
 const FIRST = 1200;
 /**

@@ -2,10 +2,10 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { LINKS, type linkSettings, type ParameterDraft } from '../../../core/model/parameter.ts';
 import type { ProcessSpec, Scenario, ScenarioText } from '../../../core/model/scenario.ts';
 import type { LinkSpec, NodeId, NodeSpec } from '../../../core/model/topology.ts';
-import { scenarioOf } from '../../shared/scenario.ts';
+import { scenarioOf } from '../../shared/scenarios/builder.ts';
 import { patternsSettings } from '../patterns/settings.ts';
 
-export { link } from '../../shared/scenario.ts';
+export { link } from '../../shared/scenarios/builder.ts';
 
 export function nodesOf(...ids: readonly NodeId[]): readonly NodeSpec[] {
   return ids.map((id) => ({ id, label: id }));

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { scenarioOf } from '../../shared/scenario.ts';
+import { scenarioOf } from '../../shared/scenarios/builder.ts';
 import { grpcSettings } from '../grpc/settings.ts';
 import { tcpSettings } from '../tcp/settings.ts';
 import { link, placed } from './build.ts';

@@ -2,7 +2,7 @@
 import type { StreamBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { initialOf, SEQUENCES } from './initial.ts';
-import { LISTENING } from './keys.ts';
+import { LISTENING_PORT } from './connection-key.ts';
 import type { Segment } from './state.ts';
 
 /** Windows are told in units of 128 bytes, as Linux does with its usual buffers. */
@@ -46,7 +46,7 @@ function optionsOf(segment: Segment, stamps: JsonObject): readonly JsonObject[] 
 
 export const tcpBytes: StreamBytes<Segment> = {
   stream: true,
-  port: LISTENING,
+  port: LISTENING_PORT,
   length: ({ length }) => length,
   header(segment, stamps) {
     const { flags, ports, seq, ack, window } = segment;

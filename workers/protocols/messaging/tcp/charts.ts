@@ -1,7 +1,7 @@
 /** The congestion windows of a run's connections over time. */
 import type { ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 
 function step(value: readonly Curve[], { effects, time }: TapeEvent): readonly Curve[] {
   let curves = value;

@@ -9,8 +9,8 @@ import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { endOf, firstMissing, onSegments, received, sent, withArrival, type Arrivals } from './checks/arrivals.ts';
 import { isOfPeer } from './initial.ts';
-import { keyOf } from './keys.ts';
-import type { Wish } from './socket.ts';
+import { connectionKey } from './connection-key.ts';
+import type { SocketCall } from '../../shared/layers/socket.ts';
 import type { State } from './state.ts';
 
 export const tcpBugs: readonly BugSwitch[] = [
@@ -117,7 +117,7 @@ function isWhole(arrivals: Arrivals, event: TapeEvent, worldView: WorldView): bo
   if (!came) return true;
   const { peer, segment } = came;
   const state = worldView.state(event.node!, 'tcp') as State | undefined;
-  const connection = state && tableGet(state.connections, keyOf(peer, segment.ports[1], segment.ports[0]));
+  const connection = state && tableGet(state.connections, connectionKey(peer, segment.ports[1], segment.ports[0]));
   return (
     !connection ||
     !isOfPeer(connection, segment) ||
@@ -141,7 +141,7 @@ const readAsWritten: Invariant = {
       return {
         arrivals,
         messages:
-          input.layer === 'config' || 'kind' in (input.data as CarriedMessage | Wish)
+          input.layer === 'config' || 'kind' in (input.data as CarriedMessage | SocketCall)
             ? messages
             : withMessage(messages, input.data as CarriedMessage),
       };

@@ -1,5 +1,5 @@
 /** How many segments may be on their way: Reno, as Linux counts it (RFC 5681, 6937). */
-import type { Config, Congestion, Connection, Draft, Outlet } from './state.ts';
+import type { Config, Congestion, Connection, Draft, ConnectionEffects } from './state.ts';
 
 /** The smallest threshold, in segments (RFC 5681, equation 4). */
 const THRESHOLD_MIN = 2;
@@ -118,10 +118,10 @@ export function collapse({ sending, congestion }: Draft): void {
 }
 
 /** After a pause longer than the timeout, nothing is known of the network any more (RFC 5681, 4.1). */
-export function restart({ sending, congestion, timing }: Draft, outlet: Outlet, timeout: number): void {
-  const first = Math.min(initialWindowOf(outlet.config), congestion.window);
+export function restart({ sending, congestion, timing }: Draft, effects: ConnectionEffects, timeout: number): void {
+  const first = Math.min(initialWindowOf(effects.config), congestion.window);
   if (timing.smoothed === null || sending.flight.length > 0) return;
-  for (let idle = outlet.now - sending.at - timeout; idle > 0 && congestion.window > first; idle -= timeout) {
+  for (let idle = effects.now - sending.at - timeout; idle > 0 && congestion.window > first; idle -= timeout) {
     congestion.window = Math.max(first, congestion.window >> 1);
   }
 }

@@ -1,4 +1,4 @@
-/** One end of a connection: what each segment, and each wish of its program, makes of it (RFC 9293, 3.10). */
+/** One end of a connection: how each segment and each call of its program changes it (RFC 9293, 3.10). */
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { halve, initialWindowOf } from './congestion.ts';
@@ -9,7 +9,7 @@ import { noteArrival, noteSent, noteVerdict, noteWindow } from './notes.ts';
 import { isOpening, wait } from './timers.ts';
 import { accept, emptyReceiving, firstOffer, isAcknowledgedAtOnce, readableUntil, type Arrival } from './receiving.ts';
 import { emit, emitAcknowledgement, isAllAcknowledged, isQuiet, transmit } from './sending.ts';
-import type { Connection, Draft, Outlet, Phase, Range, Segment } from './state.ts';
+import type { Connection, Draft, ConnectionEffects, Phase, Range, Segment } from './state.ts';
 
 /** How long the end that closed first still answers (Linux: 60 s). */
 const TIME_WAIT = 60 * SECOND;
@@ -18,7 +18,13 @@ const TIME_WAIT = 60 * SECOND;
 const TIMESTAMPS = 12;
 
 /** A connection of which nothing was sent yet. */
-function fresh({ config, initial }: Outlet, peer: NodeId, port: number, peerPort: number, phase: Phase): Connection {
+function fresh(
+  { config, initial }: ConnectionEffects,
+  peer: NodeId,
+  port: number,
+  peerPort: number,
+  phase: Phase,
+): Connection {
   const { segmentBytes, receiveBuffer, sack } = config;
   return {
     peer,
@@ -69,34 +75,40 @@ function fresh({ config, initial }: Outlet, peer: NodeId, port: number, peerPort
   };
 }
 
-function sendSyn(draft: Draft, outlet: Outlet): void {
+function sendSyn(draft: Draft, effects: ConnectionEffects): void {
   const { sending } = draft;
-  emit(draft, outlet, 0, 1);
+  emit(draft, effects, 0, 1);
   sending.next = 1;
-  sending.flight = [{ seq: 0, end: 1, at: outlet.now, number: 0, times: 1, fate: 'flying' }];
+  sending.flight = [{ seq: 0, end: 1, at: effects.now, number: 0, times: 1, fate: 'flying' }];
   sending.flying = 1;
-  wait(draft, outlet, 'nothing');
+  wait(draft, effects, 'nothing');
 }
 
 /**
  * Asks for a connection.
  * @param isBackground whether it is for nothing but background messages
  */
-export function connect(outlet: Outlet, peer: NodeId, port: number, peerPort: number, isBackground: boolean): Draft {
-  const draft = draftOf(fresh(outlet, peer, port, peerPort, 'syn-sent'));
+export function connect(
+  effects: ConnectionEffects,
+  peer: NodeId,
+  port: number,
+  peerPort: number,
+  isBackground: boolean,
+): Draft {
+  const draft = draftOf(fresh(effects, peer, port, peerPort, 'syn-sent'));
   draft.receiving.quiet = isBackground;
-  outlet.note('tcp.connect', { node: outlet.node, peer });
-  noteWindow(draft, outlet);
-  sendSyn(draft, outlet);
+  effects.note('tcp.connect', { node: effects.node, peer });
+  noteWindow(draft, effects);
+  sendSyn(draft, effects);
   return draft;
 }
 
 /** Answers somebody who asks for one. */
-export function answer(outlet: Outlet, peer: NodeId, { ports: [peerPort, port], ...syn }: Segment): Draft {
-  const draft = draftOf(fresh(outlet, peer, port, peerPort, 'syn-received'));
+export function answer(effects: ConnectionEffects, peer: NodeId, { ports: [peerPort, port], ...syn }: Segment): Draft {
+  const draft = draftOf(fresh(effects, peer, port, peerPort, 'syn-received'));
   agree(draft, syn);
-  outlet.note('tcp.accept', { node: outlet.node, peer, room: syn.window });
-  sendSyn(draft, outlet);
+  effects.note('tcp.accept', { node: effects.node, peer, room: syn.window });
+  sendSyn(draft, effects);
   return draft;
 }
 
@@ -114,7 +126,7 @@ function agree(draft: Draft, { options, window, ...syn }: Pick<Segment, 'options
 }
 
 /** Answers a segment that belongs to no connection (RFC 9293, 3.5.2). */
-export function refuse(outlet: Outlet, segment: Segment): void {
+export function refuse(effects: ConnectionEffects, segment: Segment): void {
   const {
     ports: [peerPort, port],
     seq,
@@ -126,12 +138,12 @@ export function refuse(outlet: Outlet, segment: Segment): void {
   const ports = [port, peerPort] as const;
   const [other, own] = initialOf(segment);
   if (ack !== undefined) {
-    outlet.emit(
+    effects.emit(
       countedFrom([own, other], { kind: 'Segment', flags: 'RST', ports, seq: ack, length: 0, window: 0 }),
       true,
     );
   } else {
-    outlet.emit(
+    effects.emit(
       countedFrom([own, other], {
         kind: 'Segment',
         flags: 'RST,ACK',
@@ -147,10 +159,10 @@ export function refuse(outlet: Outlet, segment: Segment): void {
 }
 
 /** Ends the connection at once, and says so. */
-export function abort(draft: Draft, outlet: Outlet): void {
+export function abort(draft: Draft, effects: ConnectionEffects): void {
   const { port, peerPort, sending, receiving, phase, initial } = draft;
   if (phase !== 'syn-sent' && phase !== 'time-wait') {
-    outlet.emit(
+    effects.emit(
       countedFrom(initial, {
         kind: 'Segment',
         flags: 'RST,ACK',
@@ -167,7 +179,7 @@ export function abort(draft: Draft, outlet: Outlet): void {
 }
 
 /** The program writes no more. What it wrote is still delivered. */
-export function close(draft: Draft, outlet: Outlet): void {
+export function close(draft: Draft, effects: ConnectionEffects): void {
   const after: { readonly [phase in Phase]?: Phase } = {
     'syn-received': 'fin-wait-1',
     established: 'fin-wait-1',
@@ -176,54 +188,54 @@ export function close(draft: Draft, outlet: Outlet): void {
   if (draft.sending.ended) return;
   draft.sending.ended = true;
   draft.phase = after[draft.phase] ?? draft.phase;
-  send(draft, outlet);
+  send(draft, effects);
 }
 
 /** Sends what may be sent now. */
-export function send(draft: Draft, outlet: Outlet): void {
+export function send(draft: Draft, effects: ConnectionEffects): void {
   if (isOpening(draft)) return;
   const { sending } = draft;
   const from = sending.next;
-  const outcome = transmit(draft, outlet);
-  if (outcome.fresh + outcome.again.length > 0 || sending.waitsFor === null) wait(draft, outlet, outcome.held);
-  noteSent(draft, outlet, from, outcome);
+  const outcome = transmit(draft, effects);
+  if (outcome.fresh + outcome.again.length > 0 || sending.waitsFor === null) wait(draft, effects, outcome.held);
+  noteSent(draft, effects, from, outcome);
 }
 
 /** A segment has come. */
-export function arrive(draft: Draft, outlet: Outlet, segment: Segment): void {
-  if (draft.phase === 'syn-sent') return answered(draft, outlet, segment);
+export function arrive(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
+  if (draft.phase === 'syn-sent') return answered(draft, effects, segment);
   const { flags } = segment;
-  if (!isOfPeer(draft, segment)) return flags.includes('RST') ? undefined : emitAcknowledgement(draft, outlet);
+  if (!isOfPeer(draft, segment)) return flags.includes('RST') ? undefined : emitAcknowledgement(draft, effects);
   if (flags.includes('RST')) {
-    if (segment.seq === draft.receiving.next || segment.ack === draft.sending.next) broken(draft, outlet, 'tcp.reset');
+    if (segment.seq === draft.receiving.next || segment.ack === draft.sending.next) broken(draft, effects, 'tcp.reset');
     return;
   }
   // Whoever asks anew has forgotten this connection: the answer makes it say so (RFC 5961, 4).
   if (flags === 'SYN') {
-    return draft.phase === 'syn-received' ? emit(draft, outlet, 0, 1) : emitAcknowledgement(draft, outlet);
+    return draft.phase === 'syn-received' ? emit(draft, effects, 0, 1) : emitAcknowledgement(draft, effects);
   }
-  if (answersEarlier(draft, segment)) return recover(draft, outlet, segment);
-  take(draft, outlet, segment);
+  if (answersEarlier(draft, segment)) return recover(draft, effects, segment);
+  take(draft, effects, segment);
 }
 
 /** What a segment of this connection acknowledges and brings. */
-function take(draft: Draft, outlet: Outlet, segment: Segment): void {
+function take(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
   const { receiving } = draft;
   const { seq, length, flags } = segment;
-  const verdict = acknowledged(draft, outlet, segment);
+  const verdict = acknowledged(draft, effects, segment);
   if (isOpening(draft) || draft.phase === 'closed') return;
   const isEmpty = length === 0 && !flags.includes('FIN');
-  const arrival = isEmpty ? null : accept(draft, outlet, segment);
+  const arrival = isEmpty ? null : accept(draft, effects, segment);
   // Its program reads before it acknowledges: so there is room again.
-  if (outlet.reads) draft.receiving.read = readableUntil(draft);
-  if (arrival) noteArrival(draft, outlet, segment, arrival);
-  const hasEnded = finish(draft, outlet);
-  const outcome = goOn(draft, outlet, verdict);
-  if (verdict) noteVerdict(draft, outlet, segment, verdict, outcome);
+  if (effects.reads) draft.receiving.read = readableUntil(draft);
+  if (arrival) noteArrival(draft, effects, segment, arrival);
+  const hasEnded = finish(draft, effects);
+  const outcome = goOn(draft, effects, verdict);
+  if (verdict) noteVerdict(draft, effects, segment, verdict, outcome);
   // A number below what was acknowledged long ago asks whether anybody is there.
-  if (isEmpty && seq < receiving.next) return emitAcknowledgement(draft, outlet);
+  if (isEmpty && seq < receiving.next) return emitAcknowledgement(draft, effects);
   if (arrival) {
-    acknowledge(draft, outlet, arrival, hasEnded && length === 0, arrival === 'known' ? [seq, seq + length] : null);
+    acknowledge(draft, effects, arrival, hasEnded && length === 0, arrival === 'known' ? [seq, seq + length] : null);
   }
 }
 
@@ -231,51 +243,51 @@ function take(draft: Draft, outlet: Outlet, segment: Segment): void {
  * The other side still has a connection from before this node restarted: it is told to give that up (RFC 9293, 3.5.1,
  * figures 8 and 9).
  */
-function recover(draft: Draft, outlet: Outlet, segment: Segment): void {
-  if (draft.phase !== 'syn-received') return emitAcknowledgement(draft, outlet);
-  outlet.note('tcp.half-open', { node: outlet.node, peer: draft.peer });
-  refuse(outlet, segment);
+function recover(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
+  if (draft.phase !== 'syn-received') return emitAcknowledgement(draft, effects);
+  effects.note('tcp.half-open', { node: effects.node, peer: draft.peer });
+  refuse(effects, segment);
 }
 
 /** What is sent because of an acknowledgement, and what is waited for then. */
-function goOn(draft: Draft, outlet: Outlet, verdict: Verdict | null): ReturnType<typeof transmit> {
-  const outcome = transmit(draft, outlet);
+function goOn(draft: Draft, effects: ConnectionEffects, verdict: Verdict | null): ReturnType<typeof transmit> {
+  const outcome = transmit(draft, effects);
   const isNews = verdict !== null && (verdict.isForward || verdict.wait > 0);
   if (isNews || outcome.fresh + outcome.again.length > 0 || draft.sending.waitsFor === null) {
-    wait(draft, outlet, outcome.held, verdict?.wait ?? 0);
+    wait(draft, effects, outcome.held, verdict?.wait ?? 0);
   }
   return outcome;
 }
 
 /** In SYN-SENT (RFC 9293, 3.10.7.3). */
-function answered(draft: Draft, outlet: Outlet, segment: Segment): void {
+function answered(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
   const { flags, ack } = segment;
-  if (ack !== undefined && (ack !== 1 || answersEarlier(draft, segment))) return refuse(outlet, segment);
-  if (flags.includes('RST')) return ack === 1 ? broken(draft, outlet, 'tcp.refused') : undefined;
+  if (ack !== undefined && (ack !== 1 || answersEarlier(draft, segment))) return refuse(effects, segment);
+  if (flags.includes('RST')) return ack === 1 ? broken(draft, effects, 'tcp.refused') : undefined;
   if (!flags.includes('SYN')) return;
   agree(draft, segment);
   if (ack === undefined) {
     // Both have asked at the same time.
     draft.phase = 'syn-received';
-    outlet.note('tcp.accept', { node: outlet.node, peer: draft.peer, room: segment.window });
-    return emit(draft, outlet, 0, 1);
+    effects.note('tcp.accept', { node: effects.node, peer: draft.peer, room: segment.window });
+    return emit(draft, effects, 0, 1);
   }
-  established(draft, outlet, segment);
-  emitAcknowledgement(draft, outlet);
-  send(draft, outlet);
+  established(draft, effects, segment);
+  emitAcknowledgement(draft, effects);
+  send(draft, effects);
 }
 
-function established(draft: Draft, outlet: Outlet, segment: Segment): void {
+function established(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
   const { sending, congestion } = draft;
   // Where the first segment got lost more than once, the network is taken for full (RFC 5681, 3.1).
   if (sending.tries > 1) congestion.window = 1;
-  judge(draft, outlet, segment, 1, true);
+  judge(draft, effects, segment, 1, true);
   sending.tries = 0;
   draft.phase = sending.ended ? 'fin-wait-1' : 'established';
   const { smoothed } = draft.timing;
   const form = smoothed === null ? 'unmeasured' : null;
-  outlet.note('tcp.open', {
-    node: outlet.node,
+  effects.note('tcp.open', {
+    node: effects.node,
     peer: draft.peer,
     roundTrip: (smoothed ?? 0) / MILLISECOND,
     window: congestion.window,
@@ -285,26 +297,26 @@ function established(draft: Draft, outlet: Outlet, segment: Segment): void {
 }
 
 /** What a segment acknowledges. Null where it says nothing that counts. */
-function acknowledged(draft: Draft, outlet: Outlet, segment: Segment): Verdict | null {
+function acknowledged(draft: Draft, effects: ConnectionEffects, segment: Segment): Verdict | null {
   const { sending, timing, congestion } = draft;
   const { ack, window } = segment;
   if (ack === undefined || ack < sending.una) return null;
   if (ack > sending.next) {
-    if (draft.phase === 'syn-received') refuse(outlet, segment);
-    else emitAcknowledgement(draft, outlet);
+    if (draft.phase === 'syn-received') refuse(effects, segment);
+    else emitAcknowledgement(draft, effects);
     return null;
   }
   if (draft.phase === 'syn-received') {
     if (ack === 0) return null;
-    established(draft, outlet, segment);
+    established(draft, effects, segment);
   }
   const isWindowNew = ack + window !== sending.edge;
   if (isWindowNew && sending.edge <= sending.next && ack + window > sending.next && sending.waitsFor === 'persist') {
-    outlet.note('tcp.window-opens', { node: outlet.node, peer: draft.peer, room: window });
+    effects.note('tcp.window-opens', { node: effects.node, peer: draft.peer, room: window });
   }
   sending.edge = Math.max(sending.edge, ack + window);
   sending.roomMost = Math.max(sending.roomMost, window);
-  const verdict = judge(draft, outlet, segment, ack, isWindowNew);
+  const verdict = judge(draft, effects, segment, ack, isWindowNew);
   if (verdict.isForward || isWindowNew) sending.tries = 0;
   if (timing.probed !== null && ack >= timing.probed) {
     const isTwice = segment.sack?.some(([, to]) => to <= ack) ?? false;
@@ -322,14 +334,19 @@ function acknowledged(draft: Draft, outlet: Outlet, segment: Segment): Verdict |
  * Moves on when the last byte of either direction is there.
  * @returns whether the other side's FIN has just come in order
  */
-function finish(draft: Draft, outlet: Outlet): boolean {
+function finish(draft: Draft, effects: ConnectionEffects): boolean {
   const before = draft.phase;
   const hasEnded = moveOn(draft);
   const { sending, receiving, phase, peer } = draft;
   if (phase === before || (phase !== 'time-wait' && phase !== 'closed')) return hasEnded;
-  outlet.note('tcp.closed', { node: outlet.node, peer, sent: sending.written - 1, received: (receiving.end ?? 1) - 1 });
+  effects.note('tcp.closed', {
+    node: effects.node,
+    peer,
+    sent: sending.written - 1,
+    received: (receiving.end ?? 1) - 1,
+  });
   // The end that closed first stays for a while, to answer what comes late.
-  if (phase === 'time-wait') outlet.arm('wait', TIME_WAIT, true);
+  if (phase === 'time-wait') effects.arm('wait', TIME_WAIT, true);
   return hasEnded;
 }
 
@@ -357,33 +374,39 @@ function moveOn(draft: Draft): boolean {
   return true;
 }
 
-function acknowledge(draft: Draft, outlet: Outlet, arrival: Arrival, isFinAlone: boolean, again: Range | null): void {
+function acknowledge(
+  draft: Draft,
+  effects: ConnectionEffects,
+  arrival: Arrival,
+  isFinAlone: boolean,
+  again: Range | null,
+): void {
   const { receiving, phase } = draft;
   if (phase === 'closed') return;
   const isDue = receiving.told < receiving.next || arrival !== 'in-order';
   if (!isDue) return;
   const canWait = phase === 'close-wait' && isFinAlone;
-  if (!canWait && (phase === 'time-wait' || phase === 'closing' || isAcknowledgedAtOnce(draft, outlet, arrival))) {
-    return emitAcknowledgement(draft, outlet, again);
+  if (!canWait && (phase === 'time-wait' || phase === 'closing' || isAcknowledgedAtOnce(draft, effects, arrival))) {
+    return emitAcknowledgement(draft, effects, again);
   }
   if (receiving.ackWaits) return;
   receiving.ackWaits = true;
-  outlet.arm('acknowledge', outlet.config.delayedAck, isQuiet(draft));
+  effects.arm('acknowledge', effects.config.delayedAck, isQuiet(draft));
 }
 
 /** Nothing came along that could have carried the acknowledgement. */
-export function acknowledgeLate(draft: Draft, outlet: Outlet): void {
+export function acknowledgeLate(draft: Draft, effects: ConnectionEffects): void {
   draft.receiving.inTurn = false;
-  outlet.note('tcp.acknowledge-late', {
-    node: outlet.node,
+  effects.note('tcp.acknowledge-late', {
+    node: effects.node,
     peer: draft.peer,
     ack: draft.receiving.next,
-    waited: outlet.config.delayedAck / MILLISECOND,
+    waited: effects.config.delayedAck / MILLISECOND,
   });
-  emitAcknowledgement(draft, outlet);
+  emitAcknowledgement(draft, effects);
 }
 
-function broken(draft: Draft, outlet: Outlet, key: 'tcp.reset' | 'tcp.refused'): void {
-  outlet.note(key, { node: outlet.node, peer: draft.peer });
+function broken(draft: Draft, effects: ConnectionEffects, key: 'tcp.reset' | 'tcp.refused'): void {
+  effects.note(key, { node: effects.node, peer: draft.peer });
   draft.phase = 'closed';
 }

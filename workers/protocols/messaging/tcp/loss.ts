@@ -3,7 +3,7 @@
  * 8985).
  */
 import { beginRecovery, endRecovery, grow, reduce } from './congestion.ts';
-import type { Draft, Outlet, Range, Segment, Sending, Sent } from './state.ts';
+import type { Draft, ConnectionEffects, Range, Segment, Sending, Sent } from './state.ts';
 import { measure } from './timing.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 
@@ -147,7 +147,13 @@ export type Verdict = {
 };
 
 /** Works out what an acknowledgement says, and what it makes of the congestion window. */
-export function judge(draft: Draft, outlet: Outlet, segment: Segment, ack: number, isWindowNew: boolean): Verdict {
+export function judge(
+  draft: Draft,
+  effects: ConnectionEffects,
+  segment: Segment,
+  ack: number,
+  isWindowNew: boolean,
+): Verdict {
   const { sending, congestion } = draft;
   const { window } = congestion;
   const isForward = ack > sending.una;
@@ -156,11 +162,11 @@ export function judge(draft: Draft, outlet: Outlet, segment: Segment, ack: numbe
   const inOrder = isForward ? takeOff(sending, ack) : [];
   const beyond = draft.sack && segment.sack ? mark(sending, segment.sack) : [];
   const unknown = inOrder.filter(({ fate }) => fate !== 'arrived');
-  if (unknown.length + beyond.length > 0) learn(draft, outlet.now, [...unknown, ...beyond]);
+  if (unknown.length + beyond.length > 0) learn(draft, effects.now, [...unknown, ...beyond]);
   const delivered = draft.sack ? unknown.length + beyond.length : countDuplicates(draft, inOrder.length, isSame);
   const mended = isMended(draft);
   if (mended) endRecovery(draft);
-  const found = draft.sack ? loseOvertaken(draft, outlet.now) : { count: loseFirst(draft, isForward), wait: 0 };
+  const found = draft.sack ? loseOvertaken(draft, effects.now) : { count: loseFirst(draft, isForward), wait: 0 };
   const noticed = congestion.phase === 'open' && sending.lost > 0;
   const duplicates = draft.sack ? arrivedBeyond(sending) : congestion.duplicates;
   if (noticed) beginRecovery(draft);

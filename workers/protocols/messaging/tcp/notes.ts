@@ -3,12 +3,12 @@ import { flyingOf, isSlowStart, windowOf } from './congestion.ts';
 import { DUPLICATES, type Verdict } from './loss.ts';
 import type { Arrival } from './receiving.ts';
 import { dataIn, type Outcome } from './sending.ts';
-import type { Draft, Outlet, Segment } from './state.ts';
+import type { Draft, ConnectionEffects, Segment } from './state.ts';
 
 /** Each change of the congestion window, for the chart. */
-export function noteWindow({ peer, congestion }: Draft, outlet: Outlet): void {
-  outlet.note('tcp.window', {
-    node: outlet.node,
+export function noteWindow({ peer, congestion }: Draft, effects: ConnectionEffects): void {
+  effects.note('tcp.window', {
+    node: effects.node,
     peer,
     window: windowOf(congestion),
     threshold: congestion.threshold,
@@ -17,13 +17,13 @@ export function noteWindow({ peer, congestion }: Draft, outlet: Outlet): void {
 }
 
 /** New bytes that left, or why some did not. */
-export function noteSent(draft: Draft, outlet: Outlet, from: number, { fresh, held }: Outcome): void {
+export function noteSent(draft: Draft, effects: ConnectionEffects, from: number, { fresh, held }: Outcome): void {
   const { sending, congestion, peer } = draft;
-  const { node } = outlet;
+  const { node } = effects;
   if (fresh > 0) {
     const bytes = dataIn(sending, from, sending.next);
-    if (bytes === 0) return outlet.note('tcp.finish', { node, peer, bytes: sending.written - 1 });
-    outlet.note('tcp.send', {
+    if (bytes === 0) return effects.note('tcp.finish', { node, peer, bytes: sending.written - 1 });
+    effects.note('tcp.send', {
       node,
       peer,
       from,
@@ -35,24 +35,29 @@ export function noteSent(draft: Draft, outlet: Outlet, from: number, { fresh, he
       form: bytes === 1 ? 'byte' : null,
     });
   } else if (held === 'small') {
-    outlet.note('tcp.small', { node, peer, bytes: sending.written - sending.next, segment: sending.segmentBytes });
+    effects.note('tcp.small', { node, peer, bytes: sending.written - sending.next, segment: sending.segmentBytes });
   } else if (held === 'window' && sending.flight.length === 0) {
-    outlet.note('tcp.window-closed', { node, peer, left: sending.written - sending.next });
+    effects.note('tcp.window-closed', { node, peer, left: sending.written - sending.next });
   }
 }
 
 /** What a segment's bytes were to their receiver. */
-export function noteArrival(draft: Draft, outlet: Outlet, { seq, length }: Segment, arrival: Arrival): void {
+export function noteArrival(
+  draft: Draft,
+  effects: ConnectionEffects,
+  { seq, length }: Segment,
+  arrival: Arrival,
+): void {
   const { receiving, peer } = draft;
-  const { node } = outlet;
+  const { node } = effects;
   const beyond = receiving.beyond.reduce((sum, [from, to]) => sum + to - from, 0);
   switch (arrival) {
     case 'in-order':
       return length === 0
         ? undefined
-        : outlet.note('tcp.received', { node, peer, seq, bytes: length, until: seq + length - 1 });
+        : effects.note('tcp.received', { node, peer, seq, bytes: length, until: seq + length - 1 });
     case 'closes-gap':
-      return outlet.note('tcp.gap-closed', {
+      return effects.note('tcp.gap-closed', {
         node,
         peer,
         seq,
@@ -61,7 +66,7 @@ export function noteArrival(draft: Draft, outlet: Outlet, { seq, length }: Segme
         readable: receiving.next - seq,
       });
     case 'beyond-gap':
-      return outlet.note('tcp.gap', {
+      return effects.note('tcp.gap', {
         node,
         peer,
         seq,
@@ -71,33 +76,33 @@ export function noteArrival(draft: Draft, outlet: Outlet, { seq, length }: Segme
         messages: receiving.pieces.filter(({ parcel }) => parcel).length,
       });
     case 'known':
-      return outlet.note('tcp.twice', { node, peer, seq, bytes: length });
+      return effects.note('tcp.twice', { node, peer, seq, bytes: length });
   }
 }
 
 /** What an acknowledgement said, and what follows from it. */
 export function noteVerdict(
   draft: Draft,
-  outlet: Outlet,
+  effects: ConnectionEffects,
   { ack = 0 }: Segment,
   verdict: Verdict,
   outcome: Outcome,
 ): void {
   const { sending, congestion, peer } = draft;
-  const { node } = outlet;
+  const { node } = effects;
   const window = windowOf(congestion);
   const [again] = outcome.again;
   const threshold = congestion.threshold ?? window;
   if (verdict.noticed && verdict.duplicates < DUPLICATES) {
-    outlet.note('tcp.late-is-lost', {
-      node: outlet.node,
+    effects.note('tcp.late-is-lost', {
+      node: effects.node,
       peer,
       seq: again?.seq ?? ack,
       window: congestion.before,
       threshold,
     });
   } else if (verdict.noticed) {
-    outlet.note('tcp.fast-retransmit', {
+    effects.note('tcp.fast-retransmit', {
       node,
       peer,
       ack,
@@ -110,11 +115,11 @@ export function noteVerdict(
       bytes: threshold * sending.segmentBytes,
     });
   } else if (again) {
-    outlet.note('tcp.again', { node, peer, ack, seq: again.seq, window, flying: flyingOf(draft) });
+    effects.note('tcp.again', { node, peer, ack, seq: again.seq, window, flying: flyingOf(draft) });
   } else if (verdict.mended) {
-    outlet.note('tcp.mended', { node, peer, ack, window });
+    effects.note('tcp.mended', { node, peer, ack, window });
   } else if (verdict.isDuplicate) {
-    outlet.note('tcp.duplicate', { node, peer, ack, duplicates: verdict.duplicates, needed: DUPLICATES });
+    effects.note('tcp.duplicate', { node, peer, ack, duplicates: verdict.duplicates, needed: DUPLICATES });
   } else if (verdict.isForward) {
     const args = {
       node,
@@ -125,11 +130,11 @@ export function noteVerdict(
       window,
       threshold: congestion.threshold,
     };
-    if (args.until === 0) outlet.note('tcp.acknowledged', Object.assign(args, { form: 'fin' }));
-    else if (!isSlowStart(congestion)) outlet.note('tcp.acknowledged-steadily', args);
-    else if (window > verdict.window) outlet.note('tcp.acknowledged', args);
+    if (args.until === 0) effects.note('tcp.acknowledged', Object.assign(args, { form: 'fin' }));
+    else if (!isSlowStart(congestion)) effects.note('tcp.acknowledged-steadily', args);
+    else if (window > verdict.window) effects.note('tcp.acknowledged', args);
     else {
-      outlet.note(
+      effects.note(
         'tcp.acknowledged',
         Object.assign(
           args,
@@ -138,5 +143,5 @@ export function noteVerdict(
       );
     }
   }
-  if (outcome.fresh > 0) noteSent(draft, outlet, verdict.next, outcome);
+  if (outcome.fresh > 0) noteSent(draft, effects, verdict.next, outcome);
 }

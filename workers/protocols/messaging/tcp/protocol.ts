@@ -2,29 +2,30 @@ import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { windowOf } from './congestion.ts';
 import { abort, acknowledgeLate, answer, arrive, close, connect, refuse, send } from './connection.ts';
 import { draftOf, withConnections } from './draft.ts';
 import { SEQUENCES } from './initial.ts';
-import { keyOf, LISTENING } from './keys.ts';
-import { hangUp, hear, lineOf, tellNews } from './lines.ts';
+import { connectionKey, LISTENING_PORT } from './connection-key.ts';
+import { hangUp, hear, socketKey, notifyPrograms } from './sockets.ts';
 import { losePatience } from './timers.ts';
-import { ConnectionOutlet, type Process } from './outlet.ts';
+import { ProcessEffects, type Process } from './effects.ts';
 import { noteWindow } from './notes.ts';
 import { roomIn, takeReadable } from './receiving.ts';
 import { emitAcknowledgement, write } from './sending.ts';
-import { LOWER_HEADERS, sizeOf } from './size.ts';
-import type { Wish } from './socket.ts';
+import { sizeOf } from './size.ts';
+import type { SocketCall } from '../../shared/layers/socket.ts';
 import type { Config, Connection, Draft, Piece, Request, Segment, State } from './state.ts';
 
 /** The first of the ports from which connections are made (RFC 6335). */
 const DYNAMIC = 49_152;
 
 /** The state after an event on a connection: what its program reads, and what it does then. */
-function settle(self: Process, state: State, draft: Draft, outlet: ConnectionOutlet): State {
+function settle(self: Process, state: State, draft: Draft, effects: ProcessEffects): State {
   tellRoom(self, state, draft);
-  const after = outlet.reads ? consume(self, state, draft, outlet) : state;
-  const { key } = outlet;
+  const after = effects.reads ? consume(self, state, draft, effects) : state;
+  const { key } = effects;
   if (draft.phase === 'closed') return forget(self, after, key, draft);
   return withConnections(after, tableSet(after.connections, key, draft));
 }
@@ -33,16 +34,16 @@ function settle(self: Process, state: State, draft: Draft, outlet: ConnectionOut
 const TEXT_MAX = 200;
 
 /** The program takes what is there in order; at the end it closes, too. */
-function consume(self: Process, state: State, draft: Draft, outlet: ConnectionOutlet): State {
+function consume(self: Process, state: State, draft: Draft, effects: ProcessEffects): State {
   const { receiving, peer } = draft;
   const buffer = self.config.receiveBuffer;
   const before = receiving.edge - receiving.next;
-  const pieces = takeReadable(draft, outlet);
-  const { key } = outlet;
+  const pieces = takeReadable(draft, effects);
+  const { key } = effects;
   let after = state;
   for (const { parcel } of pieces) {
     if (!parcel) continue;
-    if (!draft.sending.ended) after = hear(self, after, peer, lineOf(peer, parcel), key);
+    if (!draft.sending.ended) after = hear(self, after, peer, socketKey(peer, parcel), key);
     self.deliver(parcel);
   }
   // Who was told that there is no room learns that there is some again.
@@ -54,11 +55,11 @@ function consume(self: Process, state: State, draft: Draft, outlet: ConnectionOu
     draft.phase !== 'syn-sent' &&
     draft.phase !== 'syn-received'
   ) {
-    emitAcknowledgement(draft, outlet);
+    emitAcknowledgement(draft, effects);
   }
   if (hasSaidAll(draft) && isProgrammed(self.config)) {
     after = hangUp(self, after, key, peer, true);
-    if (draft.phase === 'close-wait') close(draft, outlet);
+    if (draft.phase === 'close-wait') close(draft, effects);
   }
   const text = pieces.reduce((read, piece) => read + (piece.text ?? ''), '');
   if (text === '') return after;
@@ -80,7 +81,7 @@ function tellRoom(self: Process, state: State, { peer, port, peerPort, sending }
   const left = sending.written - sending.una;
   if (sending.below === null || left >= sending.below) return;
   sending.below = null;
-  tellNews(self, state, keyOf(peer, port, peerPort), peer, { kind: 'room', left });
+  notifyPrograms(self, state, connectionKey(peer, port, peerPort), peer, { kind: 'room', left });
 }
 
 /** A connection is no more; what it still had to carry is lost. */
@@ -96,46 +97,46 @@ function change(
   self: Process,
   state: State,
   key: string,
-  work: (draft: Draft, outlet: ConnectionOutlet) => void,
+  work: (draft: Draft, effects: ProcessEffects) => void,
 ): State {
   const connection = tableGet(state.connections, key);
   if (!connection) return state;
   const draft = draftOf(connection);
-  const outlet = new ConnectionOutlet(self, key, connection.peer, state);
-  work(draft, outlet);
-  if (windowOf(draft.congestion) !== windowOf(connection.congestion)) noteWindow(draft, outlet);
-  return settle(self, state, draft, outlet);
+  const effects = new ProcessEffects(self, key, connection.peer, state);
+  work(draft, effects);
+  if (windowOf(draft.congestion) !== windowOf(connection.congestion)) noteWindow(draft, effects);
+  return settle(self, state, draft, effects);
 }
 
 /** The connection over which a node is spoken to; a new one where there is none. */
-function speakTo(self: Process, state: State, peer: NodeId, isBackground: boolean, line = lineOf(peer)): State {
-  const known = tableGet(state.speaking, line);
+function speakTo(self: Process, state: State, peer: NodeId, isBackground: boolean, socket = socketKey(peer)): State {
+  const known = tableGet(state.speaking, socket);
   const connection = known === undefined ? undefined : tableGet(state.connections, known);
   if (connection && !connection.sending.ended) return state;
   let port = DYNAMIC + self.random(16_384);
-  while (tableGet(state.connections, keyOf(peer, port, LISTENING))) port = DYNAMIC + self.random(16_384);
-  const key = keyOf(peer, port, LISTENING);
-  const draft = connect(new ConnectionOutlet(self, key, peer, state), peer, port, LISTENING, isBackground);
+  while (tableGet(state.connections, connectionKey(peer, port, LISTENING_PORT))) port = DYNAMIC + self.random(16_384);
+  const key = connectionKey(peer, port, LISTENING_PORT);
+  const draft = connect(new ProcessEffects(self, key, peer, state), peer, port, LISTENING_PORT, isBackground);
   return {
     ...state,
     connections: tableSet(state.connections, key, draft),
-    speaking: tableSet(state.speaking, line, key),
+    speaking: tableSet(state.speaking, socket, key),
   };
 }
 
-/** Does what a program wishes with its connections. */
-function obey(self: Process, state: State, program: string, wish: Wish): State {
+/** Executes a program's socket call. */
+function obey(self: Process, state: State, program: string, call: SocketCall): State {
   const programs = state.programs.includes(program) ? state.programs : [...state.programs, program];
   const known = programs === state.programs ? state : { ...state, programs };
-  if (wish.kind === 'listen') return known;
-  const line = lineOf(wish.peer, wish);
-  if (wish.kind === 'open') return speakTo(self, known, wish.peer, false, line);
-  const key = tableGet(known.speaking, line);
-  if (wish.kind === 'take' || wish.kind === 'room') {
+  if (call.kind === 'listen') return known;
+  const socket = socketKey(call.peer, call);
+  if (call.kind === 'open') return speakTo(self, known, call.peer, false, socket);
+  const key = tableGet(known.speaking, socket);
+  if (call.kind === 'take' || call.kind === 'room') {
     if (key === undefined) return known;
     return change(self, known, key, ({ sending, receiving }) => {
-      if (wish.kind === 'room') sending.below = wish.below;
-      else receiving.appetite = wish.messages;
+      if (call.kind === 'room') sending.below = call.below;
+      else receiving.appetite = call.messages;
     });
   }
   // It knows that this connection ends, and is not told.
@@ -143,16 +144,16 @@ function obey(self: Process, state: State, program: string, wish: Wish): State {
     ? known
     : change(
         self,
-        { ...known, speaking: tableRemove(known.speaking, line) },
+        { ...known, speaking: tableRemove(known.speaking, socket) },
         key,
-        wish.kind === 'close' ? close : abort,
+        call.kind === 'close' ? close : abort,
       );
 }
 
 /** Whether a program holds its connections itself, and this one is no more. */
 function isGone({ programs, speaking, connections }: State, parcel: CarriedMessage): boolean {
   if (!programs.includes(parcel.process)) return false;
-  const key = tableGet(speaking, lineOf(parcel.to, parcel));
+  const key = tableGet(speaking, socketKey(parcel.to, parcel));
   return key === undefined || tableGet(connections, key)?.sending.ended !== false;
 }
 
@@ -164,12 +165,12 @@ function say(
   content: Omit<Piece, 'from' | 'to'>,
   isLast: boolean,
 ): State {
-  const line = lineOf(peer, content.parcel);
-  const ready = speakTo(self, state, peer, content.background === true, line);
-  return change(self, ready, tableGet(ready.speaking, line)!, (draft, outlet) => {
+  const socket = socketKey(peer, content.parcel);
+  const ready = speakTo(self, state, peer, content.background === true, socket);
+  return change(self, ready, tableGet(ready.speaking, socket)!, (draft, effects) => {
     if (bytes > 0) write(draft, bytes, content);
-    if (isLast) close(draft, outlet);
-    else send(draft, outlet);
+    if (isLast) close(draft, effects);
+    else send(draft, effects);
   });
 }
 
@@ -195,7 +196,7 @@ function initialAfterRestart(self: Process): number {
 export const tcp: Protocol<Config, State, Segment, string, Request> = {
   name: 'tcp',
   behaviour: 2,
-  header: LOWER_HEADERS,
+  header: IP_HEADERS,
   settling: () => 0,
   size: sizeOf,
   carriedProtocols: ({ carries }) => carries,
@@ -219,40 +220,40 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
   },
   receive(self, state, from, segment) {
     const [peerPort, port] = segment.ports;
-    const key = keyOf(from, port, peerPort);
+    const key = connectionKey(from, port, peerPort);
     const known = tableGet(state.connections, key);
     if (known) {
-      const after = change(self, state, key, (draft, outlet) => arrive(draft, outlet, segment));
+      const after = change(self, state, key, (draft, effects) => arrive(draft, effects, segment));
       const isOpen = known.phase === 'syn-sent' && tableGet(after.connections, key)?.phase === 'established';
       return isOpen && self.id === self.config.from && from === self.config.to ? writeOn(self, after) : after;
     }
-    const outlet = new ConnectionOutlet(self, key, from, state);
-    if (segment.flags !== 'SYN' || port !== LISTENING || self.config.refusing.includes(self.id)) {
+    const effects = new ProcessEffects(self, key, from, state);
+    if (segment.flags !== 'SYN' || port !== LISTENING_PORT || self.config.refusing.includes(self.id)) {
       if (segment.flags === 'SYN') self.note('tcp.refuse', { node: self.id, peer: from });
-      refuse(outlet, segment);
+      refuse(effects, segment);
       return state;
     }
-    const connections = tableSet(state.connections, key, answer(outlet, from, segment));
+    const connections = tableSet(state.connections, key, answer(effects, from, segment));
     // Whoever has asked at the same time goes on speaking over the connection for which it asked: so each direction
     // stays in order.
-    const line = lineOf(from);
+    const socket = socketKey(from);
     return {
       ...state,
       connections,
-      speaking: tableGet(state.speaking, line) === undefined ? tableSet(state.speaking, line, key) : state.speaking,
+      speaking: tableGet(state.speaking, socket) === undefined ? tableSet(state.speaking, socket, key) : state.speaking,
     };
   },
   expire(self, state, name) {
     // A program whose connection has broken is told so when it writes, and stops.
     if (name === 'write') {
-      return tableGet(state.speaking, lineOf(self.config.to)) === undefined ? state : writeOn(self, state);
+      return tableGet(state.speaking, socketKey(self.config.to)) === undefined ? state : writeOn(self, state);
     }
     if (name === 'read') return readAll(self, { ...state, reads: true });
     const colon = name.indexOf(':');
     const timer = name.slice(0, colon);
-    return change(self, state, name.slice(colon + 1), (draft, outlet) => {
-      if (timer === 'patience') losePatience(draft, outlet);
-      else if (timer === 'acknowledge') acknowledgeLate(draft, outlet);
+    return change(self, state, name.slice(colon + 1), (draft, effects) => {
+      if (timer === 'patience') losePatience(draft, effects);
+      else if (timer === 'acknowledge') acknowledgeLate(draft, effects);
       else draft.phase = 'closed';
     });
   },
@@ -260,7 +261,7 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
     if (request.to === self.id) return state;
     if (request.kind === 'write') return say(self, state, request.to, request.bytes, {}, false);
     const key =
-      tableGet(state.speaking, lineOf(request.to)) ??
+      tableGet(state.speaking, socketKey(request.to)) ??
       tableKeys(state.connections).find((name) => tableGet(state.connections, name)!.peer === request.to);
     return key === undefined ? state : change(self, state, key, request.kind === 'close' ? close : abort);
   },
@@ -269,12 +270,12 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
     if (programs.length + self.followers.length === 0) return;
     tableForEach(speaking, (key) => {
       const connection = tableGet(connections, key);
-      if (connection) abort(draftOf(connection), new ConnectionOutlet(self, key, connection.peer, state));
+      if (connection) abort(draftOf(connection), new ProcessEffects(self, key, connection.peer, state));
     });
   },
   told(self, state, layer, data) {
     if (layer === 'config') return state;
-    const asked = data as CarriedMessage | Wish;
+    const asked = data as CarriedMessage | SocketCall;
     if ('kind' in asked) return obey(self, state, layer, asked);
     const parcel = asked;
     if (isGone(state, parcel)) {

@@ -1,5 +1,5 @@
 /** Putting bytes in order, what room there is for more, and when to acknowledge. */
-import type { Connection, Draft, Outlet, Piece, Range, Receiving, Segment } from './state.ts';
+import type { Connection, Draft, ConnectionEffects, Piece, Range, Receiving, Segment } from './state.ts';
 
 /** What a receiver offers first: as many full segments as fit into 65,535 bytes. */
 export function firstOffer(segmentBytes: number, buffer: number): number {
@@ -65,18 +65,18 @@ function rangesBeyond({ beyond, newest }: Receiving): readonly Range[] {
  */
 export function acknowledgementIn(
   draft: Draft,
-  outlet: Outlet,
+  effects: ConnectionEffects,
   again: Range | null = null,
 ): Pick<Segment, 'window' | 'sack'> & { readonly ack: number } {
   const { receiving } = draft;
-  const window = roomIn(draft, outlet.config.receiveBuffer);
-  const ack = outlet.bug('acknowledge-beyond-gap') ? (receiving.beyond.at(-1)?.[1] ?? receiving.next) : receiving.next;
+  const window = roomIn(draft, effects.config.receiveBuffer);
+  const ack = effects.bug('acknowledge-beyond-gap') ? (receiving.beyond.at(-1)?.[1] ?? receiving.next) : receiving.next;
   receiving.edge = receiving.next + window;
   receiving.told = receiving.next;
   if (receiving.quick > 0) receiving.quick--;
   if (receiving.ackWaits) {
     receiving.ackWaits = false;
-    outlet.disarm('acknowledge');
+    effects.disarm('acknowledge');
   }
   if (!draft.sack || (!again && receiving.beyond.length === 0)) return { ack, window };
   return { ack, window, sack: [...(again ? [again] : []), ...rangesBeyond(receiving)].slice(0, RANGES_MAX) };
@@ -97,7 +97,7 @@ export function joined(ranges: readonly Range[], [from, to]: Range): readonly Ra
 export type Arrival = 'in-order' | 'closes-gap' | 'beyond-gap' | 'known';
 
 /** Takes the bytes of a segment, its FIN included. */
-export function accept(draft: Draft, outlet: Outlet, segment: Segment): Arrival {
+export function accept(draft: Draft, effects: ConnectionEffects, segment: Segment): Arrival {
   const { receiving } = draft;
   const { seq, length } = segment;
   const isLast = segment.flags.includes('FIN');
@@ -108,7 +108,7 @@ export function accept(draft: Draft, outlet: Outlet, segment: Segment): Arrival 
   receiving.pieces = withPieces(receiving, segment.carries ?? []);
   const isBeyond = seq > receiving.next;
   // Whoever needs duplicates to notice a loss gets them with the same window (RFC 5681, 2).
-  if (length >= 128 && (draft.sack || !isBeyond)) offerMore(draft, outlet, length);
+  if (length >= 128 && (draft.sack || !isBeyond)) offerMore(draft, effects, length);
   if (isBeyond) {
     receiving.beyond = joined(receiving.beyond, [seq, end]);
     receiving.newest = seq;
@@ -137,7 +137,7 @@ function withPieces({ pieces, next }: Receiving, fresh: readonly Piece[]): reado
  * The window grows by twice what arrives, so that it is never what a sender in slow start waits for (Linux:
  * `tcp_grow_window`).
  */
-function offerMore({ receiving }: Draft, { config }: Outlet, length: number): void {
+function offerMore({ receiving }: Draft, { config }: ConnectionEffects, length: number): void {
   if (receiving.offer >= config.receiveBuffer) return;
   receiving.offer = Math.min(config.receiveBuffer, receiving.offer + 2 * length);
   receiving.quick = Math.max(receiving.quick, 1);
@@ -153,9 +153,9 @@ export function readableUntil({ receiving }: Connection | Draft): number {
 }
 
 /** What the program reads: the contents of all bytes in order. */
-export function takeReadable(draft: Draft, outlet: Outlet): readonly Piece[] {
+export function takeReadable(draft: Draft, effects: ConnectionEffects): readonly Piece[] {
   const { receiving } = draft;
-  const until = outlet.bug('read-beyond-gap')
+  const until = effects.bug('read-beyond-gap')
     ? Math.max(receiving.next, receiving.beyond.at(-1)?.[1] ?? 0)
     : readableUntil(draft);
   const readable = receiving.pieces.filter(({ to }) => to <= until);
@@ -171,7 +171,7 @@ export function takeReadable(draft: Draft, outlet: Outlet): readonly Piece[] {
  */
 export function isAcknowledgedAtOnce(
   { receiving, sending }: Draft,
-  { config, now }: Outlet,
+  { config, now }: ConnectionEffects,
   arrival: Arrival,
 ): boolean {
   if (arrival !== 'in-order' || receiving.beyond.length > 0 || config.delayedAck === 0) return true;

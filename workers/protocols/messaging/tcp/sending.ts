@@ -2,7 +2,7 @@
 import { flyingOf, judgeUse, restart } from './congestion.ts';
 import { countedFrom } from './initial.ts';
 import { acknowledgementIn } from './receiving.ts';
-import type { Connection, Draft, Mutable, Outlet, Piece, Range, Segment, Sending, Sent } from './state.ts';
+import type { Connection, Draft, Mutable, ConnectionEffects, Piece, Range, Segment, Sending, Sent } from './state.ts';
 import { timeoutOf } from './timing.ts';
 
 /** Bytes of data among `seq` up to `end`: a SYN and a FIN have a number each, and are none. */
@@ -34,11 +34,11 @@ function flagsOf({ sending, phase }: Draft, seq: number, end: number, length: nu
 }
 
 /** Sends these bytes, for the first time or again, with what there is to acknowledge. */
-export function emit(draft: Draft, outlet: Outlet, seq: number, end: number): void {
+export function emit(draft: Draft, effects: ConnectionEffects, seq: number, end: number): void {
   const { sending, phase, port, peerPort, initial } = draft;
   const length = dataIn(sending, seq, end);
   const flags = flagsOf(draft, seq, end, length);
-  const { ack, window, sack } = acknowledgementIn(draft, outlet);
+  const { ack, window, sack } = acknowledgementIn(draft, effects);
   const ports = [port, peerPort] as const;
   const segment: Mutable<Segment> =
     phase === 'syn-sent'
@@ -46,9 +46,9 @@ export function emit(draft: Draft, outlet: Outlet, seq: number, end: number): vo
       : { kind: 'Segment', flags, ports, seq, ack, length, window };
   if (length > 0) segment.number = ++sending.count;
   if (sack) segment.sack = sack;
-  if (seq === 0) segment.options = { segmentBytes: outlet.config.segmentBytes, sack: draft.sack };
+  if (seq === 0) segment.options = { segmentBytes: effects.config.segmentBytes, sack: draft.sack };
   if (length > 0 && sending.pieces.length > 0) segment.carries = contentsOf(sending, seq, end);
-  outlet.emit(countedFrom(initial, segment), isQuiet(draft));
+  effects.emit(countedFrom(initial, segment), isQuiet(draft));
 }
 
 /**
@@ -58,11 +58,11 @@ export function emit(draft: Draft, outlet: Outlet, seq: number, end: number): vo
  */
 export function emitAcknowledgement(
   draft: Draft,
-  outlet: Outlet,
+  effects: ConnectionEffects,
   again: Range | null = null,
   seq: number = draft.sending.next,
 ): void {
-  const { ack, window, sack } = acknowledgementIn(draft, outlet, again);
+  const { ack, window, sack } = acknowledgementIn(draft, effects, again);
   const segment: Segment = {
     kind: 'Segment',
     flags: 'ACK',
@@ -73,18 +73,18 @@ export function emitAcknowledgement(
     window,
     ...(sack && { sack }),
   };
-  outlet.emit(countedFrom(draft.initial, segment), isQuiet(draft));
+  effects.emit(countedFrom(draft.initial, segment), isQuiet(draft));
 }
 
 /** Why nothing more is sent. */
 export type Held = 'nothing' | 'congestion' | 'window' | 'small';
 
 /** The end of the next new segment, or why there is none now. */
-function nextEnd(draft: Draft, outlet: Outlet): number | Held {
+function nextEnd(draft: Draft, effects: ConnectionEffects): number | Held {
   const { sending } = draft;
   const { next, written, ended, edge, segmentBytes } = sending;
   if (next > written || (next === written && !ended)) return 'nothing';
-  const isBlind = outlet.bug('window-ignored');
+  const isBlind = effects.bug('window-ignored');
   const data = Math.min(segmentBytes, written - next, isBlind ? Infinity : Math.max(0, edge - next));
   const isLast = next + data === written;
   if (data === 0 && next < written) return 'window';
@@ -92,7 +92,7 @@ function nextEnd(draft: Draft, outlet: Outlet): number | Held {
   if (data < segmentBytes && !isLast && data < sending.roomMost / 2) return 'window';
   if (isLast && ended) return next + data + 1;
   // RFC 896; as Minshall has it, only another small segment holds it back.
-  if (data < segmentBytes && outlet.config.nagle && sending.small > sending.una) return 'small';
+  if (data < segmentBytes && effects.config.nagle && sending.small > sending.una) return 'small';
   return next + data;
 }
 
@@ -100,7 +100,7 @@ function firstLost({ flight, lost }: Sending): number {
   return lost === 0 ? -1 : flight.findIndex(({ fate }) => fate === 'lost');
 }
 
-function sendAgain(draft: Draft, outlet: Outlet, index: number): Sent {
+function sendAgain(draft: Draft, effects: ConnectionEffects, index: number): Sent {
   const { sending, congestion } = draft;
   const sent = sending.flight[index]!;
   if (sent.fate === 'lost') {
@@ -108,11 +108,11 @@ function sendAgain(draft: Draft, outlet: Outlet, index: number): Sent {
     sending.flying++;
   }
   congestion.sent++;
-  emit(draft, outlet, sent.seq, sent.end);
+  emit(draft, effects, sent.seq, sent.end);
   const after: Sent = {
     seq: sent.seq,
     end: sent.end,
-    at: outlet.now,
+    at: effects.now,
     number: sending.count,
     times: sent.times + 1,
     fate: 'flying',
@@ -125,25 +125,25 @@ function sendAgain(draft: Draft, outlet: Outlet, index: number): Sent {
 export type Outcome = { readonly fresh: number; readonly again: readonly Sent[]; readonly held: Held };
 
 /** Sends whatever may be sent: first what is lost, then what is new. */
-export function transmit(draft: Draft, outlet: Outlet): Outcome {
+export function transmit(draft: Draft, effects: ConnectionEffects): Outcome {
   const { sending, congestion } = draft;
-  restart(draft, outlet, timeoutOf(draft.timing, outlet.config.timeoutMin, 0));
+  restart(draft, effects, timeoutOf(draft.timing, effects.config.timeoutMin, 0));
   const repeated: Sent[] = [];
   const fresh: Sent[] = [];
   let held: Held = 'congestion';
   while (flyingOf(draft) < congestion.window) {
     const lost = firstLost(sending);
     if (lost >= 0) {
-      repeated.push(sendAgain(draft, outlet, lost));
+      repeated.push(sendAgain(draft, effects, lost));
       continue;
     }
-    const end = nextEnd(draft, outlet);
+    const end = nextEnd(draft, effects);
     if (typeof end !== 'number') {
       held = end;
       break;
     }
-    emit(draft, outlet, sending.next, end);
-    fresh.push({ seq: sending.next, end, at: outlet.now, number: sending.count, times: 1, fate: 'flying' });
+    emit(draft, effects, sending.next, end);
+    fresh.push({ seq: sending.next, end, at: effects.now, number: sending.count, times: 1, fate: 'flying' });
     if (dataIn(sending, sending.next, end) < sending.segmentBytes) sending.small = end;
     sending.next = end;
     sending.flying++;
@@ -151,16 +151,16 @@ export function transmit(draft: Draft, outlet: Outlet): Outcome {
   }
   if (fresh.length > 0) {
     sending.flight = sending.flight.concat(fresh);
-    sending.at = outlet.now;
+    sending.at = effects.now;
   }
   judgeUse(draft, held === 'congestion');
   return { fresh: fresh.length, again: repeated, held };
 }
 
 /** Sends the first segment that is not acknowledged, or the last one, again, whatever the window says. */
-export function repeat(draft: Draft, outlet: Outlet, which: 'first' | 'last'): Sent {
+export function repeat(draft: Draft, effects: ConnectionEffects, which: 'first' | 'last'): Sent {
   const { flight } = draft.sending;
-  return sendAgain(draft, outlet, which === 'first' ? 0 : flight.length - 1);
+  return sendAgain(draft, effects, which === 'first' ? 0 : flight.length - 1);
 }
 
 /** What the program or another protocol wrote goes into the stream. */

@@ -1,9 +1,6 @@
 /** Sizes on the wire (bytes). */
 import type { Segment } from './state.ts';
 
-/** Ethernet 14 and 4, IPv4 20. */
-export const LOWER_HEADERS = 38;
-
 /**
  * A header of 20 with its options: timestamps 12, each range that arrived beyond a gap 8 and 4 for all; a SYN's options
  * are 20 (RFC 9293, 3.1; RFC 7323; RFC 2018).

@@ -8,9 +8,9 @@ import { courierAt, courierEntry, couriers, drops, errand } from '../../../dev/t
 import { eventsOf, lineOf, scenarioOf, setupOf } from '../../../dev/testing/small.ts';
 import { at } from '../../routing/testing/run.ts';
 import { tcpDefinition } from './definition.ts';
-import type { Wish } from './socket.ts';
+import type { SocketCall } from '../../shared/layers/socket.ts';
 
-const wishes = (time: number, node: string, data: Wish) =>
+const wishes = (time: number, node: string, data: SocketCall) =>
   errand(time * MILLISECOND, node, { do: 'tell', layer: 'tcp', data });
 const says = (time: number, node: string, to: string, connection: number) =>
   errand(time * MILLISECOND, node, { do: 'send', to, bytes: 10, connection });

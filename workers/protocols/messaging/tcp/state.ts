@@ -82,7 +82,7 @@ export type Sent = {
  * What the sending side waits for, one thing at a time: an acknowledgement (or it sends again), the same for the last
  * segments, a segment that may only be late, a window.
  */
-export type Patience = 'retransmit' | 'tail' | 'reorder' | 'persist';
+export type SenderTimer = 'retransmit' | 'tail' | 'reorder' | 'persist';
 
 export type Sending = {
   /** The first byte that is not acknowledged, and the next one to be sent. */
@@ -106,7 +106,7 @@ export type Sending = {
   /** The end of the last segment that was not full. */
   readonly small: number;
   readonly pieces: readonly Piece[];
-  readonly waitsFor: Patience | null;
+  readonly waitsFor: SenderTimer | null;
   /** When data was sent last. */
   readonly at: Nanoseconds;
   /** Retransmission timeouts, or probes of a window, in a row. */
@@ -228,7 +228,7 @@ export type Draft = Mutable<Omit<Connection, 'sending' | 'congestion' | 'timing'
 export type Timer = 'patience' | 'acknowledge' | 'wait';
 
 /** What a connection may do: everything becomes an effect of the event being handled. */
-export interface Outlet {
+export interface ConnectionEffects {
   /** By the node's monotonic clock. */
   readonly now: Nanoseconds;
   readonly node: NodeId;

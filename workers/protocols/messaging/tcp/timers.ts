@@ -3,7 +3,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { beginRecovery, collapse, flyingOf } from './congestion.ts';
 import { lose, loseOvertaken } from './loss.ts';
 import { dataIn, emitAcknowledgement, isQuiet, repeat, transmit, type Held } from './sending.ts';
-import type { Draft, Outlet, Patience } from './state.ts';
+import type { Draft, ConnectionEffects, SenderTimer } from './state.ts';
 import { FIRST_TIMEOUT, timeoutOf } from './timing.ts';
 
 /** The longest that an acknowledgement is delayed anywhere (RFC 8985, 7.2). */
@@ -23,70 +23,72 @@ export function isOpening({ phase }: Draft): boolean {
   return phase === 'syn-sent' || phase === 'syn-received';
 }
 
-function timeout(draft: Draft, outlet: Outlet): Nanoseconds {
+function timeout(draft: Draft, effects: ConnectionEffects): Nanoseconds {
   const { tries } = draft.sending;
   if (isOpening(draft)) return timeoutOf(draft.timing, FIRST_TIMEOUT, Math.max(0, tries - SYN_LINEAR));
-  return timeoutOf(draft.timing, outlet.config.timeoutMin, tries);
+  return timeoutOf(draft.timing, effects.config.timeoutMin, tries);
 }
 
 /**
  * Where the last segments are lost, nothing that follows shows it: they are asked about before the timeout (RFC 8985,
  * 7.2).
  */
-function tailTimeout(draft: Draft, outlet: Outlet): Nanoseconds | null {
+function tailTimeout(draft: Draft, effects: ConnectionEffects): Nanoseconds | null {
   const { sack, congestion, timing, sending } = draft;
   if (!sack || congestion.phase !== 'open' || timing.smoothed === null || timing.probed !== null || isOpening(draft)) {
     return null;
   }
-  return Math.min(timeout(draft, outlet), 2 * timing.smoothed + (sending.flight.length === 1 ? DELAYED_MAX : 0));
+  return Math.min(timeout(draft, effects), 2 * timing.smoothed + (sending.flight.length === 1 ? DELAYED_MAX : 0));
 }
 
-function arm(draft: Draft, outlet: Outlet, patience: Patience, delay: Nanoseconds): void {
+function arm(draft: Draft, effects: ConnectionEffects, patience: SenderTimer, delay: Nanoseconds): void {
   draft.sending.waitsFor = patience;
-  outlet.arm('patience', delay, isQuiet(draft));
+  effects.arm('patience', delay, isQuiet(draft));
 }
 
 /**
  * Sets the one timer of the sending side anew.
  * @param late how long a missing segment may still only be late; 0: none is in question
  */
-export function wait(draft: Draft, outlet: Outlet, held: Held, late: Nanoseconds = 0): void {
+export function wait(draft: Draft, effects: ConnectionEffects, held: Held, late: Nanoseconds = 0): void {
   const { sending } = draft;
-  if (late > 0) return arm(draft, outlet, 'reorder', late);
+  if (late > 0) return arm(draft, effects, 'reorder', late);
   if (sending.flight.length > 0) {
-    const tail = tailTimeout(draft, outlet);
-    return tail === null ? arm(draft, outlet, 'retransmit', timeout(draft, outlet)) : arm(draft, outlet, 'tail', tail);
+    const tail = tailTimeout(draft, effects);
+    return tail === null
+      ? arm(draft, effects, 'retransmit', timeout(draft, effects))
+      : arm(draft, effects, 'tail', tail);
   }
-  if (held === 'window') return arm(draft, outlet, 'persist', timeout(draft, outlet));
+  if (held === 'window') return arm(draft, effects, 'persist', timeout(draft, effects));
   if (sending.waitsFor === null) return;
   sending.waitsFor = null;
-  outlet.disarm('patience');
+  effects.disarm('patience');
 }
 
 /** The timer has run out. */
-export function losePatience(draft: Draft, outlet: Outlet): void {
+export function losePatience(draft: Draft, effects: ConnectionEffects): void {
   switch (draft.sending.waitsFor) {
     case 'retransmit':
-      return sendAgain(draft, outlet);
+      return sendAgain(draft, effects);
     case 'tail':
-      return probeTail(draft, outlet);
+      return probeTail(draft, effects);
     case 'reorder':
-      return giveUpLate(draft, outlet);
+      return giveUpLate(draft, effects);
     case 'persist':
-      return probeWindow(draft, outlet);
+      return probeWindow(draft, effects);
     case null:
   }
 }
 
 /** Nothing was acknowledged for the whole timeout: all that is under way counts as lost (RFC 6298, 5.4 to 5.6). */
-function sendAgain(draft: Draft, outlet: Outlet): void {
+function sendAgain(draft: Draft, effects: ConnectionEffects): void {
   const { sending, congestion, timing } = draft;
   const [first] = sending.flight;
   if (!first) return;
-  const waited = timeout(draft, outlet);
+  const waited = timeout(draft, effects);
   sending.tries++;
   if (sending.tries > (isOpening(draft) ? SYN_TRIES : TRIES)) {
-    outlet.note('tcp.give-up', { node: outlet.node, peer: draft.peer, tries: sending.tries - 1 });
+    effects.note('tcp.give-up', { node: effects.node, peer: draft.peer, tries: sending.tries - 1 });
     draft.phase = 'closed';
     return;
   }
@@ -97,72 +99,72 @@ function sendAgain(draft: Draft, outlet: Outlet): void {
     lose(sending, () => true);
     timing.probed = null;
   }
-  repeat(draft, outlet, 'first');
-  const next = timeout(draft, outlet);
+  repeat(draft, effects, 'first');
+  const next = timeout(draft, effects);
   const args = {
-    node: outlet.node,
+    node: effects.node,
     peer: draft.peer,
     seq: first.seq,
     waited: waited / MILLISECOND,
     next: next / MILLISECOND,
     tries: sending.tries,
   };
-  outlet.note(isOpening(draft) ? 'tcp.connect-again' : isData ? 'tcp.timeout' : 'tcp.close-again', {
+  effects.note(isOpening(draft) ? 'tcp.connect-again' : isData ? 'tcp.timeout' : 'tcp.close-again', {
     ...args,
     window: before,
     threshold: congestion.threshold,
   });
-  arm(draft, outlet, 'retransmit', next);
+  arm(draft, effects, 'retransmit', next);
 }
 
-function probeTail(draft: Draft, outlet: Outlet): void {
+function probeTail(draft: Draft, effects: ConnectionEffects): void {
   const { sending, timing } = draft;
-  const sent = repeat(draft, outlet, 'last');
+  const sent = repeat(draft, effects, 'last');
   timing.probed = sending.next;
-  outlet.note('tcp.tail-probe', {
-    node: outlet.node,
+  effects.note('tcp.tail-probe', {
+    node: effects.node,
     peer: draft.peer,
     seq: sent.seq,
     roundTrip: (timing.smoothed ?? 0) / MILLISECOND,
   });
-  arm(draft, outlet, 'retransmit', timeout(draft, outlet));
+  arm(draft, effects, 'retransmit', timeout(draft, effects));
 }
 
 /** What was only late until now is lost. */
-function giveUpLate(draft: Draft, outlet: Outlet): void {
-  const { wait: late } = loseOvertaken(draft, outlet.now);
+function giveUpLate(draft: Draft, effects: ConnectionEffects): void {
+  const { wait: late } = loseOvertaken(draft, effects.now);
   const { congestion, sending } = draft;
   const window = congestion.window;
   if (sending.lost > 0 && congestion.phase === 'open') {
     beginRecovery(draft);
     congestion.window = flyingOf(draft) + 1;
   }
-  const { held, again } = transmit(draft, outlet);
+  const { held, again } = transmit(draft, effects);
   if (again[0]) {
-    outlet.note('tcp.late-is-lost', {
-      node: outlet.node,
+    effects.note('tcp.late-is-lost', {
+      node: effects.node,
       peer: draft.peer,
       seq: again[0].seq,
       window,
       threshold: congestion.threshold,
     });
   }
-  wait(draft, outlet, held, late);
+  wait(draft, effects, held, late);
 }
 
 /** The segment that tells of a new window may itself have been lost (RFC 9293, 3.8.6.1). */
-function probeWindow(draft: Draft, outlet: Outlet): void {
+function probeWindow(draft: Draft, effects: ConnectionEffects): void {
   const { sending } = draft;
-  const waited = timeout(draft, outlet);
+  const waited = timeout(draft, effects);
   sending.tries++;
-  emitAcknowledgement(draft, outlet, null, sending.una - 1);
-  const next = timeout(draft, outlet);
-  outlet.note('tcp.window-probe', {
-    node: outlet.node,
+  emitAcknowledgement(draft, effects, null, sending.una - 1);
+  const next = timeout(draft, effects);
+  effects.note('tcp.window-probe', {
+    node: effects.node,
     peer: draft.peer,
     waited: waited / MILLISECOND,
     next: next / MILLISECOND,
     left: sending.written - sending.next,
   });
-  arm(draft, outlet, 'persist', next);
+  arm(draft, effects, 'persist', next);
 }

@@ -6,7 +6,7 @@ import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { encode } from '../../../wire/codec.ts';
 import { tls13 } from '../../../wire/codecs/web/tls.ts';
-import { noiseOf, type Noise } from './noise.ts';
+import { pseudoCiphertextOf, type PseudoCiphertext } from './pseudo-ciphertext.ts';
 import type { Finished, Message } from './state.ts';
 
 const [CHANGE, HANDSHAKE, DATA] = [20, 22, 23] as const;
@@ -36,13 +36,13 @@ const lengths = {
 const change: JsonObject = { content_type: CHANGE, version: TLS_1_2 };
 
 /** The server repeats the client's (4.1.3). */
-const sessionId = noiseOf('session')(32);
+const sessionId = pseudoCiphertextOf('session')(32);
 
-const share = (noise: Noise): JsonObject => ({
+const share = (noise: PseudoCiphertext): JsonObject => ({
   'Key Share Entry': { extensions_key_share_group: X25519, extensions_key_share_key_exchange: noise(32) },
 });
 
-const clientHello = (noise: Noise): JsonObject => ({
+const clientHello = (noise: PseudoCiphertext): JsonObject => ({
   content_type: HANDSHAKE,
   version: TLS_1_0,
   handshake: {
@@ -61,7 +61,7 @@ const clientHello = (noise: Noise): JsonObject => ({
   },
 });
 
-const serverHello = (noise: Noise): JsonObject => ({
+const serverHello = (noise: PseudoCiphertext): JsonObject => ({
   content_type: HANDSHAKE,
   version: TLS_1_2,
   handshake: {
@@ -84,7 +84,7 @@ function certificateOf({ certificate }: Finished): readonly number[] {
   return certificate === 'missing' ? [lengths.noCertificate] : [lengths.certificate, lengths.verify];
 }
 
-function recordsOf(message: Message, noise: Noise): readonly JsonObject[] {
+function recordsOf(message: Message, noise: PseudoCiphertext): readonly JsonObject[] {
   const sealed = (bytes: number): JsonObject => ({
     opaque_type: DATA,
     version: TLS_1_2,
@@ -129,7 +129,7 @@ export function sizeOf(message: Message): number {
   const name = JSON.stringify({ ...message, connection: 0 });
   const before = known.get(name);
   if (before !== undefined) return before;
-  const size = recordsOf(message, noiseOf(name)).reduce(
+  const size = recordsOf(message, pseudoCiphertextOf(name)).reduce(
     (sum, record) => sum + encode(tls13, record, message.by).bytes.length,
     0,
   );
@@ -141,5 +141,5 @@ export const tlsBytes: MessageBytes<Message> = {
   below: { tcp: 443 },
   format: 'tls-1.3',
   isAnswer: ({ by }) => by === 'server',
-  fields: (message, { packet }) => recordsOf(message, noiseOf(`${packet} ${JSON.stringify(message)}`)),
+  fields: (message, { packet }) => recordsOf(message, pseudoCiphertextOf(`${packet} ${JSON.stringify(message)}`)),
 };

@@ -3,12 +3,10 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import { crc32 } from '../../../wire/codecs/encodings/crc32.ts';
-import type { News } from '../tcp/socket.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { sizeOf } from './bytes.ts';
 import type { Alert, Config, Data, Finished, Message, Process, Session, State } from './state.ts';
-
-/** Ethernet 14 and 4, IPv4 20, TCP 32: where nothing carries it. */
-const LOWER_HEADERS = 70;
 
 /** Stands for the tag of AES-GCM: it changes with every bit of the content. */
 const tagOf = ({ message }: CarriedMessage): string => crc32(bytesOf(JSON.stringify(message)));
@@ -63,7 +61,7 @@ function end(self: Process, state: State, session: Session, alert: Alert['alert'
 }
 
 /** A session ends with its connection, and whoever spoke in it hears of that. */
-function lose(self: Process, state: State, news: News): State {
+function lose(self: Process, state: State, news: ConnectionEnded): State {
   const session = state.sessions.find((one) => isOf(one, news.peer, news.connection));
   for (const program of self.followers) self.tell(program, news);
   return session ? end(self, state, session, null) : state;
@@ -125,7 +123,7 @@ function decrypt(self: Process, state: State, session: Session, { parcel, tag }:
 export const tls: Protocol<Config, State, Message, never, never> = {
   name: 'tls',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: sizeOf,
   connection: ({ connection }) => connection,
@@ -134,7 +132,7 @@ export const tls: Protocol<Config, State, Message, never, never> = {
   start: () => ({ sessions: [], records: 0, refused: 0 }),
   told(self, state, layer, data) {
     if (layer === 'config') return state;
-    const asked = data as CarriedMessage | News;
+    const asked = data as CarriedMessage | ConnectionEnded;
     return 'kind' in asked ? lose(self, state, asked) : say(self, state, asked);
   },
   receive(self, state, from, message) {

@@ -1,5 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { discardBytes } from '../../shared/discard.ts';
+import { discardBytes } from '../../shared/packets/discard.ts';
 import { udpView } from './panels.ts';
 import { udp } from './protocol.ts';
 import { udpSettings } from './settings.ts';

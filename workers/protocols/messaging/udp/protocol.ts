@@ -1,8 +1,6 @@
 import type { Protocol, Self } from '../../../core/model/protocol.ts';
+import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import type { Config, Datagram, State } from './state.ts';
-
-/** Ethernet 14 and 4, IPv4 20, UDP 8. */
-const LOWER_HEADERS = 46;
 
 function sendNext(self: Self<Config, Datagram, 'next'>, state: State): State {
   const { to, bytes, datagramBytes, interval } = self.config;
@@ -18,7 +16,7 @@ function sendNext(self: Self<Config, Datagram, 'next'>, state: State): State {
 export const udp: Protocol<Config, State, Datagram, 'next', never> = {
   name: 'udp',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: UDP_HEADERS,
   settling: () => 0,
   size: ({ length }) => length,
   shouldDrop: ({ number }, { lose, from }, sender) => sender === from && lose.includes(number),

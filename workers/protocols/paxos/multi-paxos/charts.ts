@@ -1,5 +1,5 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import { leadershipCharts } from '../../shared/leadership.ts';
+import { leadershipCharts } from '../../shared/charts/leadership.ts';
 
 export const multiPaxosCharts: readonly ChartFold[] = [
   leadershipCharts({

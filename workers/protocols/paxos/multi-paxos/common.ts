@@ -1,8 +1,8 @@
 /** What leaders and followers share: memory, and what the process above is told. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from '../../consensus/raft/above.ts';
-import { dataText } from '../../consensus/raft/command.ts';
+import { dataText } from '../../shared/layers/command-text.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { placeAt } from '../log.ts';
 import { nextBallot } from '../paxos/roles.ts';
 import type { Config, Message, State, Timer } from './state.ts';
@@ -32,7 +32,7 @@ export function applyTo(self: Process, state: State, to: number): State {
       ballot,
       ...(command.kind === 'command' ? { command: dataText(command.data) } : { command: '', form: 'no-op' }),
     });
-    tellAbove(self, {
+    notifyStateMachine(self, {
       kind: 'apply',
       index: chosen,
       term: command.kind === 'command' ? command.origin : ballot,
@@ -46,7 +46,7 @@ export function applyTo(self: Process, state: State, to: number): State {
 export function follow(self: Process, state: State, ballot: number, leader: NodeId | null): State {
   if (state.role === 'leader') {
     self.clearTimer('heartbeat');
-    tellAbove(self, { kind: 'stepped-down', term: state.ballot, leader });
+    notifyStateMachine(self, { kind: 'stepped-down', term: state.ballot, leader });
   }
   return {
     ...state,

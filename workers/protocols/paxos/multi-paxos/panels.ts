@@ -1,7 +1,7 @@
 /** What is shown of a server: beside its node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
-import { dataText } from '../../consensus/raft/command.ts';
+import { dataText } from '../../shared/layers/command-text.ts';
 import { logPanel, stripOf, type ShownLog } from '../log.ts';
 import type { Accepted, Message, State } from './state.ts';
 import { multiPaxosAppearance } from './view.ts';

@@ -1,7 +1,7 @@
 /** What a leader does: one round trip a command, heartbeats, and reads that no other leader can overtake. */
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from '../../consensus/raft/above.ts';
-import { dataText } from '../../consensus/raft/command.ts';
+import { dataText } from '../../shared/layers/command-text.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { placeAt } from '../log.ts';
 import { majorityOf, sendToOthers, withNode } from '../servers.ts';
 import { applyTo, remember, type Process } from './common.ts';
@@ -23,7 +23,7 @@ export function propose(
 ): State {
   if (state.role !== 'leader') {
     self.note('multi-paxos.propose-refused', { node: self.id, leader: state.leader });
-    if (ref !== null) tellAbove(self, { kind: 'refused', ref, leader: state.leader });
+    if (ref !== null) notifyStateMachine(self, { kind: 'refused', ref, leader: state.leader });
     return state;
   }
   return drain(self, { ...state, waiting: [...state.waiting, { data, ref }] });
@@ -43,7 +43,7 @@ export function drain(self: Process, state: State): State {
       majority: majorityOf(self),
       servers: self.peers.length,
     });
-    if (ref !== null) tellAbove(self, { kind: 'proposed', ref, index: slot, term: after.ballot });
+    if (ref !== null) notifyStateMachine(self, { kind: 'proposed', ref, index: slot, term: after.ballot });
     after = offer(self, { ...after, waiting }, slot, { kind: 'command', data, origin: after.ballot });
   }
   return after;
@@ -112,7 +112,7 @@ export function heartbeat(self: Process, state: State): State {
 export function read(self: Process, state: State, { ref }: Extract<Request, { kind: 'read' }>): State {
   if (state.role !== 'leader') {
     self.note('multi-paxos.propose-refused', { node: self.id, leader: state.leader });
-    tellAbove(self, { kind: 'refused', ref, leader: state.leader });
+    notifyStateMachine(self, { kind: 'refused', ref, leader: state.leader });
     return state;
   }
   // What the last leader had chosen is known when everything that stood in the log at the beginning is.
@@ -143,6 +143,6 @@ function readable(self: Process, state: State): State {
   const isConfirmed = (round: number): boolean =>
     1 + state.confirmed.filter((known) => known.round >= round).length >= majority;
   const done = state.reads.filter(({ round, slot }) => slot <= state.chosen && isConfirmed(round));
-  for (const { ref } of done) tellAbove(self, { kind: 'readable', ref });
+  for (const { ref } of done) notifyStateMachine(self, { kind: 'readable', ref });
   return done.length === 0 ? state : { ...state, reads: state.reads.filter((waits) => !done.includes(waits)) };
 }

@@ -1,12 +1,12 @@
 import { emptyTable } from '../../../core/util/table.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { waitForLeader } from '../servers.ts';
 import type { Process } from './common.ts';
 import { onAccept, onChosen, onFetch, onHeartbeat } from './following.ts';
 import { campaign, onPrepare, onPromise, onRefused } from './leading.ts';
 import { heartbeat, onAccepted, onHeartbeatReply, propose, read } from './proposing.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { multiPaxosService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
@@ -65,7 +65,7 @@ function receive(self: Process, state: State, from: string, message: Message): S
 export const multiPaxos: Protocol<Config, State, Message, Timer, Request> = {
   name: 'multi-paxos',
   behaviour: 2,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: ({ electionTimeoutMax }) => 2 * electionTimeoutMax,
   size: grpcLengths(multiPaxosService),
   start: (self, _config, disk) => start(self, disk as Disk | undefined),

@@ -1,7 +1,7 @@
 /** The acceptor: what it promises and accepts ("Paxos Made Simple", section 2.2, and 2.5 for its memory). */
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Process } from './roles.ts';
-import type { Proposal, ServerState, Wish } from './state.ts';
+import type { Proposal, ServerState, ProposedValue } from './state.ts';
 
 /** "An acceptor needs to remember …": what a promise or an acceptance rests on is on the disk before it is answered. */
 export function remember(self: Process, state: ServerState): ServerState {
@@ -25,7 +25,7 @@ function promise(self: Process, state: ServerState, ballot: number): ServerState
 }
 
 /** Phase 2 (b): it accepts unless it has promised a higher ballot. @returns null where it has */
-export function accept(self: Process, state: ServerState, ballot: number, wish: Wish): ServerState | null {
+export function accept(self: Process, state: ServerState, ballot: number, wish: ProposedValue): ServerState | null {
   if (ballot < state.ballot && !self.bug('any-ballot-accepted')) return null;
   return remember(self, { ...state, ballot: Math.max(ballot, state.ballot), accepted: { ballot, wish } });
 }
@@ -50,7 +50,13 @@ export function onPrepare(self: Process, state: ServerState, from: NodeId, ballo
   return promised;
 }
 
-export function onAccept(self: Process, state: ServerState, from: NodeId, ballot: number, wish: Wish): ServerState {
+export function onAccept(
+  self: Process,
+  state: ServerState,
+  from: NodeId,
+  ballot: number,
+  wish: ProposedValue,
+): ServerState {
   const accepted = accept(self, state, ballot, wish);
   const said = { node: self.id, from, ballot, promised: state.ballot, value: wish.value };
   if (!accepted) {

@@ -7,7 +7,7 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 
 type Tally = { readonly ballot: number; readonly value: string; readonly by: readonly NodeId[] };
 type Majority = { readonly ballot: number; readonly members: readonly NodeId[] };

@@ -1,6 +1,6 @@
 import type { Placement } from '../../../core/model/placement.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { waysIn } from '../../shared/reachability.ts';
+import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 /** One node proposes a value, and all accept. */
 export const paxosPlacement: Placement = {
@@ -13,7 +13,7 @@ export const paxosPlacement: Placement = {
   },
   least: 1,
   place: (network, proposer) => ({
-    processes: [...waysIn(network), { protocol: 'paxos', nodes: 'all', config: { proposers: [proposer] } }],
+    processes: [...routingIfNeeded(network), { protocol: 'paxos', nodes: 'all', config: { proposers: [proposer] } }],
     parameters: [
       { sets: [{ protocol: 'paxos', config: 'timeout' }] },
       { sets: [{ protocol: 'paxos', config: 'backoff' }] },

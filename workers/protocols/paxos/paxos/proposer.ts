@@ -5,7 +5,7 @@ import { millisecondsOf } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { accept, remember, reported } from './acceptor.ts';
 import { acceptorsOf, ballotAbove, majorityOf, triersOf, type Process } from './roles.ts';
-import type { Message, Proposal, ServerState, Wish } from './state.ts';
+import type { Message, Proposal, ServerState, ProposedValue } from './state.ts';
 
 /** Refusals after which the pause grows no more. */
 const DOUBLINGS_MAX = 10;
@@ -15,7 +15,7 @@ function sendToOthers(self: Process, nodes: readonly NodeId[], message: Message)
 }
 
 /** Somebody asks for a value. A proposer that has one already, or knows the outcome, begins nothing. */
-export function propose(self: Process, state: ServerState, wish: Wish): ServerState {
+export function propose(self: Process, state: ServerState, wish: ProposedValue): ServerState {
   const [proposer] = triersOf(self);
   if (proposer !== undefined && !triersOf(self).includes(self.id)) {
     self.note('paxos.hand-on', { node: self.id, to: proposer, value: wish.value });

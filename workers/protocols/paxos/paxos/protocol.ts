@@ -1,11 +1,11 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { receiveAtClient, startClient } from './client.ts';
 import { learn, onAccepted, onPromise, onRefused, prepare, propose } from './proposer.ts';
 import { acceptorsOf, type Process } from './roles.ts';
 import type { Config, Disk, Message, Request, ServerState, State, Timer } from './state.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
 import { paxosService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 
@@ -72,7 +72,7 @@ function receiveAtServer(self: Process, state: ServerState, from: NodeId, messag
 export const paxos: Protocol<Config, State, Message, Timer, Request> = {
   name: 'paxos',
   behaviour: 3,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(paxosService),
   start: (self, config, disk) =>

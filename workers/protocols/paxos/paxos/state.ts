@@ -11,21 +11,21 @@ export type Config = ConfigOf<typeof paxosSettings>;
 export type Request = RequestOf<typeof paxosRequests>;
 
 /** What somebody wants to have chosen. `client` is answered when it is; null where a person or a scenario asked. */
-export type Wish = { readonly value: string; readonly client: NodeId | null };
+export type ProposedValue = { readonly value: string; readonly client: NodeId | null };
 
 /** A value with the number of the ballot in which it was proposed. */
-export type Proposal = { readonly ballot: number; readonly wish: Wish };
+export type Proposal = { readonly ballot: number; readonly wish: ProposedValue };
 
 export type Message =
   | { readonly kind: 'Prepare'; readonly ballot: number }
   | { readonly kind: 'Promise'; readonly ballot: number; readonly accepted: Proposal | null }
-  | { readonly kind: 'Accept'; readonly ballot: number; readonly wish: Wish }
+  | { readonly kind: 'Accept'; readonly ballot: number; readonly wish: ProposedValue }
   | { readonly kind: 'Accepted'; readonly ballot: number }
   /** To what was asked in `ballot`: a higher one is promised. */
   | { readonly kind: 'Refused'; readonly ballot: number; readonly promised: number }
-  | { readonly kind: 'Chosen'; readonly ballot: number; readonly wish: Wish }
+  | { readonly kind: 'Chosen'; readonly ballot: number; readonly wish: ProposedValue }
   /** A client's value, or one that a proposer hands on. */
-  | { readonly kind: 'Propose'; readonly wish: Wish }
+  | { readonly kind: 'Propose'; readonly wish: ProposedValue }
   | { readonly kind: 'Proposed' }
   | { readonly kind: 'Read' }
   | { readonly kind: 'ReadReply'; readonly value: string };
@@ -42,7 +42,7 @@ export type ServerState = {
   /** As acceptor: the newest proposal that it has accepted. */
   readonly accepted: Proposal | null;
   /** As proposer: what it tries to have chosen. */
-  readonly wish: Wish | null;
+  readonly wish: ProposedValue | null;
   /** Who has promised in its ballot, and what they had accepted, in the order of the acceptors. */
   readonly promises: readonly { readonly from: NodeId; readonly accepted: Proposal | null }[];
   /**

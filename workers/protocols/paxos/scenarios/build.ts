@@ -4,7 +4,7 @@ import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../core/model/topology.ts';
 import type { Settings } from '../../../core/model/setting.ts';
-import { link, scenarioOf, type ScenarioDraft } from '../../shared/scenario.ts';
+import { link, scenarioOf, type ScenarioDraft } from '../../shared/scenarios/builder.ts';
 import { kvSettings } from '../../consensus/kv/settings.ts';
 import { raftSettings } from '../../consensus/raft/settings.ts';
 import { multiPaxosSettings } from '../multi-paxos/settings.ts';

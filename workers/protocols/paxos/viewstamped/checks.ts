@@ -1,7 +1,7 @@
 /** What must hold of every run of Viewstamped Replication, and what is measured. */
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { isSame, nothing, valueAt, withValue, type ByIndex } from '../../consensus/raft/checks/seen.ts';
+import { isSame, nothing, valueAt, withValue, type ByIndex } from '../../shared/folds/by-index.ts';
 import { logMetric, sameApplied, type LogWords } from '../checks-log.ts';
 import { placeAt } from '../log.ts';
 import type { Entry, State } from './state.ts';

@@ -1,8 +1,8 @@
 /** What the parts of a replica share: who is primary, how the log changes, and what is executed. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from '../../consensus/raft/above.ts';
-import { dataText } from '../../consensus/raft/command.ts';
+import { dataText } from '../../shared/layers/command-text.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { placeAt, withoutPlace, withPlace } from '../log.ts';
 import type { Config, Entry, Message, State, Timer } from './state.ts';
 
@@ -32,7 +32,7 @@ export function execute(self: Process, state: State, to: number): State {
   for (let op = state.commit + 1; op <= last; op++) {
     const entry = placeAt(state.log, op)!;
     self.note('viewstamped.apply', { node: self.id, op, view: entry.view, command: commandOf(entry) });
-    tellAbove(self, { kind: 'apply', index: op, term: entry.view, data: entry.data });
+    notifyStateMachine(self, { kind: 'apply', index: op, term: entry.view, data: entry.data });
   }
   return { ...state, commit: last };
 }
@@ -40,6 +40,6 @@ export function execute(self: Process, state: State, to: number): State {
 /** It leaves the view in which it was, or the attempt to begin one. */
 export function leave(self: Process, state: State, primary: NodeId | null): State {
   self.clearTimer('heartbeat');
-  if (state.role === 'primary') tellAbove(self, { kind: 'stepped-down', term: state.view, leader: primary });
+  if (state.role === 'primary') notifyStateMachine(self, { kind: 'stepped-down', term: state.view, leader: primary });
   return { ...state, prepared: [], reminded: 0, reads: [], wanting: [], logs: [], responses: [] };
 }

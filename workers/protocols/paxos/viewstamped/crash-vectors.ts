@@ -7,14 +7,14 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 
 /** `since`: what its clock showed when it came back. Who is not listed has never crashed. */
-export type Life = { readonly node: NodeId; readonly since: Nanoseconds };
+export type Incarnation = { readonly node: NodeId; readonly since: Nanoseconds };
 
-export function lifeOf(lives: readonly Life[], node: NodeId): Nanoseconds {
+export function incarnationOf(lives: readonly Incarnation[], node: NodeId): Nanoseconds {
   return lives.find((life) => life.node === node)?.since ?? 0;
 }
 
 /** The newest life of each, in the order of the replicas. */
-export function newestLives(peers: readonly NodeId[], lives: readonly Life[]): readonly Life[] {
+export function newestIncarnations(peers: readonly NodeId[], lives: readonly Incarnation[]): readonly Incarnation[] {
   return peers.flatMap((node) => {
     const since = lives.reduce((newest, life) => (life.node === node ? Math.max(newest, life.since) : newest), 0);
     return since === 0 ? [] : [{ node, since }];
@@ -23,10 +23,10 @@ export function newestLives(peers: readonly NodeId[], lives: readonly Life[]): r
 
 /** Answers whose senders have not crashed since, as far as any of the answers or the receiver knows. */
 export function ofTheLiving<
-  Answer extends { readonly from: NodeId; readonly message: { readonly lives: readonly Life[] } },
->(answers: readonly Answer[], known: readonly Life[]): readonly Answer[] {
+  Answer extends { readonly from: NodeId; readonly message: { readonly lives: readonly Incarnation[] } },
+>(answers: readonly Answer[], known: readonly Incarnation[]): readonly Answer[] {
   const all = [...known, ...answers.flatMap(({ message }) => message.lives)];
   return answers.filter(({ from, message }) =>
-    all.every(({ node, since }) => node !== from || since <= lifeOf(message.lives, from)),
+    all.every(({ node, since }) => node !== from || since <= incarnationOf(message.lives, from)),
   );
 }

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tellAbove } from '../../consensus/raft/above.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { placeAt } from '../log.ts';
 import { majorityOf, sendToOthers, waitForLeader } from '../servers.ts';
 import { commandOf, continued, execute, primaryOf, type Process } from './common.ts';
@@ -22,7 +22,7 @@ function order(self: Process, state: State, data: Json, ref: string | null): Sta
     majority: majorityOf(self),
     replicas: self.peers.length,
   });
-  if (ref !== null && data !== null) tellAbove(self, { kind: 'proposed', ref, index: op, term: view });
+  if (ref !== null && data !== null) notifyStateMachine(self, { kind: 'proposed', ref, index: op, term: view });
   sendToOthers(self, { kind: 'Prepare', view, op, entry, commit });
   const reads = ref !== null && data === null ? [...state.reads, { ref, op }] : state.reads;
   return settle(self, { ...state, ...continued(state, state.op, [entry]), reads });
@@ -34,7 +34,7 @@ export function propose(self: Process, state: State, asked: Exclude<Request, { k
   if (state.role === 'primary') return order(self, state, asked.kind === 'read' ? null : asked.data, ref);
   const leader = state.role === 'backup' ? primaryOf(self, state.view) : null;
   self.note('viewstamped.refused', { node: self.id, leader });
-  if (ref !== null) tellAbove(self, { kind: 'refused', ref, leader });
+  if (ref !== null) notifyStateMachine(self, { kind: 'refused', ref, leader });
   return state;
 }
 
@@ -56,7 +56,7 @@ export function settle(self: Process, state: State): State {
     was: state.commit,
   });
   const after = execute(self, state, op);
-  for (const read of after.reads) if (read.op <= op) tellAbove(self, { kind: 'readable', ref: read.ref });
+  for (const read of after.reads) if (read.op <= op) notifyStateMachine(self, { kind: 'readable', ref: read.ref });
   return { ...after, reads: after.reads.filter((read) => read.op > op) };
 }
 

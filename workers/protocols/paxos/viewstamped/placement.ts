@@ -1,6 +1,6 @@
 import type { Placement } from '../../../core/model/placement.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import { waysIn } from '../../shared/reachability.ts';
+import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'];
 
@@ -12,7 +12,7 @@ export const viewstampedPlacement: Placement = {
   watch: { en: 'The view number determines which replica is primary.', zh: '视图的编号决定哪个副本是主副本。' },
   least: 3,
   place: (network) => ({
-    processes: [...waysIn(network), { protocol: 'viewstamped', nodes: 'all', config: {} }],
+    processes: [...routingIfNeeded(network), { protocol: 'viewstamped', nodes: 'all', config: {} }],
     parameters: settings.map((config) => ({ sets: [{ protocol: 'viewstamped', config }] })),
     horizon: 10 * SECOND,
     speed: 0.02,

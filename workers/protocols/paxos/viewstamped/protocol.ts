@@ -2,7 +2,7 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable } from '../../../core/util/table.ts';
 import { viewstampedService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
-import { LOWER_HEADERS } from '../../consensus/raft/size.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { majorityOf, waitForLeader } from '../servers.ts';
 import { onDoViewChange, onStartView, onStartViewChange, suspect } from './view-change.ts';
 import { primaryOf, type Process } from './common.ts';
@@ -82,7 +82,7 @@ function receive(self: Process, state: State, from: string, message: Message): S
 export const viewstamped: Protocol<Config, State, Message, Timer, Request> = {
   name: 'viewstamped',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS,
   settling: ({ electionTimeoutMax }) => 2 * electionTimeoutMax,
   size: grpcLengths(viewstampedService),
   start: (self, _config, _disk, reason = 'boot') => start(self, reason),

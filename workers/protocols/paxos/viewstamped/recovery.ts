@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { placesFrom } from '../log.ts';
 import { majorityOf, sendToOthers } from '../servers.ts';
 import { continued, leave, primaryOf, type Process } from './common.ts';
-import { lifeOf, newestLives, ofTheLiving } from './crash-vectors.ts';
+import { incarnationOf, newestIncarnations, ofTheLiving } from './crash-vectors.ts';
 import type { Message, State } from './state.ts';
 import { follow } from './transfer.ts';
 
@@ -20,7 +20,7 @@ export function recover(self: Process, fresh: State): State {
 /** Asks all others, and again as long as that is not enough. */
 export function ask(self: Process, state: State, again: boolean): State {
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
-  sendToOthers(self, { kind: 'Recovery', nonce: lifeOf(state.lives, self.id) }, again);
+  sendToOthers(self, { kind: 'Recovery', nonce: incarnationOf(state.lives, self.id) }, again);
   return state;
 }
 
@@ -34,8 +34,8 @@ export function onRecovery(
   from: NodeId,
   { nonce }: Extract<Message, { kind: 'Recovery' }>,
 ): State {
-  if (nonce < lifeOf(state.lives, from)) return state;
-  const lives = newestLives(self.peers, [...state.lives, { node: from, since: nonce }]);
+  if (nonce < incarnationOf(state.lives, from)) return state;
+  const lives = newestIncarnations(self.peers, [...state.lives, { node: from, since: nonce }]);
   if (state.role === 'primary' || state.role === 'backup') {
     const { view, commit, op } = state;
     const log = state.role === 'primary' ? placesFrom(state.log, 1, op) : null;
@@ -58,7 +58,7 @@ export function onRecoveryResponse(
   const known = state.responses.find((response) => response.from === from);
   if (
     state.role !== 'recovering' ||
-    message.nonce !== lifeOf(state.lives, self.id) ||
+    message.nonce !== incarnationOf(state.lives, self.id) ||
     (known && known.message.view > message.view)
   ) {
     return state;
@@ -74,7 +74,10 @@ export function onRecoveryResponse(
   )?.message;
   self.note('viewstamped.response', { node: self.id, from, view: message.view, responses: responses.length, majority });
   if (responses.length < majority || !primary?.log) return { ...state, responses };
-  const lives = newestLives(self.peers, [...state.lives, ...responses.flatMap((response) => response.message.lives)]);
+  const lives = newestIncarnations(self.peers, [
+    ...state.lives,
+    ...responses.flatMap((response) => response.message.lives),
+  ]);
   self.note('viewstamped.recovered', {
     node: self.id,
     leader: primaryOf(self, view),

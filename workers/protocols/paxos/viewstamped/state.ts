@@ -10,7 +10,7 @@ import type { Json } from '../../../core/util/json.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Life } from './crash-vectors.ts';
+import type { Incarnation } from './crash-vectors.ts';
 import type { viewstampedRequests, viewstampedSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof viewstampedSettings>;
@@ -38,7 +38,7 @@ export type Message =
       readonly lastNormal: number;
       readonly log: readonly Entry[];
       readonly commit: number;
-      readonly lives: readonly Life[];
+      readonly lives: readonly Incarnation[];
     }
   | { readonly kind: 'StartView'; readonly view: number; readonly log: readonly Entry[]; readonly commit: number }
   | { readonly kind: 'Recovery'; readonly nonce: number }
@@ -49,7 +49,7 @@ export type Message =
       readonly nonce: number;
       readonly log: readonly Entry[] | null;
       readonly commit: number;
-      readonly lives: readonly Life[];
+      readonly lives: readonly Incarnation[];
     }
   | { readonly kind: 'GetState'; readonly view: number; readonly op: number }
   /** What follows operation `op`. */
@@ -81,7 +81,7 @@ export type State = {
   /** All operations up to this one are committed, and applied. */
   readonly commit: number;
   /** Which replicas have crashed and come back, as far as it knows. */
-  readonly lives: readonly Life[];
+  readonly lives: readonly Incarnation[];
   /** As primary: up to which operation each backup has the log. */
   readonly prepared: readonly { readonly node: NodeId; readonly op: number }[];
   /** As primary: the newest operation when it last reminded the backups. */

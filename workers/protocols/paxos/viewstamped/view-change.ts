@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { placesFrom } from '../log.ts';
 import { majorityOf, sendToOthers, waitForLeader, withNode } from '../servers.ts';
 import { continued, execute, leave, primaryOf, type Process } from './common.ts';
-import { newestLives, ofTheLiving } from './crash-vectors.ts';
+import { newestIncarnations, ofTheLiving } from './crash-vectors.ts';
 import { remind, settle } from './normal.ts';
 import type { Message, Received, State } from './state.ts';
 import { follow } from './transfer.ts';
@@ -122,7 +122,7 @@ function begin(self: Process, state: State): State {
   const best = logs.reduce((found, other) => (isNewer(self, other, found) ? other : found));
   const { log, lastNormal } = best.message;
   const commit = Math.max(...logs.map(({ message }) => message.commit));
-  const lives = newestLives(self.peers, [...state.lives, ...logs.flatMap(({ message }) => message.lives)]);
+  const lives = newestIncarnations(self.peers, [...state.lives, ...logs.flatMap(({ message }) => message.lives)]);
   self.clearTimer('election');
   self.note('viewstamped.leader', {
     node: self.id,

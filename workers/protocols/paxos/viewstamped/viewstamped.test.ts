@@ -8,7 +8,7 @@ import { happens } from '../../consensus/scenarios/build.ts';
 import { metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { placesFrom } from '../log.ts';
 import { amnesia, viewChange, viewChaos } from '../scenarios/viewstamped.ts';
-import { ofTheLiving, type Life } from './crash-vectors.ts';
+import { ofTheLiving, type Incarnation } from './crash-vectors.ts';
 import type { Message, State } from './state.ts';
 
 const toEnd = (scenario: Scenario): Run => run(scenario, scenario.horizon);
@@ -107,7 +107,7 @@ test('section 8.1: a view that begins late, after a later one has committed, mis
 });
 
 test('DISC 2017, section 3: what a replica said before it crashed counts no longer, as soon as one of the others knows of the crash', () => {
-  const answer = (from: NodeId, lives: readonly Life[]) => ({ from, message: { lives } });
+  const answer = (from: NodeId, lives: readonly Incarnation[]) => ({ from, message: { lives } });
   const [old, other] = [answer('S1', []), answer('S2', [])];
   expect(ofTheLiving([old, other], [])).toEqual([old, other]);
   const knows = answer('S2', [{ node: 'S1', since: 5 }]);

@@ -1,5 +1,5 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import { withPoint, type Curve } from '../../shared/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 
 /** How far each router takes the followed one to be: where they count to infinity, the lines climb. */
 export const distanceCharts: ChartFold = {

@@ -2,7 +2,7 @@ import type { Self } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
-import type { Config, Entry, Message, State, Timer, Told, Way } from './state.ts';
+import type { Config, Entry, Message, State, Timer, AdvertisedRoute, Way } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;
 
@@ -92,7 +92,7 @@ export function learn(
   self: Process,
   state: State,
   from: { readonly link: LinkId; readonly neighbour: NodeId; readonly cost: number },
-  told: readonly Told[],
+  told: readonly AdvertisedRoute[],
 ): Changed {
   const revision = new Revision(state);
   const way: Way = { link: from.link, node: from.neighbour, heard: self.monotonic };

@@ -1,12 +1,11 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable } from '../../../core/util/table.ts';
+import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { ageExpired, watch } from './ageing.ts';
 import { giveUp, learn, noEntries, type Changed, type Process } from './entries.ts';
 import { announce, tell, triggerExpired, updateExpired } from './updates.ts';
 import type { Config, Message, State, Timer } from './state.ts';
 
-/** Ethernet 14 and 4, IPv4 20, UDP 8. */
-const LOWER_HEADERS = 46;
 /** Command, version and zeros; and one entry (4). */
 const [HEADER, ENTRY] = [4, 20];
 
@@ -64,7 +63,7 @@ function linksChanged(self: Process, state: State): State {
 export const distanceVector: Protocol<Config, State, Message, Timer, never> = {
   name: 'distance-vector',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: UDP_HEADERS,
   // A neighbour that is silent is noticed after one and a half intervals; from then on something is under way.
   settling: ({ updateInterval, updateJitter }) => 2 * (updateInterval + updateJitter),
   size: (message) => HEADER + ENTRY * (message.kind === 'Request' ? 1 : message.routes.length),

@@ -8,13 +8,13 @@ import type { distanceVectorSettings } from './settings.ts';
 export type Config = ConfigOf<typeof distanceVectorSettings>;
 
 /** A destination and the sender's distance to it. */
-export type Told = readonly [to: NodeId, metric: number];
+export type AdvertisedRoute = readonly [to: NodeId, metric: number];
 
 export type Message =
   /** Asks for the whole table (3.9.1). */
   | { readonly kind: 'Request' }
   /** At most 25 entries, as many as a packet holds (4). `triggered`: it holds only what changed. */
-  | { readonly kind: 'Response'; readonly routes: readonly Told[]; readonly triggered: boolean };
+  | { readonly kind: 'Response'; readonly routes: readonly AdvertisedRoute[]; readonly triggered: boolean };
 
 /** The neighbour over which a route leads, and when it confirmed that last. */
 export type Way = { readonly link: LinkId; readonly node: NodeId; readonly heard: Nanoseconds };

@@ -2,16 +2,21 @@ import type { Interface } from '../../../core/model/protocol.ts';
 import { tableForEach } from '../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Process } from './entries.ts';
-import type { State, Told } from './state.ts';
+import type { State, AdvertisedRoute } from './state.ts';
 
 /** Entries in a packet (RFC 2453, section 4). */
 const ENTRIES_MAX = 25;
 
 /** What a neighbour is told: with split horizon, not the distances of ways that lead over itself (3.4.3). */
-function toldOver(self: Process, state: State, { link }: Interface, only: ReadonlySet<string> | null): Told[] {
+function toldOver(
+  self: Process,
+  state: State,
+  { link }: Interface,
+  only: ReadonlySet<string> | null,
+): AdvertisedRoute[] {
   const { infinity, splitHorizon } = self.config;
   const horizon = self.bug('no-split-horizon') ? 'off' : splitHorizon;
-  const told: Told[] = only === null || only.has(self.id) ? [[self.id, 0]] : [];
+  const told: AdvertisedRoute[] = only === null || only.has(self.id) ? [[self.id, 0]] : [];
   tableForEach(state.entries, ({ metric, ways }, to) => {
     if (only !== null && !only.has(to)) return;
     const isBack = horizon !== 'off' && ways.some((way) => way.link === link);

@@ -4,7 +4,7 @@ import { SECOND } from '../../../core/model/time.ts';
 import { linkStateWithProbe } from '../scenarios/build.ts';
 import { twoAreas } from '../scenarios/two-areas.ts';
 import { at, network, notes, run, stateOf, violations, type Run } from '../testing/run.ts';
-import { partsOf } from './parts.ts';
+import { areaStatesOf } from './area-states.ts';
 
 const BACKBONE = ['A', 'B', 'C'];
 const calm = { ...twoAreas, interventions: [] };
@@ -20,7 +20,7 @@ const computed = (done: Run, since: number): string[] =>
     ),
   ].sort((a, b) => (a < b ? -1 : 1));
 const origins = (done: Run, node: string, part = 0): string[] =>
-  partsOf(stateOf(done, node))[part]!.database.chunks.flatMap(({ copies }) => copies.map(({ lsa }) => lsa.origin));
+  areaStatesOf(stateOf(done, node))[part]!.database.chunks.flatMap(({ copies }) => copies.map(({ lsa }) => lsa.origin));
 
 describe('two areas and a border router (RFC 2328, section 3)', () => {
   const done = run(twoAreas, 40 * SECOND);

@@ -8,7 +8,7 @@ import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { LinkId, NodeId, Topology } from '../../../core/model/topology.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { DrawKey } from '../../../core/model/protocol.ts';
-import type { Process } from './adjacency/neighbours.ts';
+import type { Process } from './neighbours.ts';
 import type { Config, Message, Timer } from './state.ts';
 
 /** The areas in which a node is, ascending; those who stand in none are in the backbone, area 0. */

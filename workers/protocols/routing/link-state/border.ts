@@ -8,9 +8,9 @@ import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { AreaProcess, areaOfTimer, areasOf } from './areas.ts';
 import { LS_INFINITY } from './constants.ts';
 import { sameLinks } from './lsa.ts';
-import type { Process } from './adjacency/neighbours.ts';
+import type { Process } from './neighbours.ts';
 import { originateOthers } from './origination/network-and-summary-lsas.ts';
-import { partsOf } from './parts.ts';
+import { areaStatesOf } from './area-states.ts';
 import { expire, linkChanged, receive, request, start } from './router.ts';
 import { tableOf } from './routes/summaries.ts';
 import type { LinkDescription, Message, Request, State, Timer } from './state.ts';
@@ -33,7 +33,7 @@ function joined(self: Process, parts: readonly State[], like: Routes): Routes {
 
 /** Does something in one area; its routes, and what the other areas are told, follow. */
 function within(self: Process, state: State, index: number, handle: (process: Process, part: State) => State): State {
-  const parts = [...partsOf(state)];
+  const parts = [...areaStatesOf(state)];
   const before = parts[index]!;
   let whole = state.together ?? state.routes;
   const process = new AreaProcess(self, before.area!, (routes) => {
@@ -74,7 +74,7 @@ function tellOfOthers(self: Process, part: State, parts: readonly State[]): Stat
 
 /** Where a link lies: −1 where both ends have no area in common. */
 function partOf(state: State, link: LinkId | null): number {
-  return partsOf(state).findIndex(
+  return areaStatesOf(state).findIndex(
     ({ neighbours, segments }) =>
       neighbours.some((one) => one.link === link) || segments?.some((one) => one.link === link),
   );
@@ -104,12 +104,12 @@ export function expireIn(self: Process, state: State, timer: Timer): State {
       ? at < 0
         ? 0
         : partOf(state, name.slice(at + 1))
-      : partsOf(state).findIndex((part) => part.area === area);
+      : areaStatesOf(state).findIndex((part) => part.area === area);
   return index < 0 ? state : within(self, state, index, (process, part) => expire(process, part, name));
 }
 
 function inEach(self: Process, state: State, handle: (process: Process, part: State) => State): State {
-  return partsOf(state).reduce((after, _part, index) => within(self, after, index, handle), state);
+  return areaStatesOf(state).reduce((after, _part, index) => within(self, after, index, handle), state);
 }
 
 export function requestIn(self: Process, state: State, asked: Request): State {

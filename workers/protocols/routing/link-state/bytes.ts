@@ -9,7 +9,7 @@ import { advertisementAlone } from '../../../wire/codecs/internet/ospfv2.ts';
 import { areaBetween, areasOf } from './areas.ts';
 import { MAX_LINK_METRIC } from './constants.ts';
 import { sequenceText } from './lsa.ts';
-import { partsOf } from './parts.ts';
+import { areaStatesOf } from './area-states.ts';
 import { recordOf } from './records.ts';
 import type { Config, Copy, Description, Group, Header, Lsa, Message, State } from './state.ts';
 
@@ -99,7 +99,7 @@ const heads = new WeakMap<Lsa, JsonObject>();
 /** What is said of an advertisement without its links. */
 function summaryOf(header: Header, packet: Packet): JsonObject {
   const { origin, sequence, age } = header;
-  const known = partsOf(packet.state)
+  const known = areaStatesOf(packet.state)
     .map(({ database }) => recordOf(database, origin)?.copy.lsa)
     .find((lsa) => lsa?.sequence === sequence && lsa.checksum === header.checksum);
   const head = headOf(header, age, packet);
@@ -133,7 +133,7 @@ function descriptionOf(
 }
 
 function requestOf(origin: string, packet: Packet): JsonObject {
-  const wanted = partsOf(packet.state)
+  const wanted = areaStatesOf(packet.state)
     .flatMap(({ neighbours }) => neighbours)
     .flatMap(({ exchange }) => exchange?.requests ?? [])
     .find((header) => header.origin === origin);
@@ -181,7 +181,7 @@ export const linkStateBytes: MessageBytes<Message, State, Config> = {
   format: 'ospfv2',
   group: groups.AllSPFRouters,
   addressed({ group, by }, to, state) {
-    const isAlone = partsOf(state)
+    const isAlone = areaStatesOf(state)
       .flatMap(({ neighbours }) => neighbours)
       .some(({ node, shared }) => shared && node === to);
     return {

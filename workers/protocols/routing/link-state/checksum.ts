@@ -2,7 +2,7 @@ import { encode } from '../../../wire/codec.ts';
 import { advertisementAlone } from '../../../wire/codecs/internet/ospfv2.ts';
 import { advertisementOf } from './bytes.ts';
 import { sumOfText, type Sum } from './lsa.ts';
-import type { Process } from './adjacency/neighbours.ts';
+import type { Process } from './neighbours.ts';
 
 /** Where it stands in an LSA's bytes (A.4.1). */
 const AT = 16;

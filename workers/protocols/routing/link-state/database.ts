@@ -5,7 +5,7 @@ import { sumOf } from './checksum.ts';
 import { CHECK_AGE, MAX_AGE } from './constants.ts';
 import { flood, forgetFlushed } from './flood.ts';
 import { copyOf, isSound, olderBy, sameLinks, subjectOf } from './lsa.ts';
-import type { Process } from './adjacency/neighbours.ts';
+import type { Process } from './neighbours.ts';
 import { eachRecord, recordOf, wholeSeconds, withRecords } from './records.ts';
 import { isSummary, summariesChanged } from './routes/summaries.ts';
 import type { Batch, Copy, Lsa, State } from './state.ts';

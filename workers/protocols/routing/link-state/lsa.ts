@@ -193,6 +193,3 @@ export function sizeOf(message: Message): number {
       return OSPF_HEADER + LSA_HEADER * message.headers.length;
   }
 }
-
-/** Below OSPF: an IPv4 header of 20 bytes; Ethernet's header of 14 and its checksum of 4. */
-export const LOWER_HEADERS = 38;

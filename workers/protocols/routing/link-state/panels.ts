@@ -8,7 +8,7 @@ import { forwardingPanel } from '../forwarding-panel.ts';
 import { eachTightEdge } from '../shortest-path/equal-cost.ts';
 import { linksMissing, sequenceText, subjectOf } from './lsa.ts';
 import { eachRecord, recordOf } from './records.ts';
-import { partsOf } from './parts.ts';
+import { areaStatesOf } from './area-states.ts';
 import { listedCount } from './retransmission.ts';
 import { previousRoutes, treeOf } from './routes/spf.ts';
 import type { Copy, Database, Learnt, LinkDescription, Lsa, Message, Neighbour, State } from './state.ts';
@@ -172,7 +172,7 @@ const lastPanel = remember(({ lsa, before, from }: Learnt): Panel => {
 });
 
 function numbersOf(state: State): View['numbers'] {
-  const parts = partsOf(state);
+  const parts = areaStatesOf(state);
   const sum = (count: (part: State) => number): number => parts.reduce((total, part) => total + count(part), 0);
   return {
     lsas: sum(({ database }) => database.size),
@@ -185,7 +185,7 @@ function numbersOf(state: State): View['numbers'] {
 function groupsOf(state: State): Pick<View, 'groups'> {
   return state.area === undefined
     ? {}
-    : { groups: partsOf(state).map(({ area }) => ({ key: 'link-state.area', args: { area: area! } })) };
+    : { groups: areaStatesOf(state).map(({ area }) => ({ key: 'link-state.area', args: { area: area! } })) };
 }
 
 /** What it is on shared segments, as routers are called there. */
@@ -242,7 +242,7 @@ export const linkStateView: ProtocolView<State, Message> = {
       glyph: 'router',
       ...badgeOf(state),
       numbers: numbersOf(state),
-      knows: state.beyond ? partsOf(state).flatMap(versionsOf).slice(-KNOWN_MAX) : versionsOf(state),
+      knows: state.beyond ? areaStatesOf(state).flatMap(versionsOf).slice(-KNOWN_MAX) : versionsOf(state),
       // What is told in one area, the others do not know.
       ...((isLarge(state.database) || state.area !== undefined) && { knowsMore: true }),
       ...groupsOf(state),
@@ -259,8 +259,8 @@ export const linkStateView: ProtocolView<State, Message> = {
           ]
         : []),
       ...(last ? [lastPanel(last)] : []),
-      neighboursPanel(state.beyond ? partsOf(state).flatMap(({ neighbours }) => neighbours) : state.neighbours),
-      ...partsOf(state).map(databasePanel),
+      neighboursPanel(state.beyond ? areaStatesOf(state).flatMap(({ neighbours }) => neighbours) : state.neighbours),
+      ...areaStatesOf(state).map(databasePanel),
     ];
   },
 };

@@ -1,6 +1,7 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
+import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireIn, linksChangedIn, receiveIn, requestIn, startIn } from './border.ts';
-import { LOWER_HEADERS, sizeOf } from './lsa.ts';
+import { sizeOf } from './lsa.ts';
 import { expire, linkChanged, receive, request, start } from './router.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
 
@@ -12,7 +13,7 @@ import type { Config, Message, Request, State, Timer } from './state.ts';
 export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   name: 'link-state',
   behaviour: 2,
-  header: LOWER_HEADERS,
+  header: IP_HEADERS,
   // A Hello that is missing is noticed after one and a half intervals; from then on something is under way.
   settling: (config) => 2 * config.helloInterval,
   size: sizeOf,

@@ -11,7 +11,7 @@ import { deadExpired, helloExpired, receiveHello } from './adjacency/hello.ts';
 import { interfacesChanged } from './adjacency/interfaces.ts';
 import { secondsOf } from './lsa.ts';
 import { answerRequest, requestExpired } from './adjacency/loading.ts';
-import { exchanges, neighbourOn, segmentOf, senderOver, silent, type Process } from './adjacency/neighbours.ts';
+import { exchanges, neighbourOn, segmentOf, senderOver, silent, type Process } from './neighbours.ts';
 import { originate, restartSequence, scheduleOrigination } from './origination/router-lsa.ts';
 import { copyToAll, isShared, raise, receiveCandidacy, segmentsOf, waitExpired } from './adjacency/segments.ts';
 import { runSpf } from './routes/spf.ts';

@@ -17,7 +17,7 @@ import {
   subjectOf,
 } from './lsa.ts';
 import { acknowledges } from './multicast.ts';
-import { isSynchronizing, tell, withNeighbour, type Process } from './adjacency/neighbours.ts';
+import { isSynchronizing, tell, withNeighbour, type Process } from './neighbours.ts';
 import { heldAt, recordOf, wholeSeconds } from './records.ts';
 import { isRequested, withoutAnswered } from './adjacency/requests.ts';
 import { outbid, restartSequence } from './origination/router-lsa.ts';

@@ -1,11 +1,10 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { decide, type Process } from './choosing.ts';
 import { advertiseAll, keepaliveExpired, receiveOpen, reset, silent, withNeighbour } from './sessions.ts';
 import type { Choice, Config, Message, Neighbour, State, Timer } from './state.ts';
 
-/** Ethernet 14, IPv4 20, TCP 20 with its timestamps 12. */
-const LOWER_HEADERS = 66;
 /** A message's marker, length and type; what an Open adds; a prefix of 32 bits (4.1 to 4.3). */
 const [HEADER, OPEN, PREFIX] = [19, 10, 5] as const;
 /** Two lengths of an Update; origin, the path's header, next hop, and the accumulated cost (4.3; RFC 7311). */
@@ -92,7 +91,7 @@ function linksChanged(self: Process, state: State): State {
 export const pathVector: Protocol<Config, State, Message, Timer, never> = {
   name: 'path-vector',
   behaviour: 1,
-  header: LOWER_HEADERS,
+  header: TCP_HEADERS - FRAME_CHECK,
   settling: ({ keepaliveInterval }) => 2 * keepaliveInterval,
   size: sizeOf,
 

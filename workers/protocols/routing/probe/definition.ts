@@ -1,5 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { discardBytes } from '../../shared/discard.ts';
+import { discardBytes } from '../../shared/packets/discard.ts';
 import { probeCharts } from './charts.ts';
 import { probeMetrics } from './checks.ts';
 import { probeView } from './panels.ts';

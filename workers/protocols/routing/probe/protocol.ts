@@ -1,5 +1,6 @@
 import type { Protocol, Self } from '../../../core/model/protocol.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
+import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import type { Config, Message, State, Timer } from './state.ts';
 
 type Process = Self<Config, Message, Timer>;
@@ -26,8 +27,7 @@ function begin(self: Process): void {
 export const probe: Protocol<Config, State, Message, Timer, never> = {
   name: 'probe',
   behaviour: 1,
-  // Below the data: UDP 8, IPv4 20, Ethernet 14 and 4.
-  header: 46,
+  header: UDP_HEADERS,
   settling: () => 0,
   size: (message) => message.size,
   start(self) {

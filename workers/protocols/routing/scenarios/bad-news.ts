@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { distanceVector, distanceVectorParameters, link, plainNode, routingScenario } from './build.ts';
 
 /** Between two regular updates, of which the next is the first round. */

@@ -4,14 +4,14 @@ import type { ProcessSpec, Scenario, ScenarioText } from '../../../core/model/sc
 import type { Settings } from '../../../core/model/setting.ts';
 import { MICROSECOND, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../../../core/model/topology.ts';
-import { link, scenarioOf } from '../../shared/scenario.ts';
+import { link, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { dijkstraSettings } from '../dijkstra/settings.ts';
 import { distanceVectorSettings } from '../distance-vector/settings.ts';
 import { linkStateSettings } from '../link-state/settings.ts';
 import { pathVectorSettings } from '../path-vector/settings.ts';
 import { probeSettings } from '../probe/settings.ts';
 
-export { link } from '../../shared/scenario.ts';
+export { link } from '../../shared/scenarios/builder.ts';
 
 export function city(id: string, name: string, latitude: number, longitude: number): NodeSpec {
   return { id, label: id, name, position: { longitude, latitude } };

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { distanceVector, distanceVectorParameters, link, plainNode, routingScenario } from './build.ts';
 
 /** After B has spoken and before A does: whoever speaks first decides whether they count. */

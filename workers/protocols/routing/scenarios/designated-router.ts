@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { defaultDirection, type LinkSpec, type NodeId } from '../../../core/model/topology.ts';
-import { happens } from '../../shared/scenario.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { fullExchange, link, plainNode, routingScenario, usualParameters } from './build.ts';
 
 const SWITCH = 'LAN';

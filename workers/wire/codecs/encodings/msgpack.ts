@@ -82,7 +82,7 @@ const formatOf = (byte: number | undefined): Format | undefined =>
   formats.find(({ first, last }) => byte !== undefined && byte >= first && byte <= last);
 
 /** How a program writes what could be written in several ways. */
-export interface Habits {
+export interface Dialect {
   /** Bytes are texts, and texts of 32 bytes and more have a length of 16 bits: as before the version of 2013. */
   readonly old?: boolean;
   /** All numbers are binary fractions. */
@@ -109,7 +109,7 @@ const wholeNumber = (value: number): string =>
       ]);
 
 /** The shortest format of a value. */
-function usual(value: Json, { old = false, fractions = false }: Habits): string {
+function usual(value: Json, { old = false, fractions = false }: Dialect): string {
   if (typeof value === 'number') {
     return fractions || !Number.isInteger(value) || Object.is(value, -0) ? 'float 64' : wholeNumber(value);
   }
@@ -217,7 +217,7 @@ const mapHead = head([
 export const isMap = (next: number | undefined): boolean => formatOf(next)?.content === 'map';
 
 /** The names of a map are texts. */
-function key({ old = false }: Habits): Kind<Octets> {
+function key({ old = false }: Dialect): Kind<Octets> {
   return {
     expected: '"…"',
     read(input) {
@@ -234,39 +234,39 @@ function key({ old = false }: Habits): Kind<Octets> {
 type Special = { readonly [name: string]: (wire: Wire) => void };
 
 /** Names with their values. */
-export function packedMap(wire: Wire, habits: Habits = {}, special: Special = {}): void {
+export function packedMap(wire: Wire, dialect: Dialect = {}, special: Special = {}): void {
   wire.entries(
-    key(habits),
-    (name) => (Object.hasOwn(special, name) ? special[name]!(wire) : packedValue(wire, name, habits)),
+    key(dialect),
+    (name) => (Object.hasOwn(special, name) ? special[name]!(wire) : packedValue(wire, name, dialect)),
     mapHead,
   );
 }
 
 /** A value. @returns its format where that is longer than it need be, of a list those of its values */
-function typedValue(wire: Wire, name: string, habits: Habits, said: Json | undefined): Unusual {
+function typedValue(wire: Wire, name: string, dialect: Dialect, said: Json | undefined): Unusual {
   const given = wire.given(name) ?? null;
   if (wire.writing ? Array.isArray(given) : formatOf(wire.peek())?.content === 'list') {
     return unusualOf(
       said,
-      (element) => typedValue(wire, 'item', habits, element),
+      (element) => typedValue(wire, 'item', dialect, element),
       (each) => wire.list(name, () => wire.counted(null, listHead, 'item', each)),
     );
   }
   if (wire.writing ? isTable(given) : isMap(wire.peek())) {
-    wire.group(name, () => packedMap(wire, habits));
+    wire.group(name, () => packedMap(wire, dialect));
     return null;
   }
   const format = wire.writing
-    ? byName.get(typeof said === 'string' ? said : usual(given, habits))
+    ? byName.get(typeof said === 'string' ? said : usual(given, dialect))
     : formatOf(wire.peek());
   const found = wire.field(name, format ? scalar(format) : never);
-  return format === undefined || format.name === usual(found, habits) ? null : format.name;
+  return format === undefined || format.name === usual(found, dialect) ? null : format.name;
 }
 
 /** A value under its name. A format that is longer than it need be is a field of its own. */
-export function packedValue(wire: Wire, name: string, habits: Habits = {}): void {
+export function packedValue(wire: Wire, name: string, dialect: Dialect = {}): void {
   const flag = `${name} (format)`;
-  const said = typedValue(wire, name, habits, wire.given(flag));
+  const said = typedValue(wire, name, dialect, wire.given(flag));
   wire.derived(flag, () => said ?? undefined);
 }
 

@@ -7,7 +7,7 @@ import { encode, type Codec } from '../../codec.ts';
 import type { Packing, Wire } from '../../wire.ts';
 import { crc32 } from '../encodings/crc32.ts';
 import { lzwPacked, lzwUnpacked } from '../encodings/lzw.ts';
-import { bytesHead, isMap, listHead, packedMap, packedValue, type Habits } from '../encodings/msgpack.ts';
+import { bytesHead, isMap, listHead, packedMap, packedValue, type Dialect } from '../encodings/msgpack.ts';
 
 const types: ValueNames = {
   0: 'ping',
@@ -38,7 +38,7 @@ const serfTypes: ValueNames = {
   9: 'relay',
 };
 
-const old: Habits = { old: true };
+const old: Dialect = { old: true };
 /** First bytes of data that hold Serf's tags, and its coordinates. */
 const TAGS = 0xff;
 const COORDINATE = 1;

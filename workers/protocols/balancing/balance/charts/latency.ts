@@ -3,7 +3,13 @@ import type { Chart, ChartFold } from '../../../../core/model/presentation/chart
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Metric } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import { emptyHistogram, mergedHistograms, percentile, withSample, type Histogram } from '../../../shared/histogram.ts';
+import {
+  emptyHistogram,
+  mergedHistograms,
+  percentile,
+  withSample,
+  type Histogram,
+} from '../../../shared/charts/histogram.ts';
 import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 
 type Latencies = { readonly all: Histogram; readonly slices: Slices<Histogram> };

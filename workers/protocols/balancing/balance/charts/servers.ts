@@ -6,7 +6,7 @@ import type { Json } from '../../../../core/util/json.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
-import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../shared/counts.ts';
+import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../shared/folds/counts.ts';
 import { configOf, stateAt } from '../world-view.ts';
 import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 import type { ServerState } from '../state.ts';

@@ -9,7 +9,7 @@ import { failedLatelyMetric } from '../charts/flow.ts';
 import { FAILED_LATELY, latencyMetric, recentLatencyMetric } from '../charts/latency.ts';
 import { lineMetrics } from '../charts/servers.ts';
 import { keyOf } from '../client.ts';
-import { countAt, noCounts, withCount, type Counts } from '../../../shared/counts.ts';
+import { countAt, noCounts, withCount, type Counts } from '../../../shared/folds/counts.ts';
 import { configOf, stateAt } from '../world-view.ts';
 
 /** By reason: time ran out, error, no room, rate limit, forgotten by a client that crashed. */

@@ -4,7 +4,7 @@ import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
 import { commonDivisor } from '../../policies/policy.ts';
 import { weightOf } from '../available.ts';
-import { countAt, type Counts, isSame, noCounts, withCount } from '../../../shared/counts.ts';
+import { countAt, type Counts, isSame, noCounts, withCount } from '../../../shared/folds/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 

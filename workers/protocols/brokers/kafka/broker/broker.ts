@@ -3,8 +3,8 @@ import type { Json } from '../../../../core/util/json.ts';
 import { emptyTable, tableDifferences, tableGet, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import type { Told } from '../../../consensus/raft/state.ts';
-import type { News } from '../../../messaging/tcp/socket.ts';
+import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
+import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
 import { clean } from './cleaning.ts';
 import {
   commitOffsets,
@@ -45,7 +45,7 @@ import {
   writeMarkers,
 } from './transactions.ts';
 import { follow, replicate, watch } from './replicating.ts';
-import type { Asked, LeaderOf, Message } from '../messages.ts';
+import type { RequestBody, LeaderOf, Message } from '../messages.ts';
 import type { BrokerDisk, BrokerState, Config, MetadataRecord, Partition, Process, Replica } from '../state.ts';
 
 /** A number that no earlier life of a broker had (its incarnation id). */
@@ -215,7 +215,7 @@ function fetchHere(
   state: BrokerState,
   from: NodeId,
   id: number,
-  request: Extract<Asked, { kind: 'Fetch' }>,
+  request: Extract<RequestBody, { kind: 'Fetch' }>,
 ): BrokerState {
   const { replica, partitions } = request;
   if (replica === null) return giveRecords(self, state, from, id, request);
@@ -242,7 +242,7 @@ function listOffsets(
   state: BrokerState,
   from: NodeId,
   id: number,
-  { at, partitions }: Extract<Asked, { kind: 'ListOffsets' }>,
+  { at, partitions }: Extract<RequestBody, { kind: 'ListOffsets' }>,
 ): BrokerState {
   const offsets = partitions.map((partition) => {
     const replica = tableGet(state.replicas, partition) ?? emptyReplica;
@@ -261,7 +261,7 @@ function findCoordinator(
   state: BrokerState,
   from: NodeId,
   id: number,
-  { key, of }: Extract<Asked, { kind: 'FindCoordinator' }>,
+  { key, of }: Extract<RequestBody, { kind: 'FindCoordinator' }>,
 ): BrokerState {
   const node = tableGet(state.metadata.partitions, coordinatorPartition(of, key, self.config))?.leader ?? null;
   self.send(
@@ -329,7 +329,7 @@ function waitOn(self: Process, state: BrokerState): BrokerState {
 /** A leader that cannot be reached is asked again a little later (`replica.fetch.backoff.ms`). */
 const BACKOFF = 1_000 * MILLISECOND;
 
-function hungUp(self: Process, state: BrokerState, news: News): BrokerState {
+function hungUp(self: Process, state: BrokerState, news: ConnectionEnded): BrokerState {
   const lost = lostBy(state.lines, news);
   if (lost === null) return state;
   self.setTimer('follow', BACKOFF, true);
@@ -343,7 +343,7 @@ function hungUp(self: Process, state: BrokerState, news: News): BrokerState {
 }
 
 /** Raft has something to say: a record of the metadata log is committed, or who leads. */
-function heardOfRaft(self: Process, state: BrokerState, told: Told): BrokerState {
+function heardOfRaft(self: Process, state: BrokerState, told: LogNotification): BrokerState {
   if (told.kind !== 'apply') return answeredByRaft(self, state, told);
   return isMetadataRecord(told.data) ? applied(self, state, told.data) : state;
 }
@@ -378,6 +378,6 @@ function say(
 /** What another process on this node says. */
 export function toldAtBroker(self: Process, state: BrokerState, layer: string, data: Json): BrokerState {
   if (typeof data !== 'object' || data === null || !('kind' in data)) return state;
-  if (layer === 'tcp') return hungUp(self, state, data as News);
-  return layer === 'raft' ? heardOfRaft(self, state, data as Told) : state;
+  if (layer === 'tcp') return hungUp(self, state, data as ConnectionEnded);
+  return layer === 'raft' ? heardOfRaft(self, state, data as LogNotification) : state;
 }

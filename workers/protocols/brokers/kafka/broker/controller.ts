@@ -7,10 +7,10 @@ import type { Json } from '../../../../core/util/json.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import type { Told } from '../../../consensus/raft/state.ts';
+import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import { nextRequest } from '../connections.ts';
 import { changes, registrationOf } from '../metadata.ts';
-import type { Asked } from '../messages.ts';
+import type { RequestBody } from '../messages.ts';
 import type { BrokerState, MetadataRecord, Process } from '../state.ts';
 
 /** The process on the same node that replicates the metadata log. */
@@ -36,7 +36,7 @@ function isActive({ sessions }: BrokerState): boolean {
 }
 
 /** Raft has said who leads. */
-export function answeredByRaft(self: Process, state: BrokerState, told: Told): BrokerState {
+export function answeredByRaft(self: Process, state: BrokerState, told: LogNotification): BrokerState {
   switch (told.kind) {
     case 'refused':
       // Nobody leads yet.
@@ -71,7 +71,7 @@ function speak(self: Process, state: BrokerState): BrokerState {
   const { controller, incarnation } = state;
   if (controller === null) return state;
   const isKnown = registrationOf(state.metadata, self.id)?.incarnation === incarnation;
-  const asked: Asked = { kind: isKnown ? 'BrokerHeartbeat' : 'BrokerRegistration', incarnation };
+  const asked: RequestBody = { kind: isKnown ? 'BrokerHeartbeat' : 'BrokerRegistration', incarnation };
   const [lines, id] = nextRequest(self, state.lines, controller);
   self.send(controller, { ...asked, id }, undefined, true);
   return { ...state, lines };
@@ -80,7 +80,7 @@ function speak(self: Process, state: BrokerState): BrokerState {
 /**
  * What a broker wants of the controller. Who is none stays silent, and is asked no more once Raft has told who leads.
  */
-export function hear(self: Process, state: BrokerState, from: NodeId, asked: Asked): BrokerState {
+export function hear(self: Process, state: BrokerState, from: NodeId, asked: RequestBody): BrokerState {
   if (!isActive(state)) return state;
   switch (asked.kind) {
     case 'BrokerRegistration':

@@ -11,7 +11,7 @@ import { allBatches, read, type Batch } from '../log.ts';
 import { coordinatorPartition, leads } from '../metadata.ts';
 import { appendTo, wrote } from './producing.ts';
 import { ownBatch } from '../records.ts';
-import type { Asked, ErrorName, OffsetOf } from '../messages.ts';
+import type { RequestBody, ErrorName, OffsetOf } from '../messages.ts';
 import type { BrokerState, Group, Joined, Process } from '../state.ts';
 
 const noGroup: Group = {
@@ -24,7 +24,7 @@ const noGroup: Group = {
   until: 0,
 };
 
-type Of<Kind extends Asked['kind']> = Extract<Asked, { kind: Kind }>;
+type Of<Kind extends RequestBody['kind']> = Extract<RequestBody, { kind: Kind }>;
 
 function groupOf(state: BrokerState, group: string): Group {
   return tableGet(state.groups, group) ?? noGroup;

@@ -8,10 +8,10 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { endOfEpoch, markersIn, read } from '../log.ts';
 import { leads } from '../metadata.ts';
 import { lastStable } from './replica.ts';
-import type { Asked, ErrorName, Fetched, FetchOf } from '../messages.ts';
+import type { RequestBody, ErrorName, Fetched, FetchOf } from '../messages.ts';
 import type { BrokerState, Follower, Process, Replica, WaitingFetch } from '../state.ts';
 
-type Fetch = Extract<Asked, { kind: 'Fetch' }>;
+type Fetch = Extract<RequestBody, { kind: 'Fetch' }>;
 
 /** Somebody wants records. Where there are too few, the answer waits (a long poll). */
 export function giveRecords(self: Process, state: BrokerState, from: NodeId, id: number, request: Fetch): BrokerState {

@@ -6,7 +6,7 @@ import { emptyLog, lastEpoch, read } from '../log.ts';
 import { hangUp, nextRequest } from '../connections.ts';
 import { registrationOf } from '../metadata.ts';
 import { emptyReplica, truncated, withBatch } from './replica.ts';
-import type { Answered, Fetched, FetchOf } from '../messages.ts';
+import type { ResponseBody, Fetched, FetchOf } from '../messages.ts';
 import type { BrokerState, Process, Replica } from '../state.ts';
 
 /** The most that one answer brings (`replica.fetch.response.max.bytes`). */
@@ -55,7 +55,7 @@ export function replicate(
   state: BrokerState,
   from: NodeId,
   id: number,
-  { partitions }: Extract<Answered, { kind: 'FetchResponse' }>,
+  { partitions }: Extract<ResponseBody, { kind: 'FetchResponse' }>,
 ): BrokerState {
   if (!state.fetchers.some((fetcher) => fetcher.leader === from && fetcher.id === id)) return state;
   let { replicas } = state;

@@ -13,10 +13,10 @@ import { allBatches } from '../log.ts';
 import { coordinatorPartition, isOf, leads, OFFSETS } from '../metadata.ts';
 import { appendTo, wrote } from './producing.ts';
 import { batchOf, ownBatch, recordBytes } from '../records.ts';
-import type { Answered, Asked, ErrorName } from '../messages.ts';
+import type { ResponseBody, RequestBody, ErrorName } from '../messages.ts';
 import type { BrokerState, Process, Transaction } from '../state.ts';
 
-type Of<Kind extends Asked['kind']> = Extract<Asked, { kind: Kind }>;
+type Of<Kind extends RequestBody['kind']> = Extract<RequestBody, { kind: Kind }>;
 
 /**
  * How often it looks for transactions that take too long
@@ -217,7 +217,7 @@ export function writeMarkers(
 export function marked(
   self: Process,
   state: BrokerState,
-  { partitions, producer, error }: Extract<Answered, { kind: 'WriteTxnMarkersResponse' }>,
+  { partitions, producer, error }: Extract<ResponseBody, { kind: 'WriteTxnMarkersResponse' }>,
 ): BrokerState {
   let after = state;
   tableForEach(state.transactions, (transaction, name) => {

@@ -3,10 +3,10 @@ import { extended } from '../../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { hangUp, nextRequest } from '../connections.ts';
-import type { Asked, LeaderOf } from '../messages.ts';
+import type { RequestBody, LeaderOf } from '../messages.ts';
 import type { ClientState, Pending, Process } from '../state.ts';
 
-type Manner = {
+type RequestOptions = {
   /** What the broker may take its time for, beyond `request.timeout.ms`. */
   readonly patience?: number;
   readonly foreground?: boolean;
@@ -19,8 +19,8 @@ export function ask(
   self: Process,
   state: ClientState,
   to: NodeId,
-  request: Asked,
-  { patience = 0, foreground = false, silent = false }: Manner = {},
+  request: RequestBody,
+  { patience = 0, foreground = false, silent = false }: RequestOptions = {},
 ): ClientState {
   const [lines, id] = nextRequest(self, state.lines, to);
   self.send(to, extended(request, { id }), undefined, !foreground);

@@ -8,7 +8,7 @@ import { timeFor } from '../../workload.ts';
 import { ask, leaderOf, reachableLeader, refresh, seekLeader } from './client.ts';
 import { endOf } from '../log.ts';
 import { drain, enqueue, isTransactional } from './producer.ts';
-import type { Answered, Asked, Fetched, FetchOf, OffsetOf } from '../messages.ts';
+import type { ResponseBody, RequestBody, Fetched, FetchOf, OffsetOf } from '../messages.ts';
 import type { ClientState, ConsumerState, Process, Reading, Taken } from '../state.ts';
 
 export const newConsumer: ConsumerState = {
@@ -59,7 +59,7 @@ export function fetchMore(self: Process, before: ClientState): ClientState {
   } = self.config;
   for (const [leader, partitions] of byLeader) {
     if (state.pending.some(({ to, request }) => to === leader && request.kind === 'Fetch')) continue;
-    const request: Asked = {
+    const request: RequestBody = {
       kind: 'Fetch',
       replica: null,
       wait: wait * MILLISECOND,
@@ -78,8 +78,8 @@ export function fetchedFrom(
   self: Process,
   before: ClientState,
   from: NodeId,
-  asked: Extract<Asked, { kind: 'Fetch' }>,
-  { partitions }: Extract<Answered, { kind: 'FetchResponse' }>,
+  asked: Extract<RequestBody, { kind: 'Fetch' }>,
+  { partitions }: Extract<ResponseBody, { kind: 'FetchResponse' }>,
 ): ClientState {
   let state = before;
   const arrived: Taken[] = [];

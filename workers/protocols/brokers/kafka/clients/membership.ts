@@ -8,7 +8,7 @@ import { assign } from './assigning.ts';
 import { anyBroker, ask } from './client.ts';
 import { askWhereToBegin, beginAt, commit, fetchMore, poll, withConsumer, work } from './consumer.ts';
 import { topicPartitions } from '../metadata.ts';
-import type { Answered, ErrorName } from '../messages.ts';
+import type { ResponseBody, ErrorName } from '../messages.ts';
 import type { ClientState, Process, Reading } from '../state.ts';
 
 /** Eager strategies let go of everything before they share out; the cooperative one only of what moves (KIP-429). */
@@ -103,7 +103,7 @@ export function joined(
   self: Process,
   state: ClientState,
   coordinator: NodeId,
-  answer: Extract<Answered, { kind: 'JoinGroupResponse' }>,
+  answer: Extract<ResponseBody, { kind: 'JoinGroupResponse' }>,
 ): ClientState {
   const { error, member, generation, leader, members, strategy } = answer;
   if (error !== 'NONE') {
@@ -139,7 +139,7 @@ function beat(self: Process): void {
 export function synced(
   self: Process,
   state: ClientState,
-  { error, partitions }: Extract<Answered, { kind: 'SyncGroupResponse' }>,
+  { error, partitions }: Extract<ResponseBody, { kind: 'SyncGroupResponse' }>,
 ): ClientState {
   if (error !== 'NONE') return refused(self, state, error);
   const owned = ownedBy(state);
@@ -178,7 +178,7 @@ function askForOffsets(self: Process, state: ClientState): ClientState {
 export function offsetsKnown(
   self: Process,
   state: ClientState,
-  { error, offsets }: Extract<Answered, { kind: 'OffsetFetchResponse' }>,
+  { error, offsets }: Extract<ResponseBody, { kind: 'OffsetFetchResponse' }>,
 ): ClientState {
   if (error !== 'NONE') return refused(self, state, error);
   const known = offsets.filter(({ offset }) => offset >= 0);

@@ -8,7 +8,7 @@ import { anyBroker, ask, reachableLeader, RECONNECT, refresh, seekLeader } from 
 import { partitionName } from '../metadata.ts';
 import { partitionOfKey } from './murmur2.ts';
 import { batchOf, BATCH_HEAD, messageEntry } from '../records.ts';
-import type { Answered, ErrorName } from '../messages.ts';
+import type { ResponseBody, ErrorName } from '../messages.ts';
 import type { ClientState, Config, Pending, ProducerState, Process, Queued } from '../state.ts';
 
 export const newProducer: ProducerState = {
@@ -306,7 +306,7 @@ export function confirm(
   self: Process,
   state: ClientState,
   { id, at }: Pending,
-  { results }: Extract<Answered, { kind: 'ProduceResponse' }>,
+  { results }: Extract<ResponseBody, { kind: 'ProduceResponse' }>,
 ): ClientState {
   const after = results.some(({ error }) => error === 'NOT_LEADER_OR_FOLLOWER') ? refresh(self, state) : state;
   return judged(self, after, (batch) => {

@@ -8,10 +8,10 @@ import { anyBroker, ask } from './client.ts';
 import { noteCommit, noteCommitted, offsetsDone, poll, withConsumer } from './consumer.ts';
 import { coordinatorPartition } from '../metadata.ts';
 import { drain, isTransactional, withProducer } from './producer.ts';
-import type { Asked, ErrorName } from '../messages.ts';
+import type { RequestBody, ErrorName } from '../messages.ts';
 import type { ClientState, Pending, Process } from '../state.ts';
 
-const own: readonly Asked['kind'][] = [
+const own: readonly RequestBody['kind'][] = [
   'FindCoordinator',
   'InitProducerId',
   'AddPartitionsToTxn',
@@ -108,7 +108,7 @@ export function interrupted(self: Process, before: ClientState, lost: readonly P
 }
 
 /** What became of one of its requests. */
-export function transacted(self: Process, before: ClientState, request: Asked, error: ErrorName): ClientState {
+export function transacted(self: Process, before: ClientState, request: RequestBody, error: ErrorName): ClientState {
   let state = before;
   if (
     error === 'NOT_COORDINATOR' ||

@@ -4,7 +4,7 @@ import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../../core/mo
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { campaignAt } from '../../../consensus/scenarios/build.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { kafkaSettings } from '../../kafka/settings.ts';
 import { rabbitmqSettings } from '../../rabbitmq/settings.ts';
 import { workloadSettings } from '../../workload.ts';

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** What a consumer had fetched and not committed when it dies is read again by somebody else. */

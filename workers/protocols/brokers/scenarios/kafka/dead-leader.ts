@@ -1,5 +1,5 @@
 import { SECOND, MILLISECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** The leader dies with what nobody else has: in one run it was confirmed before. */

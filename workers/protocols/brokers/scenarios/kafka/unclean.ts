@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** The last one in sync dies: wait for it, or go on with one that lacks something. */

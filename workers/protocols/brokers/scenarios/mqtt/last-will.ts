@@ -1,5 +1,5 @@
 import { SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { mqttScenario } from './build.ts';
 
 /** A machine loses its power, and the broker tells what it has left for that case. */

@@ -1,6 +1,6 @@
 import { LINKS } from '../../../../core/model/parameter.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { mqttScenario, quality } from './build.ts';
 
 /** The same bad network for all three qualities of service. */

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { mqttScenario, quality } from './build.ts';
 
 /** A subscriber crashes in the middle of its work, and comes back. */

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { mqttScenario, quality } from './build.ts';
 
 /** Workers share the messages of a topic, in turn: also with one that is away. */

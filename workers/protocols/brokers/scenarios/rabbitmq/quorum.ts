@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { campaignAt } from '../../../consensus/scenarios/build.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { queue, rabbitScenario } from './build.ts';
 
 const brokers = ['b1', 'b2', 'b3'] as const;

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { rabbitScenario } from './build.ts';
 
 /** The broker itself goes down, with persistent and transient messages in its queue. */

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenario.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
 import { rabbitScenario } from './build.ts';
 
 /** Two workers share a queue, and one of them crashes with messages that it has not acknowledged. */

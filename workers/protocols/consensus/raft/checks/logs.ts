@@ -1,20 +1,8 @@
 /** What must hold of logs and of what is committed. */
 import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import {
-  changedServer,
-  DISK_CHANGES,
-  isSame,
-  nobody,
-  nothing,
-  ofServer,
-  serversIn,
-  valueAt,
-  withServer,
-  withValue,
-  type ByIndex,
-  type ByServer,
-} from './seen.ts';
+import { isSame, nothing, valueAt, withValue, type ByIndex } from '../../../shared/folds/by-index.ts';
+import { changedServer, DISK_CHANGES, nobody, ofServer, serversIn, withServer, type ByServer } from './seen.ts';
 import { entryAt, firstDifference, termAt, type Log } from '../log.ts';
 import type { Entry, State } from '../state.ts';
 

@@ -5,7 +5,6 @@
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { Json } from '../../../../core/util/json.ts';
-import { appended } from '../../../../core/util/list.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { State } from '../state.ts';
 
@@ -58,44 +57,4 @@ export function withServer<Value extends Json>(known: ByServer<Value>, server: N
   const values = known.values.slice();
   values[at] = value;
   return { servers: known.servers, values };
-}
-
-/**
- * Values by log index, which begins at 1: full blocks that all versions share, and a tail, because mostly something is
- * added at the end.
- */
-export type ByIndex<Value extends Json> = { readonly blocks: readonly Block<Value>[]; readonly tail: Block<Value> };
-type Block<Value extends Json> = readonly (Value | null)[];
-
-const BLOCK = 64;
-
-export const nothing: ByIndex<never> = { blocks: [], tail: [] };
-
-export function valueAt<Value extends Json>({ blocks, tail }: ByIndex<Value>, index: number): Value | null {
-  const place = Math.floor(index / BLOCK);
-  return (place === blocks.length ? tail : blocks[place])?.[index % BLOCK] ?? null;
-}
-
-export function withValue<Value extends Json>(list: ByIndex<Value>, index: number, value: Value): ByIndex<Value> {
-  const place = Math.floor(index / BLOCK);
-  if (place < list.blocks.length) {
-    const blocks = list.blocks.slice();
-    blocks[place] = blockWith(blocks[place]!, index % BLOCK, value);
-    return { blocks, tail: list.tail };
-  }
-  if (place === list.blocks.length) return { blocks: list.blocks, tail: blockWith(list.tail, index % BLOCK, value) };
-  return withValue({ blocks: list.blocks.concat([list.tail]), tail: [] }, index, value);
-}
-
-function blockWith<Value extends Json>(block: Block<Value>, place: number, value: Value): Block<Value> {
-  if (place === block.length) return appended(block, value);
-  const copy = block.slice();
-  while (copy.length < place) copy.push(null);
-  copy[place] = value;
-  return copy;
-}
-
-/** Whether two entries, or two commands, are the same. */
-export function isSame(one: Json, other: Json): boolean {
-  return one === other || JSON.stringify(one) === JSON.stringify(other);
 }

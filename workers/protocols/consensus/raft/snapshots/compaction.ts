@@ -3,11 +3,11 @@
  * and Figure 12).
  */
 import type { Json } from '../../../../core/util/json.ts';
-import { tellAbove } from '../above.ts';
+import { notifyStateMachine } from '../../../shared/layers/replicated-log.ts';
+import { jsonSize } from '../../../shared/packets/json-size.ts';
 import { compactTo, termAt } from '../log.ts';
 import { configurationAt } from '../membership/members.ts';
 import type { Process } from '../persistence.ts';
-import { jsonSize } from '../size.ts';
 import { changed, type Message, type Snapshot, type State } from '../state.ts';
 
 /**
@@ -24,7 +24,7 @@ export function compactIfDue(self: Process, state: State): State {
     return state;
   }
   if (stateMachine === '') return takeSnapshot(self, state, state.lastApplied, null);
-  tellAbove(self, { kind: 'take-snapshot', index: state.lastApplied });
+  notifyStateMachine(self, { kind: 'take-snapshot', index: state.lastApplied });
   return state;
 }
 

@@ -1,6 +1,6 @@
 /** InstallSnapshot, as the follower sees it (paper, section 7 and Figure 13). */
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { tellAbove } from '../above.ts';
+import { notifyStateMachine } from '../../../shared/layers/replicated-log.ts';
 import { hearLeader } from '../append.ts';
 import { compactTo, logAfterSnapshot, termAt } from '../log.ts';
 import { configurationAt } from '../membership/members.ts';
@@ -99,7 +99,7 @@ function install(self: Process, state: State, leader: NodeId, message: InstallSn
     kept: log.lastIndex - index,
   });
   // 8. Reset state machine using snapshot contents (and load snapshot's cluster configuration).
-  tellAbove(self, { kind: 'restore', index, data });
+  notifyStateMachine(self, { kind: 'restore', index, data });
   return changed(state, {
     snapshot,
     log,

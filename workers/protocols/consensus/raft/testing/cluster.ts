@@ -7,8 +7,9 @@ import type { Json } from '../../../../core/util/json.ts';
 import type { Interface, Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../../core/model/topology.ts';
+import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import { raft } from '../protocol.ts';
-import type { Config, Disk, Message, Request, State, Timer, Told } from '../state.ts';
+import type { Config, Disk, Message, Request, State, Timer } from '../state.ts';
 
 export type Flying = {
   readonly from: NodeId;
@@ -21,7 +22,7 @@ export type Flying = {
 export type Outcome =
   | { readonly kind: 'note'; readonly node: NodeId; readonly key: string; readonly args: NoteArgs }
   | { readonly kind: 'send'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
-  | { readonly kind: 'tell'; readonly node: NodeId; readonly told: Told };
+  | { readonly kind: 'tell'; readonly node: NodeId; readonly told: LogNotification };
 
 /** One server's surroundings. */
 class Surroundings implements Self<Config, Message, Timer> {
@@ -88,7 +89,7 @@ class Surroundings implements Self<Config, Message, Timer> {
     this.synced = this.written;
   }
   tell(_layer: string, data: Json): void {
-    this.#cluster.happened({ kind: 'tell', node: this.id, told: data as Told });
+    this.#cluster.happened({ kind: 'tell', node: this.id, told: data as LogNotification });
   }
   installRoutes(): void {}
   deliver(): void {}

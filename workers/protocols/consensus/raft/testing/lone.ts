@@ -1,9 +1,10 @@
 /** One server, `S1`, of five: the test plays the other four. */
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import { entryAt } from '../log.ts';
 import { raftDefaults } from '../settings.ts';
-import type { Config, Entry, Initial, Message, Request, State, Timer, Told } from '../state.ts';
+import type { Config, Entry, Initial, Message, Request, State, Timer } from '../state.ts';
 import { texts } from '../text.en.ts';
 import { Cluster } from './cluster.ts';
 
@@ -13,7 +14,7 @@ export const command = (term: number, data = 'x'): Entry => ({ term, kind: 'comm
 
 export class Lone {
   readonly cluster = new Cluster();
-  readonly #told: Told[] = [];
+  readonly #told: LogNotification[] = [];
   readonly #notes: { readonly key: string; readonly args: NoteArgs }[] = [];
 
   /** Its disk holds `terms` in `currentTerm` (the last of them, unless told otherwise). */
@@ -74,7 +75,7 @@ export class Lone {
     this.cluster.flying = [];
     return sent;
   }
-  takeTold(): Told[] {
+  takeTold(): LogNotification[] {
     return this.#told.splice(0);
   }
   /** Keys of its notes. */

@@ -1,7 +1,8 @@
 /** Transcripts' short forms of messages, notes, logs and servers. */
 import type { Json } from '../../../../core/util/json.ts';
+import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import { entryAt } from '../log.ts';
-import type { Configuration, Entry, Message, Told } from '../state.ts';
+import type { Configuration, Entry, Message } from '../state.ts';
 import type { Outcome, Server } from './cluster.ts';
 
 /** Notes that say no more than the message itself. */
@@ -74,7 +75,7 @@ export function printOutcomes(outcomes: readonly Outcome[]): string[] {
     });
 }
 
-function printTold(told: Told): string {
+function printTold(told: LogNotification): string {
   return [told.kind, ...printFields(told, ['kind'])].join(' ');
 }
 

@@ -4,7 +4,7 @@
  */
 import { emptyTable, tableForEach, tableRemove, tableSet } from '../../../../core/util/table.ts';
 import { SECOND } from '../../../../core/model/time.ts';
-import type { Wish } from '../../../messaging/tcp/socket.ts';
+import type { SocketCall } from '../../../shared/layers/socket.ts';
 import { NO_SESSION } from '../deliver.ts';
 import { newConnection, say, tellTcp } from '../ensemble.ts';
 import { secondsOf } from '../sessions.ts';
@@ -21,8 +21,8 @@ export function valueFor<Value>(self: Process, values: readonly Value[]): Value 
 }
 
 export function startClient(self: Process): ClientState {
-  const wish: Wish = { kind: 'listen' };
-  self.tell('tcp', wish);
+  const call: SocketCall = { kind: 'listen' };
+  self.tell('tcp', call);
   self.setTimer('connect', valueFor(self, self.config.begins) ?? 0);
   const { sessionTimeout: timeout } = self.config;
   const work = { step: 'rests', own: '', before: '', ahead: 0, value: 0, refused: 0 } as const;

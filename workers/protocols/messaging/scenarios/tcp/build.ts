@@ -3,7 +3,7 @@ import { LINKS, type linkSettings, type ParameterDraft } from '../../../../core/
 import type { ProcessSpec, Scenario, ScenarioText } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { DEFAULT_DETECTION, defaultDirection, type LinkDirection } from '../../../../core/model/topology.ts';
-import { scenarioOf } from '../../../shared/scenario.ts';
+import { scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 import { udpSettings } from '../../udp/settings.ts';
 

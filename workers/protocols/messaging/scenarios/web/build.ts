@@ -2,7 +2,7 @@ import type { JsonObject } from '../../../../core/util/json.ts';
 import type { Scenario, ScenarioText } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { LinkDirection } from '../../../../core/model/topology.ts';
-import { scenarioOf } from '../../../shared/scenario.ts';
+import { scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 import { link, placed } from '../build.ts';

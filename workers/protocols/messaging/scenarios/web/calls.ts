@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
 import type { Scenario, ScenarioText } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { scenarioOf } from '../../../shared/scenario.ts';
+import { scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { callsSettings } from '../../calls/settings.ts';
 import { link, placed } from '../build.ts';
 

@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { scenarioOf } from '../../../shared/scenario.ts';
+import { scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 import { tlsSettings } from '../../tls/settings.ts';

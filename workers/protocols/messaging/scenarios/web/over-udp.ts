@@ -1,5 +1,5 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
-import { happens, scenarioOf } from '../../../shared/scenario.ts';
+import { happens, scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 import { pageLoad } from './page-load.ts';

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { DEFAULT_DETECTION, defaultDirection } from '../../../../core/model/topology.ts';
-import { scenarioOf } from '../../../shared/scenario.ts';
+import { scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 

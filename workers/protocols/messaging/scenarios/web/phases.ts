@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { scenarioOf } from '../../../shared/scenario.ts';
+import { scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { dnsSettings } from '../../dns/settings.ts';
 import { HOST } from '../../http/paths.ts';
 import { httpSettings } from '../../http/settings.ts';

@@ -3,9 +3,9 @@ import type { TapeEvent } from '../../../../core/model/event.ts';
 import { escapedName } from '../../../../core/util/names.ts';
 import { tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { sharedStep } from '../../../shared/shared-step.ts';
+import { sharedStep } from '../../../shared/folds/shared-step.ts';
 import { initialOf } from '../initial.ts';
-import { keyOf } from '../keys.ts';
+import { connectionKey } from '../connection-key.ts';
 import { joined } from '../receiving.ts';
 import type { Range, Segment } from '../state.ts';
 
@@ -34,8 +34,8 @@ export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'cam
   const initial = initialOf(segment);
   const here = escapedName(node ?? '');
   return way === 'came'
-    ? `${here} ${keyOf(peer, ports[1], ports[0])} ${initial[0]}`
-    : `${here} ${keyOf(peer, ports[0], ports[1])} ${initial[1]}`;
+    ? `${here} ${connectionKey(peer, ports[1], ports[0])} ${initial[0]}`
+    : `${here} ${connectionKey(peer, ports[0], ports[1])} ${initial[1]}`;
 }
 
 /** Ranges of bytes by the end at which they came. */

@@ -3,7 +3,7 @@ import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { acknowledgeLate, answer, arrive } from '../connection.ts';
 import { draftOf } from '../draft.ts';
 import { tcpDefaults } from '../settings.ts';
-import type { Config, Connection, Draft, Outlet, Segment, Timer } from '../state.ts';
+import type { Config, Connection, Draft, ConnectionEffects, Segment, Timer } from '../state.ts';
 
 type Name = 'a' | 'b';
 const other = (name: Name): Name => (name === 'a' ? 'b' : 'a');
@@ -22,7 +22,7 @@ export class Ends {
     this.#config = config;
   }
 
-  outletOf(name: Name): Outlet {
+  outletOf(name: Name): ConnectionEffects {
     return {
       now: this.now,
       node: name,
@@ -50,13 +50,13 @@ export class Ends {
     this.#ends.set('a', a).set('b', b);
   }
 
-  at(name: Name, work: (draft: Draft, outlet: Outlet) => void): void {
+  at(name: Name, work: (draft: Draft, outlet: ConnectionEffects) => void): void {
     const draft = draftOf(this.stateOf(name));
     work(draft, this.outletOf(name));
     this.#ends.set(name, draft);
   }
 
-  both(work: (draft: Draft, outlet: Outlet) => void): void {
+  both(work: (draft: Draft, outlet: ConnectionEffects) => void): void {
     this.at('a', work);
     this.at('b', work);
   }

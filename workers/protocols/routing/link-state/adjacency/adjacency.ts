@@ -1,6 +1,6 @@
 import { scheduleOrigination } from '../origination/router-lsa.ts';
 import { forgetFlushed } from '../flood.ts';
-import { nothingExchanged, withNeighbour, type Process } from './neighbours.ts';
+import { nothingExchanged, withNeighbour, type Process } from '../neighbours.ts';
 import type { Neighbour, State } from '../state.ts';
 
 /** Both databases have crossed: the adjacency is full, and our LSA will say so. */

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { becomeFull, breakOff } from './adjacency.ts';
 import { pushTo } from '../flood.ts';
 import { compareInstances, headerOf, olderBy, secondsOf } from '../lsa.ts';
-import { isWaiting, neighbourOn, tell, withNeighbour, type Process } from './neighbours.ts';
+import { isWaiting, neighbourOn, tell, withNeighbour, type Process } from '../neighbours.ts';
 import { eachRecord, headersAt, wholeSeconds } from '../records.ts';
 import { listedOrigins } from '../retransmission.ts';
 import type { Batch, Copy, Header, Neighbour, State } from '../state.ts';

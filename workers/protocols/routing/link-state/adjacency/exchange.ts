@@ -9,7 +9,7 @@ import { MAX_AGE, PACKET_USUAL } from '../constants.ts';
 import { pushTo } from '../flood.ts';
 import { continueLoading } from './loading.ts';
 import { compareInstances, DESCRIPTION_EMPTY, headerOf, LSA_HEADER, secondsOf } from '../lsa.ts';
-import { isWaiting, neighbourOn, tell, withNeighbour, type Process } from './neighbours.ts';
+import { isWaiting, neighbourOn, tell, withNeighbour, type Process } from '../neighbours.ts';
 import { eachRecord, headersAt, heldAt } from '../records.ts';
 import type { Copy, Description, Exchange, Header, Neighbour, State } from '../state.ts';
 

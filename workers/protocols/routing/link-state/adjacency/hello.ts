@@ -1,7 +1,7 @@
 import { breakOff } from './adjacency.ts';
 import { secondsOf } from '../lsa.ts';
 import { tellShared } from '../multicast.ts';
-import { overShared, segmentOf, tell, watch, withNeighbour, type Process } from './neighbours.ts';
+import { overShared, segmentOf, tell, watch, withNeighbour, type Process } from '../neighbours.ts';
 import { electOn } from './segments.ts';
 import { synchronize } from './synchronize.ts';
 import type { Neighbour, Segment, State } from '../state.ts';

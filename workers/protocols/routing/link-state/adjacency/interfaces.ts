@@ -1,6 +1,6 @@
 import { breakOff } from './adjacency.ts';
 import { sendHello, sendHelloToAll } from './hello.ts';
-import { neighbourOn, segmentOf, silent, withNeighbour, type Process } from './neighbours.ts';
+import { neighbourOn, segmentOf, silent, withNeighbour, type Process } from '../neighbours.ts';
 import { scheduleOrigination } from '../origination/router-lsa.ts';
 import { isShared, lower, raise, segmentsOf, withSegment } from './segments.ts';
 import type { Neighbour, State } from '../state.ts';

@@ -4,7 +4,7 @@ import { becomeFull } from './adjacency.ts';
 import { PACKET_USUAL, TRANSMIT_DELAY } from '../constants.ts';
 import { sendUpdates } from '../flood.ts';
 import { olderBy, REQUEST, REQUESTS_EMPTY } from '../lsa.ts';
-import { neighbourOn, tell, withNeighbour, type Process } from './neighbours.ts';
+import { neighbourOn, tell, withNeighbour, type Process } from '../neighbours.ts';
 import { heldAt } from '../records.ts';
 import type { Neighbour, State } from '../state.ts';
 

@@ -6,7 +6,7 @@ import type { Interface } from '../../../../core/model/protocol.ts';
 import type { LinkId, NodeId } from '../../../../core/model/topology.ts';
 import { breakOff } from './adjacency.ts';
 import { elect, type Candidate } from './election.ts';
-import { neighbourOn, overShared, segmentOf, silent, watch, withNeighbour, type Process } from './neighbours.ts';
+import { neighbourOn, overShared, segmentOf, silent, watch, withNeighbour, type Process } from '../neighbours.ts';
 import { scheduleOrigination } from '../origination/router-lsa.ts';
 import { synchronize } from './synchronize.ts';
 import type { Group, Neighbour, Packet, Segment, State } from '../state.ts';

@@ -5,8 +5,8 @@ import { millisecondsOf } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { MAX_AGE, MIN_LS_ARRIVAL } from '../constants.ts';
 import { subjectOf } from '../lsa.ts';
-import { exchanges } from '../adjacency/neighbours.ts';
-import { partsOf } from '../parts.ts';
+import { exchanges } from '../neighbours.ts';
+import { areaStatesOf } from '../area-states.ts';
 import { stateOf } from './real-network.ts';
 import { recordOf } from '../records.ts';
 import type { Copy, Learnt, Message, State } from '../state.ts';
@@ -106,7 +106,7 @@ const awaitsAcknowledgement: Invariant = {
       const state = stateOf(worldView, node);
       const neighbour =
         state &&
-        partsOf(state)
+        areaStatesOf(state)
           .flatMap(({ neighbours }) => neighbours)
           .find(({ link }) => link === effect.link);
       const [first] = message.lsas;

@@ -8,7 +8,7 @@ import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MIN_LS_INTERVAL } from '../
 import { floodInstalled, install } from '../database.ts';
 import { forgetFlushed } from '../flood.ts';
 import { advertiserOf, copyOf, createLsa, nameOf, sameLinks, sequenceText } from '../lsa.ts';
-import { overShared, type Process } from '../adjacency/neighbours.ts';
+import { overShared, type Process } from '../neighbours.ts';
 import { eachRecord, recordOf } from '../records.ts';
 import type { Copy, LinkDescription, Lsa, OtherType, Segment, State } from '../state.ts';
 

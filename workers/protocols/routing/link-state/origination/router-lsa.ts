@@ -5,7 +5,7 @@ import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MAX_SEQUENCE, MIN_LS_INTERV
 import { floodInstalled, install } from '../database.ts';
 import { floodWidth, forgetFlushed } from '../flood.ts';
 import { copyOf, createLsa, linksMissing, sameLinks, secondsOf, sequenceText } from '../lsa.ts';
-import { describeLinks, type Process } from '../adjacency/neighbours.ts';
+import { describeLinks, type Process } from '../neighbours.ts';
 import { originateOthers, othersAreSaid } from './network-and-summary-lsas.ts';
 import { recordOf } from '../records.ts';
 import type { Copy, State } from '../state.ts';

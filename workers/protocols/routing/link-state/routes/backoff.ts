@@ -1,5 +1,5 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
-import type { Process } from '../adjacency/neighbours.ts';
+import type { Process } from '../neighbours.ts';
 import type { Backoff, State } from '../state.ts';
 
 /** As RFC 8405 calls the states. */

@@ -7,7 +7,7 @@ import { buildGraph, type Graph } from '../../shortest-path/graph.ts';
 import { shortestPaths, type ShortestPaths } from '../../shortest-path/shortest-paths.ts';
 import { MAX_AGE } from '../constants.ts';
 import { nameOf } from '../lsa.ts';
-import type { Process } from '../adjacency/neighbours.ts';
+import type { Process } from '../neighbours.ts';
 import { eachRecord } from '../records.ts';
 import { withSummaries } from './summaries.ts';
 import type { Database, Lsa, LinkDescription, State } from '../state.ts';

@@ -6,7 +6,7 @@ import type { Route, Routes } from '../../../../core/model/protocol.ts';
 import { tableDifferences, tableForEach, tableFrom, tableGet } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { MAX_AGE } from '../constants.ts';
-import type { Process } from '../adjacency/neighbours.ts';
+import type { Process } from '../neighbours.ts';
 import { eachRecord } from '../records.ts';
 import type { Lsa, State } from '../state.ts';
 

@@ -1,0 +1,27 @@
+/** Rumours as versioned items: of two rumours about a member, the higher version wins. */
+import type { Version } from '../../../core/model/presentation/view.ts';
+import type { Rumour, Standing } from './state.ts';
+
+/** Of what is said about the same incarnation, the graver thing holds. */
+const gravity: { readonly [standing in Standing]: number } = { alive: 0, suspect: 1, dead: 2, left: 2 };
+
+export function versionIn(incarnation: number, standing: Standing): number {
+  return 3 * incarnation + gravity[standing];
+}
+
+/** An event by the name that it has in every member's memory. */
+export function eventName({ name, time }: { readonly name: string; readonly time: number }): string {
+  return `${name} #${time}`;
+}
+
+/** Null for what is no news of itself: that somebody is about to go. */
+export function versionOf(rumour: Rumour): Version | null {
+  switch (rumour.kind) {
+    case 'leave':
+      return null;
+    case 'event':
+      return [eventName(rumour), 1];
+    default:
+      return [rumour.node, versionIn(rumour.incarnation, rumour.kind)];
+  }
+}

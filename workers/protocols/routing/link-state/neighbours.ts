@@ -1,0 +1,107 @@
+import type { Interface, Self } from '../../../core/model/protocol.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
+import { MAX_LINK_METRIC } from './constants.ts';
+import type { Config, LinkDescription, Message, Neighbour, Segment, Sent, State, Timer } from './state.ts';
+
+export type Process = Self<Config, Message, Timer>;
+
+const nothingSent: Sent = { times: [], lists: [] };
+
+/** Before an adjacency, and after it. */
+export const nothingExchanged = {
+  acknowledged: false,
+  received: false,
+  exchange: null,
+  waiting: [],
+  sent: nothingSent,
+  resendAt: null,
+  acks: [],
+} as const;
+
+/** An interface of which nothing has been heard. */
+export function silent(face: Interface): Neighbour {
+  return {
+    link: face.link,
+    node: face.neighbour,
+    cost: face.cost,
+    carrier: face.up,
+    phase: 'Down',
+    heard: null,
+    ...nothingExchanged,
+  };
+}
+
+export function neighbourOn(state: State, link: LinkId | null): Neighbour | undefined {
+  return state.neighbours.find((neighbour) => neighbour.link === link);
+}
+
+/** Who has sent something over one of our links. */
+export function senderOver(state: State, link: LinkId | null, node: NodeId): Neighbour | undefined {
+  return state.neighbours.find((neighbour) =>
+    neighbour.shared ? neighbour.shared.over === link && neighbour.node === node : neighbour.link === link,
+  );
+}
+
+/** Our interface to a shared segment; undefined where the link is none. */
+export function segmentOf(state: State, link: LinkId | undefined): Segment | undefined {
+  return state.segments?.find((segment) => segment.link === link);
+}
+
+export function overShared(state: State, link: LinkId): readonly Neighbour[] {
+  return state.neighbours.filter(({ shared }) => shared?.over === link);
+}
+
+/**
+ * Watches for silence. That is background work as long as Hellos come; when one is missing, the rest of the dead
+ * interval is not, because the network is about to change.
+ */
+export function watch(self: Process, neighbour: Neighbour): void {
+  const { helloInterval, deadInterval } = self.config;
+  self.setTimer(`dead:${neighbour.link}`, Math.min(deadInterval, Math.floor(helloInterval * 1.5)), true);
+}
+
+/** Sends a packet to one neighbour alone. */
+export function tell(self: Process, { node, link, shared }: Neighbour, message: Message, background = false): void {
+  self.send(node, message, shared ? shared.over : link, background);
+}
+
+/** @returns the state with that interface's neighbour replaced */
+export function withNeighbour(state: State, neighbour: Neighbour): State {
+  return { ...state, neighbours: state.neighbours.map((old) => (old.link === neighbour.link ? neighbour : old)) };
+}
+
+/** Whether LSAs are flooded to it and accepted from it (13.3: Exchange or beyond). */
+export function exchanges(neighbour: Neighbour): boolean {
+  return isSynchronizing(neighbour) || neighbour.phase === 'Full';
+}
+
+/**
+ * On a shared segment an exchange begins when both have chosen who is designated: until then, what the other one sends
+ * is ignored (10.6).
+ */
+export function isWaiting({ shared, phase }: Neighbour): boolean {
+  return shared !== undefined && (phase === 'Down' || phase === 'Init' || phase === '2-Way');
+}
+
+/** Whether the databases are still being exchanged: until then, an LSA of age MaxAge is kept (14). */
+export function isSynchronizing({ phase }: Neighbour): boolean {
+  return phase === 'Exchange' || phase === 'Loading';
+}
+
+/**
+ * What our router-LSA says: links to fully adjacent neighbours (12.4.1), in the order of the interfaces; then those to
+ * shared segments.
+ */
+export function describeLinks(state: State): LinkDescription[] {
+  const costOf = (cost: number): number => (state.withdrawn ? MAX_LINK_METRIC : cost);
+  const links = state.neighbours
+    .filter((neighbour) => neighbour.phase === 'Full' && !neighbour.shared)
+    .map(({ node, link, cost }): LinkDescription => ({ neighbour: node, link, cost: costOf(cost) }));
+  for (const { link, network, cost, part, designated } of state.segments ?? []) {
+    const isTransit = overShared(state, link).some(
+      ({ phase, node }) => phase === 'Full' && (part === 'DR' || node === designated),
+    );
+    if (isTransit && designated !== null) links.push({ neighbour: network, link, cost: costOf(cost), designated });
+  }
+  return links;
+}

@@ -1,0 +1,265 @@
+/**
+ * What a cluster that elects a leader and keeps a log is judged by: how long it was without a leader, how fast it
+ * decides, and how long an entry takes. For every protocol of the kind.
+ */
+import type { ChartFold, Lane, Track } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { newest, none, pairs, withNewest, type Newest } from '../../../core/util/newest.ts';
+import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { emptyHistogram, percentile, withSample, type Histogram } from './histogram.ts';
+
+/** The notes by which a protocol tells it. */
+export type Election = {
+  readonly name: string;
+  /** A server asks for votes; it leads, in a term that stands in this slot; it leads no more. */
+  readonly stands: readonly string[];
+  readonly leads: string;
+  readonly term: 'term' | 'ballot' | 'view';
+  readonly leaves: readonly string[];
+  /** An entry is proposed; a server applies it, at a place of the log that stands in this slot. */
+  readonly proposes: string;
+  readonly applies: string;
+  readonly index: string;
+  /** The slot that tells two proposals for one place apart. */
+  readonly tells: string;
+};
+
+type Leader = {
+  readonly node: NodeId;
+  readonly term: number;
+  readonly from: Nanoseconds;
+  readonly until: Nanoseconds | null;
+};
+
+type Seen = {
+  readonly leaders: Newest<Leader>;
+  readonly leader: Leader | null;
+  /** Since when nobody leads, and when somebody first stood for it. */
+  readonly lostAt: Nanoseconds | null;
+  readonly stoodAt: Nanoseconds | null;
+  /** The last time without a leader: until somebody stood, and until he was elected. */
+  readonly gap: { readonly silence: Nanoseconds; readonly election: Nanoseconds } | null;
+  readonly elected: number;
+  readonly without: Nanoseconds;
+  /** Entries that are not applied yet, and when they were proposed. */
+  readonly waiting: readonly { readonly entry: string; readonly at: Nanoseconds }[];
+  /** The last place of the log that somebody applied, and how many entries that were. */
+  readonly applied: number;
+  readonly entries: number;
+  /**
+   * When the first and the last command were applied, and the longest pause between two. A new leader's no-op serves no
+   * client, and only some protocols write one.
+   */
+  readonly commits: { readonly first: Nanoseconds; readonly last: Nanoseconds; readonly pause: Nanoseconds } | null;
+  readonly latencies: Histogram;
+  /** When each entry was first applied; and, two numbers an entry, the same with how long it took. */
+  readonly decisions: Newest<Nanoseconds>;
+  readonly took: Newest<number>;
+};
+
+const nothing: Seen = {
+  leaders: none,
+  leader: null,
+  lostAt: 0,
+  stoodAt: null,
+  gap: null,
+  elected: 0,
+  without: 0,
+  waiting: [],
+  applied: 0,
+  entries: 0,
+  commits: null,
+  latencies: emptyHistogram,
+  decisions: none,
+  took: none,
+};
+
+/** Terms and marks that are drawn, and entries under way that are remembered. */
+const [LEADERS, MARKS, WAITING] = [96, 768, 256];
+
+function leave(seen: Seen, time: Nanoseconds): Seen {
+  const { leader } = seen;
+  return leader === null
+    ? seen
+    : {
+        ...seen,
+        leader: null,
+        leaders: withNewest(seen.leaders, [{ ...leader, until: time }], LEADERS),
+        lostAt: time,
+        stoodAt: null,
+      };
+}
+
+function lead(before: Seen, node: NodeId, term: number, time: Nanoseconds): Seen {
+  // Who led before may not know it yet.
+  const seen = leave(before, time);
+  const lostAt = seen.lostAt ?? time;
+  const stoodAt = Math.max(lostAt, seen.stoodAt ?? before.stoodAt ?? time);
+  const gap = time === lostAt ? seen.gap : { silence: stoodAt - lostAt, election: time - stoodAt };
+  return {
+    ...seen,
+    leader: { node, term, from: time, until: null },
+    lostAt: null,
+    stoodAt: null,
+    gap,
+    elected: seen.elected + 1,
+    without: seen.without + time - lostAt,
+  };
+}
+
+function apply(seen: Seen, index: number, entry: string, time: Nanoseconds): Seen {
+  if (index <= seen.applied) return seen;
+  const proposed = seen.waiting.find((each) => each.entry === entry);
+  const after = {
+    ...seen,
+    applied: index,
+    entries: seen.entries + 1,
+    decisions: withNewest(seen.decisions, [time], MARKS),
+  };
+  if (!proposed) return after;
+  const took = time - proposed.at;
+  const { first = time, last = time, pause = 0 } = seen.commits ?? {};
+  const commits = { first, last: time, pause: Math.max(pause, time - last) };
+  return {
+    ...after,
+    commits,
+    waiting: seen.waiting.filter((each) => each !== proposed),
+    latencies: withSample(seen.latencies, took),
+    took: withNewest(seen.took, [time, took], 2 * MARKS),
+  };
+}
+
+function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): Seen {
+  let seen = value;
+  const entryOf = (args: NoteArgs): string => `${String(args[words.index])} ${String(args[words.tells])}`;
+  for (const effect of effects) {
+    if (effect.kind === 'node' && !effect.up && effect.node === seen.leader?.node) seen = leave(seen, time);
+    if (effect.kind !== 'note') continue;
+    const { key, args } = effect;
+    if (words.stands.includes(key)) seen = seen.stoodAt === null ? { ...seen, stoodAt: time } : seen;
+    else if (key === words.leads) seen = lead(seen, node!, Number(args[words.term]), time);
+    else if (words.leaves.includes(key) && node === seen.leader?.node) seen = leave(seen, time);
+    else if (key === words.proposes) {
+      seen = { ...seen, waiting: [...seen.waiting, { entry: entryOf(args), at: time }].slice(-WAITING) };
+    } else if (key === words.applies) seen = apply(seen, Number(args[words.index]), entryOf(args), time);
+  }
+  return seen;
+}
+
+function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
+  const { leader, lostAt, gap, elected, without } = seen;
+  const known = [...newest(seen.leaders), ...(leader ? [leader] : [])];
+  const spans = known.map((each) => ({
+    from: each.from,
+    until: each.until,
+    look: 'solid' as const,
+    text: { key: `leadership.${term}`, args: { node: each.node, term: each.term } },
+  }));
+  const sofar = lostAt === null ? without : without + now - lostAt;
+  const parts = gap && { silence: millisecondsOf(gap.silence), election: millisecondsOf(gap.election) };
+  const whole = parts ? Math.round(10 * (parts.silence + parts.election)) / 10 : 0;
+  return {
+    id: 'leader',
+    finding:
+      lostAt === null
+        ? { key: 'leadership.found', args: { gap: whole } }
+        : { key: 'leadership.none', args: { gap: millisecondsOf(now - lostAt) } },
+    sums: parts ? [{ key: 'leadership.gap', args: { ...parts, gap: whole } }] : [],
+    lanes: [{ kind: 'spans', name: { key: 'leadership.lane.leader' }, spans }],
+    figures: [
+      { name: { key: 'leadership.elected' }, value: elected, unit: 'count' },
+      { name: { key: 'leadership.without' }, value: sofar, unit: 'time' },
+      ...(gap
+        ? [{ name: { key: 'leadership.last-gap' }, value: gap.silence + gap.election, unit: 'time' } as const]
+        : []),
+    ],
+    outages: known
+      .flatMap(({ from }, at) => {
+        const lost = known[at - 1]?.until;
+        return lost !== undefined && lost !== null && lost < from ? [{ from: lost, until: from }] : [];
+      })
+      .concat(lostAt !== null && known.length > 0 ? [{ from: lostAt, until: now }] : []),
+  };
+}
+
+function commitTracks({ entries, commits, latencies, decisions, took }: Seen, now: Nanoseconds): readonly Track[] {
+  if (entries === 0) return [];
+  const rate = (entries * SECOND) / now;
+  const speed: Track = {
+    id: 'commits',
+    finding: { key: 'leadership.rate', args: { rate: Math.round(100 * rate) / 100 } },
+    sums: [
+      {
+        key: 'leadership.rate.sum',
+        args: { entries, seconds: Math.round(now / MILLISECOND) / 1000, rate: Math.round(100 * rate) / 100 },
+      },
+    ],
+    lanes: [
+      {
+        kind: 'rate',
+        name: { key: 'leadership.lane.commits' },
+        unit: 'rate',
+        marks: newest(decisions).map((time) => [time, 1]),
+      },
+    ],
+    figures: [
+      ...(commits
+        ? (['first', 'pause'] as const).map((name) => ({
+            name: { key: `leadership.${name}` },
+            value: commits[name],
+            unit: 'time' as const,
+          }))
+        : []),
+      { name: { key: 'leadership.entries' }, value: entries, unit: 'count' },
+      { name: { key: 'leadership.rate.name' }, value: rate, unit: 'rate' },
+    ],
+  };
+  const [median, p99] = [percentile(latencies, 50), percentile(latencies, 99)];
+  if (median === null || p99 === null) return [speed];
+  const lane: Lane = {
+    kind: 'values',
+    name: { key: 'leadership.lane.latency' },
+    unit: 'time',
+    marks: pairs(took),
+    levels: [
+      { name: 'p50', value: median },
+      { name: 'p99', value: p99 },
+    ],
+  };
+  return [
+    speed,
+    {
+      id: 'latency',
+      finding: { key: 'leadership.latency', args: { median: millisecondsOf(median) } },
+      sums: [
+        {
+          key: 'leadership.latency.sum',
+          args: { median: millisecondsOf(median), p99: millisecondsOf(p99), entries: latencies.count },
+        },
+      ],
+      lanes: [lane],
+      figures: [50, 90, 99, 99.9].map((percent) => ({
+        name: { key: 'leadership.percentile', args: { percent } },
+        value: percentile(latencies, percent)!,
+        unit: 'time',
+      })),
+    },
+  ];
+}
+
+/** The charts of a protocol that tells its elections and its log by these notes. */
+export function leadershipCharts(words: Election): ChartFold {
+  return {
+    name: words.name,
+    tracks: true,
+    on: ['intervention', ...words.stands, words.leads, ...words.leaves, words.proposes, words.applies],
+    initial: nothing,
+    step: (value, event) => see(value as Seen, event, words),
+    read: (value, time) => ({
+      charts: [],
+      warnings: [],
+      tracks: [leaderTrack(value as Seen, time, words), ...commitTracks(value as Seen, Math.max(1, time))],
+    }),
+  };
+}

@@ -1,0 +1,62 @@
+/** Rows of "On one clock" in which each node does one thing at a time. */
+import type { ActivityRow } from '../../../core/model/presentation/chart.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+
+export type Span = ActivityRow['spans'][number];
+export type SpanRow = {
+  readonly node: NodeId;
+  readonly isDown: boolean;
+  readonly spans: readonly Span[];
+  readonly marks: ActivityRow['marks'];
+};
+export type SpanRows = readonly SpanRow[];
+
+/** So many spans and marks of a node are remembered. */
+const KEPT = 100;
+
+function changed(rows: SpanRows, node: NodeId, change: (row: SpanRow) => Partial<SpanRow>): SpanRows {
+  const at = rows.findIndex((row) => row.node === node);
+  const row = rows[at] ?? { node, isDown: false, spans: [], marks: [] };
+  const after = { ...row, ...change(row) };
+  return at < 0 ? [...rows, after] : rows.with(at, after);
+}
+
+/** The span that has not ended yet. */
+export function openSpan({ spans }: SpanRow): Span | undefined {
+  return spans.findLast(({ until }) => until === null);
+}
+
+/**
+ * Ends what a node does, unless it is the same as what begins.
+ * @param kind what begins now; null where nothing does
+ */
+export function withSpan(
+  rows: SpanRows,
+  node: NodeId,
+  time: Nanoseconds,
+  kind: Span['kind'] | null,
+  text = '',
+): SpanRows {
+  return changed(rows, node, (row) => {
+    const open = openSpan(row);
+    if (open?.kind === kind && open.text === text) return {};
+    const ended = row.spans.map((span) => (span === open ? { ...span, until: time } : span));
+    return { spans: (kind === null ? ended : [...ended, { kind, from: time, until: null, text }]).slice(-KEPT) };
+  });
+}
+
+export function withMark(rows: SpanRows, node: NodeId, mark: SpanRow['marks'][number]): SpanRows {
+  return changed(rows, node, ({ marks }) => ({ marks: [...marks, mark].slice(-KEPT) }));
+}
+
+/** Follows the crashes and restarts of the nodes that have a row; a crash is marked with a cross. */
+export function withCrashes(rows: SpanRows, { input, time }: TapeEvent): SpanRows {
+  const action = input.kind === 'intervention' && input.applied ? input.intervention.do : null;
+  if ((action?.kind !== 'crash' && action?.kind !== 'restart') || !rows.some(({ node }) => node === action.node)) {
+    return rows;
+  }
+  const after = changed(rows, action.node, () => ({ isDown: action.kind === 'crash' }));
+  return action.kind === 'crash' ? withMark(after, action.node, { kind: 'lost', at: time, text: '' }) : after;
+}

@@ -1,0 +1,26 @@
+/** What checks and metrics read from the notes of an event. */
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Metric } from '../../../core/model/invariant.ts';
+
+/** All notes of an event, in their order. */
+export function notesIn({ effects }: TapeEvent): readonly { readonly key: string; readonly args: NoteArgs }[] {
+  return effects.filter((effect) => effect.kind === 'note');
+}
+
+/** The arguments of each note with this key. */
+export function notesOf({ effects }: TapeEvent, key: string): readonly NoteArgs[] {
+  const found: NoteArgs[] = [];
+  for (const effect of effects) if (effect.kind === 'note' && effect.key === key) found.push(effect.args);
+  return found;
+}
+
+/** A metric that counts the notes with this key: all, or those for which `counts` holds. */
+export function counter(name: string, key: string, counts: (args: NoteArgs) => boolean = () => true): Metric {
+  return {
+    name,
+    on: [key],
+    initial: 0,
+    step: (value, event) => Number(value) + notesOf(event, key).filter(counts).length,
+    read: Number,
+  };
+}

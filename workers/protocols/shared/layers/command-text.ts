@@ -1,0 +1,19 @@
+/** The commands of a replicated log, written for notes and panels. */
+import { isObject, type Json } from '../../../core/util/json.ts';
+
+/** A string as it is, any other value as JSON. */
+export function valueText(value: Json | undefined): string {
+  return typeof value === 'string' ? value : JSON.stringify(value ?? null);
+}
+
+/** A key-value store's commands are written as what they do; everything else as JSON. */
+export function dataText(data: Json): string {
+  if (!isObject(data)) return valueText(data);
+  if (data['kind'] === 'register') return `+ ${valueText(data['client'])}`;
+  const operation = data['operation'];
+  if (!isObject(operation)) return valueText(data);
+  const key = valueText(operation['key']);
+  if (operation['op'] === 'get') return `${key} ?`;
+  const set = `${key} ← ${valueText(operation['value'])}`;
+  return operation['op'] === 'cas' ? `${set} (${valueText(operation['expected'] ?? '∅')})` : set;
+}

@@ -1,0 +1,25 @@
+/** The interface between a replicated log (Raft, Multi-Paxos, Viewstamped Replication) and its state machine. */
+import type { Self } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+
+/** What a server of the log tells the state machine, which is another process on the same node. */
+export type LogNotification =
+  | { readonly kind: 'apply'; readonly index: number; readonly term: number; readonly data: Json }
+  /** The proposal has this place in the log; it is committed if `apply` comes with the same term at this index. */
+  | { readonly kind: 'proposed'; readonly ref: string; readonly index: number; readonly term: number }
+  /** Not taken: this server does not lead. `leader` as far as it knows. */
+  | { readonly kind: 'refused'; readonly ref: string; readonly leader: NodeId | null }
+  /** The read may be answered from the state now. */
+  | { readonly kind: 'readable'; readonly ref: string }
+  /** Leadership is lost: what was proposed here and not applied may or may not be committed by another leader. */
+  | { readonly kind: 'stepped-down'; readonly term: number; readonly leader: NodeId | null }
+  | { readonly kind: 'take-snapshot'; readonly index: number }
+  | { readonly kind: 'restore'; readonly index: number; readonly data: Json };
+
+type Server = Pick<Self<{ readonly stateMachine: string }, never, never>, 'config' | 'tell'>;
+
+/** Does nothing where the log has no state machine. */
+export function notifyStateMachine(self: Server, notification: LogNotification): void {
+  if (self.config.stateMachine !== '') self.tell(self.config.stateMachine, notification);
+}
