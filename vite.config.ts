@@ -156,7 +156,16 @@ export default defineConfig({
   // Relative addresses: the built page works from any folder of any plain static host.
   base: './',
   plugins: [globsAnew(), react(), strictPolicy(), lessOfD3(), licenses.append, keptOffline(), notePageSources()],
-  worker: { format: 'es', plugins: () => [licenses.collect] },
+  worker: {
+    format: 'es',
+    plugins: () => [licenses.collect],
+    // Safari runs a worker's entry a second time when a chunk imports it, so the entry holds nothing that chunks share.
+    rolldownOptions: {
+      output: {
+        codeSplitting: { groups: [{ name: 'simulator', tags: ['$initial'], test: (id) => !id.includes('.worker.') }] },
+      },
+    },
+  },
   build: {
     target: 'es2023',
     // An inlined asset would be a data: address, which the policy allows for pictures only.

@@ -1,13 +1,14 @@
 // One tape in every engine: what the built worker computes in the browser is, byte for byte, what Node computes.
 import { expect, test as base } from 'playwright/test';
 import type { BranchEdit, Simulator } from '../workers/service/contract.ts';
-import { builtinScenarios, registry } from '../workers/protocols/registry.ts';
+import type { Scenario } from '../workers/core/model/scenario.ts';
+import { catalog } from '../workers/protocols/registry.ts';
 import { createSimulator } from '../workers/service/simulator.ts';
 import { ask, digestsFrom, simulatorBehind, startWorker, workerScripts } from './support/digests.ts';
 import { kinds } from './support/kinds.ts';
 
 /** The first link cut a third of the way into the run. */
-function cut(scenario: (typeof builtinScenarios)[number]): BranchEdit {
+function cut(scenario: Scenario): BranchEdit {
   return {
     kind: 'add',
     at: { time: Math.floor(scenario.horizon / 3), done: 0, order: 0 },
@@ -41,9 +42,7 @@ for (const { scenarios } of kinds) {
       inBrowser,
     }) => {
       const [inNode = [], there] = await Promise.all(
-        [createSimulator(registry, builtinScenarios), inBrowser].map((simulator) =>
-          digestsFrom(simulator, scenario.id, edit),
-        ),
+        [createSimulator(catalog), inBrowser].map((simulator) => digestsFrom(simulator, scenario.id, edit)),
       );
       expect(there).toEqual(inNode);
       for (const { events } of inNode) expect(events).toBeGreaterThan(0);

@@ -5,7 +5,7 @@ import type { Recording } from '../workers/service/contract.ts';
 import { writeLink } from '../workers/io/recordings/share.ts';
 import { RECORDING_VERSION } from '../workers/core/model/recording.ts';
 import { SECOND } from '../workers/core/model/time.ts';
-import { builtinScenarios } from '../workers/protocols/registry.ts';
+import { builtinScenarios, catalog } from '../workers/protocols/registry.ts';
 import { button, drawer, network, now, openStoppedAt, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
@@ -34,7 +34,7 @@ const crash = {
 const lateBranch: Recording = { ...late, branches: [{ parent: 0, edit: crash }], branch: 1 };
 
 async function open(page: Page, recording: Recording): Promise<string> {
-  const link = (await writeLink(recording, builtinScenarios))!;
+  const link = (await writeLink(recording, catalog))!;
   await page.goto(link);
   return link;
 }

@@ -1,5 +1,5 @@
 // Every built-in scenario, to its horizon: the built worker computes the tape that Node computes.
-import { builtinScenarios, registry } from '../../workers/protocols/registry.ts';
+import { builtinScenarios, catalog } from '../../workers/protocols/registry.ts';
 import { createSimulator } from '../../workers/service/simulator.ts';
 import { ask, digestsFrom, simulatorBehind, startWorker, workerScripts } from '../support/digests.ts';
 import { expect, test } from './test.ts';
@@ -11,10 +11,7 @@ test.beforeAll(async ({ tab, site }) => {
 
 for (const { id } of builtinScenarios) {
   test(`${id}: the same digest as in Node`, async ({ tab }) => {
-    const simulators = [
-      simulatorBehind(async (call) => tab.evaluate(ask, call)),
-      createSimulator(registry, builtinScenarios),
-    ];
+    const simulators = [simulatorBehind(async (call) => tab.evaluate(ask, call)), createSimulator(catalog)];
     const [inBrowser, inNode] = await Promise.all(
       simulators.map(async (simulator) => digestsFrom(simulator, id, null)),
     );

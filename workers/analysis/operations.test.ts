@@ -1,13 +1,13 @@
 // What clients did, as the page is told: `Simulator.operations`.
 import { expect, test } from 'vitest';
-import { builtinScenarios, registry } from '../protocols/registry.ts';
+import { catalog } from '../protocols/registry.ts';
 import { createSimulator } from '../service/simulator.ts';
 
 async function historyOf(
   request: { readonly scenario: string; readonly set?: { readonly sessions: boolean } },
   crashAt: number | null = null,
 ) {
-  const simulator = createSimulator(registry, builtinScenarios);
+  const simulator = createSimulator(catalog);
   const opened = await simulator.open(request);
   if (!opened.ok) throw new Error(opened.problem.key);
   const { run, scenario } = opened.value;

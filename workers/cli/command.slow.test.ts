@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { benchParts } from '../dev/bench/main.ts';
-import { registry } from '../protocols/registry.ts';
+import { builtinScenarios, catalog, registry } from '../protocols/registry.ts';
+import { netsplit } from './command.ts';
 import { say, temporaryFile, temporaryFolder } from './testing/terminal.ts';
 
 // Many runs: a busy machine takes its time.
@@ -94,10 +95,16 @@ describe('list', () => {
     for (const row of rows) expect(Object.keys(row)).toEqual(['id', 'family', 'title', 'protocols', 'bugs']);
   });
 
-  test('is a table for people', async () => {
-    const { out } = await say(['list']);
-    expect(out.split('\n')[0]).toMatch(/^id +title +protocols +bug switches$/);
-    expect(out.split('\n')[1]).toMatch(/^routing-abilene .* link-state, probe +flood-without-sequence, no-age, /);
+  test.each([
+    [80, /^id +title$/],
+    [120, /^id +title +protocols$/],
+  ])('is a table that fits %i columns, one line a scenario with the id first', async (columns, heading) => {
+    let out = '';
+    await netsplit(['list'], { columns, write: (text) => void (out += text), fail: () => undefined }, catalog);
+    const [first, ...lines] = out.trimEnd().split('\n');
+    expect(first).toMatch(heading);
+    expect(lines.map((line) => line.split(' ')[0])).toEqual(builtinScenarios.map(({ id }) => id));
+    expect(lines.filter((line) => line.length > columns)).toEqual([]);
   });
 });
 

@@ -14,7 +14,7 @@ import { hunt } from './commands/hunt.ts';
 import type { HuntOptions } from './commands/hunt.ts';
 import { list, show } from './commands/list.ts';
 import { replay } from './commands/replay.ts';
-import { routes, routingProtocols } from './commands/routes.ts';
+import { routes } from './commands/routes.ts';
 import type { RoutesOptions } from './commands/routes.ts';
 import { run } from './commands/run.ts';
 import type { RunOptions } from './commands/run.ts';
@@ -24,6 +24,7 @@ import { faultKinds } from '../core/model/fault.ts';
 import { codecs } from '../wire/codecs.ts';
 import { CommandError, oneLine } from './system/terminal.ts';
 import type { Terminal } from './system/terminal.ts';
+import type { Catalog } from '../protocols/catalog.ts';
 
 function repeated(value: string, before: readonly string[] = []): readonly string[] {
   return [...before, value];
@@ -59,6 +60,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
 type Adding = {
   readonly command: (usage: string, says: string) => Command;
   readonly terminal: Terminal;
+  readonly catalog: Catalog;
   readonly workerPool: () => WorkerPool;
   readonly finished: (status: number) => void;
 };
@@ -66,7 +68,8 @@ type Adding = {
 /** The commands. What one of them returns, the exit status, goes to `finished`. */
 export function program(
   terminal: Terminal,
-  workerPool: () => WorkerPool = alone,
+  catalog: Catalog,
+  workerPool: () => WorkerPool = () => alone(catalog),
   finished: (status: number) => void = () => undefined,
 ): Command {
   const root = new Command('netsplit')
@@ -82,19 +85,19 @@ export function program(
       ? made.addHelpText('after', `\nExamples:\n${lines.map((line) => `  netsplit ${line}\n`).join('')}`)
       : made;
   };
-  for (const add of [addRunning, addChecking, addTools]) add({ command, terminal, workerPool, finished });
+  for (const add of [addRunning, addChecking, addTools]) add({ command, terminal, catalog, workerPool, finished });
   return root;
 }
 
-function addRunning({ command, terminal, finished }: Adding): void {
-  command('list', 'lists the built-in scenarios')
+function addRunning({ command, terminal, catalog, finished }: Adding): void {
+  command('list', 'lists the built-in scenarios; with --json also their protocols and bug switches')
     .option('--json', 'print one JSON document')
-    .action(async (options: { readonly json?: true }) => finished(await list(options, terminal)));
+    .action(async (options: { readonly json?: true }) => finished(await list(options, terminal, catalog)));
   command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own')
     .option('--simulate', 'of a capture: a scenario with the same hosts, delays, sizes and rates')
     .option('--json', 'it is JSON in any case')
     .action(async (scenario: string, options: { readonly simulate?: true }) =>
-      finished(await show(scenario, options, terminal)),
+      finished(await show(scenario, options, terminal, catalog)),
     );
   command(
     'run <scenario>',
@@ -116,12 +119,12 @@ function addRunning({ command, terminal, finished }: Adding): void {
     .option('--har <file>', 'write every HTTP request with its answer, as browsers and proxies save them')
     .option('--shiviz <file>', 'write who told whom, with vector clocks, as ShiViz reads them')
     .option('--json', 'print one JSON document')
-    .action(async (scenario: string, options: RunOptions) => finished(await run(scenario, options, terminal)));
+    .action(async (scenario: string, options: RunOptions) => finished(await run(scenario, options, terminal, catalog)));
   command(
     'routes <graph>',
     `runs a routing protocol on a GraphML, GML or node-link JSON file (at most ${NODES_MAX} nodes, ${LINKS_MAX} links, ${BYTES_MAX / 1_000_000} MB) and prints every route`,
   )
-    .option('--protocol <name>', routingProtocols(), 'dijkstra')
+    .option('--protocol <name>', 'link-state, dijkstra, distance-vector or path-vector', 'dijkstra')
     .option('--from <node>', 'only the routes of this node: its id, or a label that is unique')
     .option('--cost <attribute>', 'the edge attribute that is the cost (default: 1 a hop)')
     .option('--cost-divide <n>', 'divide costs by this, and round them')
@@ -132,10 +135,10 @@ function addRunning({ command, terminal, finished }: Adding): void {
     )
     .option('--cut <a,b>', 'cut all links between two nodes after convergence; may repeat', repeated)
     .option('--json', 'print one JSON document')
-    .action(async (graph: string, options: RoutesOptions) => finished(await routes(graph, options, terminal)));
+    .action(async (graph: string, options: RoutesOptions) => finished(await routes(graph, options, terminal, catalog)));
 }
 
-function addChecking({ command, terminal, workerPool, finished }: Adding): void {
+function addChecking({ command, terminal, catalog, workerPool, finished }: Adding): void {
   command('hunt [scenario]', 'tries many seeds with random faults, on all cores')
     .option('--seeds <range>', 'the seeds to try', '1..100')
     .option('--faults <kinds>', `which may happen: ${faultKinds.join(', ')} (default: all but disk-lost)`)
@@ -151,7 +154,7 @@ function addChecking({ command, terminal, workerPool, finished }: Adding): void 
     .option('--out <file>', 'write the recording of the first failure')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string | undefined, options: HuntOptions) =>
-      finished(await hunt(scenario, options, terminal, workerPool)),
+      finished(await hunt(scenario, options, terminal, catalog, workerPool)),
     );
   command(
     'explore <scenario>',
@@ -166,14 +169,16 @@ function addChecking({ command, terminal, workerPool, finished }: Adding): void 
     .option('--states <n>', 'stop when so many states are known', String(STATES_USUAL))
     .option('--out <file>', 'write the shortest way to a violation as a recording')
     .option('--json', 'print one JSON document')
-    .action(async (scenario: string, options: ExploreOptions) => finished(await explore(scenario, options, terminal)));
+    .action(async (scenario: string, options: ExploreOptions) =>
+      finished(await explore(scenario, options, terminal, catalog)),
+    );
   command(
     'replay <recording>',
     'runs a recording, or the text of a share link, again; says whether the digest is the same, and whether its violations still happen',
   )
     .option('--json', 'print one JSON document')
     .action(async (recording: string, options: { readonly json?: true }) =>
-      finished(await replay(recording, options, terminal)),
+      finished(await replay(recording, options, terminal, catalog)),
     );
   command(
     'check <history>',
@@ -221,12 +226,13 @@ function sentenceOf(error: unknown): string | null {
 export async function netsplit(
   args: readonly string[],
   terminal: Terminal,
-  workerPool: () => WorkerPool = alone,
+  catalog: Catalog,
+  workerPool: () => WorkerPool = () => alone(catalog),
 ): Promise<number> {
   let status = 0;
   try {
     if (args.length === 0) throw new CommandError('a command is expected; `netsplit --help` names them');
-    await program(terminal, workerPool, (result) => (status = result)).parseAsync(args, { from: 'user' });
+    await program(terminal, catalog, workerPool, (result) => (status = result)).parseAsync(args, { from: 'user' });
     return status;
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return 0;

@@ -4,6 +4,8 @@ import { serve, threads } from './commands/worker-pool.ts';
 import { catchInterrupt } from './system/interrupt.ts';
 import { progressLine } from './system/progress.ts';
 import type { Terminal } from './system/terminal.ts';
+import { createCatalog } from '../protocols/catalog.ts';
+import { familyLoaders } from '../protocols/families.ts';
 
 function processTerminal(): Terminal {
   const { stdout, stderr } = process;
@@ -26,17 +28,20 @@ function processTerminal(): Terminal {
       stderr.write(`${line}\n`);
     },
     ...(progress && { progress }),
+    ...(stdout.isTTY && stdout.columns > 0 && { columns: stdout.columns }),
     isClosed: () => isClosed,
     catchInterrupt,
   };
 }
 
+const catalog = createCatalog(familyLoaders);
+
 async function main(): Promise<void> {
   const terminal = processTerminal();
-  process.exitCode = await netsplit(process.argv.slice(2), terminal, () => threads(import.meta.filename));
+  process.exitCode = await netsplit(process.argv.slice(2), terminal, catalog, () => threads(import.meta.filename));
   terminal.progress?.('');
 }
 
 // The threads of a hunt run this same file: the bundle is all that there is.
 if (isMainThread) await main();
-else serve();
+else serve(catalog);

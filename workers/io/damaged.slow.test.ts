@@ -6,13 +6,12 @@ import { Kernel } from '../core/kernel/kernel.ts';
 import { compareAddresses } from '../core/model/intervention.ts';
 import type { Json } from '../core/util/json.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import { builtinScenarios, registry } from '../protocols/registry.ts';
+import { builtinScenarios, catalog, registry } from '../protocols/registry.ts';
 import { captured } from './captures/testing/files.ts';
 import { decodeText } from './text/decode.ts';
-import { openScenario } from './file.ts';
 import { InputError } from './text/input-error.ts';
 import { readLink } from './recordings/share.ts';
-import { bytesOf, fixture } from './testing/read.ts';
+import { openScenario, bytesOf, fixture } from './testing/read.ts';
 
 const EVENTS = 150;
 const SEED = 1;
@@ -71,10 +70,7 @@ test('links', async () => {
       seed,
     })) {
       const changed = `${address}?r=${deflateSync(text).toString('base64url')}`;
-      expect(
-        await faultOf(async () => (await readLink(changed, builtinScenarios, registry)).scenario),
-        `with ${text}`,
-      ).toBeNull();
+      expect(await faultOf(async () => (await readLink(changed, catalog)).scenario), `with ${text}`).toBeNull();
     }
   }
 });

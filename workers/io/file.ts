@@ -16,6 +16,8 @@ import { isNodeLink, readNodeLink } from './graphs/node-link.ts';
 import { readRecording } from './recordings/recording.ts';
 import { readScenario } from './scenarios/scenario.ts';
 import { parseXml } from './text/xml.ts';
+import type { Catalog } from '../protocols/catalog.ts';
+import { registryFor } from './scenarios/needs.ts';
 
 /**
  * A letter and its accent as one character, as people type them: some systems write two, and nobody sees that a name is
@@ -31,6 +33,11 @@ export type Opened =
   | { readonly kind: 'capture'; readonly scenario: Scenario }
   | { readonly kind: 'recording'; readonly recording: Recording };
 
+/** A file whose kind is known. Validating a scenario or a recording takes the protocols that it names. */
+type Parsed =
+  | Extract<Opened, { readonly kind: 'graph' | 'capture' }>
+  | { readonly kind: 'scenario' | 'recording'; readonly document: Json };
+
 /** The file's name without folders and ending, for what has no name of its own. */
 function baseName(name: string): string {
   return name.replace(/^.*[/\\]/, '').replace(/\.[^.]*$/, '') || name;
@@ -41,15 +48,15 @@ function listOfLines(text: string): string {
   return /^\s*\{.*\}[ \t]*\r?\n\s*\{/.test(text) ? `[${text.replace(/\}([ \t]*\r?\n\s*)\{/g, '},$1{')}]` : text;
 }
 
-function openJson(written: string, name: string, registry: Registry): Opened {
+function parseJsonFile(written: string, name: string): Parsed {
   const text = listOfLines(written);
   const document = parseJson(text);
   if (typeof document === 'object' && document !== null && !Array.isArray(document)) {
     if (isHar(document)) return { kind: 'capture', scenario: readHar(document, `${name}.har`) };
-    if ('netsplit' in document) return { kind: 'recording', recording: readRecording(document, registry) };
+    if ('netsplit' in document) return { kind: 'recording', document };
     // NetJSON and GNS3 have a version too.
     if (!isNodeLink(document) && ('version' in document || 'topology' in document)) {
-      return { kind: 'scenario', scenario: readScenario(document, registry) };
+      return { kind: 'scenario', document };
     }
   }
   // Ids may be numbers that only text holds exactly.
@@ -75,12 +82,7 @@ function readXml(text: string, name: string): Graph {
 /** How saved scenarios and recordings begin. */
 const SAVED_START = /^\s*\{\s*"(netsplit|\$schema|version)"/;
 
-/**
- * Reads a file by what it holds, whatever it is called.
- * @param registry the protocols that a scenario or a recording may name
- * @throws InputError that says where it is wrong and what was expected
- */
-export function openFile(fileName: string, bytes: Uint8Array, registry: Registry): Opened {
+function parseFile(fileName: string, bytes: Uint8Array): Parsed {
   const head = new TextDecoder().decode(bytes.subarray(0, 100));
   if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
   const saved = SAVED_START.test(head);
@@ -89,7 +91,7 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
   const text = decodeText(bytes, saved ? SAVED_BYTES_MAX : BYTES_MAX);
   const start = text.slice(0, 10_000).trimStart();
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
-  if (start.startsWith('{') || start.startsWith('[')) return openJson(text, baseName(fileName), registry);
+  if (start.startsWith('{') || start.startsWith('[')) return parseJsonFile(text, baseName(fileName));
   if (/^(strict\s+)?(di)?graph\b[^[{]*\{/i.test(start)) throw new InputError('file.graphviz');
   if (/(^|\s)graph\s*\[/i.test(start) || /\.gml$/i.test(fileName)) {
     return { kind: 'graph', graph: readGml(composed(text), baseName(fileName)) };
@@ -98,6 +100,27 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
   // What stands before the JSON is named with its place.
   if (/\.json$/i.test(fileName)) parseJson(text);
   throw new InputError('file.unknown-format');
+}
+
+function validatedFile(parsed: Parsed, registry: Registry): Opened {
+  if (!('document' in parsed)) return parsed;
+  if (parsed.kind === 'scenario') return { kind: 'scenario', scenario: readScenario(parsed.document, registry) };
+  return { kind: 'recording', recording: readRecording(parsed.document, registry) };
+}
+
+/**
+ * Reads a file by what it holds, whatever it is called.
+ * @param registry the protocols that a scenario or a recording may name
+ * @throws InputError that says where it is wrong and what was expected
+ */
+export function openFile(fileName: string, bytes: Uint8Array, registry: Registry): Opened {
+  return validatedFile(parseFile(fileName, bytes), registry);
+}
+
+/** `openFile`, which loads the protocols that the file names. */
+export async function loadFile(fileName: string, bytes: Uint8Array, catalog: Catalog): Promise<Opened> {
+  const parsed = parseFile(fileName, bytes);
+  return validatedFile(parsed, 'document' in parsed ? await registryFor(parsed.document, catalog) : []);
 }
 
 /** Characters of JSON beyond which nobody edits a file by hand: indentation would only multiply its size. */
@@ -132,15 +155,13 @@ export function openGraph(fileName: string, bytes: Uint8Array, registry: Registr
 }
 
 /** @throws InputError when the file holds something else */
-export function openScenario(fileName: string, bytes: Uint8Array, registry: Registry): Scenario {
-  const opened = openFile(fileName, bytes, registry);
+export function asScenario(opened: Opened): Scenario {
   if (opened.kind === 'scenario' || opened.kind === 'capture') return opened.scenario;
   throw new InputError('file.no-scenario', { kind: opened.kind });
 }
 
 /** @throws InputError when the file holds something else */
-export function openRecording(fileName: string, bytes: Uint8Array, registry: Registry): Recording {
-  const opened = openFile(fileName, bytes, registry);
+export function asRecording(opened: Opened): Recording {
   if (opened.kind === 'recording') return opened.recording;
   throw new InputError('file.no-recording', { kind: opened.kind });
 }

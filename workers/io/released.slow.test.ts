@@ -1,15 +1,14 @@
 // What the releases saved keeps opening. The fixtures were written by the releases themselves and are never written
 // again. In each of their runs, with seed 7, a link was cut and then a node crashed.
 import { describe, expect, test } from 'vitest';
-import { builtinScenarios, registry } from '../protocols/registry.ts';
+import { catalog, registry } from '../protocols/registry.ts';
 import { createSimulator } from '../service/simulator.ts';
 import { decodeText } from './text/decode.ts';
-import { openRecording, openScenario } from './file.ts';
 import { readLink } from './recordings/share.ts';
-import { fixture } from './testing/read.ts';
+import { openRecording, openScenario, fixture } from './testing/read.ts';
 
 const textOf = (name: string): string => decodeText(fixture(name)).trim();
-const read = (link: string) => readLink(link, builtinScenarios, registry);
+const read = (link: string) => readLink(link, catalog);
 
 /** Each release with the revision of its scenarios, and one scenario of each family that it had. */
 const releases = [
@@ -41,7 +40,7 @@ describe.each(releases)('$folder', ({ folder, revision, saved }) => {
   test.each([...links])(
     'a link to %s opens with its branches, and has the same events unless a protocol has changed',
     async (id, link) => {
-      const simulator = createSimulator(registry, builtinScenarios);
+      const simulator = createSimulator(catalog);
       const opened = await simulator.openLink(link);
       if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
       expect(opened.value).toMatchObject({ scenario: { id, revision, seed: 7 }, branches: { length: 3 } });

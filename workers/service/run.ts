@@ -30,7 +30,8 @@ export type Branch = { info: BranchInfo; readonly tape: Tape; /** How far to com
 export class Run {
   readonly id: RunId;
   readonly scenario: Scenario;
-  readonly #registry: Registry;
+  /** The protocols that the branches may run. Replaced by a larger one before another protocol is placed. */
+  registry: Registry;
   readonly #branches: Branch[];
   /** What it was opened from, where that was a recording. */
   readonly #recorded: Recorded | null;
@@ -51,7 +52,7 @@ export class Run {
   ) {
     this.id = id;
     this.scenario = scenario;
-    this.#registry = registry;
+    this.registry = registry;
     this.#keyframeBudget = keyframeBudget;
     this.#keyframes = new KeyframeStore(keyframeBudget);
     this.#recorded = recording ? recordedOf(recording, registry) : null;
@@ -73,7 +74,7 @@ export class Run {
 
   #factsOf(scenario: Scenario): RunFacts {
     const protocols = new Set(scenario.processes.map(({ protocol }) => protocol));
-    const entries = this.#registry.filter(({ protocol }) => protocols.has(protocol.name));
+    const entries = this.registry.filter(({ protocol }) => protocols.has(protocol.name));
     const bugs = entries.flatMap((entry) => entry.bugs);
     const configsOf = ({ protocol: { name } }: ProtocolEntry) =>
       scenario.processes.filter(({ protocol }) => protocol === name).map(({ config }) => config);
@@ -93,8 +94,8 @@ export class Run {
     const figures = folds.some((fold) => fold.lately);
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
     const fixed = entries.some(({ view }) => view.recorded);
-    const behaviours = behavioursOf(scenario, this.#registry);
-    const warnings = warningsOf(scenario, this.#registry);
+    const behaviours = behavioursOf(scenario, this.registry);
+    const warnings = warningsOf(scenario, this.registry);
     return {
       scenario,
       warnings,
@@ -155,8 +156,8 @@ export class Run {
   /** The same interventions on a changed scenario: no part of the tape is shared. @throws InputError */
   #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>): BranchInfo {
     const { setup } = parent.tape;
-    const scenario = drawn(setup.scenario, edit.do, this.#registry);
-    const tape = Tape.start({ ...setup, scenario }, this.#keyframes);
+    const scenario = drawn(setup.scenario, edit.do, this.registry);
+    const tape = Tape.start({ ...setup, scenario, registry: this.registry }, this.#keyframes);
     const { branch: from, interventions } = parent.info;
     const info: BranchInfo = {
       branch: this.#branches.length,

@@ -9,7 +9,6 @@ import { type Branch, Run } from './run.ts';
 import type { Track } from './tasks.ts';
 
 export class Runs {
-  readonly #registry: Registry;
   readonly #jobs: Jobs;
   /** Bytes of keyframes that they keep together. */
   readonly #keyframeBudget: number;
@@ -18,24 +17,23 @@ export class Runs {
   readonly #ahead = new Set<Branch>();
   #opened = 0;
 
-  constructor(registry: Registry, jobs: Jobs, keyframeBudget: number) {
-    this.#registry = registry;
+  constructor(jobs: Jobs, keyframeBudget: number) {
     this.#jobs = jobs;
     this.#keyframeBudget = keyframeBudget;
   }
 
   /** @throws InputError where the run cannot fit into memory */
-  start(scenario: Scenario, keyframeBudget = this.#keyframeBudget): RunInfo {
-    checkMemory(scenario, this.#registry, scenario.horizon);
-    const run = this.#open(scenario, keyframeBudget);
+  start(scenario: Scenario, registry: Registry, keyframeBudget = this.#keyframeBudget): RunInfo {
+    checkMemory(scenario, registry, scenario.horizon);
+    const run = this.#open(scenario, registry, keyframeBudget);
     this.computeAhead(run, 0);
     return run.info;
   }
 
   /** The same run with its branches, which get the numbers that they had. */
-  async reopen(recording: Recording, track: Track): Promise<RunInfo> {
+  async reopen(recording: Recording, registry: Registry, track: Track): Promise<RunInfo> {
     const { scenario, seed, branches } = recording;
-    const run = this.#open({ ...scenario, seed }, this.#keyframeBudget, recording);
+    const run = this.#open({ ...scenario, seed }, registry, this.#keyframeBudget, recording);
     for (const { parent, edit } of branches) {
       await this.#jobs.finish(Urgency.picture, run.fork(run.branch(parent)!, edit, track));
     }
@@ -43,8 +41,8 @@ export class Runs {
     return run.info;
   }
 
-  #open(scenario: Scenario, keyframeBudget: number, recording?: Recording): Run {
-    const run = new Run(`run${++this.#opened}`, scenario, this.#registry, keyframeBudget, recording);
+  #open(scenario: Scenario, registry: Registry, keyframeBudget: number, recording?: Recording): Run {
+    const run = new Run(`run${++this.#opened}`, scenario, registry, keyframeBudget, recording);
     this.#runs.set(run.id, run);
     this.#shareBudget();
     return run;

@@ -6,42 +6,34 @@ import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { Explorer, type Exploration } from '../analysis/explore/explore.ts';
 import { recordWay } from '../analysis/explore/record.ts';
 import { huntSeed, type Hunt } from '../analysis/hunt/hunt.ts';
-import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest, OpenRequest } from './contract.ts';
+import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest } from './contract.ts';
 import { writeLink } from '../io/recordings/share.ts';
-import type { Registry } from '../core/model/protocol.ts';
-import type { Scenario } from '../core/model/scenario.ts';
-
-type SearchesOptions = {
-  readonly registry: Registry;
-  readonly builtin: readonly Scenario[];
-  /** The scenario that is asked for, with its settings. @throws InputError */
-  readonly scenarioOf: (request: OpenRequest) => Scenario;
-};
+import type { Catalog } from '../protocols/catalog.ts';
+import { requestedScenario, type LoadedScenario } from './requested-scenario.ts';
 
 /** Methods throw an InputError where the request is wrong. */
 export class Searches {
-  readonly #options: SearchesOptions;
-  #exploring: { readonly scenario: Scenario; readonly explorer: Explorer; found: Exploration | null } | null = null;
+  readonly #catalog: Catalog;
+  #exploring: (LoadedScenario & { readonly explorer: Explorer; found: Exploration | null }) | null = null;
 
-  constructor(options: SearchesOptions) {
-    this.#options = options;
+  constructor(catalog: Catalog) {
+    this.#catalog = catalog;
   }
 
-  hunt(request: HuntRequest, seeds: readonly number[]): readonly HuntOutcome[] {
-    const hunt = this.#huntOf(request);
+  async hunt(request: HuntRequest, seeds: readonly number[]): Promise<readonly HuntOutcome[]> {
+    const hunt = await this.#huntOf(request);
     return seeds.map((seed) => huntSeed(hunt, seed).outcome);
   }
 
   async counterexample(request: HuntRequest, seed: number, small: boolean): Promise<Counterexample | null> {
-    return this.#linked(counterexample(this.#huntOf(request), seed, small));
+    return this.#linked(counterexample(await this.#huntOf(request), seed, small));
   }
 
-  explore(request: ExploreRequest | null, states: number): Explored {
-    const { registry, scenarioOf } = this.#options;
+  async explore(request: ExploreRequest | null, states: number): Promise<Explored> {
     if (request) {
       const { allowance, ...settings } = request;
-      const scenario = scenarioOf(settings);
-      this.#exploring = { scenario, explorer: new Explorer(scenario, registry, allowance), found: null };
+      const { scenario, registry } = await requestedScenario(settings, this.#catalog);
+      this.#exploring = { scenario, registry, explorer: new Explorer(scenario, registry, allowance), found: null };
     }
     if (!this.#exploring) throw new Error('nothing is being explored');
     // The page asks for pieces whose size depends on the machine's speed; what it shows at a violation must not.
@@ -62,16 +54,15 @@ export class Searches {
   async exploredWay(): Promise<Counterexample | null> {
     const [violation] = this.#exploring?.found?.violations ?? [];
     return this.#linked(
-      this.#exploring && violation ? recordWay(this.#exploring.scenario, this.#options.registry, violation) : null,
+      this.#exploring && violation ? recordWay(this.#exploring.scenario, this.#exploring.registry, violation) : null,
     );
   }
 
-  #huntOf({ faults, ...request }: HuntRequest): Hunt {
-    const { registry, scenarioOf } = this.#options;
-    return { scenario: scenarioOf(request), registry, faults };
+  async #huntOf({ faults, ...request }: HuntRequest): Promise<Hunt> {
+    return { ...(await requestedScenario(request, this.#catalog)), faults };
   }
 
   async #linked(way: Omit<Counterexample, 'link'> | null): Promise<Counterexample | null> {
-    return way && { ...way, link: await writeLink(way.recording, this.#options.builtin) };
+    return way && { ...way, link: await writeLink(way.recording, this.#catalog) };
   }
 }

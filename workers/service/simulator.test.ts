@@ -6,6 +6,7 @@ import { MILLISECOND, SECOND } from '../core/model/time.ts';
 import { createSimulator } from './simulator.ts';
 import { chatterRegistry, chatterScenario } from '../dev/testing/chatter.ts';
 import { lineOf } from '../dev/testing/small.ts';
+import { catalogOf } from '../dev/testing/catalog.ts';
 
 const scenario = chatterScenario(lineOf(['a', 'b', 'c']), {}, { id: 'message-chatter', horizon: 200 * MILLISECOND });
 const at = { time: 10 * MILLISECOND, done: 0, order: 0 };
@@ -16,18 +17,20 @@ function valueOf<Value>(answer: Answer<Value>): Value {
 }
 
 async function opened(): Promise<{ simulator: Simulator; run: RunInfo['run'] }> {
-  const simulator = createSimulator(chatterRegistry, [scenario]);
+  const simulator = createSimulator(catalogOf(chatterRegistry, [scenario]));
   return { simulator, run: valueOf(await simulator.open({ scenario: scenario.id })).run };
 }
 const chunkRequest = (run: string, first: number, branch = 0) => ({ run, branch, first, length: 20, watch: 'a' });
 
 describe('opening', () => {
   test('answers the handshake with its version', async () => {
-    expect(await createSimulator([], []).hello(0)).toEqual({ version: CONTRACT_VERSION });
+    expect(await createSimulator(catalogOf([])).hello(0)).toEqual({ version: CONTRACT_VERSION });
   });
 
   test('a built-in scenario by its id', async () => {
-    const info = valueOf(await createSimulator(chatterRegistry, [scenario]).open({ scenario: scenario.id, seed: 5 }));
+    const info = valueOf(
+      await createSimulator(catalogOf(chatterRegistry, [scenario])).open({ scenario: scenario.id, seed: 5 }),
+    );
     expect(info).toMatchObject({
       scenario: { id: 'message-chatter', seed: 5 },
       branches: [{ branch: 0, parent: null }],
@@ -36,13 +39,15 @@ describe('opening', () => {
 
   test('a scenario as such', async () => {
     const info = valueOf(
-      await createSimulator(chatterRegistry, []).open({ scenario: JSON.parse(JSON.stringify(scenario)) as Json }),
+      await createSimulator(catalogOf(chatterRegistry)).open({
+        scenario: JSON.parse(JSON.stringify(scenario)) as Json,
+      }),
     );
     expect(info.scenario).toEqual(scenario);
   });
 
   test('what is wrong comes back as a problem to read, not as an exception', async () => {
-    const simulator = createSimulator(chatterRegistry, []);
+    const simulator = createSimulator(catalogOf(chatterRegistry));
     for (const request of [{ scenario: 'nothing' }, { scenario: { version: 1 } }, { scenario: [] }]) {
       const answer = await simulator.open(request);
       expect(answer).toMatchObject({ ok: false, problem: { key: expect.any(String), args: expect.any(Object) } });
@@ -51,7 +56,7 @@ describe('opening', () => {
 
   test('a file that is no graph, scenario or recording is a problem', async () => {
     const bytes = new TextEncoder().encode('what is this');
-    expect(await createSimulator(chatterRegistry, []).summarize('x.txt', bytes)).toMatchObject({ ok: false });
+    expect(await createSimulator(catalogOf(chatterRegistry)).summarize('x.txt', bytes)).toMatchObject({ ok: false });
   });
 });
 

@@ -43,7 +43,7 @@ import { trialsOf } from '../analysis/causes/trials.ts';
 import { simulated } from '../io/captures/simulate/simulate.ts';
 import { decodeText } from '../io/text/decode.ts';
 import { drawn } from '../io/scenarios/drawn.ts';
-import { openFile, savedFile } from '../io/file.ts';
+import { loadFile, savedFile } from '../io/file.ts';
 import { readFilter } from '../io/scenarios/filter.ts';
 import { scenarioOf } from '../io/scenarios/graph-scenario.ts';
 import { summaryOf } from '../io/scenarios/graph-summary.ts';
@@ -51,10 +51,8 @@ import { InputError } from '../io/text/input-error.ts';
 import { graphProtocolsOf, offersOf } from '../io/scenarios/placement.ts';
 import { readRecording } from '../io/recordings/recording.ts';
 import { scenarioFindings } from '../io/recordings/replay-report.ts';
-import { definitionAt } from '../io/recordings/revisions.ts';
-import { checkIntervention, namesOf, readScenario } from '../io/scenarios/scenario.ts';
+import { checkIntervention, namesOf } from '../io/scenarios/scenario.ts';
 import { readLink, writeLink } from '../io/recordings/share.ts';
-import { applySettings } from '../io/scenarios/settings.ts';
 import { checkMemory } from '../io/scenarios/size.ts';
 import { detoursOf } from '../analysis/detours.ts';
 import { Follower } from './tape-follower.ts';
@@ -62,8 +60,7 @@ import { Jobs, Urgency } from './jobs.ts';
 import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
 import { protocolsOf } from '../core/kernel/folds.ts';
 import { recordChunk } from '../core/tape/event-chunk.ts';
-import { findNode } from '../core/kernel/world.ts';
-import type { AddressedIntervention } from '../core/model/intervention.ts';
+import { findNode, type Setup } from '../core/kernel/world.ts';
 import type { Json } from '../core/util/json.ts';
 import type { Missing, Violation } from '../core/model/invariant.ts';
 import type { PacketId } from '../core/model/packet.ts';
@@ -75,9 +72,12 @@ import { OperationsReader } from '../analysis/operations.ts';
 import { partsOf, withoutLists } from './chunk-parts.ts';
 import { Runs } from './runs.ts';
 import { Searches } from './searches.ts';
-import { progressOf, progressUntil, Tasks } from './tasks.ts';
+import { progressOf, progressUntil, Tasks, type Track } from './tasks.ts';
 import { captureOf } from '../io/packets/capture.ts';
 import { TrafficReader } from '../io/packets/reader.ts';
+import type { Catalog } from '../protocols/catalog.ts';
+import { registryFor } from '../io/scenarios/needs.ts';
+import { requestedScenario } from './requested-scenario.ts';
 
 /** User errors become answers; anything else is a fault of ours and goes up. */
 async function answered<Value>(work: () => Value | Promise<Value>): Promise<Answer<Value>> {
@@ -89,22 +89,27 @@ async function answered<Value>(work: () => Value | Promise<Value>): Promise<Answ
   }
 }
 
+/** An intervention from the page is validated like one in a file. */
+function checkEdit(edit: BranchEdit, { scenario, interventions }: Setup, registry: Registry): void {
+  if (protocolsOf(scenario, registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
+  if (edit.kind === 'draw') {
+    const after = drawn(scenario, edit.do, registry);
+    checkMemory(after, registry, after.horizon);
+  } else if (edit.kind !== 'remove') {
+    checkIntervention(edit.do, namesOf(scenario, interventions, registry), 'do');
+  }
+}
+
 /**
- * @param registry The protocols that scenarios may name.
- * @param builtin Scenarios that can be opened by id.
+ * @param catalog The protocols that scenarios may name, and the scenarios that can be opened by id.
  * @param keyframeBudget Bytes of keyframes that the open runs keep together, where its request does not say otherwise.
  */
-export function createSimulator(
-  registry: Registry,
-  builtin: readonly Scenario[],
-  keyframeBudget = KEYFRAME_BUDGET,
-): Simulator {
-  return new Service(registry, builtin, keyframeBudget);
+export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDGET): Simulator {
+  return new Service(catalog, keyframeBudget);
 }
 
 class Service implements Simulator {
-  readonly #registry: Registry;
-  readonly #builtin: readonly Scenario[];
+  readonly #catalog: Catalog;
   readonly #jobs = new Jobs();
   readonly #tasks = new Tasks();
   readonly #runs: Runs;
@@ -113,11 +118,10 @@ class Service implements Simulator {
   readonly #traffic = new Follower((setup) => new TrafficReader(setup));
   readonly #searches: Searches;
 
-  constructor(registry: Registry, builtin: readonly Scenario[], keyframeBudget: number) {
-    this.#registry = registry;
-    this.#builtin = builtin;
-    this.#runs = new Runs(registry, this.#jobs, keyframeBudget);
-    this.#searches = new Searches({ registry, builtin, scenarioOf: (request) => this.#scenario(request) });
+  constructor(catalog: Catalog, keyframeBudget: number) {
+    this.#catalog = catalog;
+    this.#runs = new Runs(this.#jobs, keyframeBudget);
+    this.#searches = new Searches(catalog);
   }
 
   async hello(_version: number): Promise<{ readonly version: number }> {
@@ -126,35 +130,13 @@ class Service implements Simulator {
 
   async open(request: OpenRequest): Promise<Answer<RunInfo>> {
     return answered(async () => {
-      const { scenario, revision } = request;
-      const earlier =
-        typeof scenario === 'string' && revision !== undefined
-          ? await definitionAt(this.#findBuiltin(scenario), revision)
-          : null;
-      return this.#runs.start(this.#scenario({ ...request, scenario: earlier ?? scenario }), request.keyframeBudget);
+      const { scenario, registry } = await requestedScenario(request, this.#catalog);
+      return this.#runs.start(scenario, registry, request.keyframeBudget);
     });
   }
 
-  /** The scenario that is asked for, with its settings. */
-  #scenario(request: OpenRequest): Scenario {
-    const named =
-      typeof request.scenario === 'string'
-        ? this.#findBuiltin(request.scenario)
-        : readScenario(request.scenario, this.#registry);
-    const scenario = request.runs
-      ? drawn(named, { kind: 'run', runs: request.runs, changes: [] }, this.#registry)
-      : named;
-    return applySettings(scenario, request, this.#registry);
-  }
-
-  #findBuiltin(id: string): Scenario {
-    const found = this.#builtin.find((scenario) => scenario.id === id);
-    if (!found) throw new InputError('scenario.unknown', { id });
-    return found;
-  }
-
   async offers(): Promise<readonly Offer[]> {
-    return offersOf(this.#registry);
+    return offersOf(await this.#catalog.registry());
   }
 
   async readText(bytes: Uint8Array): Promise<Answer<string>> {
@@ -162,44 +144,47 @@ class Service implements Simulator {
   }
 
   async summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>> {
-    return answered((): FileSummary => {
-      const opened = openFile(name, bytes, this.#registry);
-      if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(this.#registry));
+    return answered(async (): Promise<FileSummary> => {
+      const opened = await loadFile(name, bytes, this.#catalog);
+      if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(await this.#catalog.registry()));
       const scenario = opened.kind === 'recording' ? opened.recording.scenario : opened.scenario;
       return { kind: opened.kind, title: scenario.text.en.title };
     });
   }
 
   async openFile(request: OpenFileRequest): Promise<Answer<RunInfo>> {
-    return answered(() => {
-      const opened = openFile(request.name, request.bytes, this.#registry);
-      if (opened.kind === 'recording') return this.#reopen(opened.recording);
-      return this.#runs.start(
-        opened.kind === 'graph' ? scenarioOf(opened.graph, request, this.#registry) : opened.scenario,
-      );
+    // Taken before anything is awaited, so that a stop during that time counts.
+    const track = this.#tasks.stoppable('run');
+    return answered(async () => {
+      const opened = await loadFile(request.name, request.bytes, this.#catalog);
+      if (opened.kind === 'recording') return this.#reopen(opened.recording, track);
+      const scenario =
+        opened.kind === 'graph' ? scenarioOf(opened.graph, request, await this.#catalog.registry()) : opened.scenario;
+      return this.#runs.start(scenario, await registryFor(scenario, this.#catalog));
     });
   }
 
   async openLink(link: string): Promise<Answer<RunInfo>> {
-    // Taken before the link is unpacked, so that a stop during that time counts.
     const track = this.#tasks.stoppable('run');
-    return answered(async () => this.#runs.reopen(await readLink(link, this.#builtin, this.#registry), track));
+    return answered(async () => this.#reopen(await readLink(link, this.#catalog), track));
   }
 
   async openRecording(recording: Json): Promise<Answer<RunInfo>> {
-    return answered(() => this.#reopen(readRecording(recording, this.#registry, false)));
+    const track = this.#tasks.stoppable('run');
+    const read = await this.readRecording(recording);
+    return read.ok ? answered(() => this.#reopen(read.value, track)) : read;
   }
 
   async readRecording(recording: Json): Promise<Answer<Recording>> {
-    return answered(() => readRecording(recording, this.#registry, false));
+    return answered(async () => readRecording(recording, await registryFor(recording, this.#catalog), false));
   }
 
   async save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>> {
-    return answered(() => savedFile(document, this.#registry));
+    return answered(async () => savedFile(document, await registryFor(document, this.#catalog)));
   }
 
-  #reopen(recording: Recording): Promise<RunInfo> {
-    return this.#runs.reopen(recording, this.#tasks.stoppable('run'));
+  async #reopen(recording: Recording, track: Track): Promise<RunInfo> {
+    return this.#runs.reopen(recording, await registryFor(recording, this.#catalog), track);
   }
 
   async chunk(request: ChunkRequest, slot: ChunkSlot, port?: ChunkPort): Promise<EventChunk | null> {
@@ -256,25 +241,13 @@ class Service implements Simulator {
     ) {
       return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
     }
-    const fits = await answered(() =>
-      this.#checkEdit(found.branch.tape.setup.scenario, found.branch.info.interventions, edit),
-    );
+    if (edit.kind === 'draw' && edit.do.kind === 'run') found.run.registry = await this.#catalog.registry();
+    const fits = await answered(() => checkEdit(edit, found.branch.tape.setup, found.run.registry));
     if (!fits.ok) return fits;
     const track = this.#tasks.stoppable('run');
     const made = await answered(() => this.#jobs.finish(Urgency.picture, found.run.fork(found.branch, edit, track)));
     if (made.ok) this.#runs.computeAhead(found.run, made.value.branch);
     return made;
-  }
-
-  /** An intervention from the page is validated like one in a file. */
-  #checkEdit(scenario: Scenario, interventions: readonly AddressedIntervention[], edit: BranchEdit): void {
-    if (protocolsOf(scenario, this.#registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
-    if (edit.kind === 'draw') {
-      const after = drawn(scenario, edit.do, this.#registry);
-      checkMemory(after, this.#registry, after.horizon);
-    } else if (edit.kind !== 'remove') {
-      checkIntervention(edit.do, namesOf(scenario, interventions, this.#registry), 'do');
-    }
   }
 
   async index(run: RunId, branch: BranchId): Promise<TapeIndex> {
@@ -372,7 +345,7 @@ class Service implements Simulator {
   }
 
   async simulate(run: RunId): Promise<Answer<Scenario>> {
-    return answered(() => simulated(this.#runs.find(run, 0).run.scenario, this.#registry));
+    return answered(async () => simulated(this.#runs.find(run, 0).run.scenario, await this.#catalog.registry()));
   }
 
   async capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array | null> {
@@ -404,7 +377,7 @@ class Service implements Simulator {
   async findings(id: RunId, isSameTape: boolean): Promise<readonly Problem[]> {
     const { run } = this.#runs.find(id, 0);
     const violations = await this.#jobs.newest(`${id}/findings`, Urgency.background, run.violationFindings(isSameTape));
-    return [...(violations ?? []), ...(await scenarioFindings(run.scenario, this.#builtin))];
+    return [...(violations ?? []), ...(await scenarioFindings(run.scenario, this.#catalog))];
   }
 
   async export(run: RunId, branch: BranchId, playhead: number, extras: RecordingExtras = {}): Promise<Recording> {
@@ -414,7 +387,7 @@ class Service implements Simulator {
   }
 
   async share(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<string | null> {
-    return writeLink(await this.export(run, branch, playhead, extras), this.#builtin);
+    return writeLink(await this.export(run, branch, playhead, extras), this.#catalog);
   }
 
   async hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>> {

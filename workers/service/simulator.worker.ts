@@ -1,7 +1,8 @@
 import { expose } from 'comlink';
 import type { Alive } from './contract.ts';
-import { builtinScenarios, registry } from '../protocols/registry.ts';
 import { createSimulator } from './simulator.ts';
+import { createCatalog } from '../protocols/catalog.ts';
+import { familyLoaders } from '../protocols/families.ts';
 
 /**
  * A page has less to spare than a terminal: its engine lets garbage grow to four times what is kept. Much less than
@@ -10,7 +11,7 @@ import { createSimulator } from './simulator.ts';
  */
 const KEYFRAME_BUDGET = 104 * 1024 * 1024;
 
-expose(createSimulator(registry, builtinScenarios, KEYFRAME_BUDGET));
+expose(createSimulator(createCatalog(familyLoaders), KEYFRAME_BUDGET));
 
 /** A browser may end a worker without a word to its page. */
 function holdLock(): void {

@@ -4,6 +4,7 @@ import type { Answer, Progress, Simulator, Task } from './contract.ts';
 import { SECOND } from '../core/model/time.ts';
 import { createSimulator } from './simulator.ts';
 import { ringEntry, ringScenario } from '../dev/testing/ring.ts';
+import { catalogOf } from '../dev/testing/catalog.ts';
 
 const scenario = { ...ringScenario(5), horizon: 2 * SECOND };
 
@@ -13,7 +14,7 @@ function valueOf<Value>(answer: Answer<Value>): Value {
 }
 
 async function opened(): Promise<{ simulator: Simulator; run: string }> {
-  const simulator = createSimulator([ringEntry], [scenario]);
+  const simulator = createSimulator(catalogOf([ringEntry], [scenario]));
   return { simulator, run: valueOf(await simulator.open({ scenario: scenario.id })).run };
 }
 

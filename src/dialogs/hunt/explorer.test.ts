@@ -1,7 +1,7 @@
 // Exploring from the page: the real simulator, and a clock that is played.
 import { expect, test } from 'vitest';
 import type { ExploreRequest } from '../../../workers/service/contract.ts';
-import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { explore, type ExploreState } from './explorer.ts';
 
@@ -15,7 +15,7 @@ async function explored(
   const states: ExploreState[] = [];
   let time = 0;
   await explore({
-    simulator: createSimulator(registry, builtinScenarios),
+    simulator: createSimulator(catalog),
     request,
     most,
     now: () => (time += tickMilliseconds),
@@ -55,7 +55,7 @@ test('with a rule off, the shortest way to a violation is a run that ends there'
   const [violation] = last?.explored?.violations ?? [];
   expect(last?.phase).toBe('over');
   expect(last?.found?.link).toMatch(/^#\/paxos-count\?r=/);
-  const again = createSimulator(registry, builtinScenarios);
+  const again = createSimulator(catalog);
   const opened = await again.openLink(last?.found?.link ?? '');
   if (!opened.ok) throw new Error(opened.problem.key);
   const { run } = opened.value;

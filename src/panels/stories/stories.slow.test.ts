@@ -1,7 +1,7 @@
 // Every story is told from beginning to end, on the runs that people see.
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Story, StoryAt } from '../../../workers/core/model/presentation/story.ts';
-import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { plainOf } from '../../base/i18n/text.ts';
@@ -23,7 +23,7 @@ afterEach(() => {
 });
 
 async function opened({ id, scenario }: Story): Promise<OpenSession> {
-  const client = connect(() => new FakeWorker(createSimulator(registry, builtinScenarios)));
+  const client = connect(() => new FakeWorker(createSimulator(catalog)));
   clients.push(client);
   const answer = await createSession(
     client,

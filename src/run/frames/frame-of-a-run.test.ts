@@ -3,7 +3,7 @@ import type { BranchId, EventChunk, Simulator } from '../../../workers/service/c
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { defaultDirection } from '../../../workers/core/model/topology.ts';
-import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { builtinScenarios, catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { frameAt } from './frame.ts';
 
@@ -45,7 +45,7 @@ async function chunkFrom(
 }
 
 describe('the picture of a run', () => {
-  const simulator = createSimulator(registry, builtinScenarios);
+  const simulator = createSimulator(catalog);
   let run = '';
   let branch: BranchId = 0;
   let whole: EventChunk;

@@ -3,13 +3,13 @@ import 'fake-indexeddb/auto';
 import { createStore, keys } from 'idb-keyval';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { udpCapture } from '../../../workers/io/captures/testing/files.ts';
-import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { completed, deleteRun, keep, recentRuns, renameRun } from './recent-runs.ts';
 import { exportRuns, importRuns } from './runs-file.ts';
 import type { RecentRun } from './types.ts';
 
-const simulator = createSimulator(registry, builtinScenarios);
+const simulator = createSimulator(catalog);
 const opened = await simulator.open({ scenario: 'routing-ring' });
 if (!opened.ok) throw new Error(opened.problem.key);
 const recording = await simulator.export(opened.value.run, 0, 5);

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { sheetOf } from '../../../workers/core/model/sheet.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
-import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { catalog } from '../../../workers/protocols/registry.ts';
 import { link } from '../../../workers/protocols/routing/scenarios/build.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { isAlone } from '../settings/compared.ts';
@@ -54,7 +54,7 @@ function done(run: OpenSession): readonly Intervention[] {
 beforeEach(async () => {
   workers = [];
   client = connect(() => {
-    const worker = new FakeWorker(createSimulator(registry, builtinScenarios));
+    const worker = new FakeWorker(createSimulator(catalog));
     workers.push(worker);
     return worker;
   });
@@ -82,7 +82,7 @@ afterEach(() => {
 /** The digest of the branch in view, and that of the same run opened alone and given the same actions. */
 async function digests(run: OpenSession): Promise<readonly (string | null)[]> {
   const { info, branches, branch } = run.store.getState();
-  const alone = createSimulator(registry, builtinScenarios);
+  const alone = createSimulator(catalog);
   const opened = await alone.open({ scenario: JSON.parse(JSON.stringify(info.scenario)) });
   if (!opened.ok) throw new Error(opened.problem.key);
   let parent = 0;

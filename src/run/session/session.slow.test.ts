@@ -9,6 +9,7 @@ import { FakeClock } from '../testing/fake-clock.ts';
 import { runningClock } from '../testing/fake-clock.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';
 import type { Session } from '../state/types.ts';
+import { catalogOf } from '../../../workers/dev/testing/catalog.ts';
 
 const scenario = { ...ringScenario(5), horizon: 2 * SECOND };
 
@@ -16,7 +17,7 @@ const scenario = { ...ringScenario(5), horizon: 2 * SECOND };
 function localClient(): { readonly client: SimulatorClient; readonly workers: readonly FakeWorker[] } {
   const workers: FakeWorker[] = [];
   const start = (): FakeWorker => {
-    const worker = new FakeWorker(createSimulator([ringEntry], [scenario]));
+    const worker = new FakeWorker(createSimulator(catalogOf([ringEntry], [scenario])));
     workers.push(worker);
     return worker;
   };
@@ -230,7 +231,7 @@ describe('a shared run', () => {
     await session.act(cut('l2'));
     const { info, branch } = session.store.getState();
     const recording = { ...(await session.simulator.export(info.run, branch, 60)), ...change };
-    return { link: (await writeLink(recording, [scenario])) ?? '', events: recording.events };
+    return { link: (await writeLink(recording, catalogOf([], [scenario]))) ?? '', events: recording.events };
   }
 
   async function opened(link: string, id: string = scenario.id) {

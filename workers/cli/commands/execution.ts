@@ -6,9 +6,9 @@ import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { registry } from '../../protocols/registry.ts';
 import { isInterrupted } from '../system/interrupt.ts';
 import type { Terminal } from '../system/terminal.ts';
+import type { Registry } from '../../core/model/protocol.ts';
 
 /**
  * Everything that is done to the network: what the scenario does itself, and what is added, in the order of their
@@ -18,7 +18,11 @@ export function interventionsOf(scenario: Scenario, added: readonly AddressedInt
   return [...scenario.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
 }
 
-export function kernelOf(scenario: Scenario, interventions: readonly AddressedIntervention[]): Kernel {
+export function kernelOf(
+  scenario: Scenario,
+  interventions: readonly AddressedIntervention[],
+  registry: Registry,
+): Kernel {
   return new Kernel({ scenario, seed: scenario.seed, registry, interventions });
 }
 

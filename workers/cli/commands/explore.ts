@@ -3,7 +3,6 @@ import { recordWay } from '../../analysis/explore/record.ts';
 import { writeRecording } from '../../io/recordings/recording.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import type { Allowance, Scenario } from '../../core/model/scenario.ts';
-import { registry } from '../../protocols/registry.ts';
 import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus, isInterrupted } from '../system/interrupt.ts';
 import { checkOutputs, writeFile } from '../system/output.ts';
@@ -11,6 +10,7 @@ import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { warn } from './warnings.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
 
 export type ExploreOptions = {
   readonly set?: readonly string[];
@@ -121,9 +121,14 @@ async function explored(
 }
 
 /** Visits every state that a scenario can reach. @returns 1 when an invariant was violated */
-export async function explore(name: string, options: ExploreOptions, terminal: Terminal): Promise<number> {
-  checkOutputs({ '--out': options.out }, inputsOf(name, options));
-  const scenario = prepared(findScenario(name), options);
+export async function explore(
+  name: string,
+  options: ExploreOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+): Promise<number> {
+  checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
+  const { scenario, registry } = prepared(await findScenario(name, catalog), options);
   warn(warningsOf(scenario, registry), terminal);
   checkOneProtocol(scenario);
   const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);

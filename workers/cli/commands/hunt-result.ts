@@ -6,9 +6,9 @@ import { parseJson } from '../../io/text/json-text.ts';
 import { recordingSchema } from '../../io/recordings/recording-schema.ts';
 import { readRecording } from '../../io/recordings/recording.ts';
 import { amount, json, list, name, object, time, validated, whole } from '../../io/text/validate.ts';
-import { registry } from '../../protocols/registry.ts';
 import { readFile } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
+import type { Registry } from '../../core/model/protocol.ts';
 
 /** Seeds of one result. */
 export const SEEDS_MAX = 10_000_000;
@@ -70,7 +70,7 @@ export function tally(
 }
 
 /** @throws CommandError that names the file */
-export function readResult(file: string): HuntResult {
+export function readResult(file: string, registry: Registry): HuntResult {
   return readFile(file, (_, bytes) => {
     const document = validated(schema, parseJson(decodeText(bytes)), 'the result of a hunt');
     return { ...document, recording: document.recording && readRecording(document.recording, registry) };

@@ -4,7 +4,6 @@ import { shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { writeRecording } from '../../io/recordings/recording.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
-import { registry } from '../../protocols/registry.ts';
 import { faultKinds, survivableFaults, type FaultKind } from '../../core/model/fault.ts';
 import { SECOND } from '../../core/model/time.ts';
 import type { WorkerPool, Hunting } from './worker-pool.ts';
@@ -16,6 +15,8 @@ import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { warn } from './warnings.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import type { Registry } from '../../core/model/protocol.ts';
 
 export type HuntOptions = {
   readonly seeds: string;
@@ -147,8 +148,8 @@ async function recordSeed(
   );
 }
 
-async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
-  const scenario = prepared(findScenario(name), options);
+async function hunted(name: string, options: HuntOptions, catalog: Catalog, context: Context): Promise<HuntResult> {
+  const { scenario, registry } = prepared(await findScenario(name, catalog), options);
   warn(warningsOf(scenario, registry), context.terminal);
   const faults = faultsOf(options.faults);
   const seeds = seedsOf(options.seeds);
@@ -214,22 +215,27 @@ function countText(violations: HuntResult['violations']): string {
     : '0';
 }
 
+function mergedFiles(files: readonly string[], registry: Registry): HuntResult {
+  return merged(files.map((file) => [file, readResult(file, registry)] as const));
+}
+
 /** Tries many seeds with random faults, or puts the results of shares together. @returns 1 when one failed */
 export async function hunt(
   name: string | undefined,
   options: HuntOptions,
   terminal: Terminal,
+  catalog: Catalog,
   newWorkerPool: () => WorkerPool,
 ): Promise<number> {
   if (options.merge && name !== undefined) {
     throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
   }
   if (!options.merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
-  checkOutputs({ '--out': options.out }, inputsOf(name, options));
+  checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
   const signal = options.merge ? undefined : terminal.catchInterrupt?.();
   const result = options.merge
-    ? merged(options.merge.map((file) => [file, readResult(file)] as const))
-    : await hunted(name ?? '', options, { terminal, newWorkerPool, signal });
+    ? mergedFiles(options.merge, await catalog.registry())
+    : await hunted(name ?? '', options, catalog, { terminal, newWorkerPool, signal });
   try {
     if (options.out !== undefined && result.recording) writeFile(options.out, writeRecording(result.recording));
   } finally {

@@ -3,13 +3,15 @@ import { shown } from '../../io/text/input-error.ts';
 import { applySettings, checkParameterNames, isFromFile, readSetting } from '../../io/scenarios/settings.ts';
 import { readTrace } from '../../io/scenarios/trace.ts';
 import type { Json } from '../../core/util/json.ts';
-import type { Scenario } from '../../core/model/scenario.ts';
-import { registry } from '../../protocols/registry.ts';
 import { readFile, wholeNumber } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
+import type { LoadedScenario } from '../../service/requested-scenario.ts';
 
 /** `NAME=VALUE` as typed; the scenario says what type VALUE has. `NAME=@FILE` reads what may come from a file. */
-function settingsOf(scenario: Scenario, texts: readonly string[]): { readonly [name: string]: Json } {
+function settingsOf(
+  { scenario, registry }: LoadedScenario,
+  texts: readonly string[],
+): { readonly [name: string]: Json } {
   return Object.fromEntries(
     texts.map((text) => {
       const equals = text.indexOf('=');
@@ -25,22 +27,16 @@ function settingsOf(scenario: Scenario, texts: readonly string[]): { readonly [n
   );
 }
 
-/** The scenario with the settings of `--set`. */
-export function withSettings(scenario: Scenario, texts: readonly string[]): Scenario {
-  return texts.length === 0
-    ? scenario
-    : applySettings(scenario, { seed: scenario.seed, set: settingsOf(scenario, texts), bugs: [] }, registry);
-}
-
 /**
  * The scenario with what the options lay over it.
  * @throws CommandError or InputError for what does not fit
  */
 export function prepared(
-  scenario: Scenario,
+  loaded: LoadedScenario,
   options: { readonly seed?: string; readonly set?: readonly string[]; readonly bug?: readonly string[] },
-): Scenario {
-  const set = settingsOf(scenario, options.set ?? []);
+): LoadedScenario {
+  const { scenario, registry } = loaded;
+  const set = settingsOf(loaded, options.set ?? []);
   const seed = options.seed === undefined ? scenario.seed : wholeNumber('--seed', options.seed);
-  return applySettings(scenario, { seed, set, bugs: options.bug ?? [] }, registry);
+  return { scenario: applySettings(scenario, { seed, set, bugs: options.bug ?? [] }, registry), registry };
 }

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { builtinScenarios, catalog } from '../../protocols/registry.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { say, temporaryFile, temporaryFolder } from '../testing/terminal.ts';
 
 test('a branch in which a link is cut by hand', { timeout: 60_000 }, async () => {
-  const simulator = createSimulator(registry, builtinScenarios);
+  const simulator = createSimulator(catalog);
   const opened = await simulator.open({ scenario: 'routing-ring', seed: 3 });
   if (!opened.ok) throw new Error(opened.problem.key);
   const { run, scenario } = opened.value;

@@ -9,12 +9,13 @@ import {
 } from '../../io/recordings/replay-report.ts';
 import { english } from '../../io/text/text.en.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { digestOf, interventionsOf, kernelOf, run } from './execution.ts';
 import { findRecording } from '../system/input.ts';
 import { violationsText } from './run.ts';
 import { jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
 
 /**
  * Goes on until the recorded violations have happened again, or to the end of the run: a check at rest is judged after
@@ -36,16 +37,17 @@ function runOn(kernel: Kernel, { violations: recorded = [] }: Recording, termina
   }
 }
 
-async function replayed(recording: Recording, terminal: Terminal) {
+async function replayed(recording: Recording, terminal: Terminal, catalog: Catalog) {
+  const registry = await registryFor(recording, catalog);
   const scenario = recordedScenario(recording, registry);
-  const kernel = kernelOf(scenario, interventionsOf(scenario, []));
+  const kernel = kernelOf(scenario, interventionsOf(scenario, []), registry);
   const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
   const events = kernel.world.event;
   // A run that was kept while it was worked on has no digest: then there is nothing to compare.
   const same = recording.digest === undefined || digest === recording.digest;
   const stops = runOn(kernel, recording, terminal);
   const { violations } = kernel.world;
-  const ofScenario = await scenarioFindings(scenario, builtinScenarios);
+  const ofScenario = await scenarioFindings(scenario, catalog);
   const findings = [...violationFindings(recording.violations, violations, same), ...stops, ...ofScenario];
   const result = {
     scenario: scenario.id,
@@ -63,8 +65,13 @@ async function replayed(recording: Recording, terminal: Terminal) {
 }
 
 /** Runs a recording again. @returns 1 when its digest is another one now */
-export async function replay(name: string, options: { readonly json?: true }, terminal: Terminal): Promise<number> {
-  const { result, findings } = await replayed(await findRecording(name), terminal);
+export async function replay(
+  name: string,
+  options: { readonly json?: true },
+  terminal: Terminal,
+  catalog: Catalog,
+): Promise<number> {
+  const { result, findings } = await replayed(await findRecording(name, catalog), terminal, catalog);
   const rows = [
     ['events', String(result.events)],
     ['digest', result.same ? 'the same' : 'not the same'],

@@ -10,15 +10,17 @@ import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { registry } from '../../protocols/registry.ts';
 import { kernelOf, run } from './execution.ts';
 import { readFile } from '../system/input.ts';
 import { PathFinder } from './paths.ts';
 import type { RouteLine } from './paths.ts';
-import { withSettings } from './prepare.ts';
+import { prepared } from './prepare.ts';
 import { CommandError, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { checkHeap, warn } from './warnings.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { LoadedScenario } from '../../service/requested-scenario.ts';
 
 export type RoutesOptions = {
   readonly protocol: string;
@@ -35,16 +37,13 @@ type Totals = { events: number; time: number; messages: number };
 
 const toQuiescence = { until: Number.MAX_SAFE_INTEGER, events: Infinity, atQuiescence: true };
 
-/** The protocols that find routes, as a person reads them. */
-export function routingProtocols(): string {
-  return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(
-    graphProtocolsOf(registry).map(({ name }) => name),
-  );
-}
-
-function protocolOf(name: string): string {
-  if (graphProtocolsOf(registry).some((protocol) => protocol.name === name)) return name;
-  throw new CommandError('--protocol is {name}; {known} is expected', { name: shown(name), known: routingProtocols() });
+/** Loads the family of a routing protocol. @throws CommandError where the protocol finds no routes */
+async function routingRegistry(name: string, catalog: Catalog): Promise<Registry> {
+  const routingIn = (registry: Registry): string[] => graphProtocolsOf(registry).map((protocol) => protocol.name);
+  const registry = await catalog.registry({ families: [], protocols: [name] });
+  if (routingIn(registry).includes(name)) return registry;
+  const known = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(routingIn(await catalog.registry()));
+  throw new CommandError('--protocol is {name}; {known} is expected', { name: shown(name), known });
 }
 
 function divisorOf(text: string | undefined): number | undefined {
@@ -86,8 +85,13 @@ function cutLinks(graph: Graph, texts: readonly string[]): string[] {
 }
 
 /** Runs to quiescence, cuts, and runs to quiescence again. */
-function converged(scenario: Scenario, cuts: readonly string[], totals: Totals, terminal: Terminal): Kernel {
-  let kernel = kernelOf(scenario, []);
+function converged(
+  { scenario, registry }: LoadedScenario,
+  cuts: readonly string[],
+  totals: Totals,
+  terminal: Terminal,
+): Kernel {
+  let kernel = kernelOf(scenario, [], registry);
   run(kernel, toQuiescence, terminal);
   if (cuts.length > 0) {
     const { world } = kernel;
@@ -130,7 +134,7 @@ function runsOf(
 /** The lines of one source after the other, so that nobody needs all of them at a time. */
 function* routeLines(
   graph: Graph,
-  scenario: Scenario,
+  { scenario, registry }: LoadedScenario,
   sources: readonly string[],
   cuts: readonly string[],
   totals: Totals,
@@ -140,7 +144,7 @@ function* routeLines(
   const ids = graph.nodes.map((node) => node.id);
   let done = 0;
   for (const part of runsOf(scenario, sources)) {
-    const { worldView, world } = converged(part.scenario, cuts, totals, terminal);
+    const { worldView, world } = converged({ scenario: part.scenario, registry }, cuts, totals, terminal);
     broken.push(...world.violations);
     const finder = new PathFinder(ids, worldView);
     for (const source of part.sources) {
@@ -212,8 +216,14 @@ function oneWayWarnings({ oneWay: count }: Graph): Warning[] {
 const GARBAGE = 40;
 
 /** Runs a routing protocol on a graph and prints every route. @returns 1 when an invariant was violated */
-export async function routes(file: string, options: RoutesOptions, terminal: Terminal): Promise<number> {
-  const protocol = protocolOf(options.protocol);
+export async function routes(
+  file: string,
+  options: RoutesOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+): Promise<number> {
+  const { protocol } = options;
+  const registry = await routingRegistry(protocol, catalog);
   if (protocol === 'link-state') setFlagsFromString(`--heap-growing-percent=${GARBAGE}`);
   const costDivide = divisorOf(options.costDivide);
   const { graph, whole } = readFile(file, (name, bytes) => {
@@ -231,16 +241,16 @@ export async function routes(file: string, options: RoutesOptions, terminal: Ter
       ),
     };
   });
-  const scenario = withSettings(whole, options.set ?? []);
+  const { scenario } = prepared({ scenario: whole, registry }, options);
   const sources =
     options.from === undefined ? graph.nodes.map((node) => node.id) : [nodeOption(graph, '--from', options.from)];
   const cuts = cutLinks(graph, options.cut ?? []);
-  checkHeap(scenario, toQuiescence.until);
+  checkHeap(scenario, registry, toQuiescence.until);
   const processes = runsOf(scenario, sources).flatMap((part) => part.scenario.processes);
   const warnings = warn([...oneWayWarnings(graph), ...warningsOf({ ...scenario, processes }, registry)], terminal);
   const totals: Totals = { events: 0, time: 0, messages: 0 };
   const broken: Violation[] = [];
-  const groups = routeLines(graph, scenario, sources, cuts, totals, broken, terminal);
+  const groups = routeLines(graph, { scenario, registry }, sources, cuts, totals, broken, terminal);
   await (options.json
     ? writeJson(graph, groups, totals, warnings, terminal)
     : writeTables(graph, groups, totals, terminal));

@@ -4,9 +4,9 @@ import type { TapeEvent } from '../../core/model/event.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { RECORDING_VERSION } from '../../core/model/recording.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { registry } from '../../protocols/registry.ts';
 import { fileWriter } from '../../io/packets/capture.ts';
 import { OutputFile } from '../system/output.ts';
+import type { Setup } from '../../core/kernel/world.ts';
 
 /** What a file holds: before the first event, for each event, and after the last. */
 type Format = {
@@ -38,7 +38,7 @@ function tapeFormat(scenario: Scenario, interventions: readonly AddressedInterve
 export class RunFiles {
   readonly #files: { readonly output: OutputFile; readonly format: Format }[] = [];
 
-  open(options: FileOptions, scenario: Scenario, interventions: readonly AddressedIntervention[]): void {
+  open(options: FileOptions, { scenario, registry, interventions }: Setup): void {
     for (const form of FORMS) {
       const name = options[form];
       if (name === undefined) continue;

@@ -5,11 +5,10 @@ import { InputError } from '../../io/text/input-error.ts';
 import { parseJson } from '../../io/text/json-text.ts';
 import { readInterventions } from '../../io/recordings/recording.ts';
 import { recordingWarnings } from '../../io/recordings/replay-report.ts';
-import { warningsOf, type WrittenWarning } from '../../io/scenarios/warnings.ts';
+import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { firstViolations, type Violation } from '../../core/model/invariant.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { registry } from '../../protocols/registry.ts';
 import { interventionsOf, kernelOf, runUntilInterrupted, type End } from './execution.ts';
 import { duration, findRun, inputsOf, readFile, wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
@@ -19,6 +18,10 @@ import { CommandError, jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { checkHeap, warn } from './warnings.ts';
 import { outputsOf, RunFiles } from './run-files.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Recording } from '../../service/contract.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
 
 export type RunOptions = {
   readonly seed?: string;
@@ -98,7 +101,7 @@ async function runIntoFiles(
   const digest = new Digest();
   const files = new RunFiles();
   try {
-    files.open(options, kernel.setup.scenario, kernel.setup.interventions);
+    files.open(options, kernel.setup);
     kernel.detail = { views: options.tape !== undefined, states: !files.isEmpty };
     const ended = await runUntilInterrupted(kernel, end, terminal, signal, (event) => {
       digest.add(event);
@@ -122,45 +125,35 @@ function interruptedText(events: number, options: RunOptions): string {
   return `netsplit: interrupted after ${events} events: the result is partial${advice}`;
 }
 
-/** Says the warnings, and returns them. @throws InputError where the run cannot fit into memory */
-function checkedSize(
-  scenario: Scenario,
-  until: number | undefined,
-  events: number | undefined,
-  terminal: Terminal,
-): WrittenWarning[] {
-  // So many events may fit where the whole run does not.
-  if (events === undefined) checkHeap(scenario, until ?? scenario.horizon);
-  return warn(warningsOf(scenario, registry), terminal);
+/** Without `--until` and `--events` a run ends at its horizon or at rest, but not before a recording's playhead. */
+function endOf(options: RunOptions, { horizon }: Scenario, recording: Recording | undefined): End {
+  const until = options.until === undefined ? Infinity : duration('--until', options.until);
+  const events = options.events === undefined ? Infinity : wholeNumber('--events', options.events);
+  if (until < Infinity || events < Infinity) return { until, events, atQuiescence: false };
+  return { until: horizon, events, atQuiescence: true, eventsMin: (recording?.playhead ?? -1) + 1 };
+}
+
+/** The interventions of `--with`. */
+function addedInterventions(file: string | undefined, scenario: Scenario, registry: Registry): AddressedIntervention[] {
+  if (file === undefined) return [];
+  return readFile(file, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
 }
 
 /** Runs a scenario. @returns 1 when an invariant was violated */
-export async function run(name: string, options: RunOptions, terminal: Terminal): Promise<number> {
+export async function run(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog): Promise<number> {
   if (options.states && options.tape === undefined) {
     throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
   }
-  checkOutputs(outputsOf(options), inputsOf(name, options));
-  const found = await findRun(name);
-  const scenario = prepared(found.scenario, options);
-  const until = options.until === undefined ? undefined : duration('--until', options.until);
-  const events = options.events === undefined ? undefined : wholeNumber('--events', options.events);
-  const added =
-    options.with === undefined
-      ? []
-      : readFile(options.with, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
-  const interventions = interventionsOf(scenario, added);
-  const ofRecording = warn(found.recording ? recordingWarnings(found.recording, registry) : [], terminal);
-  const warnings = [...ofRecording, ...checkedSize({ ...scenario, interventions }, until, events, terminal)];
-  const kernel = kernelOf(scenario, interventions);
-  const atQuiescence = until === undefined && events === undefined;
-  // A recording may look at an event beyond the horizon.
-  const eventsMin = atQuiescence ? (found.recording?.playhead ?? -1) + 1 : 0;
-  const end = {
-    until: until ?? (atQuiescence ? scenario.horizon : Infinity),
-    events: events ?? Infinity,
-    atQuiescence,
-    eventsMin,
-  };
+  checkOutputs(outputsOf(options), await inputsOf(name, options, catalog));
+  const { recording, ...found } = await findRun(name, catalog);
+  const { scenario, registry } = prepared(found, options);
+  const end = endOf(options, scenario, recording);
+  const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));
+  // So many events may fit where the whole run does not.
+  if (end.events === Infinity) checkHeap({ ...scenario, interventions }, registry, end.until);
+  const ofRecording = recording ? recordingWarnings(recording, registry) : [];
+  const warnings = warn([...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)], terminal);
+  const kernel = kernelOf(scenario, interventions, registry);
   const signal = terminal.catchInterrupt?.();
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal);
   const summary = { ...summaryOf(scenario, kernel, digest), warnings, ...(interrupted && { interrupted }) };

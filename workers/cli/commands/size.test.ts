@@ -13,6 +13,7 @@ import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { link, nodesOf } from '../../protocols/shared/scenarios/builder.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { say, temporaryFile } from '../testing/terminal.ts';
+import { catalogOf } from '../../dev/testing/catalog.ts';
 
 type Parent = (node: number) => number;
 const star: Parent = () => 0;
@@ -75,7 +76,7 @@ describe('beyond its limit', () => {
   });
 
   test('a drawing gets the warning with the node that is too many', async () => {
-    const simulator = createSimulator(registry, []);
+    const simulator = createSimulator(catalogOf(registry));
     const opened = await simulator.open({ scenario: JSON.parse(JSON.stringify(tree('raft', 100, star))) });
     if (!opened.ok) throw new Error(opened.problem.key);
     const { run, warnings } = opened.value;

@@ -6,7 +6,8 @@ import { huntSeed } from '../../analysis/hunt/hunt.ts';
 import type { HuntOutcome, Recording } from '../../service/contract.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { registry } from '../../protocols/registry.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
 
 /** What is hunted in, as it travels to a thread. */
 export type Hunting = { readonly scenario: Scenario; readonly faults: readonly FaultKind[] };
@@ -24,22 +25,20 @@ export interface WorkerPool {
 }
 
 /** What a thread can be asked to do. */
-const methods = {
-  hunt(hunting: Hunting, seeds: readonly number[], report: Report = workerpool.workerEmit): void {
-    for (const seed of seeds) report(huntSeed({ ...hunting, registry }, seed).outcome);
-  },
-  record: (hunting: Hunting, seed: number, shrink: boolean): Recording | null =>
-    counterexample({ ...hunting, registry }, seed, shrink)?.recording ?? null,
-};
+function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record'> {
+  const huntOf = async (hunting: Hunting) => ({ ...hunting, registry: await registryFor(hunting.scenario, catalog) });
+  return {
+    async hunt(hunting, seeds, report = workerpool.workerEmit) {
+      const hunt = await huntOf(hunting);
+      for (const seed of seeds) report(huntSeed(hunt, seed).outcome);
+    },
+    record: async (hunting, seed, shrink) => counterexample(await huntOf(hunting), seed, shrink)?.recording ?? null,
+  };
+}
 
 /** Everything in this thread. */
-export function alone(): WorkerPool {
-  return {
-    size: 1,
-    hunt: async (...args) => methods.hunt(...args),
-    record: async (...args) => methods.record(...args),
-    end: async () => {},
-  };
+export function alone(catalog: Catalog): WorkerPool {
+  return { size: 1, ...methodsOf(catalog), end: async () => {} };
 }
 
 /** @param script the bundle that calls `serve` where it does not run as the main thread */
@@ -56,7 +55,7 @@ export function threads(script: string): WorkerPool {
   };
 }
 
-/** Makes this thread one of a crew. */
-export function serve(): void {
-  workerpool.worker(methods);
+/** Makes this thread a worker of the pool. */
+export function serve(catalog: Catalog): void {
+  workerpool.worker(methodsOf(catalog));
 }

@@ -1,15 +1,17 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { Recording } from '../../service/contract.ts';
 import { SAVED_BYTES_MAX } from '../../io/text/decode.ts';
-import { openFile, openRecording, openScenario } from '../../io/file.ts';
+import { asRecording, asScenario, loadFile, type Opened } from '../../io/file.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { recordedScenario } from '../../io/recordings/recording.ts';
 import { readLink } from '../../io/recordings/share.ts';
 import { parseDuration } from '../../core/model/time.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { CommandError } from './terminal.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
+import type { LoadedScenario } from '../../service/requested-scenario.ts';
 
 const fileProblems: { readonly [code: string]: string } = {
   ENOENT: 'there is no such file',
@@ -36,15 +38,20 @@ function fileError(file: string, error: unknown): CommandError {
   });
 }
 
+/** An error with the name of the file in which it arose. */
+function inFileError(file: string, error: unknown): unknown {
+  if (error instanceof InputError || error instanceof CommandError) {
+    return new CommandError('{file}: {problem}', { file, problem: error.message });
+  }
+  return error instanceof Error && 'syscall' in error ? fileError(file, error) : error;
+}
+
 /** Puts the name of a file before whatever is wrong with it. @throws CommandError */
 export function inFile<Value>(file: string, read: () => Value): Value {
   try {
     return read();
   } catch (error) {
-    if (error instanceof InputError || error instanceof CommandError) {
-      throw new CommandError('{file}: {problem}', { file, problem: error.message });
-    }
-    throw error instanceof Error && 'syscall' in error ? fileError(file, error) : error;
+    throw inFileError(file, error);
   }
 }
 
@@ -58,12 +65,19 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
   });
 }
 
+/** Reads a file of any kind, and loads the protocols that it names. @throws CommandError */
+async function load<Value>(file: string, catalog: Catalog, take: (opened: Opened) => Value): Promise<Value> {
+  const loading = readFile(file, (name, bytes) => loadFile(name, bytes, catalog));
+  return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(file, error)));
+}
+
 /** The files that a command reads: its scenario unless that is built in, `--with`, `--set NAME=@FILE`, `--merge`. */
-export function inputsOf(
+export async function inputsOf(
   scenario: string | undefined,
   options: { readonly with?: string; readonly set?: readonly string[]; readonly merge?: readonly string[] },
-): readonly string[] {
-  const isBuiltin = builtinScenarios.some(({ id }) => id === scenario);
+  catalog: Catalog,
+): Promise<readonly string[]> {
+  const isBuiltin = scenario !== undefined && (await catalog.scenario(scenario)) !== undefined;
   const traces = (options.set ?? []).map((text) => /^[^=]*=@(.*)$/s.exec(text)?.[1]);
   const files = [isBuiltin ? undefined : scenario, options.with, ...traces, ...(options.merge ?? [])];
   return files.filter((file) => file !== undefined);
@@ -73,42 +87,41 @@ export function inputsOf(
  * A scenario by its id, or from a file.
  * @throws CommandError
  */
-export function findScenario(name: string): Scenario {
-  return findBuiltin(name) ?? readFile(name, (file, bytes) => openScenario(file, bytes, registry));
+export async function findScenario(name: string, catalog: Catalog): Promise<LoadedScenario> {
+  const scenario = (await findBuiltin(name, catalog)) ?? (await load(name, catalog, asScenario));
+  return { scenario, registry: await registryFor(scenario, catalog) };
 }
 
 const isLink = (name: string): boolean => !existsSync(name) && name.includes('#/');
 
 /** A recording from a file, or from the text of a share link: a whole address, or its part from `#` on. */
-export async function findRecording(name: string): Promise<Recording> {
-  if (isLink(name)) return readLink(name, builtinScenarios, registry);
-  return readFile(name, (file, bytes) => openRecording(file, bytes, registry));
+export function findRecording(name: string, catalog: Catalog): Promise<Recording> {
+  return isLink(name) ? readLink(name, catalog) : load(name, catalog, asRecording);
 }
 
 /** What `run` takes: a scenario, or a recording with the branch that it looks at as the scenario. */
-export async function findRun(name: string): Promise<{ readonly scenario: Scenario; readonly recording?: Recording }> {
-  const runOf = (recording: Recording) => ({ scenario: recordedScenario(recording, registry), recording });
-  if (isLink(name)) return runOf(await findRecording(name));
-  const builtin = findBuiltin(name);
-  if (builtin) return { scenario: builtin };
-  return readFile(name, (file, bytes) => {
-    const opened = openFile(file, bytes, registry);
-    if (opened.kind === 'graph') throw new InputError('file.no-scenario', { kind: opened.kind });
-    return opened.kind === 'recording' ? runOf(opened.recording) : opened;
-  });
+export async function findRun(
+  name: string,
+  catalog: Catalog,
+): Promise<LoadedScenario & { readonly recording?: Recording }> {
+  const take = (opened: Opened) => (opened.kind === 'recording' ? opened.recording : asScenario(opened));
+  const found = isLink(name)
+    ? await readLink(name, catalog)
+    : ((await findBuiltin(name, catalog)) ?? (await load(name, catalog, take)));
+  const registry = await registryFor(found, catalog);
+  if (!('netsplit' in found)) return { scenario: found, registry };
+  return { scenario: recordedScenario(found, registry), registry, recording: found };
 }
 
 /**
  * @returns undefined for the name of a file
  * @throws CommandError for a name that is neither an id nor a file
  */
-function findBuiltin(name: string): Scenario | undefined {
-  const builtin = builtinScenarios.find((scenario) => scenario.id === name);
+async function findBuiltin(name: string, catalog: Catalog): Promise<Scenario | undefined> {
+  const builtin = await catalog.scenario(name);
   if (builtin || existsSync(name) || /[/\\]|\.json$/i.test(name)) return builtin;
-  const meant = nearest(
-    name,
-    builtinScenarios.map((scenario) => scenario.id),
-  );
+  const ids = (await catalog.scenarios()).map(({ id }) => id);
+  const meant = nearest(name, ids);
   throw new CommandError('{name} is neither a built-in scenario (`netsplit list` names them) nor a file{meant}', {
     name: shown(name),
     meant: meant === null ? '' : `; did you mean ${meant}?`,

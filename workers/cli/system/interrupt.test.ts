@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { catalog } from '../../protocols/registry.ts';
 import { netsplit } from '../command.ts';
 import { say, temporaryFile, temporaryFolder } from '../testing/terminal.ts';
 
@@ -9,12 +10,16 @@ async function interrupted(when: RegExp, line: string, ...more: string[]) {
   const controller = new AbortController();
   let out = '';
   let error = '';
-  const status = await netsplit([...line.split(' '), ...more, '--json'], {
-    write: (text) => void (out += text),
-    fail: (text) => void (error += `${text}\n`),
-    progress: (text) => (when.test(text) ? controller.abort(130) : undefined),
-    catchInterrupt: () => controller.signal,
-  });
+  const status = await netsplit(
+    [...line.split(' '), ...more, '--json'],
+    {
+      write: (text) => void (out += text),
+      fail: (text) => void (error += `${text}\n`),
+      progress: (text) => (when.test(text) ? controller.abort(130) : undefined),
+      catchInterrupt: () => controller.signal,
+    },
+    catalog,
+  );
   return { status, out, error, result: JSON.parse(out) as unknown };
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { catalog } from '../../protocols/registry.ts';
 import { netsplit } from '../command.ts';
 import { progressLine } from './progress.ts';
 import { temporaryFile } from '../testing/terminal.ts';
@@ -37,6 +38,6 @@ test.each([
 ])('%s says how far it has come', { timeout: 60_000 }, async (command, args, last) => {
   const texts: string[] = [];
   const terminal = { write: () => undefined, fail: () => undefined, progress: (text: string) => texts.push(text) };
-  expect(await netsplit([command, ...args()], terminal)).toBe(0);
+  expect(await netsplit([command, ...args()], terminal, catalog)).toBe(0);
   expect(texts.at(-1)).toMatch(last);
 });

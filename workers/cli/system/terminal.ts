@@ -2,6 +2,8 @@ import { filled } from '../../io/text/input-error.ts';
 
 /** Where a command writes. The real one is in `main.ts`, tests have their own. */
 export type Terminal = {
+  /** The width of standard output, where that is a terminal. */
+  readonly columns?: number;
   /** Standard output. Resolves when more may be written, so that nobody piles up what the reader has not taken. */
   write(text: string): void | Promise<void>;
   /** One line on standard error. */

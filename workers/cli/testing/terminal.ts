@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
+import { catalog } from '../../protocols/registry.ts';
 import { netsplit } from '../command.ts';
 
 export type Said = { readonly status: number; readonly out: string; readonly error: string };
@@ -13,18 +14,22 @@ export type Said = { readonly status: number; readonly out: string; readonly err
 export async function say(args: readonly string[], eachLine?: (line: string) => void): Promise<Said> {
   let out = '';
   let error = '';
-  const status = await netsplit(args, {
-    write(text) {
-      out += text;
-      if (!eachLine) return;
-      const lines = out.split('\n');
-      out = lines.pop() ?? '';
-      lines.forEach(eachLine);
+  const status = await netsplit(
+    args,
+    {
+      write(text) {
+        out += text;
+        if (!eachLine) return;
+        const lines = out.split('\n');
+        out = lines.pop() ?? '';
+        lines.forEach(eachLine);
+      },
+      fail(line) {
+        error += `${line}\n`;
+      },
     },
-    fail(line) {
-      error += `${line}\n`;
-    },
-  });
+    catalog,
+  );
   return { status, out, error };
 }
 

@@ -200,6 +200,8 @@ export interface ProtocolEntry {
   readonly requests?: Requests;
   /** Ways in which it runs on any network; without one, only where a scenario has it. */
   readonly placements?: readonly Placement[];
+  /** The id of the protocol's family, which the catalog adds when it loads the family. */
+  readonly family?: string;
 }
 
 /**

@@ -21,7 +21,7 @@ export function benchSizes(): string {
 
 function measured(scenario: Scenario): readonly Cell[] {
   const [heap, start] = [heapUsed(), process.cpuUsage()];
-  const kernel = kernelOf(scenario, []);
+  const kernel = kernelOf(scenario, [], registry);
   run(kernel, { until: scenario.horizon, events: Infinity, atQuiescence: true }, { write() {}, fail() {} });
   const { user, system } = process.cpuUsage(start);
   const seconds = (user + system) / 1e6;

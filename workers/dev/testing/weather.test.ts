@@ -1,33 +1,29 @@
 // ARCHITECTURE.md, "A new family": a folder and a line are all that a family takes. The line is added here, so that the
 // product does not show it.
 import { readFileSync } from 'node:fs';
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { readScenario } from '../../io/scenarios/scenario.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { createCatalog } from '../../protocols/catalog.ts';
+import { familyLoaders } from '../../protocols/families.ts';
 import { eventsOf, setupOf } from './small.ts';
 import { root } from './sources.ts';
 import { family } from './weather/scenarios.ts';
 import { texts as english } from './weather/text.en.ts';
 import { texts as chinese } from './weather/text.zh.ts';
 
-// Other tests of the same thread know the families as they are.
-vi.hoisted(() => void vi.resetModules());
-vi.mock('../../protocols/families.ts', async (load) => ({
-  ...(await load<object>()),
-  ...(await import('./weather/definition.ts')),
-}));
-afterAll(() => {
-  vi.doUnmock('../../protocols/families.ts');
-  vi.resetModules();
-});
+const catalog = createCatalog([
+  ...familyLoaders,
+  { id: 'weather', protocols: ['weather'], load: () => import('./weather/definition.ts') },
+]);
+const registry = await catalog.registry();
 
 const scenario = family.scenarios[0]!;
 
-test('its scenario is a built-in one, and a valid file', () => {
-  expect(builtinScenarios).toContain(scenario);
+test('its scenario is a built-in one, and a valid file', async () => {
+  expect(await catalog.scenario('weather')).toBe(scenario);
   expect(readScenario(JSON.parse(JSON.stringify(scenario)) as JsonObject, registry)).toEqual(scenario);
   expect(scenario.parameters).toMatchObject([{ name: 'interval', type: 'duration', default: 400_000_000 }]);
 });

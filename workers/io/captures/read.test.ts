@@ -10,6 +10,7 @@ import type { Config } from '../../protocols/messaging/capture/state.ts';
 import type { CapturedPacket } from './file.ts';
 import { readCapture } from './read.ts';
 import { asPcap, captured, packetsIn } from './testing/files.ts';
+import { catalogOf } from '../../dev/testing/catalog.ts';
 
 const builtin = (id: string): Scenario => builtinScenarios.find((scenario) => scenario.id === id)!;
 const queue = captured(builtin('broker-work-queue'), 300);
@@ -157,7 +158,7 @@ describe('a file', () => {
 
 test('nothing can be done to what was recorded', async () => {
   const { createSimulator } = await import('../../service/simulator.ts');
-  const simulator = createSimulator(registry, []);
+  const simulator = createSimulator(catalogOf(registry));
   const opened = await simulator.openFile({ name: 'orders.pcapng', bytes: queue });
   if (!opened.ok) throw new Error(opened.problem.key);
   expect(opened.value.fixed).toBe(true);
@@ -171,7 +172,7 @@ test('nothing can be done to what was recorded', async () => {
 
 test('its packets take display filters, and tell their fields layer by layer', async () => {
   const { createSimulator } = await import('../../service/simulator.ts');
-  const simulator = createSimulator(registry, []);
+  const simulator = createSimulator(catalogOf(registry));
   const opened = await simulator.openFile({ name: 'orders.pcapng', bytes: queue });
   if (!opened.ok) throw new Error(opened.problem.key);
   const { run } = opened.value;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../core/model/intervention.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { catalog } from '../../protocols/registry.ts';
 import { createSimulator } from '../../service/simulator.ts';
 
 const runs = new Map<string, ReturnType<typeof open>>();
@@ -14,7 +14,7 @@ function opened(id: string): ReturnType<typeof open> {
 }
 
 async function open(id: string) {
-  const simulator = createSimulator(registry, builtinScenarios);
+  const simulator = createSimulator(catalog);
   const answer = await simulator.open({ scenario: id });
   if (!answer.ok) throw new Error(answer.problem.key);
   const { run } = answer.value;

@@ -9,7 +9,7 @@ import type { Json } from '../../core/util/json.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import type { Config } from '../../protocols/messaging/capture/state.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
 import { createSimulator } from '../../service/simulator.ts';
 
 const EVENTS = 400;
@@ -87,7 +87,7 @@ test('the messages of a log with vector clocks are listed, and take filters', as
   const log = 'a {"a":1}\nask\nb {"a":1,"b":1}\nheard\nb {"a":1,"b":2}\nreply\na {"a":2,"b":2}\ndone\n';
   const file = openFile('run.log', new TextEncoder().encode(log), registry);
   if (file.kind !== 'capture') throw new Error(file.kind);
-  const simulator = createSimulator(registry, builtinScenarios);
+  const simulator = createSimulator(catalog);
   const opened = await simulator.open({ scenario: file.scenario });
   if (!opened.ok) throw new Error(opened.problem.key);
   await simulator.digest(opened.value.run, 0);

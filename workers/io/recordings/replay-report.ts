@@ -7,6 +7,7 @@ import { SECOND } from '../../core/model/time.ts';
 import type { ProblemKey } from '../text/input-error.ts';
 import { hasBuiltinChanged } from './revisions.ts';
 import type { Warning } from '../scenarios/warnings.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
 
 export type Finding = Problem & { readonly key: ProblemKey };
 
@@ -26,8 +27,8 @@ export function recordingWarnings({ behaviours, beside }: Recording, registry: R
 }
 
 /** A sentence where the built-in scenario of a recording has changed since. */
-export async function scenarioFindings(scenario: Scenario, builtins: readonly Scenario[]): Promise<Finding[]> {
-  return (await hasBuiltinChanged(scenario, builtins))
+export async function scenarioFindings(scenario: Scenario, catalog: Catalog): Promise<Finding[]> {
+  return (await hasBuiltinChanged(scenario, catalog))
     ? [{ key: 'replay.scenario-changed', args: { id: scenario.id } }]
     : [];
 }

@@ -6,6 +6,7 @@ import type { Patch } from 'rfc6902';
 import type { JsonObject } from '../../core/util/json.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { canonicalText } from '../text/canonical.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
 
 /** By the id of a scenario, then by the revision that the patch restores. */
 export type Patches = { readonly [id: string]: { readonly [revision: string]: Patch } };
@@ -33,8 +34,8 @@ const RUN_KEYS = ['seed', 'topology', 'processes', 'workload', 'interventions', 
 /**
  * Whether the built-in scenario from which a scenario derives is set up otherwise today. New wording does not count.
  */
-export async function hasBuiltinChanged({ id, revision }: Scenario, builtins: readonly Scenario[]): Promise<boolean> {
-  const builtin = builtins.find((scenario) => scenario.id === id);
+export async function hasBuiltinChanged({ id, revision }: Scenario, catalog: Catalog): Promise<boolean> {
+  const builtin = await catalog.scenario(id);
   if (!builtin || revision === undefined) return false;
   const earlier = await definitionAt(builtin, revision);
   return (

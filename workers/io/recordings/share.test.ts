@@ -4,7 +4,7 @@ import { deflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Recording } from '../../core/contract/types.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
 import { InputError } from '../text/input-error.ts';
 import { applySettings } from '../scenarios/settings.ts';
 import { LINK_LENGTH_MAX, readLink, UNPACKED_MAX, writeLink } from './share.ts';
@@ -30,7 +30,7 @@ function recordingOf(change: Partial<Recording> = {}): Recording {
   };
 }
 
-const read = (link: string) => readLink(link, builtinScenarios, registry);
+const read = (link: string) => readLink(link, catalog);
 const coded = (document: unknown): string =>
   `#/x?r=${deflateSync(typeof document === 'string' ? document : JSON.stringify(document)).toString('base64url')}`;
 
@@ -46,25 +46,25 @@ async function complaint(link: string): Promise<string> {
 
 describe('a recording', () => {
   test('comes back from its link, also inside a whole address', async () => {
-    const link = await writeLink(recordingOf(), builtinScenarios);
+    const link = await writeLink(recordingOf(), catalog);
     expect(link).toMatch(/^#\/routing-abilene\?r=[A-Za-z0-9_-]+$/);
     expect(await read(link ?? '')).toEqual(recordingOf());
     expect(await read(`  https://example.org/netsplit/${link}\n`)).toEqual(recordingOf());
   });
 
   test('of a built-in scenario says only what differs: some hundred characters', async () => {
-    const link = await writeLink(recordingOf(), builtinScenarios);
+    const link = await writeLink(recordingOf(), catalog);
     expect(link?.length).toBeLessThan(600);
     // What is read has its keys in another order, and is as short again.
-    const again = await writeLink(await read(link ?? ''), builtinScenarios);
+    const again = await writeLink(await read(link ?? ''), catalog);
     expect(again?.length).toBeLessThan(600);
   });
 
   test('of two runs says of the second one only what differs from the first', async () => {
-    const alone = await writeLink(recordingOf(), builtinScenarios);
+    const alone = await writeLink(recordingOf(), catalog);
     const { scenario } = recordingOf();
     const two = recordingOf({ beside: recordingOf({ scenario: { ...scenario, seed: 10 }, seed: 10 }) });
-    const link = await writeLink(two, builtinScenarios);
+    const link = await writeLink(two, catalog);
     expect(await read(link ?? '')).toEqual(two);
     expect(link?.length).toBeLessThan((alone?.length ?? 0) + 100);
   });
@@ -73,7 +73,7 @@ describe('a recording', () => {
     const old = await read(coded({ ...recordingOf(), netsplit: 2, scenario: { id: abilene.id } }));
     expect(old.scenario.revision).toBe(1);
     expect(old.scenario.parameters).not.toEqual(abilene.parameters);
-    const again = await writeLink(old, builtinScenarios);
+    const again = await writeLink(old, catalog);
     expect(again?.length).toBeLessThan(600);
     expect(await read(again ?? '')).toEqual(old);
   });
@@ -82,7 +82,7 @@ describe('a recording', () => {
     const { allows, ...scenario } = builtinScenarios.find((candidate) => candidate.allows)!;
     const recording = recordingOf({ scenario, interventions: [], branches: [], branch: 0 });
     expect(allows).toBeDefined();
-    expect(await read((await writeLink(recording, builtinScenarios)) ?? '')).toEqual(recording);
+    expect(await read((await writeLink(recording, catalog)) ?? '')).toEqual(recording);
   });
 
   test('of a revision that is not known yet is refused', async () => {
@@ -92,7 +92,7 @@ describe('a recording', () => {
 
   test('of a file carries the whole scenario', async () => {
     const own = recordingOf({ scenario: { ...recordingOf().scenario, id: 'my-own' } });
-    const link = await writeLink(own, builtinScenarios);
+    const link = await writeLink(own, catalog);
     expect(link).toMatch(/^#\/my-own\?r=/);
     expect(await read(link ?? '')).toEqual(own);
   });
@@ -103,8 +103,8 @@ describe('a recording', () => {
       at: { time: order * 7919, done: 0, order },
       do: { kind: 'crash', node: abilene.topology.nodes[order % 11]!.id } as const,
     }));
-    expect(await writeLink(recordingOf({ interventions: crashes }), builtinScenarios)).toBeNull();
-    const fits = await writeLink(recordingOf({ interventions: crashes.slice(0, 300) }), builtinScenarios);
+    expect(await writeLink(recordingOf({ interventions: crashes }), catalog)).toBeNull();
+    const fits = await writeLink(recordingOf({ interventions: crashes.slice(0, 300) }), catalog);
     expect(fits?.length).toBeLessThanOrEqual(LINK_LENGTH_MAX);
   });
 });
@@ -133,7 +133,7 @@ describe('what cannot be read is told by its part', () => {
   });
 
   test('a link that was cut off or has one wrong character', async () => {
-    const link = (await writeLink(recordingOf(), builtinScenarios)) ?? '';
+    const link = (await writeLink(recordingOf(), catalog)) ?? '';
     const from = link.indexOf('=') + 1;
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: from + 1, max: link.length - 1 }), fc.boolean(), async (place, cutOff) => {

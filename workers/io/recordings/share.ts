@@ -6,14 +6,14 @@
  */
 import type { Recording } from '../../core/contract/types.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
-import type { Registry } from '../../core/model/protocol.ts';
-import type { Scenario } from '../../core/model/scenario.ts';
 import { joined } from '../../wire/joined.ts';
 import { canonicalText } from '../text/canonical.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { parseJson } from '../text/json-text.ts';
 import { impliedRevision, readRecording } from './recording.ts';
 import { definitionAt } from './revisions.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import { registryFor } from '../scenarios/needs.ts';
 
 /** Longer links do not survive chats and mails: what does not fit is offered as a file. Characters from `#` on. */
 export const LINK_LENGTH_MAX = 8_000;
@@ -22,9 +22,9 @@ export const LINK_LENGTH_MAX = 8_000;
 export const UNPACKED_MAX = 4_000_000;
 
 /** @returns null where it would be too long */
-export async function writeLink(recording: Recording, builtins: readonly Scenario[]): Promise<string | null> {
+export async function writeLink(recording: Recording, catalog: Catalog): Promise<string | null> {
   const { scenario, beside } = recording;
-  const builtin = builtins.find(({ id }) => id === scenario.id);
+  const builtin = await catalog.scenario(scenario.id);
   const revision = scenario.revision ?? builtin?.revision;
   const base = builtin && revision !== undefined ? await definitionAt(builtin, revision) : null;
   const document = {
@@ -53,22 +53,23 @@ function merged(base: JsonObject, changes: JsonObject): JsonObject {
  * Reads a link: a whole address, or what stands in it from `#` on.
  * @throws InputError that says which part of it cannot be read
  */
-export async function readLink(link: string, builtins: readonly Scenario[], registry: Registry): Promise<Recording> {
+export async function readLink(link: string, catalog: Catalog): Promise<Recording> {
   const code = /#\/[^?#]*\?(?:.*&)?r=([^&#]*)$/.exec(link.trim())?.[1];
   if (code === undefined || code === '') throw new InputError('link.none');
   const document = parseJson(new TextDecoder().decode(await unpacked(fromText(code))));
-  return readRecording(await completed(document, builtins), registry);
+  const recording = await completed(document, catalog);
+  return readRecording(recording, await registryFor(recording, catalog));
 }
 
 /** The link's document as a recording: each scenario whole, where the link holds only differences. */
-async function completed(document: Json, builtins: readonly Scenario[]): Promise<Json> {
+async function completed(document: Json, catalog: Catalog): Promise<Json> {
   const changes = isObject(document) ? document['scenario'] : undefined;
   if (!isObject(document) || !isObject(changes) || typeof changes['id'] !== 'string') {
     throw new InputError('link.document');
   }
   const { base: named, ...recording } = document;
   const revision = named ?? impliedRevision(document['netsplit']);
-  const builtin = builtins.find(({ id }) => id === changes['id']);
+  const builtin = await catalog.scenario(changes['id']);
   const base = builtin && typeof revision === 'number' ? await definitionAt(builtin, revision) : null;
   if (named !== undefined && !base) {
     throw new InputError('link.revision', { id: shown(changes['id']), revision: shown(named) });

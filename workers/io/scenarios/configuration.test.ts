@@ -1,7 +1,7 @@
 // What a process is given is judged by value, wherever it comes from.
 import { describe, expect, test } from 'vitest';
 import type { Json, JsonObject } from '../../core/util/json.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { readInterventions } from '../recordings/recording.ts';
 import { readScenario } from './scenario.ts';
@@ -73,8 +73,8 @@ describe('a configuration', () => {
       events: 1,
       digest: '0'.repeat(64),
     } as const;
-    const link = await writeLink(recording, builtinScenarios);
-    const reason: unknown = await readLink(link ?? '', builtinScenarios, registry).catch((error: unknown) => error);
+    const link = await writeLink(recording, catalog);
+    const reason: unknown = await readLink(link ?? '', catalog).catch((error: unknown) => error);
     expect(String(reason)).toContain('scenario.processes[0].config.decay is -1ns; at least 1ms is expected.');
   });
 
@@ -117,7 +117,7 @@ describe('what is asked of a process', () => {
 });
 
 test('what is set by hand while it runs is judged in the same way', async () => {
-  const simulator = createSimulator(registry, builtinScenarios);
+  const simulator = createSimulator(catalog);
   const opened = await simulator.open({ scenario: 'balance' });
   if (!opened.ok) throw new Error(opened.problem.key);
   const at = { time: 0, done: 0, order: 0 };

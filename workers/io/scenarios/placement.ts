@@ -5,7 +5,6 @@ import type { Placement, PlacementText } from '../../core/model/placement.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, Runs, Scenario, ScenarioText } from '../../core/model/scenario.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import { families } from '../../protocols/registry.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
 import { applySettings } from './settings.ts';
@@ -14,10 +13,8 @@ type Placed = { readonly placement: Placement; /** The id of its family. */ read
 
 /** All that can be put onto a network, in the order in which it is learnt. */
 function placements(registry: Registry): readonly Placed[] {
-  return families.flatMap(({ id, protocols }) =>
-    protocols
-      .filter((entry) => registry.includes(entry))
-      .flatMap((entry) => (entry.placements ?? []).map((placement) => ({ placement, family: id }))),
+  return registry.flatMap(({ family, placements: own = [] }) =>
+    family === undefined ? [] : own.map((placement) => ({ placement, family })),
   );
 }
 

@@ -8,14 +8,14 @@ import { canonicalText } from '../text/canonical.ts';
 import { BRANCHES_MAX, EVENTS_MAX, HORIZONS_MAX } from '../../core/model/recording-limits.ts';
 import { COMMENT_LENGTH_MAX, RECORDING_VERSION } from '../../core/model/recording.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { BYTES_MAX } from '../text/decode.ts';
-import { openFile, openGraph, openRecording, openScenario, savedFile } from '../file.ts';
+import { openFile, openGraph, savedFile } from '../file.ts';
 import { scenarioOf } from './graph-scenario.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
 import { applySettings } from './settings.ts';
-import { bytesOf, complaint } from '../testing/read.ts';
+import { openRecording, openScenario, bytesOf, complaint } from '../testing/read.ts';
 import { readTrace } from './trace.ts';
 
 const builtin = (id: string): Scenario => builtinScenarios.find((scenario) => scenario.id === id)!;
@@ -161,6 +161,6 @@ describe.each([
   });
 
   test('is read from the storage of the browser', async () => {
-    expect(valueOf(await createSimulator(registry, builtinScenarios).readRecording(recording))).toEqual(recording);
+    expect(valueOf(await createSimulator(catalog).readRecording(recording))).toEqual(recording);
   });
 });

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { expect, test } from 'vitest';
-import { registry } from '../../protocols/registry.ts';
+import { families, registry } from '../../protocols/registry.ts';
 import { scenarioSchema } from './scenario-schema.ts';
 import { configurations, requests } from '../testing/settings-schema.ts';
 
@@ -20,6 +20,7 @@ test('public/schema/scenario.schema.json says what scenario-schema.ts says (NETS
   const { processes, workload } = properties as { readonly [name: string]: { readonly items: object } };
   const known = {
     ...properties,
+    family: { enum: families.map(({ id }) => id), type: 'string' },
     processes: { ...processes, items: { ...processes?.items, ...configurations(registry) } },
     workload: { ...workload, items: { ...workload?.items, ...requests(registry) } },
   };

@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
-import { families } from '../../protocols/registry.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
 import {
   amount,
@@ -22,7 +21,6 @@ import {
 const ENTRIES_MAX = 100_000;
 const PARAMETERS_MAX = 200;
 
-const family = v.picklist(families.map(({ id }) => id));
 const sentence = v.pipe(v.string(), v.maxLength(2_000, 'value.id'));
 const scenarioText = object({ title: sentence, watch: sentence, try: sentence });
 
@@ -181,7 +179,7 @@ export const scenarioSchema = object({
   version: v.literal(1),
   id: v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/, 'value.scenario-id')),
   revision: v.exactOptional(whole),
-  family,
+  family: name,
   text: object({ en: scenarioText, zh: scenarioText }),
   seed: whole,
   topology: object({ nodes: list(nodeSpec, NODES_MAX), links: list(linkSpec, LINKS_MAX) }),

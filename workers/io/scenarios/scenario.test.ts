@@ -6,6 +6,7 @@ import type { Parameter, Scenario } from '../../core/model/scenario.ts';
 import { ringEntry, ringScenario } from '../../dev/testing/ring.ts';
 import { parseJson } from '../text/json-text.ts';
 import { readInterventions } from '../recordings/recording.ts';
+import * as builtin from '../../protocols/registry.ts';
 import { readScenario } from './scenario.ts';
 import { applySettings, readSetting } from './settings.ts';
 import { complaint } from '../testing/read.ts';
@@ -88,11 +89,6 @@ describe('the path of what is wrong, and what was expected', () => {
       'horizon is 9007199254740992; a whole number of nanoseconds from 0 to 9007199254740991 (104 days) is expected.',
     ],
     ['horizon', -1, 'horizon is -1; a whole number of nanoseconds from 0 to 9007199254740991 (104 days) is expected.'],
-    [
-      'family',
-      'ruoting',
-      'family is "ruoting" (did you mean "routing"?); one of these is expected: routing, balance, raft, paxos, message, broker, commit, coordination, application.',
-    ],
     [
       'topology.links[0].directions[0].loss',
       1.01,
@@ -322,4 +318,10 @@ describe('interventions written by hand', () => {
   ])('%j', (document, sentence) => {
     expect(complaint(() => readInterventions(document, scenario, registry))).toBe(sentence);
   });
+});
+
+test('an unknown family is refused with the known ones', () => {
+  expect(complaint(() => readScenario(changed('family', 'ruoting'), builtin.registry))).toBe(
+    'family is "ruoting" (did you mean "routing"?); one of these is expected: routing, balance, raft, paxos, message, broker, commit, coordination, application.',
+  );
 });

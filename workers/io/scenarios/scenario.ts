@@ -1,4 +1,4 @@
-import type * as v from 'valibot';
+import * as v from 'valibot';
 import { prefixOf } from '../../core/model/bytes.ts';
 import type { AddressedIntervention, Cut, Intervention } from '../../core/model/intervention.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
@@ -297,6 +297,12 @@ function checkOpening(scenario: Scenario, nodes: ReadonlySet<string>, path: stri
   }
 }
 
+/** Protocols that belong to no family run under any. */
+function checkFamily(family: string, registry: Registry, prefix: string): void {
+  const known = [...new Set(registry.flatMap((entry) => entry.family ?? []))];
+  if (known.length > 0) validated(v.picklist(known), family, `${prefix}family`);
+}
+
 /**
  * Brings a scenario of an older version up to the present one. Version 1 is the first: whatever comes after it adds
  * its step here, with a test.
@@ -332,6 +338,7 @@ export function scenarioFrom(
   prefix: string,
 ): Scenario {
   const { $schema: _, ...scenario } = document;
+  checkFamily(scenario.family, registry, prefix);
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
   const parameters = scenario.parameters.map((draft, at) => {
     const parameter = parameterOf(draft, scenario.processes, settings);

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { InputError } from '../text/input-error.ts';
+import { asRecording, asScenario, openFile } from '../file.ts';
 
 /** A file of `fixtures`, as bytes. */
 export function fixture(name: string): Uint8Array {
@@ -20,3 +21,7 @@ export function complaint(read: () => unknown): string {
   }
   return 'no complaint';
 }
+
+export const openScenario = (...file: Parameters<typeof openFile>) => asScenario(openFile(...file));
+
+export const openRecording = (...file: Parameters<typeof openFile>) => asRecording(openFile(...file));

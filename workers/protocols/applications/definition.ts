@@ -5,7 +5,7 @@ import { multiPrimaryDefinition } from './multi-primary/definition.ts';
 import { replicationDefinition } from './replication/definition.ts';
 import { family } from './scenarios.ts';
 
-export const applications: FamilyDefinition = {
+export const definition: FamilyDefinition = {
   ...family,
   protocols: [replicationDefinition, multiPrimaryDefinition, bittorrentDefinition, fleetDefinition],
 };

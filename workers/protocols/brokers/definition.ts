@@ -5,7 +5,7 @@ import { mqttDefinition } from './mqtt/definition.ts';
 import { zeromqDefinition } from './zeromq/definition.ts';
 import { family } from './scenarios.ts';
 
-export const brokers: FamilyDefinition = {
+export const definition: FamilyDefinition = {
   ...family,
   protocols: [rabbitmqDefinition, kafkaDefinition, mqttDefinition, zeromqDefinition],
 };

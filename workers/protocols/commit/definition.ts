@@ -2,4 +2,4 @@ import type { FamilyDefinition } from '../../core/model/protocol.ts';
 import { commitDefinition } from './commit/definition.ts';
 import { family } from './scenarios.ts';
 
-export const commit: FamilyDefinition = { ...family, protocols: [commitDefinition] };
+export const definition: FamilyDefinition = { ...family, protocols: [commitDefinition] };

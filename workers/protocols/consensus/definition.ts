@@ -3,4 +3,4 @@ import { kvDefinition } from './kv/definition.ts';
 import { raftDefinition } from './raft/definition.ts';
 import { family } from './scenarios.ts';
 
-export const consensus: FamilyDefinition = { ...family, protocols: [raftDefinition, kvDefinition] };
+export const definition: FamilyDefinition = { ...family, protocols: [raftDefinition, kvDefinition] };

@@ -4,7 +4,7 @@ import { gossipDefinition } from './gossip/definition.ts';
 import { zookeeperDefinition } from './zookeeper/definition.ts';
 import { family } from './scenarios.ts';
 
-export const coordination: FamilyDefinition = {
+export const definition: FamilyDefinition = {
   ...family,
   protocols: [gossipDefinition, consulDefinition, zookeeperDefinition],
 };

@@ -11,7 +11,7 @@ import { tcpDefinition } from './tcp/definition.ts';
 import { tlsDefinition } from './tls/definition.ts';
 import { udpDefinition } from './udp/definition.ts';
 
-export const messaging: FamilyDefinition = {
+export const definition: FamilyDefinition = {
   ...family,
   protocols: [
     patternsDefinition,

@@ -4,7 +4,7 @@ import { family } from './scenarios.ts';
 import { paxosDefinition } from './paxos/definition.ts';
 import { viewstampedDefinition } from './viewstamped/definition.ts';
 
-export const paxos: FamilyDefinition = {
+export const definition: FamilyDefinition = {
   ...family,
   protocols: [paxosDefinition, multiPaxosDefinition, viewstampedDefinition],
 };

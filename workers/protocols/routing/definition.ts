@@ -6,7 +6,7 @@ import { pathVectorDefinition } from './path-vector/definition.ts';
 import { probeDefinition } from './probe/definition.ts';
 import { family } from './scenarios.ts';
 
-export const routing: FamilyDefinition = {
+export const definition: FamilyDefinition = {
   ...family,
   protocols: [linkStateDefinition, dijkstraDefinition, distanceVectorDefinition, pathVectorDefinition, probeDefinition],
 };

@@ -15,7 +15,7 @@ const view: ProtocolView<State, Reading> = {
   panels: () => [],
 };
 
-const definition = defineProtocol({
+const weatherDefinition = defineProtocol({
   protocol: weather,
   view,
   settings: weatherSettings,
@@ -49,4 +49,4 @@ const definition = defineProtocol({
   ],
 });
 
-export const weatherFamily: FamilyDefinition = { ...family, protocols: [definition] };
+export const definition: FamilyDefinition = { ...family, protocols: [weatherDefinition] };

@@ -15,6 +15,7 @@ import { balancingScenarios } from '../scenarios.ts';
 import { balanceCharts } from './charts.ts';
 import type { ServerState } from './state.ts';
 import { metricsOf, systemOf } from './testing/system.ts';
+import { catalogOf } from '../../../dev/testing/catalog.ts';
 
 const action = (time: number, what: Intervention): AddressedIntervention => ({
   id: `${time}`,
@@ -299,7 +300,7 @@ describe('memory', () => {
 });
 
 test('on the way back the charts are what they were on the way there', async () => {
-  const simulator = createSimulator(registry, [...balancingScenarios]);
+  const simulator = createSimulator(catalogOf(registry, [...balancingScenarios]));
   const opened = await simulator.open({ scenario: 'balance-unequal' });
   if (!opened.ok) throw new Error(opened.problem.key);
   const { run } = opened.value;

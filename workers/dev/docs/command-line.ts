@@ -1,0 +1,102 @@
+/** Writes `docs/command-line.md` from the program. */
+import type { Command, Option } from 'commander';
+import { examples, program } from '../../cli/command.ts';
+import { catalog } from '../../protocols/registry.ts';
+import { cell, tableOf } from './markdown.ts';
+
+const commandLineIntroduction = `# Command line
+
+The same simulator as the page, without a page. This page is written from the program: \`netsplit COMMAND --help\` says the same.
+
+| where | how a command begins |
+| --- | --- |
+| an installed package | \`npx netsplit\` |
+| a checkout, in any of its folders | \`npm run -s netsplit --\` |
+
+SCENARIO is the id of a [built-in scenario](scenarios.md) or a file. [File formats](file-formats.md) describes networks, histories and traces.
+
+| exit status | means |
+| --- | --- |
+| 0 | fine |
+| 1 | an invariant was violated, a check failed, or a run stopped itself |
+| 2 | bad input: one line on standard error names the place and what was expected |
+| 130 | interrupted before anything was violated (143 after \`kill\`) |
+
+A reader that stops early, as \`| head -1\` does, changes no status: the command goes on to its end without printing.
+
+## Files that a command writes
+
+An output (\`--tape\`, \`--pcapng\`, \`--har\`, \`--shiviz\`, \`--out\`) is checked before the work begins. It is refused with status 2 if it cannot be
+written, or if it is an input or another output, under any name or link.
+
+A file is written under a temporary name in its folder and then renamed, so after a failure an earlier file is as it was. A symbolic link is
+followed and stays a link. \`/dev/stdout\`, \`/dev/null\` and pipes are written directly. A file that can be written but not replaced
+(its folder is read-only, or it is mounted by itself) is overwritten when the work is done.
+
+## Progress and Ctrl+C
+
+Where standard error is a terminal, long commands show there how far they have come. After Ctrl+C or \`kill\`, these commands say that their
+result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C ends a command at once.
+
+| command | after Ctrl+C |
+| --- | --- |
+| \`hunt\` | prints the seeds tried so far, and writes the first failure among them to \`--out\`, without shrinking it. \`--merge\` takes such a result, and is then partial too |
+| \`explore\` | prints the states and violations found so far, and writes the way to the first violation to \`--out\` |
+| \`run\` | prints the run so far and writes no file; it names the \`--events\` with which the files are written up to there |
+`;
+
+const commandLineOutputs = `## What \`--json\` prints
+
+One JSON document and nothing else. Virtual times are whole numbers of nanoseconds.
+
+| command | fields |
+| --- | --- |
+| \`list\` | a list of \`id\`, \`family\`, \`title\`, \`protocols\`, \`bugs\` |
+| \`run\` | \`scenario\`, \`seed\`, \`events\`, \`time\`, \`digest\` (SHA-256 of all events, the same in every browser and in Node), \`violations\` (\`invariant\`, \`event\`, \`time\`), \`losses\` (the same, where the system as it is set does not promise what the invariant says), \`metrics\`, \`drops\` (by reason), \`warnings\` (\`code\`, \`text\`: also said on standard error before the run; they change no exit status) |
+| \`routes\` | \`nodes\`, \`routes\` (\`from\`, \`to\`, \`cost\`, \`next\`: all next hops of equal cost, \`path\`), \`events\`, \`time\`, \`messages\`, \`warnings\` |
+| \`hunt\` | \`hunt\` (the version of this document), what was tried (\`scenario\`, \`of\`: its SHA-256 with all settings, \`bugs\`, \`faults\`, \`seeds\`, \`shards\` of \`shardCount\`), \`tried\`, \`fine\`, \`violations\` (\`seed\`, \`invariant\`, \`event\`, \`time\`), \`unknown\`, \`halted\`, \`seconds\`, \`seedsPerSecond\`, \`recording\` of the first failure |
+| \`explore\` | \`scenario\`, \`bugs\`, \`states\` (different ones), \`transitions\`, \`depth\` (steps to the farthest), \`complete\` (whether these are all), \`always\` and \`eventually\` (the invariants that are judged in every state, and at rest), \`checks\` (how many statements each state is judged by), \`ends\` (states in which nothing can happen any more), \`violations\` (\`invariant\`, \`depth\`, \`args\`, \`steps\`: the shortest way), \`first\` (after how many steps each kind of note can be written), \`seconds\` |
+| \`replay\` | \`scenario\`, \`seed\`, \`events\`, \`same\`, \`digest\`, \`recorded\`, \`changed\` (protocols whose behaviour has changed since), \`scenarioChanged\` (whether the built-in scenario has; the recorded one is run), \`violations\` (as in \`run\`: the replay goes on until the recorded ones have happened again, or to the end of the run), \`recordedViolations\` (null before version 4) |
+| \`check\` | \`verdict\`, \`operations\`, \`keys\` (\`key\`, \`operations\`, \`verdict\`, \`steps\`, \`prefix\`, \`value\`, \`blocked\`) |
+| \`decode\` | \`protocol\`, \`messages\` (\`direction\`, \`bytes\`, \`fields\`, \`places\`: the \`path\` to a value in \`fields\`, its \`offset\` and \`length\` in bytes, the \`mask\` of its bits; with \`--again\` also \`again\` and \`same\`) |
+
+## The tape
+
+\`run --tape FILE\` writes a line of JSON for each event. The first line says how the run came about: \`netsplit\` (the version of the format),
+\`scenario\`, \`seed\`, \`interventions\`. Every other line has:
+
+| field | holds |
+| --- | --- |
+| \`event\`, \`time\` | its number, and the virtual time (ns) |
+| \`cause\` | the number of the event that caused it, or null |
+| \`node\`, \`process\` | where it happened |
+| \`input\` | what the process received; \`kind\` is \`start\`, \`receive\`, \`timer\`, \`request\`, \`told\`, \`link\`, \`hop\`, \`drop\` or \`intervention\` |
+| \`effects\` | what it did: messages sent, timers set, writes to the disk, notes |
+| \`view\` | what the page shows of the process |
+| \`state\` | its whole state afterwards, with \`--states\` |
+`;
+
+/** Text in a cell of a table. */
+function sentence(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+}
+
+function optionRow({ flags, description, defaultValue, negate }: Option): readonly string[] {
+  const usual = defaultValue === undefined || negate ? '' : ` (default: ${String(defaultValue)})`;
+  return [`\`${flags}\``, cell(`${description}${usual}`)];
+}
+
+function commandSection(command: Command): string {
+  const usage = `netsplit ${command.name()} ${command.usage()}`;
+  const lines = examples[command.name()] ?? [];
+  return [
+    `## ${command.name()}\n\n\`${usage}\`\n\n${sentence(command.description())}\n`,
+    ...(command.options.length > 0 ? [tableOf(['option', 'does'], command.options.map(optionRow))] : []),
+    ...(lines.length > 0 ? [`\`\`\`sh\n${lines.map((line) => `netsplit ${line}\n`).join('')}\`\`\`\n`] : []),
+  ].join('\n');
+}
+
+export function commandLinePage(): string {
+  const root = program({ write: () => undefined, fail: () => undefined }, catalog);
+  return [commandLineIntroduction, ...root.commands.map(commandSection), commandLineOutputs].join('\n');
+}

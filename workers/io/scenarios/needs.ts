@@ -1,0 +1,36 @@
+/** Which protocols a scenario or a recording refers to. The document need not be valid: it is validated with them. */
+import { LINKS } from '../../core/model/parameter.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import { isObject, type Json } from '../../core/util/json.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+
+/** The values at a path of keys. A list on the way stands for each of its items. */
+function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[] {
+  if (Array.isArray(document)) return document.flatMap((item: Json) => valuesAt(item, ...path));
+  const [key, ...rest] = path;
+  if (key === undefined) return document === undefined ? [] : [document];
+  return isObject(document) ? valuesAt(document[key], ...rest) : [];
+}
+
+const isText = (value: Json): value is string => typeof value === 'string';
+
+/** Loads the protocols that a scenario or a recording runs, or may run after a change of its settings. */
+export function registryFor(document: Json, catalog: Catalog): Promise<Registry> {
+  const recordings = [document, ...valuesAt(document, 'beside')];
+  const scenarios = [document, ...valuesAt(recordings, 'scenario')];
+  // Any protocol may be placed on a drawn network.
+  const placed = [...valuesAt(scenarios, 'runs'), ...valuesAt(recordings, 'branches', 'edit', 'do', 'runs')];
+  if (placed.length > 0) return catalog.registry();
+  const parameters = valuesAt(scenarios, 'parameters');
+  const exchanging = parameters.filter((parameter) => isObject(parameter) && parameter['exchanges'] === true);
+  const protocols = [
+    ...valuesAt(scenarios, 'processes', 'protocol'),
+    ...valuesAt(parameters, 'sets', 'protocol').filter((protocol) => protocol !== LINKS),
+    ...valuesAt(exchanging, 'choices'),
+    ...valuesAt(recordings, 'behaviours').flatMap((behaviours) =>
+      isObject(behaviours) ? Object.keys(behaviours) : [],
+    ),
+  ];
+  const families = valuesAt(scenarios, 'family');
+  return catalog.registry({ families: families.filter(isText), protocols: protocols.filter(isText) });
+}

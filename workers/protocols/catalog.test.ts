@@ -1,0 +1,59 @@
+// Families are loaded when they are needed, and only then.
+import { expect, test } from 'vitest';
+import { registryFor } from '../io/scenarios/needs.ts';
+import { createSimulator } from '../service/simulator.ts';
+import { createCatalog } from './catalog.ts';
+import { familyLoaders } from './families.ts';
+import { builtinScenarios, catalog, families, registry } from './registry.ts';
+
+/** A simulator, and the ids of the families that it has loaded. */
+function watchedSimulator() {
+  const loaded = new Set<string>();
+  const loaders = familyLoaders.map((loader) => ({ ...loader, load: () => (loaded.add(loader.id), loader.load()) }));
+  return { loaded, simulator: createSimulator(createCatalog(loaders)) };
+}
+
+test('the list of families has their ids and protocols, in the order of the gallery', () => {
+  const defined = families
+    .toSorted((a, b) => a.order - b.order)
+    .map(({ id, protocols }) => ({ id, protocols: protocols.map(({ protocol }) => protocol.name) }));
+  expect(familyLoaders).toMatchObject(defined);
+});
+
+test('every built-in scenario is found by its id', async () => {
+  for (const scenario of builtinScenarios) expect(await catalog.scenario(scenario.id)).toBe(scenario);
+});
+
+test.each([
+  ['raft-election', ['raft']],
+  ['broker-lag', ['broker', 'message', 'raft']],
+])('%s loads only %j', async (scenario, expected) => {
+  const { loaded, simulator } = watchedSimulator();
+  const opened = await simulator.open({ scenario });
+  if (opened.ok) await simulator.close(opened.value.run);
+  expect([opened.ok, [...loaded].toSorted()]).toEqual([true, expected]);
+});
+
+test('a protocol of another family can be placed on a run later', async () => {
+  const { simulator } = watchedSimulator();
+  const opened = await simulator.open({ scenario: 'routing-ring' });
+  if (!opened.ok) throw new Error(opened.problem.key);
+  const { run } = opened.value;
+  const placed = await simulator.branch(run, 0, {
+    kind: 'draw',
+    do: { kind: 'run', runs: { what: 'raft' }, changes: [] },
+  });
+  expect(placed).toMatchObject({ value: { facts: { scenario: { family: 'raft' } } } });
+  const recording = await simulator.export(run, 1, 0);
+  await simulator.close(run);
+  expect(await registryFor(recording, catalog)).toEqual(registry);
+});
+
+test('a protocol that a setting may exchange for the running one is loaded with the scenario', async () => {
+  const scenario = { processes: [{ protocol: 'raft' }], parameters: [{ exchanges: true, choices: ['multi-paxos'] }] };
+  expect((await registryFor(scenario, catalog)).map(({ protocol }) => protocol.name)).toContain('multi-paxos');
+});
+
+test('an unknown protocol loads all, so that the error can list them', async () => {
+  expect(await registryFor({ processes: [{ protocol: 'rfat' }] }, catalog)).toEqual(registry);
+});

@@ -1,0 +1,37 @@
+import type { Registry } from '../core/model/protocol.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { definitionAt } from '../io/recordings/revisions.ts';
+import { drawn } from '../io/scenarios/drawn.ts';
+import { registryFor } from '../io/scenarios/needs.ts';
+import { readScenario } from '../io/scenarios/scenario.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { InputError } from '../io/text/input-error.ts';
+import type { Catalog } from '../protocols/catalog.ts';
+import type { OpenRequest } from './contract.ts';
+
+/** A scenario, and the protocols that it needs. */
+export type LoadedScenario = { readonly scenario: Scenario; readonly registry: Registry };
+
+/**
+ * The scenario that a request names or holds, with the request's settings applied.
+ * @throws InputError where the scenario or a setting is wrong
+ */
+export async function requestedScenario(request: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {
+  const { runs } = request;
+  const named = await namedScenario(request, catalog);
+  const registry = runs ? await catalog.registry() : named.registry;
+  const placed = runs ? drawn(named.scenario, { kind: 'run', runs, changes: [] }, registry) : named.scenario;
+  return { scenario: applySettings(placed, request, registry), registry };
+}
+
+async function namedScenario({ scenario, revision }: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {
+  if (typeof scenario !== 'string') {
+    const registry = await registryFor(scenario, catalog);
+    return { scenario: readScenario(scenario, registry), registry };
+  }
+  const builtin = await catalog.scenario(scenario);
+  if (!builtin) throw new InputError('scenario.unknown', { id: scenario });
+  const earlier = revision === undefined ? null : await definitionAt(builtin, revision);
+  if (earlier) return namedScenario({ scenario: earlier }, catalog);
+  return { scenario: builtin, registry: await registryFor(builtin, catalog) };
+}
