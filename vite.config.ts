@@ -49,48 +49,6 @@ function globsAnew(): Plugin {
   };
 }
 
-/**
- * Leaves out of the built page what D3 loads and nothing here uses. The development server hands out D3 whole, and
- * parts of it mix colours when they are loaded.
- */
-function lessOfD3(): Plugin {
-  return {
-    name: 'netsplit:less-of-d3',
-    apply: 'build',
-    config: () => ({
-      resolve: {
-        alias: {
-          'd3-color': path.join(import.meta.dirname, 'src/stage/no-colours.ts'),
-          'd3-transition': path.join(import.meta.dirname, 'src/stage/no-transitions.ts'),
-        },
-      },
-      // Of what stands in one file, all that is computed when it is loaded would stay, whether anything uses it or not.
-      build: {
-        rolldownOptions: {
-          treeshake: {
-            manualPureFunctions: [
-              'azimuthalRaw',
-              'bisector',
-              'Blur2',
-              'cubehelix',
-              'hcl',
-              'hsl',
-              'interpolateTransform',
-              'rgbSpline',
-              'shuffler',
-            ],
-          },
-        },
-      },
-    }),
-    resolveId: (name, importer) =>
-      name === 'd3-interpolate' && importer?.includes('d3-zoom')
-        ? path.join(import.meta.dirname, 'src/stage/no-flights.ts')
-        : null,
-    enforce: 'pre',
-  };
-}
-
 const LICENSES = 'licenses.md';
 
 /** Vite lists the licences of the page's own scripts. The packages in its worker go with the page too. */
@@ -155,7 +113,7 @@ const licenses = licensesOfWorkers();
 export default defineConfig({
   // Relative addresses: the built page works from any folder of any plain static host.
   base: './',
-  plugins: [globsAnew(), react(), strictPolicy(), lessOfD3(), licenses.append, keptOffline(), notePageSources()],
+  plugins: [globsAnew(), react(), strictPolicy(), licenses.append, keptOffline(), notePageSources()],
   worker: {
     format: 'es',
     plugins: () => [licenses.collect],

@@ -48,6 +48,23 @@ test('dragging a router moves it on the sheet and leaves the run as it is', asyn
   await expect(button(page, 'Undo')).toBeDisabled();
 });
 
+test('the wheel zooms about the pointer, and after Fit a drag pans from the fitted picture', async ({ page }) => {
+  await openStoppedAt(page, ABILENE, QUIET);
+  const [denver, kansas] = [node(page, 'DNVR'), node(page, 'KSCY')];
+  const [first, second] = [await placeOfNode(denver), await placeOfNode(kansas)];
+  await page.mouse.move(first.x, first.y);
+  await page.mouse.wheel(0, -200);
+  await expect.poll(async () => (await placeOfNode(kansas)).x).toBeGreaterThan(second.x + 20);
+  expect((await placeOfNode(denver)).x).toBeCloseTo(first.x, -1);
+
+  await button(page, 'Fit').click();
+  await expect.poll(async () => (await placeOfNode(kansas)).x).toBeCloseTo(second.x, -1);
+  const empty = { x: first.x + 40, y: first.y - 130 };
+  await drag(page, empty, { x: empty.x + 50, y: empty.y });
+  await expect.poll(async () => (await placeOfNode(kansas)).x).toBeCloseTo(second.x + 50, -1);
+  expect((await placeOfNode(denver)).x).toBeCloseTo(first.x + 50, -1);
+});
+
 test('a person cuts a link, watches, steps back, cuts another, and has both branches', async ({ page }) => {
   await openStoppedAt(page, ABILENE, QUIET);
   const before = await now(page);

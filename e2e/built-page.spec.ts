@@ -49,7 +49,7 @@ test('the licences of the packages in the page and in its worker go with it, eac
   ]);
 });
 
-// React takes 68 kB of it, the stage 35, D3 11.
+// React takes 68 kB of it, the stage 35, D3 8.
 test('the first picture needs at most 150 kB of script', async ({ page }) => {
   const scripts: Response[] = [];
   page.on('response', (response) => {

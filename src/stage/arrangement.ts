@@ -1,4 +1,3 @@
-import { zoomIdentity, type ZoomTransform } from 'd3';
 import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
 import type { LinkSpec } from '../../workers/core/model/topology.ts';
@@ -20,6 +19,7 @@ import { Scene, type NodeMark } from './scene/scene.ts';
 import { inSlices } from './layout/time-slices.ts';
 import type { SearchView } from './scene/search-view.ts';
 import type { LaneView } from './scene/lane-view.ts';
+import { project, identity, type Transform, svgTransform } from './layout/transform.ts';
 
 /** Marks are added in portions of at least this many, so that a network of a thousand nodes does not hold the page. */
 const PORTION = 60;
@@ -61,7 +61,7 @@ export class Arrangement {
   /** The search that is drawn, where one is. */
   search: SearchView | null = null;
   /** Where the camera stood when everything was placed. */
-  private placed: ZoomTransform = zoomIdentity;
+  private placed: Transform = identity;
   private drawSearch: ((search: Search | null) => SearchView | null) | null = null;
   private readonly parts: ArrangementParts;
   private chunk: EventChunk | null = null;
@@ -327,7 +327,7 @@ export class Arrangement {
       this.scene.detail = 'compact';
       this.scene.place(transform);
     }
-    this.parts.layers.land.setAttribute('transform', transform.toString());
+    this.parts.layers.land.setAttribute('transform', svgTransform(transform));
   }
 
   /** Labels give way before they leave the stage, and before one node covers another that no person has put there. */
@@ -346,7 +346,7 @@ export class Arrangement {
   }
 
   private isInView({ home }: NodeMark, beyond: number): boolean {
-    const [x, y] = this.parts.camera().transform.apply([home.x, home.y]);
+    const { x, y } = project(this.parts.camera().transform, home);
     return x > -beyond && y > -beyond && x < this.size.width + beyond && y < this.size.height + beyond;
   }
 

@@ -1,4 +1,3 @@
-import { zoomIdentity } from 'd3';
 import type { ReactNode } from 'react';
 import type { Opening, PacketInFlight } from '../../../workers/service/contract.ts';
 import { isWaiting, positionAt } from '../../../workers/core/model/packet.ts';
@@ -15,6 +14,7 @@ import { shadeOf } from '../../stage/lanes/slots.ts';
 import { placeOfHop } from '../../stage/paint/packets.ts';
 import { Scene, type NodeMark } from '../../stage/scene/scene.ts';
 import type { LaneRole } from '../../stage/scene/lane-view.ts';
+import { identity } from '../../stage/layout/transform.ts';
 
 /** Columns of the picture on a card (px). */
 const ground: Ground = {
@@ -38,7 +38,7 @@ export function lanesOfScenario(scenario: Pick<Scenario, 'topology' | 'processes
   for (const mark of scene.nodes) mark.kind = kinds.get(mark.spec.id) ?? plainNode;
   scene.lanes = lanesOf(plan);
   scene.detail = scene.lanes.scaled(1);
-  scene.place(zoomIdentity);
+  scene.place(identity);
   return scene;
 }
 

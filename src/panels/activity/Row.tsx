@@ -1,4 +1,4 @@
-import { area, curveStepAfter, line as path } from 'd3';
+import { area, curveStepAfter, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
 import { widthOf } from '../charts/paper.ts';

@@ -2,7 +2,7 @@
  * Axes that do not jump: an axis ends at one of a few round values, the first that holds all there is to show. What is
  * shown of a run only grows as it goes on, so its axes only grow too, and are the same on the way back.
  */
-import { scaleLinear, scaleLog, type ScaleContinuousNumeric } from 'd3';
+import { scaleLinear, scaleLog, type ScaleContinuousNumeric } from 'd3-scale';
 import type { ChartUnit } from '../../../workers/core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 

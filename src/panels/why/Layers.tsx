@@ -1,4 +1,4 @@
-import { scaleLinear } from 'd3';
+import { scaleLinear } from 'd3-scale';
 import { useRef, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Course, Reason } from '../../../workers/service/contract.ts';

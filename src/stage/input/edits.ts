@@ -28,7 +28,7 @@ export function editsOf(
       // Whoever draws fast is ahead of the picture: a place is taken at once.
       const node = freshNode((id) => scene().node(id) !== undefined || sheet.positions.has(id));
       sheet.put(node.id, camera.unproject(at));
-      camera.stay();
+      camera.hold();
       write({ kind: 'node', id: node.id }, { at, value: node.label, there: session.act({ kind: 'add-node', node }) });
     },
     addLink(from, to) {

@@ -2,6 +2,7 @@ import type { Selection } from '../../run/state/types.ts';
 import type { StageContext } from './context.ts';
 import { Press } from './press.ts';
 import { isControl, isFinger, placeOf, selectionOf, under } from './hit-test.ts';
+import { mountZoom } from './zoom.ts';
 
 /** Mouse, pen and finger on the stage. @returns removes the listeners. */
 export function mountGestures(context: StageContext): () => void {
@@ -9,12 +10,13 @@ export function mountGestures(context: StageContext): () => void {
   const press = new Press(context);
   listenToPresses(context.root, press, listening.signal);
   listenToPointing(context, press, listening.signal);
-  context.camera.panWhere((event) => {
+  const stopZoom = mountZoom(context.root, context.camera, (event) => {
     if (isControl(event.target) || press.holds) return false;
     return event instanceof MouseEvent ? event.button === 0 && !event.ctrlKey && !event.shiftKey : true;
   });
   return () => {
     press.cancel();
+    stopZoom();
     listening.abort();
   };
 }

@@ -1,5 +1,5 @@
 /** Draws a line of tickets as a row of cards, each with a line to its owner and one from whoever watches it. */
-import { select } from 'd3';
+import { select } from 'd3-selection';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { rimPoint, textWidth, type Box, type Point } from '../layout/geometry.ts';
@@ -23,7 +23,7 @@ function frameOf({ lanes, nodes, camera }: Scene): Box | null {
   const heights = nodes.flatMap(({ kind, box }) => (kind.end ? [box.y] : []));
   if (!lanes?.band || heights.length === 0) return null;
   const { above, height } = lanes.band;
-  const [left, right] = [camera.applyX(lanes.band.left), camera.applyX(lanes.band.right)];
+  const [left, right] = [lanes.band.left * camera.k + camera.x, lanes.band.right * camera.k + camera.x];
   return {
     x: (left + right) / 2,
     y: Math.min(...heights) - above - height / 2,

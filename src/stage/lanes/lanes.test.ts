@@ -1,4 +1,3 @@
-import { zoomIdentity } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
@@ -14,6 +13,7 @@ import { isLong } from './lines.ts';
 import { laneSizes, planLanes } from './plan.ts';
 import { firstShown, shortened } from './queues.ts';
 import { shadeOf, slotsOf } from './slots.ts';
+import { identity } from '../layout/transform.ts';
 
 const wide = { width: 1424, height: 456 };
 const phone = { width: 378, height: 310 };
@@ -50,7 +50,7 @@ function sceneOf(clients: number, balancers: number, servers: number, size = wid
   scene.lanes = lanesOf(plan);
   for (const mark of scene.nodes) mark.kind = each.get(mark.spec.id)!;
   scene.detail = scene.lanes.scaled(1);
-  scene.place(zoomIdentity);
+  scene.place(identity);
   return scene;
 }
 
@@ -202,7 +202,7 @@ describe('lanes', () => {
   test('a server that was dragged to the left of its balancer is linked as everywhere', () => {
     const scene = sceneOf(1, 1, 2);
     const server = scene.node('S1');
-    if (server) scene.move(server, { x: 30, y: 30 }, zoomIdentity);
+    if (server) scene.move(server, { x: 30, y: 30 }, identity);
     expect(scene.link('LB1-S1')?.curve.straight).toBe(true);
   });
 });
@@ -240,7 +240,7 @@ describe('slots', () => {
   test('none where there is no room for any', () => {
     const crowded = sceneOf(1, 1, 2, phone);
     const near = crowded.node('S1');
-    if (near) crowded.move(near, { x: 170, y: 30 }, zoomIdentity);
+    if (near) crowded.move(near, { x: 170, y: 30 }, identity);
     expect(near && slotsOf(near, 20, 20, '').shown).toBe(0);
   });
 

@@ -1,4 +1,4 @@
-import { select } from 'd3';
+import { select } from 'd3-selection';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';

@@ -7,7 +7,7 @@ import {
   forceY,
   type Simulation,
   type SimulationNodeDatum,
-} from 'd3';
+} from 'd3-force';
 import type { GeographicPosition, LinkSpec, NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import { BOXED_MAX } from './detail.ts';
 import { drawingOf } from './file-positions.ts';

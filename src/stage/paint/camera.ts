@@ -1,68 +1,63 @@
-import { select, zoom, zoomIdentity, type ZoomTransform } from 'd3';
-import type { Point } from '../layout/geometry.ts';
+import type { Point, Size } from '../layout/geometry.ts';
+import { anchored, identity, unproject, type Transform } from '../layout/transform.ts';
 
 /** Room that is kept free at the edges of a fitted picture (px). */
 export type Insets = { readonly top: number; readonly right: number; readonly bottom: number; readonly left: number };
 
 export type Camera = {
-  readonly transform: ZoomTransform;
+  readonly transform: Transform;
+  /** The least and the greatest scale that a person can zoom to. */
+  readonly scaleExtent: readonly [number, number];
   /** Shows all these places of the layout. */
   fit(points: readonly Point[], insets: Insets, closest?: number): void;
   /** Shows the layout as it is: its units are px of the stage. */
   rest(): void;
-  /** Says which presses move the picture: those on nothing that has a gesture of its own. The wheel always does. */
-  panWhere(mayPan: (event: Event) => boolean): void;
+  /** A step of a pan or zoom gesture. */
+  drag(transform: Transform): void;
+  /** The end of a gesture. */
+  release(): void;
+  /** Calls back after each move that no gesture made. @returns unsubscribes */
+  onJump(jumped: () => void): () => void;
   /** Zooms about the middle of the stage. */
   zoomBy(factor: number): void;
   /** After a change of size: what was in the middle stays there. */
   resize(width: number, height: number): void;
-  /** Somebody draws where he is looking: what comes does not move the picture. */
-  stay(): void;
+  /** Keeps the picture where it is when nodes are added, as if the person had moved it. */
+  hold(): void;
   /** Whether the person has not moved the picture since it was fitted. */
   readonly fitted: boolean;
   /** The place of the layout under a point of the stage. */
   unproject(point: Point): Point;
-  destroy(): void;
 };
 
-/** What follows the camera. */
-export type Following = {
+export type CameraListeners = {
   /** A gesture moves the camera, and will go on. */
   readonly moving: () => void;
   /** The camera stands: the picture must be placed anew. */
   readonly moved: () => void;
 };
 
-/** Pan and zoom by wheel, pinch and drag. */
-export function mountCamera(element: HTMLElement, { moving, moved }: Following): Camera {
-  let size = { width: element.clientWidth || 1, height: element.clientHeight || 1 };
-  let transform = zoomIdentity;
+/** Which part of the layout the stage shows. Wheel, pinch and drag are loaded later: `input/zoom.ts`. */
+export function createCamera(firstSize: Size, { moving, moved }: CameraListeners): Camera {
+  let size = firstSize;
+  let transform = identity;
+  let scaleExtent: Camera['scaleExtent'] = [0, Infinity];
   let fitted = true;
   let gesturing = false;
-  const behaviour = zoom<HTMLElement, unknown>()
-    .filter((event: Event) => event.type === 'wheel')
-    .extent(() => [
-      [0, 0],
-      [size.width, size.height],
-    ])
-    .on('zoom', (event: { transform: ZoomTransform; sourceEvent: Event | null }) => {
-      transform = event.transform;
-      if (event.sourceEvent) {
-        fitted = false;
-        gesturing = true;
-        moving();
-      } else moved();
-    })
-    .on('end', () => {
-      if (gesturing) moved();
-      gesturing = false;
-    });
-  const target = select(element).call(behaviour).on('dblclick.zoom', null);
-  const go = (next: ZoomTransform): void => behaviour.transform(target, next);
+  const jumpListeners = new Set<() => void>();
+  const middle = (): Point => ({ x: size.width / 2, y: size.height / 2 });
+  const jump = (next: Transform): void => {
+    transform = next;
+    for (const jumped of jumpListeners) jumped();
+    moved();
+  };
 
   return {
     get transform() {
       return transform;
+    },
+    get scaleExtent() {
+      return scaleExtent;
     },
     get fitted() {
       return fitted;
@@ -70,51 +65,48 @@ export function mountCamera(element: HTMLElement, { moving, moved }: Following):
     fit(points, insets, closest = Infinity) {
       const next = fitting(points, insets, size, closest);
       if (!next) return;
-      behaviour.scaleExtent([next.k / 3, next.k * 60]);
-      go(next);
+      scaleExtent = [next.k / 3, next.k * 60];
+      jump(next);
       fitted = true;
     },
     rest() {
-      behaviour.scaleExtent([1 / 3, 20]);
-      go(zoomIdentity);
+      scaleExtent = [1 / 3, 20];
+      jump(identity);
       fitted = true;
     },
-    panWhere(mayPan) {
-      behaviour.filter((event: Event) => event.type === 'wheel' || mayPan(event));
+    drag(next) {
+      transform = next;
+      fitted = false;
+      gesturing = true;
+      moving();
     },
-    stay() {
+    release() {
+      if (gesturing) moved();
+      gesturing = false;
+    },
+    onJump(jumped) {
+      jumpListeners.add(jumped);
+      return () => void jumpListeners.delete(jumped);
+    },
+    hold() {
       fitted = false;
     },
     zoomBy(factor) {
       fitted = false;
-      behaviour.scaleBy(target, factor);
+      const [least, greatest] = scaleExtent;
+      const scale = Math.max(least, Math.min(greatest, transform.k * factor));
+      jump(anchored(scale, unproject(transform, middle()), middle()));
     },
     resize(width, height) {
-      const middle = transform.invert([size.width / 2, size.height / 2]);
+      const place = unproject(transform, middle());
       size = { width, height };
-      go(
-        zoomIdentity
-          .translate(width / 2, height / 2)
-          .scale(transform.k)
-          .translate(-middle[0], -middle[1]),
-      );
+      jump(anchored(transform.k, place, middle()));
     },
-    unproject({ x, y }) {
-      const place = transform.invert([x, y]);
-      return { x: place[0], y: place[1] };
-    },
-    destroy() {
-      target.on('.zoom', null);
-    },
+    unproject: (point) => unproject(transform, point),
   };
 }
 
-function fitting(
-  points: readonly Point[],
-  insets: Insets,
-  size: { readonly width: number; readonly height: number },
-  closest: number,
-): ZoomTransform | null {
+function fitting(points: readonly Point[], insets: Insets, size: Size, closest: number): Transform | null {
   if (points.length === 0) return null;
   const xs = points.map((point) => point.x);
   const ys = points.map((point) => point.y);
@@ -127,8 +119,9 @@ function fitting(
     height: Math.max(40, size.height - insets.top - insets.bottom),
   };
   const scale = Math.min(room.width / (width || 1), room.height / (height || 1), closest);
-  return zoomIdentity
-    .translate(insets.left + (room.width - width * scale) / 2, insets.top + (room.height - height * scale) / 2)
-    .scale(scale)
-    .translate(-left, -top);
+  const corner = {
+    x: insets.left + (room.width - width * scale) / 2,
+    y: insets.top + (room.height - height * scale) / 2,
+  };
+  return anchored(scale, { x: left, y: top }, corner);
 }

@@ -1,4 +1,4 @@
-import { select } from 'd3';
+import { select } from 'd3-selection';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
 import type { SheetCrack } from '../scene/crack.ts';
 import type { Point } from '../layout/geometry.ts';

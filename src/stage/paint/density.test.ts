@@ -1,9 +1,9 @@
-import { zoomIdentity } from 'd3';
 import { beforeAll, expect, test } from 'vitest';
 import { defaultDirection, type LinkSpec } from '../../../workers/core/model/topology.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { areAlike, bandsOf } from './density.ts';
 import { Scene } from '../scene/scene.ts';
+import { identity } from '../layout/transform.ts';
 
 const link = (a: string, b: string): LinkSpec => ({
   id: a + b,
@@ -35,6 +35,6 @@ test('the picture is the same with other packets in the same numbers, and anothe
   const before = bandsOf([probe('ab'), probe('bc')], scene);
   expect(areAlike(before, bandsOf([probe('bc'), probe('ab')], scene))).toBe(true);
   expect(areAlike(before, bandsOf([probe('ab'), probe('bc'), probe('bc')], scene))).toBe(false);
-  scene.move(scene.nodes[0]!, { x: 90, y: 0 }, zoomIdentity);
+  scene.move(scene.nodes[0]!, { x: 90, y: 0 }, identity);
   expect(areAlike(before, bandsOf([probe('ab'), probe('bc')], scene))).toBe(false);
 });

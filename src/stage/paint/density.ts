@@ -1,5 +1,5 @@
 /** Packets too many to tell apart: each link is as broad as it is busy, in the hue that most of its packets have. */
-import { select } from 'd3';
+import { select } from 'd3-selection';
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import type { MessageGlyph } from '../../../workers/core/model/presentation/appearance.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';

@@ -1,4 +1,4 @@
-import { select } from 'd3';
+import { select } from 'd3-selection';
 import { translate } from '../../base/i18n/text.ts';
 import type { IslandNote } from '../scene/split.ts';
 

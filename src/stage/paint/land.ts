@@ -1,4 +1,4 @@
-import { geoConicEqualArea, geoEqualEarth, geoMercator, geoPath, type GeoProjection } from 'd3';
+import { geoConicEqualArea, geoEqualEarth, geoMercator, geoPath, type GeoProjection } from 'd3-geo';
 import type { MultiPoint, Polygon, Position } from 'geojson';
 import { feature } from 'topojson-client';
 import type { GeometryCollection, Topology } from 'topojson-specification';

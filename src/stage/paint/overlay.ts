@@ -1,4 +1,4 @@
-import { select } from 'd3';
+import { select } from 'd3-selection';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { pathOf, piece, pointAt, type Box, type Point } from '../layout/geometry.ts';

@@ -1,5 +1,6 @@
-import { select, zoomIdentity, type ZoomTransform } from 'd3';
+import { select } from 'd3-selection';
 import type { Scene } from '../scene/scene.ts';
+import { identity, type Transform } from '../layout/transform.ts';
 
 /** Marks in a group: drawing them anew takes a few ms. */
 const SIZE = 250;
@@ -9,7 +10,7 @@ type Portion<Mark> = {
   elements: SVGGElement[];
   marks: readonly Mark[];
   /** Where the camera stood when they were drawn. */
-  camera: ZoomTransform;
+  camera: Transform;
 };
 
 /**
@@ -21,7 +22,7 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
   private readonly create: (mark: Mark) => SVGGElement;
   private readonly list: Portion<Mark>[] = [];
   private readonly places = new Map<string, number>();
-  private camera = zoomIdentity;
+  private camera = identity;
   private drawMark: (element: SVGGElement, mark: Mark) => void = () => {};
 
   constructor(layer: SVGGElement, create: (mark: Mark) => SVGGElement) {
@@ -106,7 +107,7 @@ export class Portions<Mark extends { readonly spec: { readonly id: string } }> {
 }
 
 /** Moves what one camera has placed to where another one sees it. */
-function fromTo(from: ZoomTransform, to: ZoomTransform): string {
+function fromTo(from: Transform, to: Transform): string {
   const scale = to.k / from.k;
   return `translate(${to.x - scale * from.x} ${to.y - scale * from.y}) scale(${scale})`;
 }

@@ -2,7 +2,8 @@
  * Outlines around those who have answered somebody, or who belong together: two majorities, or two areas, overlap where
  * they share a member.
  */
-import { polygonArea, polygonHull, select } from 'd3';
+import { polygonArea, polygonHull } from 'd3-polygon';
+import { select } from 'd3-selection';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';

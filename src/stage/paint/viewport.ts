@@ -1,5 +1,5 @@
 import type { Arrangement } from '../arrangement.ts';
-import { mountCamera, type Camera } from './camera.ts';
+import { createCamera, type Camera } from './camera.ts';
 import { BOXED_MAX } from '../layout/detail.ts';
 import type { PacketLayer } from './packets.ts';
 import type { Painter } from './painter.ts';
@@ -26,7 +26,8 @@ export function mountViewport(
     arrangement.place();
     painter.redraw();
   };
-  const camera = mountCamera(root, {
+  const firstSize = { width: root.clientWidth || 1, height: root.clientHeight || 1 };
+  const camera = createCamera(firstSize, {
     moving() {
       painter.wait();
       arrangement.followCamera();
@@ -62,7 +63,6 @@ export function mountViewport(
     stop() {
       clearTimeout(later);
       sizes.disconnect();
-      camera.destroy();
     },
   };
 }

@@ -1,4 +1,3 @@
-import { zoomIdentity } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { dividingCuts, dividingLine } from './divide.ts';
 import { distance, pointAt, type Point } from '../layout/geometry.ts';
@@ -12,7 +11,7 @@ const nodes = five.map((id) => node(id));
 
 function scene(): Scene {
   const drawn = new Scene(nodes, links, meshLayout(nodes, links, new Set()) ?? new Map<string, Point>());
-  drawn.place(zoomIdentity.translate(500, 300).scale(2));
+  drawn.place({ k: 2, x: 500, y: 300 });
   return drawn;
 }
 

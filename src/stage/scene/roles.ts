@@ -1,4 +1,4 @@
-import { select } from 'd3';
+import { select } from 'd3-selection';
 import type { NodeAt } from '../../run/state/types.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { RoleAppearance } from '../../../workers/core/model/presentation/appearance.ts';

@@ -1,4 +1,3 @@
-import { zoomIdentity, type ZoomTransform } from 'd3';
 import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
 import { plainNode } from '../../base/protocols/appearance.ts';
@@ -13,6 +12,7 @@ import {
   type Curve,
   type Point,
 } from '../layout/geometry.ts';
+import { project, identity, type Transform } from '../layout/transform.ts';
 
 /**
  * The frame of the line (px): its edges, its height, and how far its lower edge is above the middle of those who stand
@@ -101,7 +101,7 @@ export class Scene {
   /** Sizes of nodes that have more written in them than their labels. */
   faces: { sizeOf(node: NodeMark): MarkSize | null; readonly costSize: number | null } | null = null;
   /** Where the camera stood when everything was placed. */
-  camera = zoomIdentity;
+  camera = identity;
   private crowd = 0;
 
   constructor(nodes: readonly NodeSpec[], links: readonly LinkSpec[], positions: ReadonlyMap<NodeId, Point>) {
@@ -135,7 +135,7 @@ export class Scene {
   }
 
   /** Puts everything where the camera shows it. */
-  place(camera: ZoomTransform): void {
+  place(camera: Transform): void {
     this.camera = camera;
     // Among tags, which are small, a disc is no larger than it must be.
     this.crowd = this.nodes.some(({ kind }) => kind.outline === 'tag') ? Infinity : this.nodes.length;
@@ -144,7 +144,7 @@ export class Scene {
   }
 
   /** Moves one node, and its links with it. */
-  move(node: NodeMark, home: Point, camera: ZoomTransform): void {
+  move(node: NodeMark, home: Point, camera: Transform): void {
     node.home = home;
     this.placeNode(node, camera);
     for (const link of this.lanes ? this.links : node.links) link.curve = this.curveOf(link);
@@ -154,13 +154,14 @@ export class Scene {
     return this.lanes?.curveOf(link) ?? curveOf(link);
   }
 
-  private placeNode(node: NodeMark, camera: ZoomTransform): void {
+  private placeNode(node: NodeMark, camera: Transform): void {
     const inLane = this.lanes?.sizeOf(node) ?? null;
     node.outline =
       (node.kind.outline === 'box' || node.kind.outline === 'frame') && !inLane ? 'tag' : node.kind.outline;
     const { halfWidth, halfHeight, round, disc, inside } =
       inLane ?? this.faces?.sizeOf(node) ?? sizeOf(node, this.detail, this.crowd);
-    node.box = { x: camera.applyX(node.home.x), y: camera.applyY(node.home.y), halfWidth, halfHeight };
+    const { x, y } = project(camera, node.home);
+    node.box = { x, y, halfWidth, halfHeight };
     node.round = round;
     node.disc = disc;
     node.inside = inside;

@@ -1,4 +1,3 @@
-import { zoomIdentity } from 'd3';
 import { describe, expect, test } from 'vitest';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
 import { raftAppearance } from '../../../workers/protocols/consensus/raft/view.ts';
@@ -29,7 +28,7 @@ function drawn(ids: readonly string[]): { readonly splits: Splits; readonly note
     ) ?? new Map<string, never>(),
   );
   for (const mark of scene.nodes) mark.kind = raftAppearance.nodes!['disc']!;
-  scene.place(zoomIdentity.translate(520, 220).scale(1.6));
+  scene.place({ k: 1.6, x: 520, y: 220 });
   // Left of the middle, so that all cuts lie on one upright line.
   const at = (id: string): number => {
     const curve = scene.link(id)?.curve;

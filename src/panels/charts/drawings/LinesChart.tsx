@@ -1,4 +1,4 @@
-import { curveStepAfter, line as path } from 'd3';
+import { curveStepAfter, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import type { ChartLine, ChartUnit } from '../../../../workers/core/model/presentation/chart.ts';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';

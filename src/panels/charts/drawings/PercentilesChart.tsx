@@ -1,4 +1,4 @@
-import { curveMonotoneX, line as path } from 'd3';
+import { curveMonotoneX, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import { formatDuration } from '../../../base/i18n/format.ts';
 import { formatAmount } from '../amounts.ts';

@@ -1,4 +1,4 @@
-import { scaleLinear } from 'd3';
+import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../../base/i18n/format.ts';
 import { useText } from '../../../base/i18n/text.ts';

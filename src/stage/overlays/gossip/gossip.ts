@@ -2,7 +2,7 @@
  * What nodes have from each other: an arrow from whoever told the news, and around a node how many of the others doubt
  * it or hold it for gone.
  */
-import { select } from 'd3';
+import { select } from 'd3-selection';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { GossipState } from '../../../../workers/core/model/presentation/view.ts';
 import { rimPoint } from '../../layout/geometry.ts';

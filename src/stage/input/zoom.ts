@@ -1,0 +1,37 @@
+import { select } from 'd3-selection';
+import { zoom, ZoomTransform, type D3ZoomEvent } from 'd3-zoom';
+import type { Camera } from '../paint/camera.ts';
+
+/**
+ * Pan and zoom by wheel, pinch and drag.
+ * @param mayPan whether a press moves the picture; the wheel always does
+ * @returns removes the listeners
+ */
+export function mountZoom(root: HTMLElement, camera: Camera, mayPan: (event: Event) => boolean): () => void {
+  let isCatchingUp = false;
+  const behaviour = zoom<HTMLElement, unknown>()
+    .filter((event: Event) => event.type === 'wheel' || mayPan(event))
+    // The default reads the element's size at each event, which has the browser lay out the page. Panning has no bounds.
+    .extent([
+      [0, 0],
+      [1, 1],
+    ])
+    .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => {
+      if (!isCatchingUp) camera.drag(transform);
+    })
+    .on('end', () => camera.release());
+  const target = select(root).call(behaviour).on('dblclick.zoom', null);
+  // D3 keeps a transform of its own, from which each gesture starts.
+  const catchUp = (): void => {
+    const { k, x, y } = camera.transform;
+    isCatchingUp = true;
+    behaviour.scaleExtent([...camera.scaleExtent]).transform(target, new ZoomTransform(k, x, y));
+    isCatchingUp = false;
+  };
+  catchUp();
+  const unsubscribe = camera.onJump(catchUp);
+  return () => {
+    unsubscribe();
+    target.on('.zoom', null);
+  };
+}
