@@ -120,6 +120,7 @@ export default defineConfig({
     // Safari runs a worker's entry a second time when a chunk imports it, so the entry holds nothing that chunks share.
     rolldownOptions: {
       output: {
+        chunkFileNames: 'assets/worker-[name]-[hash].js',
         codeSplitting: { groups: [{ name: 'simulator', tags: ['$initial'], test: (id) => !id.includes('.worker.') }] },
       },
     },

@@ -53,8 +53,8 @@ test('the licences of the packages in the page and in its worker go with it, eac
 test('the first picture needs at most 150 kB of script', async ({ page }) => {
   const scripts: Response[] = [];
   page.on('response', (response) => {
-    // The worker's script loads beside the page, and the progress bar only on a slow machine.
-    if (response.request().resourceType() === 'script' && !/\.worker|ProgressBar/.test(response.url())) {
+    // The worker's scripts load beside the page, and the progress bar only on a slow machine.
+    if (response.request().resourceType() === 'script' && !/worker-|ProgressBar/.test(response.url())) {
       scripts.push(response);
     }
   });
