@@ -12,7 +12,7 @@ type Row = { readonly name: string; readonly keys: readonly string[] };
 /** Keys that belong to the stage, and mean something only there. */
 const stageKeys: readonly (readonly [id: string, ...keys: readonly string[]])[] = [
   ['nodes', 'Tab', '⇧Tab'],
-  ['deferredUi', '↓', '↑'],
+  ['around', '↓', '↑'],
   ['inspect', 'Enter'],
   ['carry', 'M'],
   ['tools', 'V', 'C', 'N'],
