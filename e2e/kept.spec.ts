@@ -121,6 +121,8 @@ test('each file has an address of its own; a capture of 16 MB survives a reload,
   await expect(title(page)).toHaveText('small.pcap');
   const small = page.url();
   await openFile(page, capture('big.pcap', 11_000));
+  // Before its first picture, and after it.
+  await page.reload();
   await expect(title(page)).toHaveText('big.pcap');
   await page.reload();
   await expect(title(page)).toHaveText('big.pcap');

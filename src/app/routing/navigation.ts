@@ -3,7 +3,7 @@ import type { Navigation } from './useSource.ts';
 
 /** How what is open is exchanged for something else. */
 export const NavigationContext = createContext<Navigation>({
-  open: () => {},
+  open: async () => {},
   settle: () => {},
   startAfresh: () => {},
   goOn: () => {},

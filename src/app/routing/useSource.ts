@@ -4,7 +4,8 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { blankSheet, isSheet } from '../../stage/editor/sheet.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Source, KeptRun } from '../../run/state/source.ts';
-import { completedRun, recentRuns } from '../../run/persistence/run-list.ts';
+import type { OpenedFile } from '../../run/persistence/pending-file.ts';
+import { completedRun, recentRuns, withRecent } from '../../run/persistence/run-list.ts';
 import { isReturn, keptRun } from '../../run/persistence/tab-run.ts';
 import { FILE_HASH, fileHash, parseRoute, useHash } from '../../run/persistence/route.ts';
 
@@ -19,16 +20,13 @@ type Place = {
 };
 
 export type Navigation = {
-  readonly open: (file: OpenFileRequest) => void;
+  readonly open: (file: OpenFileRequest) => Promise<void>;
   /** Runs what is at this address anew, with other settings. */
   readonly settle: (request: OpenRequest) => void;
   /** Opens what is at this address as it is, without what was done to it. */
   readonly startAfresh: (scenario: Scenario) => void;
   readonly goOn: (run: KeptRun) => void;
 };
-
-/** The file that was opened last, at its address. */
-type OpenedFile = { readonly hash: string; readonly request: OpenFileRequest };
 
 type Found = {
   /** Null for the gallery, undefined while it is being looked up. */
@@ -53,7 +51,9 @@ export function useSource(simulator: Simulator): Navigation & Found {
     let left = false;
     const look = async (): Promise<void> => {
       const kept = (wanted && (await completedRun(wanted))) ?? (await keptAt(hash, simulator));
+      const pending = kept ? null : await pendingAt(hash);
       if (left) return;
+      if (pending) file.current = pending;
       if (kept && kept.hash !== hash) location.replace(kept.hash);
       go(kept?.hash ?? hash, kept ? sourceFrom(kept, file.current) : sourceOf(hash, file.current));
     };
@@ -67,8 +67,10 @@ export function useSource(simulator: Simulator): Navigation & Found {
     source: kind === 'gallery' ? null : source,
     isMissing: source === null && kind === 'file' && hash !== FILE_HASH,
     number: place.number,
-    open: (request) => {
+    open: async (request) => {
       const to = fileHash(randomId());
+      // Where storage is refused, that is said when the run is to be kept.
+      await withRecent((recent) => recent.storePendingFile({ hash: to, request })).catch(() => {});
       file.current = { hash: to, request };
       location.hash = to;
       go(to, { kind: 'file', request });
@@ -100,6 +102,11 @@ async function keptAt(hash: string, simulator: Simulator): Promise<KeptRun | nul
     hash === FILE_HASH ? parseRoute(run.hash).kind === 'file' : run.hash === hash;
   const run = (await recentRuns(simulator)).find(isThere);
   return run ? completedRun(run) : null;
+}
+
+async function pendingAt(hash: string): Promise<OpenedFile | null> {
+  if (parseRoute(hash).kind !== 'file') return null;
+  return withRecent((recent) => recent.pendingFileAt(hash)).catch(() => null);
 }
 
 function sourceFrom(kept: KeptRun, file: OpenedFile | null): Source {

@@ -53,7 +53,7 @@ export function useOpener(close: () => void): (found: Counterexample | null) => 
     close();
     if (found.link !== null) location.hash = found.link;
     else {
-      openRequest({
+      void openRequest({
         name: `${found.recording.scenario.id}.recording.json`,
         bytes: new TextEncoder().encode(JSON.stringify(found.recording)),
       });

@@ -13,7 +13,7 @@ import { limits } from '../../base/util/file-limits.ts';
 type Props = {
   readonly file: File;
   readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress'>;
-  readonly open: (request: OpenFileRequest) => void;
+  readonly open: (request: OpenFileRequest) => Promise<void>;
   readonly choose: () => void;
   readonly close: () => void;
 };
@@ -60,8 +60,8 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
     const problem = stage.summary.kind === 'recording' ? null : await tryToOpen(whole, simulator);
     if (stopped.current) return;
     if (problem) return setStage({ ...stage, problem, opening: false });
+    await open(whole);
     close();
-    open(whole);
   };
 
   return (

@@ -17,12 +17,12 @@ const OpenDialog = part(
 export const OpenFileContext = createContext<() => void>(() => {});
 
 /** Goes to the run of a file that is known to open. */
-export const OpenRequestContext = createContext<(request: OpenFileRequest) => void>(() => {});
+export const OpenRequestContext = createContext<(request: OpenFileRequest) => Promise<void>>(async () => {});
 
 type Props = {
   readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress'>;
   /** Goes to the run of a file that is known to open. */
-  readonly open: (request: OpenFileRequest) => void;
+  readonly open: (request: OpenFileRequest) => Promise<void>;
   readonly children: ReactNode;
 };
 

@@ -16,7 +16,7 @@ export function RecordedChips({ session }: { readonly session: Session }): React
     const answer = await simulator.simulate(store.getState().info.run).catch(() => null);
     setBusy(false);
     if (answer?.ok) {
-      open({ name: `${answer.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(answer.value)) });
+      await open({ name: `${answer.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(answer.value)) });
     } else if (answer) store.setState({ problem: answer.problem });
   };
   return (

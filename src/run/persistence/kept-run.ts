@@ -149,7 +149,9 @@ function runOf(first: OpenSession, second: OpenSession | undefined, hash: string
  * large one.
  */
 export async function keepOpened(session: OpenSession, pair: Pair | null): Promise<void> {
-  await keepRecent(session, runOf(session, pair?.runs[1], location.hash));
+  const { hash } = location;
+  await keepRecent(session, runOf(session, pair?.runs[1], hash));
+  await withRecent((recent) => recent.deletePendingFile(hash)).catch(() => {});
 }
 
 /** Takes up the record from which a session was opened. @returns whether it has to be written again */

@@ -9,6 +9,8 @@ import { outlined, scenariosOf, withScenarios } from './outline.ts';
 import type { RecentRun } from './types.ts';
 import type { KeptRun } from '../state/source.ts';
 
+export { deletePendingFile, pendingFileAt, storePendingFile } from './pending-file.ts';
+
 /** Of the runs that were only viewed, so many are kept: the newest. */
 const VIEWED_MAX = 30;
 
