@@ -12,8 +12,10 @@ import {
   node,
   now,
   openStoppedAt,
+  pause,
   placeOfNode,
   settle,
+  startAfresh,
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
@@ -232,4 +234,16 @@ test('a file that is gone on with after a reload stays one run, and outlasts any
   await openFile(page, { name: 'runs.jsonl', mimeType: 'application/jsonl', buffer: Buffer.from(lines.join('\n')) });
   await expect(keptRuns(page)).toHaveCount(31);
   await expect(keptRuns(page).last()).toHaveAttribute('href', file.hash);
+});
+
+test('starting a file afresh adds a kept run only where something was done in the one before', async ({ page }) => {
+  await openFile(page, path.join(import.meta.dirname, 'fixtures/kite.graphml'));
+  await expect(link(page, 'Ash–Birch')).toBeVisible();
+  await startAfresh(page);
+  await pause(page);
+  await cutByScissors(page, 'Ash–Birch', 0.5);
+  await startAfresh(page);
+  await startAfresh(page);
+  await page.goto('#/');
+  await expect(keptRuns(page)).toHaveText([/step/, /Cut Ash–Birch/]);
 });

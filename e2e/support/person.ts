@@ -33,7 +33,7 @@ export async function openScenario(page: Page, scenario: string): Promise<void> 
 }
 
 /** Leaves what was done to a run behind. */
-async function startAfresh(page: Page): Promise<void> {
+export async function startAfresh(page: Page): Promise<void> {
   await button(page, 'More').click();
   await page.getByRole('menuitem', { name: 'Start afresh' }).click();
   await settle(page);

@@ -3,6 +3,7 @@
  * of the recent runs of this machine.
  */
 import type { Recording } from '../../../workers/service/contract.ts';
+import type { Json } from '../../../workers/core/util/json.ts';
 import { firstViolations } from '../../../workers/core/model/invariant.ts';
 import { RECORDING_VERSION } from '../../../workers/core/model/recording.ts';
 import { randomId } from '../../base/util/random-id.ts';
@@ -50,17 +51,33 @@ function recordingOf(session: Session, second?: Session): Recording {
 }
 
 /** Under which id a session is kept, and whose record it goes on with. */
-const names = new WeakMap<OpenSession, { id: string; from: string | null }>();
+type Name = { id: string; from: string | null };
+
+const names = new WeakMap<OpenSession, Name>();
+
+let lastKept: { readonly name: Name; readonly hash: string; readonly recording: Recording } | undefined;
 
 function keptOf({ source }: OpenSession): KeptRun | undefined {
   return source.kind === 'recording' ? source.kept : undefined;
 }
 
-function nameOf(session: OpenSession): { id: string; from: string | null } {
+function nameOf(session: OpenSession): Name {
   const kept = keptOf(session);
   const name = names.get(session) ?? { id: kept?.id ?? randomId(), from: kept?.writer ?? null };
   names.set(session, name);
   return name;
+}
+
+/** What a person would miss of a run: all but the place from which it is looked at. */
+function workIn({ scenario, branches, positions, comment, beside }: Recording): Json {
+  return [scenario, branches, positions ?? null, comment ?? null, beside ? workIn(beside) : null];
+}
+
+/** A run that starts afresh takes over the record of the run before it, where that holds nothing else. */
+function reuseRecord(session: OpenSession, hash: string, recording: Recording): void {
+  if (names.has(session) || keptOf(session) || lastKept?.hash !== hash) return;
+  const isSame = JSON.stringify(workIn(lastKept.recording)) === JSON.stringify(workIn(recording));
+  if (isSame) names.set(session, lastKept.name);
 }
 
 /** Sessions in which something was done or brought: only these are among the recent runs. */
@@ -81,6 +98,7 @@ function warn(session: OpenSession, { viewed }: KeptRun): void {
 
 async function keepRecent(session: OpenSession, run: KeptRun): Promise<void> {
   const name = nameOf(session);
+  lastKept = { name, hash: run.hash, recording: run.recording };
   const at = Date.now();
   if (!run.viewed) askForPersistence();
   try {
@@ -140,6 +158,7 @@ function isWork(session: OpenSession, recording: Recording): boolean {
 function runOf(first: OpenSession, second: OpenSession | undefined, hash: string): KeptRun {
   const { recorded } = first.store.getState().info;
   const recording = recordingOf(first, second);
+  reuseRecord(first, hash, recording);
   const own = recorded === undefined || recorded.own === true;
   return { id: nameOf(first).id, writer, hash, recording, own, viewed: !isWork(first, recording) };
 }
