@@ -88,3 +88,16 @@ test('two areas hear of each other over the backbone, and take the nearer of two
   expect(tableGet(done.kernel.worldView.routes('m'), 'z')).toEqual({ cost: 3, next: [{ link: 'm-r', node: 'r' }] });
   expect(violations(done)).toEqual([]);
 });
+
+test('a router may have the name of a summary-LSA', () => {
+  const edges = [
+    ['z p', 'p', { cost: 1 }],
+    ['p', 'z', { cost: 2 }],
+  ] as const;
+  const processes = linkStateWithProbe('z p', 'z', { areas: ['z\\ p p', 'p z'] });
+  const done = run(network(edges, {}, { processes }), 40 * SECOND);
+  // Two router-LSAs, and the summary of z by p.
+  expect(origins(done, 'z p')).toHaveLength(3);
+  expect([costOf(done, 'z p', 'z'), costOf(done, 'z', 'z p')]).toEqual([3, 3]);
+  expect(violations(done)).toEqual([]);
+});

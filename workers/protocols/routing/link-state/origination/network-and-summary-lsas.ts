@@ -77,11 +77,18 @@ export function originateOthers(self: Process, state: State, again?: Lsa): State
   return copies.length === 0 ? state : forgetFlushed(floodInstalled(self, install(self, state, copies)));
 }
 
+/** The key of an LSA of ours in the database. Router-LSAs stand there under their ids, which may be any text. */
+function originOf(self: Process, about: NodeId): string {
+  let origin = nameOf(about, self.id);
+  while (self.peers.includes(origin)) origin += ' ';
+  return origin;
+}
+
 /**
  * A new instance where it says something new or the last one is old; null: nothing is said, or not yet (MinLSInterval).
  */
 function restate(self: Process, state: State, about: NodeId, { type, links }: Statement, again: boolean): Copy | null {
-  const origin = nameOf(about, self.id);
+  const origin = originOf(self, about);
   const record = recordOf(state.database, origin);
   if (
     record &&

@@ -54,7 +54,9 @@ function lsasOf(database: Database): readonly Lsa[] {
  * each: from there on a way costs nothing.
  */
 function makeGraph(lsas: readonly Lsa[]): LsaGraph {
-  const networks = new Map(lsas.flatMap((lsa) => (lsa.other ? [[lsa.origin, lsa] as const] : [])));
+  const networks = new Map(
+    lsas.flatMap((lsa) => (lsa.other ? [[nameOf(lsa.other.about, lsa.other.by), lsa] as const] : [])),
+  );
   const routers = networks.size === 0 ? lsas : lsas.filter(({ other }) => !other);
   const indexOf = new Map(routers.map((lsa, index) => [lsa.origin, index]));
   const from: number[] = [];
