@@ -142,3 +142,12 @@ test('`run` says that a recording may play differently, and that it leaves out a
   expect(await codesOf(fixtureFile('release-0.1/raft-retry.json'))).toEqual(['protocols-changed']);
   expect(await codesOf(readFileSync(fixtureFile('release-0.2/two-runs.link'), 'utf8'))).toContain('second-run-ignored');
 });
+
+test('a file that holds a link is read as that link, and `replay` says that it leaves out a second run', async () => {
+  const file = fixtureFile('release-0.2/two-runs.link');
+  const link = readFileSync(file, 'utf8');
+  const replayed = await say(['replay', file]);
+  expect(replayed).toEqual(await say(['replay', link]));
+  expect(replayed.out).toContain('only the first is run');
+  expect((await json('run', file, '--events', '9')).digest).toBe((await json('run', link, '--events', '9')).digest);
+});

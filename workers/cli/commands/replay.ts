@@ -49,6 +49,7 @@ async function replayed(recording: Recording, terminal: Terminal, catalog: Catal
   const { violations } = kernel.world;
   const ofScenario = await scenarioFindings(scenario, catalog);
   const findings = [...violationFindings(recording.violations, violations, same), ...stops, ...ofScenario];
+  if (recording.beside) findings.push({ key: 'warning.second-run-ignored', args: {} });
   const result = {
     scenario: scenario.id,
     seed: recording.seed,

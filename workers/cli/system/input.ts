@@ -5,7 +5,7 @@ import { asRecording, asScenario, loadFile, type Opened } from '../../io/file.ts
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { recordedScenario } from '../../io/recordings/recording.ts';
-import { readLink } from '../../io/recordings/share.ts';
+import { LINK_LENGTH_MAX, readLink } from '../../io/recordings/share.ts';
 import { parseDuration } from '../../core/model/time.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { CommandError } from './terminal.ts';
@@ -92,11 +92,20 @@ export async function findScenario(name: string, catalog: Catalog): Promise<Load
   return { scenario, registry: await registryFor(scenario, catalog) };
 }
 
-const isLink = (name: string): boolean => !existsSync(name) && name.includes('#/');
+/** The share link that an argument is, or that the file of that name holds. */
+function linkOf(name: string): string | undefined {
+  if (!existsSync(name)) return name.includes('#/') ? name : undefined;
+  const stats = statSync(name);
+  // A pipe can be read only once. Before the link may stand the address of the page.
+  if (!stats.isFile() || stats.size > 2 * LINK_LENGTH_MAX) return undefined;
+  const text = readFile(name, (_file, bytes) => new TextDecoder().decode(bytes).trim());
+  return /^(?:\w+:\/\/\S*)?#\/\S+$/.test(text) ? text : undefined;
+}
 
 /** A recording from a file, or from the text of a share link: a whole address, or its part from `#` on. */
-export function findRecording(name: string, catalog: Catalog): Promise<Recording> {
-  return isLink(name) ? readLink(name, catalog) : load(name, catalog, asRecording);
+export async function findRecording(name: string, catalog: Catalog): Promise<Recording> {
+  const link = linkOf(name);
+  return link === undefined ? load(name, catalog, asRecording) : readLink(link, catalog);
 }
 
 /** What `run` takes: a scenario, or a recording with the branch that it looks at as the scenario. */
@@ -105,8 +114,10 @@ export async function findRun(
   catalog: Catalog,
 ): Promise<LoadedScenario & { readonly recording?: Recording }> {
   const take = (opened: Opened) => (opened.kind === 'recording' ? opened.recording : asScenario(opened));
-  const found = isLink(name)
-    ? await readLink(name, catalog)
+  // A file with the name of a built-in scenario is not looked at.
+  const link = existsSync(name) && (await catalog.scenario(name)) ? undefined : linkOf(name);
+  const found = link
+    ? await readLink(link, catalog)
     : ((await findBuiltin(name, catalog)) ?? (await load(name, catalog, take)));
   const registry = await registryFor(found, catalog);
   if (!('netsplit' in found)) return { scenario: found, registry };
