@@ -1,11 +1,11 @@
 import { Explorer, type Exploration, type Step } from '../../analysis/explore/explore.ts';
 import { recordWay } from '../../analysis/explore/record.ts';
-import { writeRecording } from '../../io/recordings/recording.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import type { Allowance, Scenario } from '../../core/model/scenario.ts';
 import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus, isInterrupted } from '../system/interrupt.ts';
-import { checkOutputs, writeFile } from '../system/output.ts';
+import { checkOutputs } from '../system/output.ts';
+import { saveRecording } from './save-recording.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
@@ -141,7 +141,7 @@ export async function explore(
   const [first] = found.violations;
   const way = first && options.out !== undefined ? recordWay(scenario, registry, first) : null;
   try {
-    if (way && options.out !== undefined) writeFile(options.out, writeRecording(way.recording));
+    if (way && options.out !== undefined) saveRecording(options.out, way.recording, registry);
   } finally {
     await terminal.write(
       options.json

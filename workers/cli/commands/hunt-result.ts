@@ -1,7 +1,7 @@
 /** What a hunt, or one share of it, found; and shares put together. */
 import * as v from 'valibot';
 import type { HuntOutcome, Recording } from '../../service/contract.ts';
-import { decodeText } from '../../io/text/decode.ts';
+import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
 import { parseJson } from '../../io/text/json-text.ts';
 import { recordingSchema } from '../../io/recordings/recording-schema.ts';
 import { readRecording } from '../../io/recordings/recording.ts';
@@ -72,7 +72,7 @@ export function tally(
 /** @throws CommandError that names the file */
 export function readResult(file: string, registry: Registry): HuntResult {
   return readFile(file, (_, bytes) => {
-    const document = validated(schema, parseJson(decodeText(bytes)), 'the result of a hunt');
+    const document = validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a hunt');
     return { ...document, recording: document.recording && readRecording(document.recording, registry) };
   });
 }

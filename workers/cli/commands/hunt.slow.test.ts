@@ -96,6 +96,11 @@ describe('shares', () => {
     expect(timeless(merged)).toEqual({ ...timeless(whole), shardCount: 3, shards: [1, 2, 3] });
   });
 
+  test('may be larger than 20 MB', async () => {
+    const share = JSON.stringify(await result('routing-ring', '--seeds', '1'));
+    expect((await say(['hunt', '--merge', temporaryFile('large.json', share.padEnd(21_000_000))])).status).toBe(0);
+  });
+
   test('of different hunts, or the same twice, are refused', async () => {
     const one = temporaryFile(
       'one.json',

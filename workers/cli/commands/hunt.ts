@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { HuntOutcome, Recording } from '../../service/contract.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
-import { writeRecording } from '../../io/recordings/recording.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { faultKinds, survivableFaults, type FaultKind } from '../../core/model/fault.ts';
 import { SECOND } from '../../core/model/time.ts';
@@ -10,7 +10,8 @@ import type { WorkerPool, Hunting } from './worker-pool.ts';
 import { merged, rate, readResult, SEEDS_MAX, tally, type HuntResult } from './hunt-result.ts';
 import { findScenario, inputsOf } from '../system/input.ts';
 import { interruptedStatus, unlessInterrupted } from '../system/interrupt.ts';
-import { checkOutputs, writeFile } from '../system/output.ts';
+import { checkOutputs } from '../system/output.ts';
+import { saveRecording } from './save-recording.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
@@ -237,7 +238,9 @@ export async function hunt(
     ? mergedFiles(options.merge, await catalog.registry())
     : await hunted(name ?? '', options, catalog, { terminal, newWorkerPool, signal });
   try {
-    if (options.out !== undefined && result.recording) writeFile(options.out, writeRecording(result.recording));
+    if (options.out !== undefined && result.recording) {
+      saveRecording(options.out, result.recording, await registryFor(result.recording, catalog));
+    }
   } finally {
     // Hours of work are printed even where the disk is full.
     await terminal.write(options.json ? jsonText(result) : resultTable(result));

@@ -192,10 +192,10 @@ export class OutputFile {
 }
 
 /** @throws CommandError that names the file */
-export function writeFile(file: string, text: string): void {
+export function writeFile(file: string, bytes: Uint8Array): void {
   const output = new OutputFile(file);
   try {
-    output.write(Buffer.from(text));
+    output.write(bytes);
     output.commit();
   } finally {
     output.close();

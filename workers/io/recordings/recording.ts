@@ -201,11 +201,6 @@ export function recordedScenario(recording: Recording, registry: Registry): Scen
   return { ...scenario, seed: recording.seed, interventions, horizon };
 }
 
-/** The text of a recording's file. */
-export function writeRecording(recording: Recording): string {
-  return `${JSON.stringify(recording, null, 2)}\n`;
-}
-
 type HandWritten = string | { readonly time: number; readonly done?: number; readonly order?: number };
 
 /** The place in time that an entry means; after what already stands at the same place, unless it says otherwise. */
