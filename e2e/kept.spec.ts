@@ -245,5 +245,18 @@ test('starting a file afresh adds a kept run only where something was done in th
   await startAfresh(page);
   await startAfresh(page);
   await page.goto('#/');
-  await expect(keptRuns(page)).toHaveText([/step/, /Cut Ash–Birch/]);
+  await expect(keptRuns(page)).toHaveText([/step \d|at the start/, /Cut Ash–Birch/]);
+});
+
+test('a drawing that has not run yet names no step in the gallery', async ({ page }) => {
+  await page.goto('#/');
+  await page.getByRole('link', { name: 'Draw your own' }).click();
+  await settle(page);
+  await page.mouse.dblclick(500, 400);
+  await expect(page.locator('.sheetfield')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await settle(page);
+  await page.goto('#/');
+  await expect(page.getByRole('link', { name: 'Continue the last run' })).toBeVisible();
+  await expect(page.locator('main')).not.toContainText('step -1');
 });

@@ -113,7 +113,9 @@ function HeroButtons({
       </a>
       {last ? (
         <a className="btn" href={last.hash} onClick={followed(() => goOn(last))}>
-          {text('gallery.continue', { step: formatCount(last.recording.playhead) })}
+          {last.recording.playhead < 0
+            ? text('gallery.continue-start')
+            : text('gallery.continue', { step: formatCount(last.recording.playhead) })}
         </a>
       ) : null}
       {!last && first ? (

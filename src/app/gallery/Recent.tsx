@@ -11,6 +11,7 @@ import { classes } from '../../stage/scene/classes.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { PICTURED_MAX, posterName } from './posters.ts';
 import { RenameDialog } from './RenameDialog.tsx';
+import { stepText } from './step-text.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 import type { KeptRuns } from './useKeptRuns.ts';
 
@@ -144,7 +145,7 @@ function doneIn(
     if (at.edit.kind !== 'remove') actions.push(at.edit.do);
   }
   const [last, ...others] = actions;
-  if (!last) return text('gallery.at-step', { step: formatCount(playhead) });
+  if (!last) return stepText(playhead, text);
   const node = (id: string): string => topology.nodes.find((each) => each.id === id)?.label ?? id;
   const names: Names = {
     node,

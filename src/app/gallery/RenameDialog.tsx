@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
 import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { NAME_MAX } from '../../run/persistence/runs-file.ts';
@@ -10,7 +11,8 @@ export function RenameDialog({ title, rename, close }: Props): ReactNode {
   const [name, setName] = useState(title);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.focus(), []);
-  return (
+  // Within the list, the list's styles for headings would apply.
+  return createPortal(
     <Dialog title={text('gallery.rename', { title })} close={close}>
       <form
         className="rename"
@@ -38,6 +40,7 @@ export function RenameDialog({ title, rename, close }: Props): ReactNode {
           </button>
         </div>
       </form>
-    </Dialog>
+    </Dialog>,
+    document.body,
   );
 }

@@ -4,10 +4,10 @@ import type { Family } from '../../../workers/core/model/presentation/family.ts'
 import type { InEachLanguage } from '../../../workers/core/model/presentation/language.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
-import { formatCount } from '../../base/i18n/format.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
+import { stepText } from './step-text.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 
 type Props = {
@@ -23,7 +23,7 @@ export function ScenarioCard({ family, scenario, poster, left }: Props): ReactNo
   const text = useText();
   const language = useLanguage();
   const { title, watch } = scenario.text[language];
-  const here = left ? [text('gallery.at-step', { step: formatCount(left.recording.playhead) })] : [];
+  const here = left ? [stepText(left.recording.playhead, text)] : [];
   return (
     <li>
       <a className="card" href={scenarioHash(scenario.id)} aria-label={title}>

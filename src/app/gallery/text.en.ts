@@ -4,6 +4,7 @@ export const texts = {
   'gallery.title': 'Take a network apart.',
   'gallery.lead':
     'Cut links, crash machines, drop any message. Then step back and see exactly why the system survived, or why it failed.',
+  'gallery.continue-start': 'Continue the last run',
   'gallery.continue': 'Continue at step {step}',
   'gallery.go-on': 'Go on',
   'gallery.forget': 'Remove {title} from the list',
@@ -19,6 +20,7 @@ export const texts = {
   'gallery.not-exported': 'Nothing was exported: the browser could not read one of the runs.',
   'gallery.done': '{action}, and {count} more',
   'gallery.start': 'Start',
+  'gallery.at-start': 'at the start',
   'gallery.at-step': 'step {step}',
   'gallery.separator': ', ',
   'gallery.filter': 'Families',
