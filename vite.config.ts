@@ -142,7 +142,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'index', test: /src[\\/]app[\\/]main\.tsx/, priority: 1 },
-            { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-ui(-texts)?\.ts/ },
+            { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-(ui|texts)\.ts/ },
           ],
         },
       },

@@ -2,7 +2,7 @@ import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
 import type { LinkSpec } from '../../workers/core/model/topology.ts';
 import type { Search } from '../../workers/core/model/presentation/view.ts';
-import { loadRemainingTexts } from '../base/i18n/text.ts';
+import { loadDeferredTexts } from '../base/i18n/text.ts';
 import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';
 import type { Camera } from './paint/camera.ts';
@@ -120,7 +120,7 @@ export class Arrangement {
     if (found && this.drawSearch === null) {
       this.drawSearch = () => null;
       void importWithRetry(
-        async () => (await Promise.all([import('./overlays/search/kit.ts'), loadRemainingTexts()]))[0],
+        async () => (await Promise.all([import('./overlays/search/kit.ts'), loadDeferredTexts()]))[0],
       ).then(({ mountSearch }) => {
         this.drawSearch = mountSearch(this.parts.layers);
         const now = this.parts.frame();

@@ -1,6 +1,6 @@
 import type { Frame, Session, SessionState } from '../run/state/types.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
-import { loadRemainingTexts, translate } from '../base/i18n/text.ts';
+import { translate } from '../base/i18n/text.ts';
 import { Arrangement } from './arrangement.ts';
 import type { StageContext } from './input/context.ts';
 import type { StageDescription } from './scene/description.ts';
@@ -148,7 +148,6 @@ function loadAhead({ root, session: { store }, closed }: StageContext, picture: 
       import('./input/tools.ts'),
       import('./input/name-field.ts'),
       import('../base/ui/MenuList.tsx'),
-      loadRemainingTexts(),
     ]) {
       ahead.catch(() => {});
     }

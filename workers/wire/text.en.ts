@@ -2,7 +2,7 @@
  * What is wrong with the bytes or the fields of a message. `{name}` is a slot; the Chinese sentences are in
  * `text.zh.ts`.
  */
-export const english = {
+export const texts = {
   'wire.short': 'byte {offset}, {field}: the message ends here; bytes missing: {missing}',
   'wire.left': 'byte {offset}: the message should end here; bytes left over: {left}',
   'wire.value': 'byte {offset}, {field}: found {value}; expected {expected}',

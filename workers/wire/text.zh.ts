@@ -1,6 +1,6 @@
-import type { english } from './text.en.ts';
+import type { texts as english } from './text.en.ts';
 
-export const chinese: { readonly [key in keyof typeof english]: string } = {
+export const texts: { readonly [key in keyof typeof english]: string } = {
   'wire.short': '第 {offset} 字节，{field}：报文在此中断，还缺 {missing} 个字节',
   'wire.left': '第 {offset} 字节：报文应在此结束，却多出 {left} 个字节',
   'wire.value': '第 {offset} 字节，{field}：读到 {value}，应为 {expected}',

@@ -1,4 +1,4 @@
-import { english } from './text.en.ts';
+import { texts as english } from './text.en.ts';
 
 /**
  * Bytes that are no message, or fields that make none: one sentence that names the place. `key` names it in

@@ -5,6 +5,7 @@ import type { IconName } from '../../base/ui/icons.tsx';
 import { nextSpeed } from '../../run/playback/speeds.ts';
 import type { Session } from '../../run/state/types.ts';
 import { ask } from '../../panels/shared/ask-why.ts';
+import type { IdsUnder } from '../../base/i18n/keys.ts';
 
 export type CommandActions = {
   readonly session: Session;
@@ -18,7 +19,7 @@ export type CommandActions = {
 
 export type Command = {
   /** Its name is the text `command.ID`. */
-  readonly id: string;
+  readonly id: IdsUnder<'command.'>;
   readonly group: 'time' | 'run';
   /** As they are written: `⇧→`, `⌘Z` (Ctrl elsewhere). */
   readonly keys: readonly string[];

@@ -1,11 +1,11 @@
 import { Suspense, type ReactNode } from 'react';
 import type { Simulator } from '../../../workers/service/contract.ts';
-import { loadDeferredUiTexts } from '../../base/i18n/text.ts';
+import { loadDeferredTexts } from '../../base/i18n/text.ts';
 import { part } from '../../base/ui/lazy-component.tsx';
 
 // Whoever opens a scenario's own address does not need the gallery.
 const GalleryPage = part(
-  async () => (await Promise.all([import('./GalleryPage.tsx'), loadDeferredUiTexts()]))[0],
+  async () => (await Promise.all([import('./GalleryPage.tsx'), loadDeferredTexts()]))[0],
   (module) => module.GalleryPage,
 );
 

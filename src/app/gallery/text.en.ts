@@ -34,3 +34,7 @@ export const texts = {
   'gallery.count_other': '{count} scenarios',
   'gallery.nothing': 'No scenario matches all of these words.',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -10,6 +10,7 @@ import {
 } from '../../run/persistence/run-list.ts';
 import { exportRuns } from '../../run/persistence/runs-file.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
+import type { TextKey } from '../../base/i18n/keys.ts';
 
 /** The runs that this browser keeps, and what can be done with them. */
 export type KeptRuns = {
@@ -18,7 +19,7 @@ export type KeptRuns = {
   /** What was deleted since the gallery was opened, the latest first. */
   readonly deleted: readonly RecentRun[];
   /** The key of a sentence that says what has failed. */
-  readonly failure: string | null;
+  readonly failure: TextKey | null;
   readonly rename: (run: RecentRun, name: string) => void;
   readonly remove: (run: RecentRun) => void;
   readonly restore: (run: RecentRun) => void;
@@ -28,13 +29,13 @@ export type KeptRuns = {
 export function useKeptRuns(simulator: Simulator): KeptRuns {
   const [runs, setRuns] = useState<readonly RecentRun[] | null>(null);
   const [deleted, setDeleted] = useState<readonly RecentRun[]>([]);
-  const [failure, setFailure] = useState<string | null>(null);
+  const [failure, setFailure] = useState<TextKey | null>(null);
   useEffect(() => {
     const load = (): void => void recentRuns(simulator).then(setRuns);
     load();
     return onRunsChanged(load);
   }, [simulator]);
-  const attempt = (work: Promise<void>, key = 'gallery.not-stored'): void => {
+  const attempt = (work: Promise<void>, key: TextKey = 'gallery.not-stored'): void => {
     work
       .then(
         () => setFailure(null),

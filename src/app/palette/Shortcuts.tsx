@@ -5,12 +5,13 @@ import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { usePreference } from '../../base/preferences/preferences.ts';
 import { actKeys } from './act-keys.ts';
+import type { IdsUnder } from '../../base/i18n/keys.ts';
 import './palette.css';
 
 type Row = { readonly name: string; readonly keys: readonly string[] };
 
 /** Keys that belong to the stage, and mean something only there. */
-const stageKeys: readonly (readonly [id: string, ...keys: readonly string[]])[] = [
+const stageKeys: readonly (readonly [id: IdsUnder<'shortcuts.stage.'>, ...keys: readonly string[]])[] = [
   ['nodes', 'Tab', '⇧Tab'],
   ['around', '↓', '↑'],
   ['inspect', 'Enter'],

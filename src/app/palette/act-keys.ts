@@ -17,6 +17,6 @@ const acts: { readonly [target in 'node' | 'link' | 'message']: readonly Act[] }
 };
 
 /** Acts that have a key, by what they are done to. */
-export function actKeys(target: keyof typeof acts): readonly { readonly id: string; readonly key: string }[] {
+export function actKeys(target: keyof typeof acts): readonly { readonly id: Act['id']; readonly key: string }[] {
   return acts[target].flatMap(({ id, shortcut }) => (shortcut === undefined ? [] : [{ id, key: shortcut }]));
 }

@@ -13,6 +13,7 @@ import { matching } from '../../base/util/matching.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { joins } from '../../run/frames/connection.ts';
 import type { Frame, LinkAt, Selection, Session } from '../../run/state/types.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 export type Entry = {
   readonly id: string;
@@ -155,7 +156,7 @@ function momentsOf({ actions: { session }, text }: Room): readonly Entry[] {
   const names = sessionNames(session);
   return (index?.moments ?? []).map(({ event, time, node, key, args }) => ({
     id: `event ${event} ${key}`,
-    name: text(`${key}.sentence`, { node, ...args }, names),
+    name: text(runtimeKey(`${key}.sentence`), { node, ...args }, names),
     icon: 'flag',
     words: text('palette.event', { event: formatCount(event) }),
     aside: `${(time / 1e9).toFixed(3)} s`,

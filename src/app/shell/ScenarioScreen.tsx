@@ -27,6 +27,7 @@ import { OpenMenuContext, type OpenedMenu } from '../../base/ui/open-menu.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
 import { useDeferredUi } from './useDeferredUi.ts';
 import { useSession } from './useSession.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
 const Said = part(
@@ -61,7 +62,7 @@ function Opening({ client, source, again }: OpeningProps): ReactNode {
         </main>
       );
     case 'refused':
-      return <Sorry sentence={text(opened.problem.key, opened.problem.args)} />;
+      return <Sorry sentence={text(runtimeKey(opened.problem.key), opened.problem.args)} />;
     case 'failed':
       return <Sorry sentence={text('app.no-worker', { reason: opened.reason })} again={again} />;
     case 'open':

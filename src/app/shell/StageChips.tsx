@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { invariantText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { loadRemainingTexts, hasText, useText } from '../../base/i18n/text.ts';
+import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
@@ -11,6 +11,7 @@ import type { Frame, Session } from '../../run/state/types.ts';
 import { useIsSheet } from '../../stage/useIsSheet.ts';
 import { powerless, withoutMajoritySince } from '../../stage/scene/islands.ts';
 import type { News } from '../../stage/scene/version-spread.ts';
+import type { TextKey } from '../../base/i18n/keys.ts';
 
 // Only where a run is measured as it goes.
 const Warnings = part(
@@ -20,19 +21,19 @@ const Warnings = part(
 
 // Only where something was lost.
 const Losses = part(
-  async () => (await Promise.all([import('../../panels/why/Losses.tsx'), loadRemainingTexts()]))[0],
+  () => import('../../panels/why/Losses.tsx'),
   (module) => module.Losses,
 );
 
 // Only where a capture is shown.
 const RecordedChips = part(
-  async () => (await Promise.all([import('../../dialogs/open/RecordedChips.tsx'), loadRemainingTexts()]))[0],
+  () => import('../../dialogs/open/RecordedChips.tsx'),
   (module) => module.RecordedChips,
 );
 
 // Only where messages are held.
 const Breakpoints = part(
-  async () => (await Promise.all([import('../../panels/packets/Breakpoints.tsx'), loadRemainingTexts()]))[0],
+  () => import('../../panels/packets/Breakpoints.tsx'),
   (module) => module.Breakpoints,
 );
 
@@ -131,7 +132,7 @@ function Checks({ session, agreement }: Props): ReactNode {
 }
 
 /** A protocol may say in its own words how many have the same news. */
-function agreeKey({ nodes: [first] }: Frame): string {
+function agreeKey({ nodes: [first] }: Frame): TextKey {
   return first?.processes.map(({ process }) => `${process}.agree`).find(hasText) ?? 'stage.chip.agree';
 }
 

@@ -3,6 +3,7 @@ import type { Problem } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
  * What a person should know of the scenario that runs. A kind of warning that was put away stays away while the network
@@ -16,7 +17,7 @@ export function Warnings({ warnings }: { readonly warnings: readonly Problem[] }
   return (
     <div className="trouble" role="alert">
       <Icon name="warning" />
-      <p>{unread.map(({ key, args }) => text(key, args)).join(' ')}</p>
+      <p>{unread.map(({ key, args }) => text(runtimeKey(key), args)).join(' ')}</p>
       <IconButton icon="close" name={text('kit.close')} onClick={() => setRead([...read, ...unread.map(kindOf)])} />
     </div>
   );

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { loadDeferredUiTexts } from '../../base/i18n/text.ts';
+import { loadDeferredTexts } from '../../base/i18n/text.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Session } from '../../run/state/types.ts';
 import type * as DeferredUi from './deferred-ui.ts';
@@ -19,7 +19,7 @@ export function useDeferredUi({ player, store }: Session): typeof DeferredUi {
   useEffect(() => {
     if (isThere) return undefined;
     const load = async (): Promise<void> => {
-      const [loaded] = await Promise.all([importWithRetry(() => import('./deferred-ui.ts')), loadDeferredUiTexts()]);
+      const [loaded] = await Promise.all([importWithRetry(() => import('./deferred-ui.ts')), loadDeferredTexts()]);
       parts.setState({ deferredUi: loaded });
     };
     // The stage hears of a picture first, and has drawn it when this task is over.

@@ -3,18 +3,19 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { parseTemplate, type Piece } from './markup.ts';
 import { NamesContext, pluralText, slotText, type Names } from './names.ts';
 import { template, useText } from './text.ts';
+import type { TextKey } from './keys.ts';
 
 /**
  * A text with its marks drawn: nodes, your hand, variables, numbers. Its node names light up on the stage when pointed
  * at.
  */
-export function Text({ id, args = {} }: { readonly id: string; readonly args?: NoteArgs }): ReactNode {
+export function Text({ id, args = {} }: { readonly id: TextKey; readonly args?: NoteArgs }): ReactNode {
   useText();
   const names = use(NamesContext);
   return draw(template(id, args), args, names);
 }
 
-/** The same of a template that stands with what it is about, not among the texts. */
+/** Like `Text`, for a template that a story or a placement holds itself. */
 export function Written({ text, args = {} }: { readonly text: string; readonly args?: NoteArgs }): ReactNode {
   const names = use(NamesContext);
   return draw(parseTemplate(text), args, names);

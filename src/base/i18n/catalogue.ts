@@ -1,47 +1,38 @@
 /**
- * All texts of the page: those of the general controls beside this file, and those that each feature, protocol and file
- * format keeps beside its own code (`text.en.ts`, `text.zh.ts`; every record that they export is taken).
+ * Finds the texts. Each folder keeps its own beside its code, and exports them as `texts`. The name and the place of a
+ * file decide when the file is loaded:
+ *
+ * - `eager-text.en.ts`: with the first script, for the first picture;
+ * - `text.en.ts` under `workers/protocols/`: with the first scenario that runs the protocol;
+ * - any other `text.en.ts`: with the deferred UI;
+ * - the Chinese files: in one piece, when Chinese is chosen.
  */
 import { importWithRetry } from '../util/lazy-import.ts';
-import { merged, type TextModule, type Texts } from './merged.ts';
+import { merged, type Texts } from './merged.ts';
 
-const englishModules = import.meta.glob<TextModule>(['./en.ts', '/src/{app/shell,stage}/text.en.ts'], { eager: true });
-/** What an algorithm says comes with the first scenario that runs it. */
-const englishProtocols = import.meta.glob<TextModule>('/workers/protocols/**/text.en.ts');
+const eagerFiles = import.meta.glob<Texts>('/src/**/eager-text.en.ts', { eager: true, import: 'texts' });
+// Whole modules: `importWithRetry` returns a module at its second try.
+const protocolFiles = import.meta.glob<{ readonly texts: Texts }>('/workers/protocols/**/text.en.ts');
 
-type Loaders = { readonly [path: string]: () => Promise<TextModule> };
+export const eagerTexts: Texts = merged(Object.values(eagerFiles));
 
-async function loaded(modules: Loaders): Promise<Texts> {
-  return merged(await Promise.all(Object.values(modules).map(importWithRetry)));
+export async function importDeferredTexts(): Promise<Texts> {
+  return (await importWithRetry(() => import('./deferred-texts.ts'))).deferredTexts;
 }
 
-/** What the first picture needs. */
-export const english: Texts = merged(Object.values(englishModules));
-
-/** What is said around it. */
-export async function importDeferredUiTexts(): Promise<Texts> {
-  return (await importWithRetry(() => import('./deferred-ui-texts.ts'))).deferredUiTexts;
-}
-
-/** All that the page says besides, in one piece. */
-export async function importRemainingTexts(): Promise<Texts> {
-  return (await importWithRetry(() => import('./remaining-texts.ts'))).remainingTexts;
-}
-
-/** The folder of a module: `/workers/protocols/routing/` of what stands in it. */
+/** The folder of a file, with its final slash. */
 function folderOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/') + 1);
 }
 
-/** The texts of these protocols, and of the families that they belong to. */
-export function importProtocolTexts(protocols: readonly string[]): Promise<Texts> {
-  const paths = Object.keys(englishProtocols);
-  const own = paths.filter((path) => protocols.includes(path.split('/').at(-2) ?? ''));
-  const wanted = paths.filter((path) => own.some((other) => other.startsWith(folderOf(path))));
-  return loaded(Object.fromEntries(wanted.map((path) => [path, englishProtocols[path]!])));
+/** The texts of these protocols and of their families; without a list, those of all protocols. */
+export async function importProtocolTexts(protocols?: readonly string[]): Promise<Texts> {
+  const own = Object.keys(protocolFiles).filter((path) => protocols?.includes(path.split('/').at(-2) ?? '') ?? true);
+  const wanted = Object.entries(protocolFiles).filter(([path]) => own.some((file) => file.startsWith(folderOf(path))));
+  const modules = await Promise.all(wanted.map(([, load]) => importWithRetry(load)));
+  return merged(modules.map(({ texts }) => texts));
 }
 
-/** Loaded only when somebody reads Chinese, in one piece: the first screen stays small. */
-export async function loadChinese(): Promise<Texts> {
+export async function importChineseTexts(): Promise<Texts> {
   return (await importWithRetry(() => import('./chinese.ts'))).chinese;
 }

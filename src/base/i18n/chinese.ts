@@ -1,16 +1,9 @@
-import { merged, type TextModule } from './merged.ts';
+import { merged, type Texts } from './merged.ts';
 
-/** All that the page says, in Chinese. */
-export const chinese = merged(
-  Object.values(
-    import.meta.glob<TextModule>(
-      [
-        './zh.ts',
-        '/src/**/text.zh.ts',
-        '/workers/protocols/**/text.zh.ts',
-        '/workers/{io/text,core/kernel}/text.zh.ts',
-      ],
-      { eager: true },
-    ),
-  ),
-);
+const files = import.meta.glob<Texts>(['/src/**/*text.zh.ts', '/workers/**/text.zh.ts', '!/workers/dev/**'], {
+  eager: true,
+  import: 'texts',
+});
+
+/** All Chinese texts. */
+export const chinese = merged(Object.values(files));

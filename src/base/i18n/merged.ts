@@ -1,7 +1,6 @@
 export type Texts = { readonly [key: string]: string };
-export type TextModule = { readonly [name: string]: Texts };
 
-/** All texts of some modules: every record that they export is taken. */
-export function merged(modules: readonly TextModule[]): Texts {
-  return Object.assign({}, ...modules.flatMap((module) => Object.values(module))) as Texts;
+/** The texts of several files in one record. */
+export function merged(files: readonly Texts[]): Texts {
+  return Object.assign({}, ...files) as Texts;
 }

@@ -1,15 +1,11 @@
-import { hasText, translate } from './text.ts';
+import { translateOr } from './text.ts';
 
 /** What a kind of message is called in plain words, where its protocol has some; otherwise as on the tape. */
 export function plainName(process: string, kind: string): string {
-  return worded(`${process}.message.${kind}`, kind);
+  return translateOr(`${process}.message.${kind}`, kind);
 }
 
 /** What one is called that carries nothing, such as a heartbeat. */
 export function smallName(process: string, kind: string): string {
-  return worded(`${process}.message.${kind}.small`, kind);
-}
-
-function worded(key: string, otherwise: string): string {
-  return hasText(key) ? translate(key) : otherwise;
+  return translateOr(`${process}.message.${kind}.small`, kind);
 }

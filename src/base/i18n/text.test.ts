@@ -1,12 +1,23 @@
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test, vi, expectTypeOf } from 'vitest';
 import { setPreference } from '../preferences/preferences.ts';
 import { slotText, type Names } from './names.ts';
-import { loadDeferredUiTexts, followLanguage, hasText, onLanguage, plainOf, setLanguage, translate } from './text.ts';
+import {
+  loadDeferredTexts,
+  followLanguage,
+  hasText,
+  onLanguage,
+  plainOf,
+  setLanguage,
+  translate,
+  loadProtocols,
+} from './text.ts';
+import { runtimeKey, type TextKey } from './keys.ts';
 
 // Another file may have brought all texts already.
 vi.hoisted(() => void vi.resetModules());
 
-await loadDeferredUiTexts();
+const beforeLoading = translate('caption.before');
+await loadDeferredTexts();
 
 const names: Names = { node: (id) => ({ n1: 'DNVR', n2: 'KSCY' })[id] ?? id, link: () => 'Denver–Kansas City' };
 
@@ -48,16 +59,24 @@ describe('a text', () => {
     expect(translate('stage.chip.hold', { count: 1 })).toBe('1 条不变式成立');
   });
 
-  test('of a problem comes when it is first wanted', async () => {
-    const come = new Promise<void>((resolve) => {
-      const stop = onLanguage(() => {
-        stop();
-        resolve();
-      });
-    });
-    expect(translate('file.empty')).toBe('');
-    await come;
-    expect(translate('file.empty')).toBe('The file is empty.');
+  test('is empty while the deferred texts have not come', () => {
+    expect(beforeLoading).toBe('');
+    expect(translate('caption.before')).not.toBe('');
+    expect(translate(runtimeKey('file.empty'))).toBe('The file is empty.');
+  });
+
+  test('that is missing throws, but not while the texts of a protocol are loading', async () => {
+    const key = runtimeKey('caption.nothing-of-the-kind');
+    const loading = loadProtocols(['raft']);
+    expect(translate(key)).toBe('');
+    await loading;
+    expect(() => translate(key)).toThrow('There is no text for the key "caption.nothing-of-the-kind"');
+  });
+
+  test('has a key that the compiler knows', () => {
+    expectTypeOf<'caption.receive' | 'stage.chip.hold'>().toExtend<TextKey>();
+    expectTypeOf<'caption.nothing-of-the-kind'>().not.toExtend<TextKey>();
+    expectTypeOf<string>().not.toExtend<TextKey>();
   });
 
   test('that does not exist is known not to', () => {

@@ -3,22 +3,22 @@ import { createStore } from 'zustand/vanilla';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { preferences, type Language } from '../preferences/preferences.ts';
 import { loadAppearances } from '../protocols/appearance.ts';
-import { english, loadChinese, importRemainingTexts, importProtocolTexts, importDeferredUiTexts } from './catalogue.ts';
+import { eagerTexts, importChineseTexts, importDeferredTexts, importProtocolTexts } from './catalogue.ts';
+import type { RuntimeKey, TextKey } from './keys.ts';
 import { parseTemplate, type Piece } from './markup.ts';
 import type { Texts } from './merged.ts';
 import { plainNames, pluralText, slotText, type Names } from './names.ts';
 
 /** A template with its slots filled, marks taken out. */
-export type Translate = (key: string, args?: NoteArgs, names?: Names) => string;
+export type Translate = (key: TextKey, args?: NoteArgs, names?: Names) => string;
 
 /**
- * The texts that are there, and the language that is read. English comes with the page, and stands where another
- * language has no text.
+ * The texts that are loaded, and the current language. English is the fallback for a text that Chinese lacks.
  */
 type Catalogue = { readonly language: Language; readonly en: Texts; readonly zh: Texts | null };
 
-/** The one of the page; made at once, so that code outside React can use it from the first line on. */
-const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: english, zh: null }));
+/** Made when the module loads, so that code outside React can translate at once. */
+const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: eagerTexts, zh: null }));
 
 /**
  * Keeps the texts in the preferred language, without a reload, and has the document say in which they are.
@@ -40,7 +40,7 @@ export async function followLanguage(root: Pick<HTMLElement, 'lang'>): Promise<v
 /** English comes with the page, Chinese when it is wanted. */
 export async function setLanguage(language: Language): Promise<void> {
   wanted = language;
-  const zh = catalogue.getState().zh ?? (language === 'zh' ? await loadChinese() : null);
+  const zh = catalogue.getState().zh ?? (language === 'zh' ? await importChineseTexts() : null);
   // A second choice made while the first was loading wins.
   if (wanted === language) catalogue.setState({ language, zh });
 }
@@ -55,37 +55,36 @@ export function onLanguage(changed: () => void): () => void {
   return catalogue.subscribe(changed);
 }
 
-/** Brings what these protocols say and how they look, before anything of their runs is shown. */
-export async function loadProtocols(protocols: readonly string[]): Promise<void> {
-  const [texts] = await Promise.all([importProtocolTexts(protocols), loadAppearances(protocols)]);
-  addEnglish(texts);
+/** Loads the texts and the appearance of these protocols, before their runs are shown; without a list, of all. */
+export async function loadProtocols(protocols?: readonly string[]): Promise<void> {
+  await addEnglish(Promise.all([importProtocolTexts(protocols), loadAppearances(protocols)]).then(([texts]) => texts));
 }
 
-function addEnglish(texts: Texts): void {
-  catalogue.setState(({ en }) => ({ en: { ...en, ...texts } }));
-}
-
-/** Brings what is said around the first picture. */
-export async function loadDeferredUiTexts(): Promise<void> {
-  addEnglish(await importDeferredUiTexts());
-}
-
-let problems: Promise<void> | null = null;
+let deferredLoad: Promise<void> | null = null;
 
 /**
- * Brings the texts that the first screen does without. A drawing outside React waits for them; what React draws is
- * drawn again when they have come.
+ * Loads the texts that the first picture does without. A drawing outside React has to wait for the promise; components
+ * are rendered again when the texts have come.
  */
-export function loadRemainingTexts(): Promise<void> {
-  problems ??= importRemainingTexts().then(addEnglish);
-  return problems;
+export function loadDeferredTexts(): Promise<void> {
+  deferredLoad ??= addEnglish(importDeferredTexts());
+  return deferredLoad;
+}
+
+let loadsUnderWay = 0;
+
+async function addEnglish(loading: Promise<Texts>): Promise<void> {
+  loadsUnderWay += 1;
+  const texts = await loading.finally(() => (loadsUnderWay -= 1));
+  catalogue.setState(({ en }) => ({ en: { ...en, ...texts } }));
 }
 
 export function currentLanguage(): Language {
   return catalogue.getState().language;
 }
 
-export function hasText(key: string): boolean {
+/** Whether a text that a protocol may or may not have written is there. */
+export function hasText(key: string): key is RuntimeKey {
   return written([key]) !== undefined;
 }
 
@@ -106,8 +105,10 @@ onLanguage(() => parsed.clear());
 /**
  * The parsed template of a key. With an argument `count` the plural form `key_one` or `key_other` serves, and with an
  * argument `form` the text `key_FORM`, where there is one.
+ * @returns no pieces while the text may still be loading
+ * @throws in development and in tests, when all texts are loaded and the key has none
  */
-export function template(key: string, args: NoteArgs = {}): readonly Piece[] {
+export function template(key: TextKey, args: NoteArgs = {}): readonly Piece[] {
   const { count, form } = args;
   const plurals = typeof count !== 'number' ? [''] : count === 1 ? ['_one', '_other', ''] : ['_other', ''];
   const names = (typeof form === 'string' ? [`${key}_${form}`, key] : [key]).flatMap((name) =>
@@ -117,9 +118,9 @@ export function template(key: string, args: NoteArgs = {}): readonly Piece[] {
   const known = parsed.get(first);
   if (known) return known;
   const text = written(names);
-  // What is not there yet is looked for again: it may be on its way.
   if (text === undefined) {
-    void loadRemainingTexts();
+    void loadDeferredTexts();
+    if (import.meta.env.DEV && loadsUnderWay === 0) throw new Error(`There is no text for the key "${key}"`);
     return [];
   }
   const pieces = parseTemplate(text);
@@ -130,7 +131,12 @@ export function template(key: string, args: NoteArgs = {}): readonly Piece[] {
 export const translate: Translate = (key, args = {}, names = plainNames) =>
   plain(template(key, args), args, names, false);
 
-/** A template that stands with what it is about, as plain text. */
+/** The text of a key that a protocol may or may not have written, or else the fallback. */
+export function translateOr(key: string, fallback: string): string {
+  return hasText(key) ? translate(key) : fallback;
+}
+
+/** A template that a story or a placement holds itself, as plain text. */
 export function plainOf(text: string, args: NoteArgs, names: Names): string {
   return plain(parseTemplate(text), args, names, false);
 }

@@ -3,15 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { filesUnder, isTest } from '../../../workers/dev/testing/sources.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
-import { english as firstTexts, loadChinese, importRemainingTexts, importProtocolTexts } from './catalogue.ts';
+import { eagerTexts, importChineseTexts, importDeferredTexts, importProtocolTexts } from './catalogue.ts';
 import { parseTemplate, slotsOf, type Piece } from './markup.ts';
 import type { Texts } from './merged.ts';
 
-const chinese = await loadChinese();
-const protocols = Object.keys(import.meta.glob('/workers/protocols/**/text.en.ts')).map((path) =>
-  path.split('/').at(-2)!,
-);
-const english: Texts = { ...firstTexts, ...(await importRemainingTexts()), ...(await importProtocolTexts(protocols)) };
+const chinese = await importChineseTexts();
+const english: Texts = { ...eagerTexts, ...(await importDeferredTexts()), ...(await importProtocolTexts()) };
 
 /** A plural's forms are one text: Chinese has no singular of its own. */
 const oneText = (key: string): string => key.replace(/_(one|other)$/, '');
@@ -72,7 +69,7 @@ describe('every text', () => {
   });
 
   test('is written in one place only', () => {
-    const files = filesUnder('.', /(\/text|src\/i18n)(\/|\.)(en|zh)\.ts$/);
+    const files = filesUnder('.', /\btext\.(en|zh)\.ts$/);
     expect(files.length).toBeGreaterThan(8);
     for (const language of ['en', 'zh']) {
       const keys = files
@@ -136,17 +133,18 @@ describe('every key', () => {
     ),
   );
   // Texts of the page itself: those of file formats are used by the worker, with a place before them.
-  const ours = filesUnder('src', /(text\.en|i18n\/en)\.ts$/).flatMap(({ text }) =>
+  const ours = filesUnder('src', /text\.en\.ts$/).flatMap(({ text }) =>
     [...text.matchAll(/^ {2}'([^']+)':/gm)].map((match) => match[1] ?? ''),
   );
 
+  // The compiler checks the keys that are translated at once; this finds those that pass as plain strings first.
   test('that the page names exists', () => {
     const families = new Set(ours.map((key) => `${key.split('.')[0] ?? ''}.`));
     const exists = (key: string): boolean => key in english || `${key}_other` in english;
     const missing = page.flatMap(({ path, text }) =>
       literals(text)
         .filter(
-          (literal) => families.has(`${literal.split('.')[0] ?? ''}.`) && literal.includes('.') && !exists(literal),
+          (literal) => families.has(`${literal.split('.')[0] ?? ''}.`) && /\..*\w$/.test(literal) && !exists(literal),
         )
         .map((literal) => `${path}: ${literal}`),
     );

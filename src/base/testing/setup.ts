@@ -1,8 +1,8 @@
 import { afterAll, vi } from 'vitest';
-import { loadAppearances } from '../protocols/appearance.ts';
+import { loadDeferredTexts, loadProtocols } from '../i18n/text.ts';
 
-// The page brings what a protocol shows of itself with the first run of it; tests have all of them from the start.
-await loadAppearances();
+// The page loads texts and appearances when it needs them. Tests have all from the start, so a missing text throws.
+await Promise.all([loadDeferredTexts(), loadProtocols()]);
 
 // The next test file runs in the same thread.
 afterAll(() => {

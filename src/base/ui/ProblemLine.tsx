@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react';
 import type { Problem } from '../../../workers/service/contract.ts';
 import { useText } from '../i18n/text.ts';
+import { runtimeKey } from '../i18n/keys.ts';
 
 export function ProblemLine({ problem }: { readonly problem: Problem }): ReactNode {
   const text = useText();
   return (
     <p className="openproblem" role="alert">
-      {text(problem.key, problem.args)}
+      {text(runtimeKey(problem.key), problem.args)}
     </p>
   );
 }

@@ -11,6 +11,7 @@ import { explore, unexplored, type ExploreState } from './explorer.ts';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { useSearch, whole } from './search.ts';
 import { SearchForm } from './SearchForm.tsx';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** What is asked for before exploring. */
 type Asked = { readonly most: string; readonly allowance: Allowance; readonly off: readonly string[] };
@@ -164,7 +165,7 @@ function Properties({ state: { phase, explored } }: { readonly state: ExploreSta
       {reached.map(([note, depth]) => (
         <li key={note}>
           <b>{text('explore.sometimes')}</b>
-          {text('explore.first', { what: text(`${note}.reached`), depth })}
+          {text('explore.first', { what: text(runtimeKey(`${note}.reached`)), depth })}
         </li>
       ))}
     </ul>

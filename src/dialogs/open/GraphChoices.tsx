@@ -3,6 +3,7 @@ import type { GraphProtocol, GraphSummary, OpenFileRequest } from '../../../work
 import { formatCount } from '../../base/i18n/format.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
+import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 
 export type Choice = Omit<OpenFileRequest, 'name' | 'bytes'>;
 
@@ -68,7 +69,7 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
             <b>{viewOf(each.name)?.title?.[language] ?? each.name}</b>
             <span className="muted">
               {fits(each, summary)
-                ? text(`${each.name}.on-graphs`)
+                ? text(runtimeKey(`${each.name}.on-graphs`))
                 : text('open.most', { most: formatCount(each.most ?? 0) })}
             </span>
           </label>
@@ -121,7 +122,7 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
 function Read({ summary, cost }: { readonly summary: GraphSummary; readonly cost: string | undefined }): ReactNode {
   const text = useText();
   const { nodes, links, places, oneWay } = summary;
-  const amountOf = (key: string, count: number): string => text(key, { count, amount: formatCount(count) });
+  const amountOf = (key: TextKey, count: number): string => text(key, { count, amount: formatCount(count) });
   const graph = text('open.graph', {
     nodes: amountOf('open.graph.nodes', nodes.length),
     links: amountOf('open.graph.links', links),

@@ -3,6 +3,7 @@ import type { Simulator } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { announceRuns, askForPersistence } from '../../run/persistence/run-list.ts';
 import { importRuns, type Imported } from '../../run/persistence/runs-file.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = {
   readonly file: File;
@@ -39,7 +40,7 @@ export function ImportRuns({ file, count, simulator, close }: Props): ReactNode 
         <div className="openproblem" role="alert">
           <p>{text('open.runs.some', { added: state.count, all: count })}</p>
           {state.failures.slice(0, NAMED_MAX).map(({ line, problem }) => (
-            <p key={line}>{text('open.runs.line', { line, problem: text(problem.key, problem.args) })}</p>
+            <p key={line}>{text('open.runs.line', { line, problem: text(runtimeKey(problem.key), problem.args) })}</p>
           ))}
         </div>
       ) : null}

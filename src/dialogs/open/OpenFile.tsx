@@ -1,6 +1,6 @@
 import { createContext, Suspense, useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { OpenFileRequest, Simulator } from '../../../workers/service/contract.ts';
-import { loadRemainingTexts, useText } from '../../base/i18n/text.ts';
+import { loadDeferredTexts, useText } from '../../base/i18n/text.ts';
 import { FileInput } from '../../base/ui/FileInput.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
 import { takeLaunched } from './launch.ts';
@@ -9,7 +9,7 @@ import './open.css';
 
 /** With its words, which do not come with the first picture: a dialog without them would be empty. */
 const OpenDialog = part(
-  async () => (await Promise.all([import('./OpenDialog.tsx'), loadRemainingTexts()]))[0],
+  async () => (await Promise.all([import('./OpenDialog.tsx'), loadDeferredTexts()]))[0],
   (module) => module.OpenDialog,
 );
 

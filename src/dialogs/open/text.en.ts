@@ -42,3 +42,7 @@ export const texts = {
   'open.failed': 'The file could not be opened. What you had open is unchanged.',
   'app.task.read': 'Parsing',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

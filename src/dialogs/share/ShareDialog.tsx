@@ -12,6 +12,7 @@ import { extrasOf, isBeyondRecording, sharedEvent } from '../../run/state/view-s
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { LINK_LENGTH_MAX } from './limits.ts';
 import { saveRecording, saveScenario } from '../../run/saving/save.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import './share.css';
 
 type Made =
@@ -148,7 +149,7 @@ function SaveButtons({ scenario, recording, primary }: SaveProps): ReactNode {
       {saving ? <output>{text('share.saving')}</output> : null}
       {problem && !saving ? (
         <p className="openproblem" role="alert">
-          {text('share.not-saved')} {text(problem.key, problem.args)}
+          {text('share.not-saved')} {text(runtimeKey(problem.key), problem.args)}
         </p>
       ) : null}
       <div className="dialogacts">

@@ -34,3 +34,7 @@ export const texts = {
   'share.other': 'The run was computed again from its interventions, and it differs from the recording.',
   'app.task.digest': 'Computing the digest',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

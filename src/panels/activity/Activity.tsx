@@ -22,6 +22,7 @@ import { classes } from '../../stage/scene/classes.ts';
 import { ActivityKey } from './ActivityKey.tsx';
 import { Row } from './Row.tsx';
 import { haveRoom, heightOf, sizesFor, type Sizes } from './sizes.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import '../charts/charts.css';
 import './activity.css';
 
@@ -152,7 +153,8 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
     ) ?? [];
   const rows = useRows(session);
   const nameOf = ({ node, name }: ActivityRow): string => name ?? names.node(node);
-  const says = (row: ActivityRow): readonly string[] => row.says.map(({ key, args }) => text(key, args, names));
+  const says = (row: ActivityRow): readonly string[] =>
+    row.says.map(({ key, args }) => text(runtimeKey(key), args, names));
   const summary = rows
     .map((row) => text('activity.summary', { node: nameOf(row), says: says(row).join(', ') }))
     .join(' ');
@@ -166,7 +168,7 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
         )}
         {sums.map(({ key, args }) => (
           <p key={key}>
-            <Text id={key} args={args ?? {}} />
+            <Text id={runtimeKey(key)} args={args ?? {}} />
           </p>
         ))}
       </div>

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
+import type { TextKey } from '../../base/i18n/keys.ts';
 
 /**
  * What hatching, colour and crosses mean, in the words of the protocol, or of its family, where these have some; the
@@ -16,7 +17,7 @@ export function ActivityKey({
 }): ReactNode {
   const text = useText();
   const { processes, family } = session.store.getState().info.scenario;
-  const own = (kind: string): string | undefined =>
+  const own = (kind: string): TextKey | undefined =>
     [...processes.map(({ protocol }) => protocol), family].map((name) => `${name}.activity.${kind}`).find(hasText);
   const [pauses, held] = [own('pauses'), own('held')];
   return (

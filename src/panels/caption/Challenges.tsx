@@ -8,6 +8,7 @@ import { viewOf } from '../../base/protocols/appearance.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { isMet } from './challenge.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
  * "Break it": a button in the caption and the list that it opens below it; neither where the run's protocols set no
@@ -44,11 +45,11 @@ function Challenges({
         return (
           <li key={challenge.id}>
             <Icon name={met ? 'check' : 'flag'} size={14} />
-            <b>{text(challenge.id)}</b>
+            <b>{text(runtimeKey(challenge.id))}</b>
             <output>{text(met ? 'caption.challenges.met' : 'caption.challenges.open')}</output>
             <details>
               <summary>{text('caption.challenges.answer')}</summary>
-              {text(`${challenge.id}.answer`)}
+              {text(runtimeKey(`${challenge.id}.answer`))}
             </details>
           </li>
         );

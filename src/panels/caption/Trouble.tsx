@@ -9,6 +9,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { invariantText } from '../../run/checks/violations.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** What has gone wrong with the page itself, said in one sentence, with the way on. */
 export function Trouble({ session }: { readonly session: Session }): ReactNode {
@@ -76,7 +77,7 @@ function Failure({ session }: { readonly session: Session }): ReactNode {
 function sentenceOf({ key, args }: Problem, text: Translate): string {
   const { invariant } = args;
   return text(
-    key,
+    runtimeKey(key),
     typeof invariant === 'string' ? { ...args, invariant: `“${invariantText(invariant, text)}”` } : args,
   );
 }

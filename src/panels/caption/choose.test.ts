@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Input, TapeEvent } from '../../../workers/core/model/event.ts';
 import { workQueue } from '../../../workers/protocols/brokers/scenarios/rabbitmq/work-queue.ts';
-import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { chooseWeightiest, isCarried, isRoutine } from './choose.ts';
 
 const timer: Input = { kind: 'timer', timer: 'hello' };
@@ -47,8 +46,7 @@ test('a piece of tape that has none of the events tells nothing', () => {
   expect(chooseWeightiest(chunkOf(timer), 20, 25)).toBeNull();
 });
 
-test('what a program does is told before what the connections below it do', async () => {
-  await loadAppearances(['tcp', 'rabbitmq']);
+test('what a program does is told before what the connections below it do', () => {
   const chunk = chunkOf(timer, timer);
   const noting = (at: number, process: string, key: string): TapeEvent => ({
     ...chunk.events[at]!,

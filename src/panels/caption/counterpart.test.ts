@@ -1,11 +1,8 @@
 // The mock of load balancing: what A and B did with the same request.
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
-import { loadProtocols } from '../../base/i18n/text.ts';
 import { describeBoth, twinOf } from './counterpart.ts';
-
-beforeAll(() => loadProtocols(['balance']));
 
 function picked(event: number, request: number, args: NoteArgs = {}, among: readonly string[] = []): TapeEvent {
   const note = {

@@ -6,6 +6,7 @@ import type { Sentence } from '../../run/interventions/sentences.ts';
 import { heaviestNote } from './notes.ts';
 import { hasText } from '../../base/i18n/text.ts';
 import { noteKindOf } from '../../base/protocols/appearance.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Note = Extract<Effect, { kind: 'note' }>;
 
@@ -78,7 +79,7 @@ export function describeBoth(told: readonly Told[]): SaidOfTwo {
   if (phrases.length < spoken.length || phrases.length === 0) {
     return { sentences: spoken.map(({ run, sentence }) => ({ run, line: sentence })), whys: whys(true), weight };
   }
-  const about: Sentence = { key: `${heaviestNote(first.event)?.note.key}.both`, args: first.sentence.args };
+  const about: Sentence = { key: runtimeKey(`${heaviestNote(first.event)?.note.key}.both`), args: first.sentence.args };
   return { sentences: [about, ...phrases].map((line) => ({ run: null, line })), whys: whys(true), weight };
 }
 

@@ -6,21 +6,15 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { DropReason } from '../../../workers/core/model/packet.ts';
 import { defaultDirection, DEFAULT_DETECTION, type LinkSpec } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
-import {
-  english as firstTexts,
-  loadChinese,
-  importRemainingTexts,
-  importProtocolTexts,
-} from '../../base/i18n/catalogue.ts';
+import { eagerTexts, importChineseTexts, importDeferredTexts, importProtocolTexts } from '../../base/i18n/catalogue.ts';
 import { slotsOf } from '../../base/i18n/markup.ts';
-import { loadRemainingTexts, loadProtocols, translate } from '../../base/i18n/text.ts';
+import { translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext } from './describe.ts';
 
-const chinese = await loadChinese();
+const chinese = await importChineseTexts();
 const protocols = ['link-state', 'dijkstra', 'probe'];
-const english = { ...firstTexts, ...(await importRemainingTexts()), ...(await importProtocolTexts(protocols)) };
-await Promise.all([loadRemainingTexts(), loadProtocols(protocols)]);
+const english = { ...eagerTexts, ...(await importDeferredTexts()), ...(await importProtocolTexts(protocols)) };
 
 const link: LinkSpec = {
   id: 'a-b',

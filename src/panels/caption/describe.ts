@@ -13,6 +13,7 @@ import { actionLabel, actionSentence, type Sentence } from '../../run/interventi
 import { inputWeight } from './choose.ts';
 import { heaviestNote } from './notes.ts';
 import { packetsOf } from './packets.ts';
+import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
  * What is said about an event: who did what and because of what, the same in numbers, and how much it matters (0 to
@@ -47,8 +48,9 @@ export function describe(event: TapeEvent, scene: CaptionContext): Spoken {
     ...(typeof packet === 'string' && { message: nameOf(packet, scene) }),
     ...note.args,
   };
-  const why = hasText(`${note.key}.why`) ? { key: `${note.key}.why`, args } : plain.why;
-  return { sentence: { key: `${note.key}.sentence`, args }, why, weight };
+  const whyKey = `${note.key}.why`;
+  const why = hasText(whyKey) ? { key: whyKey, args } : plain.why;
+  return { sentence: { key: runtimeKey(`${note.key}.sentence`), args }, why, weight };
 }
 
 /**
@@ -60,7 +62,8 @@ export function describeNext(next: TapeEvent, scene: CaptionContext): Sentence {
   const timer = input.kind === 'timer' ? timerLine({ ...next, timer: input.timer }, 'next') : null;
   if (timer) return timer;
   const soon = heaviestNote(next)?.note;
-  if (soon && hasText(`${soon.key}.soon`)) return { key: `${soon.key}.soon`, args: { node: next.node, ...soon.args } };
+  const soonKey = `${soon?.key}.soon`;
+  if (soon && hasText(soonKey)) return { key: soonKey, args: { node: next.node, ...soon.args } };
   if (input.kind === 'intervention') {
     return { key: 'caption.next.intervention', args: { action: scene.label(actionLabel(input.intervention.do)) } };
   }
@@ -125,7 +128,7 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
 }
 
 /** What has no name is not spelled out. */
-function toldKey({ layer, data }: Extract<TapeEvent['input'], { kind: 'told' }>): string {
+function toldKey({ layer, data }: Extract<TapeEvent['input'], { kind: 'told' }>): TextKey {
   if (layer === 'config') return 'caption.told.config';
   return typeof kindOf(data) === 'object' ? 'caption.told.unnamed' : 'caption.told';
 }
@@ -232,7 +235,7 @@ function carrier(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said 
   const set = cause?.input.kind === 'intervention' && cause.input.intervention.do.kind === 'set-link';
   if (set) return { sentence: { key: 'caption.link.cost', args }, why: null };
   const up = event.input.kind === 'link' && event.input.up;
-  const why =
+  const why: Sentence | null =
     cause && cause.time < event.time
       ? { key: 'caption.link.why', args: { delay: formatDuration(event.time - cause.time) } }
       : null;
@@ -242,8 +245,9 @@ function carrier(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said 
 function dropped(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said {
   const { input } = event;
   if (input.kind !== 'drop') throw new Error('Only a drop is told as a drop');
-  const sentence = {
-    key: `caption.drop.${input.reason}${input.reason === 'receiver-down' && endsAt(input.link, input.to, scene) ? '.itself' : ''}`,
+  const isAtReceiver = input.reason === 'receiver-down' && endsAt(input.link, input.to, scene);
+  const sentence: Sentence = {
+    key: isAtReceiver ? 'caption.drop.receiver-down.itself' : `caption.drop.${input.reason}`,
     args,
   };
   const facts = packetsOf(scene.chunk).get(input.packet);

@@ -7,7 +7,7 @@ const NAMED_MAX = 8;
 /** What is said while a line is drawn through the network: whom it parts, and what it has crossed so far. */
 export function strokeLines({ links, sides }: Stroke): Spoken {
   const named = sides?.every((side) => side.length <= NAMED_MAX) ? sides : null;
-  const sentence = named
+  const sentence: Spoken['sentence'] = named
     ? { key: 'caption.stroke', args: { nodes: [...named[0]], from: [...named[1]] } }
     : { key: 'caption.stroke.links', args: { count: links.length } };
   const key = links.length > NAMED_MAX ? 'caption.stroke.why.more' : 'caption.stroke.why';

@@ -78,3 +78,7 @@ export const texts = {
   'invariant.unnamed': '{name}',
   'invariant.broken': 'The check <b>{name}</b> fails at this step.',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

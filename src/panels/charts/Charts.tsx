@@ -25,6 +25,7 @@ import { countText, summaryOf, tableOf } from './told.ts';
 import { useHeight } from './useHeight.ts';
 import { useInView } from './useInView.ts';
 import { useLooked } from './useLooked.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import './charts.css';
 
 const all: Shown = { kind: 'all' };
@@ -92,7 +93,7 @@ function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
   const width = useWidth(box);
   const inView = useInView(box);
   const [asTable, setAsTable] = useState(false);
-  const title = text(group.title.key, group.title.args);
+  const title = text(runtimeKey(group.title.key), group.title.args);
   const summary = summaryOf(group, text);
   return (
     <figure>
@@ -131,7 +132,7 @@ function Findings({ group }: { readonly group: Group }): ReactNode {
           {chart.findings?.map(({ key, args }, at) => (
             <p key={key} className={at === 0 ? 'first' : undefined}>
               {at === 0 && letter ? `${letter} · ` : null}
-              <Text id={key} args={args ?? {}} />
+              <Text id={runtimeKey(key)} args={args ?? {}} />
             </p>
           ))}
         </NamesContext>
@@ -175,7 +176,7 @@ function Worst({
   return (
     <NamesContext value={sessionNames(run.session)}>
       <span className="worst">
-        <Icon name="warning" size={13} /> {run.letter} <Text id={worst.key} args={worst.args ?? {}} />
+        <Icon name="warning" size={13} /> {run.letter} <Text id={runtimeKey(worst.key)} args={worst.args ?? {}} />
       </span>
     </NamesContext>
   );
@@ -191,13 +192,13 @@ function Aside({ group }: { readonly group: Group }): ReactNode {
       <em className="counts">
         {isOne
           ? countText(one, text)
-          : text(`${one.counted}.both`, { a: formatCount(one.count), b: formatCount(other.count) })}
+          : text(runtimeKey(`${one.counted}.both`), { a: formatCount(one.count), b: formatCount(other.count) })}
       </em>
     );
   }
   const marks = ofKind(group, 'lines').find(({ chart }) => chart.marks?.points.some(({ refused }) => refused))?.chart
     .marks;
-  if (marks) return <em>{text(marks.title.key, marks.title.args)}</em>;
+  if (marks) return <em>{text(runtimeKey(marks.title.key), marks.title.args)}</em>;
   const capacity = ofKind(group, 'shares').some(({ chart }) => chart.bars.some((bar) => bar.capacity !== undefined));
   return capacity ? (
     <em>

@@ -5,6 +5,7 @@ import { Text } from '../../base/i18n/Text.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { useMeasures } from '../../run/state/measures.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
  * What most deserves a look in this run now, as a chip that leads to its node. The run's name stands close by: there is
@@ -25,7 +26,7 @@ export function Warnings({ session }: { readonly session: Session }): ReactNode 
       >
         <Icon name="warning" size={13} />
         <span>
-          <Text id={key} args={args} />
+          <Text id={runtimeKey(key)} args={args} />
         </span>
       </button>
     </NamesContext>

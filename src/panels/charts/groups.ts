@@ -7,6 +7,7 @@ import type { Names } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Translate } from '../../base/i18n/text.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 export type Letter = RunOnPage['letter'];
 export type ChartKind = Chart['kind'];
@@ -64,5 +65,5 @@ export function withLetter(letter: Letter, name: string): string {
 
 /** What a line is called: by its title, or as the node that it is of. */
 export function lineName({ name, title }: ChartLine, names: Names, text: Translate): string {
-  return title ? text(title.key, title.args) : names.node(name);
+  return title ? text(runtimeKey(title.key), title.args) : names.node(name);
 }

@@ -25,3 +25,7 @@ export const texts = {
   'charts.summary.shares': '{top} got the largest share: {part}.',
   'charts.summary.shares.capacity': '{top} got the largest share, {part}, and has {capacity} of the capacity.',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -6,6 +6,7 @@ import { formatAmount, formatTick } from './amounts.ts';
 import { lineName, ofKind, withLetter, type ChartOf, type Group, type Letter, type RunChart } from './groups.ts';
 import { highest, topLine, valueAt } from './drawings/lines.ts';
 import { timeScale } from './scales.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** The first cell of each row names it. */
 export type Table = {
@@ -23,8 +24,8 @@ export function summaryOf(group: Group, text: Translate): string {
     if (!said) return [];
     return [
       run.letter === null
-        ? text(said.key, said.args)
-        : text('charts.summary.run', { run: run.letter, sentence: text(said.key, said.args) }),
+        ? text(runtimeKey(said.key), said.args)
+        : text('charts.summary.run', { run: run.letter, sentence: text(runtimeKey(said.key), said.args) }),
     ];
   });
   const [one, other] = sentences;
@@ -33,7 +34,7 @@ export function summaryOf(group: Group, text: Translate): string {
 
 /** How many samples a chart is made of, in words: `548 requests`. */
 export function countText({ count, counted }: ChartOf<'percentiles'>, text: Translate): string {
-  return text(counted, { count, shown: formatCount(count) });
+  return text(runtimeKey(counted), { count, shown: formatCount(count) });
 }
 
 function sentenceOf(
@@ -164,7 +165,7 @@ function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): Tabl
     }),
   }));
   const columns = (letter: Letter): readonly string[] =>
-    ['charts.column.share', 'charts.capacity'].map((key) => withLetter(letter, text(key)));
+    [text('charts.column.share'), text('charts.capacity')].map((column) => withLetter(letter, column));
   return { columns: [text('charts.column.node'), ...runs.flatMap(({ letter }) => columns(letter))], rows };
 }
 

@@ -6,7 +6,7 @@ import { describe } from '../caption/describe.ts';
 import { sceneOf } from '../caption/scene.ts';
 import { formatInstant, formatNumber } from '../../base/i18n/format.ts';
 import { Text } from '../../base/i18n/Text.tsx';
-import { hasText, useText } from '../../base/i18n/text.ts';
+import { useText, translateOr } from '../../base/i18n/text.ts';
 import { divergence } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 
@@ -74,7 +74,7 @@ export function BranchDifference({ session, branches: [own, other], names }: Pro
           <tbody>
             {metrics.map(({ name, values }) => (
               <tr key={name}>
-                <th scope="row">{hasText(`metric.${name}`) ? text(`metric.${name}`) : name}</th>
+                <th scope="row">{translateOr(`metric.${name}`, name)}</th>
                 {values.map((value, at) => (
                   <td key={sides[at]!.chunk.branch} className="n">
                     {value === null ? '–' : formatNumber(value, 3)}

@@ -11,6 +11,7 @@ import { shownOf } from '../settings/groups.ts';
 import { nameOf, valueName } from '../settings/names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { differencesOf, differingParameters, valuesOf } from '../../run/settings/compared.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = { readonly session: Session; readonly other: Session };
 
@@ -57,7 +58,7 @@ function DifferingSettings({ session, other }: Props): ReactNode {
   return differencesOf(session.store.getState().info.scenario, [own.settings, others.settings]).map((setting) => (
     <Difference
       key={setting}
-      name={text(`setting.${setting}`)}
+      name={text(runtimeKey(`setting.${setting}`))}
       value={valueText(own.protocol, setting, own.settings[setting] ?? null)}
     />
   ));

@@ -7,3 +7,7 @@ export const texts = {
   'beside.same': 'Both runs get the same requests at the same times.',
   'beside.closed': 'Clients wait for answers (closed loop), so the runs get different requests.',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -23,6 +23,7 @@ import {
   withMember,
 } from '../../run/settings/settings.ts';
 import { useSettings, type Settings } from './useSettings.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import './controls.css';
 
 type Props = { readonly session: Session; readonly node: NodeId };
@@ -105,7 +106,9 @@ function ControlRow({ session, node, protocol, control, settingsOn }: RowProps):
   const { scenario } = session.store.getState().info;
   const { setting, at, each, members } = control;
   const settings = spelledOut(control, settingsOn(protocol, holderOf(control, settingsOn(protocol, node), node)));
-  const name = text(members || (each !== undefined && at === each) ? `setting.${setting}.one` : `setting.${setting}`);
+  const name = text(
+    runtimeKey(members || (each !== undefined && at === each) ? `setting.${setting}.one` : `setting.${setting}`),
+  );
   const change = (value: Json): void => void session.act(actionOf(control, settings, protocol, node, value));
   const field = (
     <ControlField

@@ -9,6 +9,7 @@ import type { Session } from '../../run/state/types.ts';
 import { controlsOf } from '../../run/settings/catalogue.ts';
 import { applies, actionOf } from '../../run/settings/settings.ts';
 import { usePolicy } from './usePolicyName.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import './controls.css';
 
 type Props = { readonly session: Session };
@@ -40,7 +41,7 @@ export function ChoiceButton({ control, settings, aside, choose }: ChoiceProps):
   const [at, setAt] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const value = settings[control.setting];
   const name = choiceName(control, value, text);
-  const title = text(`setting.${control.setting}`);
+  const title = text(runtimeKey(`setting.${control.setting}`));
   return (
     <>
       <button
@@ -57,7 +58,7 @@ export function ChoiceButton({ control, settings, aside, choose }: ChoiceProps):
         <span className="t">{name}</span>
         {aside.map(({ setting }) => (
           <small key={setting}>
-            {text(`setting.${setting}.beside`, { value: JSON.stringify(settings[setting] ?? null) })}
+            {text(runtimeKey(`setting.${setting}.beside`), { value: JSON.stringify(settings[setting] ?? null) })}
           </small>
         ))}
         <Icon name="down" size={14} />
@@ -70,7 +71,7 @@ export function ChoiceButton({ control, settings, aside, choose }: ChoiceProps):
 }
 
 function choiceName({ setting }: Control, value: Json | undefined, text: Translate): string {
-  return typeof value === 'string' ? text(`setting.${setting}.${value}`) : '';
+  return typeof value === 'string' ? text(runtimeKey(`setting.${setting}.${value}`)) : '';
 }
 
 /** The choices of a control as the items of a menu. */
@@ -85,9 +86,9 @@ export function choiceItems(
     choices.map((choice, place) => ({
       id: choice,
       name: choiceName(control, choice, text),
-      about: text(`setting.${setting}.${choice}.how`),
+      about: text(runtimeKey(`setting.${setting}.${choice}.how`)),
       checked: choice === now,
-      ...(place === 0 && { heading: text(`setting.${setting}.group.${id}`) }),
+      ...(place === 0 && { heading: text(runtimeKey(`setting.${setting}.group.${id}`)) }),
       act: () => {
         if (choice !== now) choose(choice);
       },

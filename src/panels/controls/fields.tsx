@@ -3,7 +3,7 @@ import type { Control } from '../../../workers/core/model/presentation/control.t
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { hasText, useText } from '../../base/i18n/text.ts';
+import { useText, translateOr } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { TypedField } from '../../base/ui/TypedField.tsx';
 import { stepped, USUAL, withOne } from '../../run/settings/settings.ts';
@@ -53,7 +53,7 @@ export function SettingField({ parameter, setting, step, value, name, change }: 
       >
         {parameter.choices.map((choice) => (
           <option key={choice} value={choice}>
-            {hasText(`setting.${setting}.${choice}`) ? text(`setting.${setting}.${choice}`) : choice}
+            {translateOr(`setting.${setting}.${choice}`, choice)}
           </option>
         ))}
       </select>

@@ -7,6 +7,7 @@ import type { Session } from '../../run/state/types.ts';
 import { namingControl } from '../../run/settings/catalogue.ts';
 import { named } from '../../run/settings/settings.ts';
 import { useSettings } from './useSettings.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** The setting that names a run, and what is set at the playhead where it is. */
 export type Policy = {
@@ -30,5 +31,5 @@ export function usePolicyName(session: Session): string | null {
   const text = useText();
   const policy = usePolicy(session);
   const value = policy?.settings[policy.control.setting];
-  return policy && typeof value === 'string' ? text(`setting.${policy.control.setting}.${value}`) : null;
+  return policy && typeof value === 'string' ? text(runtimeKey(`setting.${policy.control.setting}.${value}`)) : null;
 }

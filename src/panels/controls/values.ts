@@ -4,6 +4,7 @@ import { misfitOf, saidWith } from '../../../workers/core/model/setting.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { readValue, showValue } from '../../run/settings/values.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** The parameter for one value of its list. */
 export function singly({ list: _list, counts: _counts, ...rest }: Parameter): Parameter {
@@ -28,7 +29,7 @@ export function misfit(parameter: Parameter, value: Json, name: string): Sentenc
   // What is no value of the type stands in the field as it was typed, without quotes.
   const typed = Array.isArray(value) ? (value as readonly Json[]).find((item) => typeof item === 'string') : value;
   return {
-    key: wrong.key,
+    key: runtimeKey(wrong.key),
     args: { ...saidWith(wrong, formatDuration), name, ...(typeof typed === 'string' && { found: typed }) },
   };
 }

@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { loadRemainingTexts, useText } from '../../base/i18n/text.ts';
+import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
@@ -10,7 +10,7 @@ import { firstPage } from '../shared/drawer-pages.ts';
 
 // The first screen is shown before anybody opens the drawer.
 /** Drawings in it are made once, so their words have to be there. */
-const panels = async () => (await Promise.all([import('./DrawerPanels.tsx'), loadRemainingTexts()]))[0];
+const panels = () => import('./DrawerPanels.tsx');
 const DesktopDrawer = part(panels, (module) => module.DesktopDrawer);
 const PhonePanel = part(panels, (module) => module.PhonePanel);
 

@@ -23,6 +23,7 @@ import { Events } from './Events.tsx';
 import { Metrics } from './Metrics.tsx';
 import { Moments } from '../moments/Moments.tsx';
 import { firstPage, hasStreams, isStacked } from '../shared/drawer-pages.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import './drawer.css';
 
 // Charts bring scales of their own.
@@ -269,7 +270,7 @@ function useChartTabs(session: Session): readonly (Tab<ChartPage> & { readonly s
   return [
     ...chartTabs.map(({ chart, name }) => ({
       id: `chart ${chart}` as const,
-      name: text(name),
+      name: text(runtimeKey(name)),
       shown: { kind: 'one', id: chart } as const,
     })),
     {

@@ -2,11 +2,12 @@ import { useRef, type ReactNode } from 'react';
 import type { Measures } from '../../../workers/service/contract.ts';
 import { useMeasuresOf } from '../../run/state/measures.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
-import { hasText, useText, type Translate } from '../../base/i18n/text.ts';
+import { useText, type Translate, translateOr } from '../../base/i18n/text.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 import { Page } from '../shared/Page.tsx';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** A run and its numbers. */
 type Measured = { readonly letter: RunOnPage['letter']; readonly measures: Measures };
@@ -62,7 +63,7 @@ function numbersOf(measured: readonly Measured[], text: Translate): readonly Lin
     { name: text('drawer.metrics.events'), read: ({ event }) => formatCount(Math.max(0, event)) },
     { name: text('drawer.metrics.time'), read: ({ time }) => formatDuration(time) },
     ...metrics.map((metric): Line => ({
-      name: hasText(`metric.${metric}`) ? text(`metric.${metric}`) : metric,
+      name: translateOr(`metric.${metric}`, metric),
       read: ({ metrics: values }) => formatMetric(values[metric] ?? null),
     })),
   ];
@@ -77,7 +78,7 @@ function dropsOf(measured: readonly Measured[], text: Translate): readonly Line[
     ),
   ];
   return reasons.map((reason) => ({
-    name: text(`drop.${reason}`),
+    name: text(runtimeKey(`drop.${reason}`)),
     read: ({ drops }) => formatCount(drops[reason] ?? 0),
   }));
 }

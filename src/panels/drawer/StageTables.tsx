@@ -11,6 +11,7 @@ import { Tabs } from '../../base/ui/Tabs.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
+import type { TextKey } from '../../base/i18n/keys.ts';
 import './drawer.css';
 
 type Page = 'nodes' | 'links' | 'messages';
@@ -49,8 +50,8 @@ export function StageTables({ session }: { readonly session: Session }): ReactNo
 type TableProps<Row> = {
   readonly rows: readonly Row[];
   /** The keys of the headings: of columns that are read from the left, then of those that are read from the right. */
-  readonly words: readonly string[];
-  readonly numbers: readonly string[];
+  readonly words: readonly TextKey[];
+  readonly numbers: readonly TextKey[];
   readonly children: (row: Row) => ReactNode;
 };
 

@@ -49,6 +49,7 @@ export const texts = {
   'drop.sender-down': 'sender down',
   'drop.no-process': 'no process to receive it',
   'drop.removed': 'link or node removed',
+  'drop.checksum': 'wrong checksum',
   'drop.connection': 'connection refused or broken',
   'drop.hand': 'dropped by you',
 
@@ -73,3 +74,7 @@ export const texts = {
   'drawer.branches.by': 'By {time}',
   'drawer.branches.beside': 'Show both side by side',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

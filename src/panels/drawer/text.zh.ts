@@ -49,6 +49,7 @@ export const texts = {
   'drop.sender-down': '发送者停机',
   'drop.no-process': '没有接收它的进程',
   'drop.removed': '链路或节点被移除',
+  'drop.checksum': '校验和不符',
   'drop.connection': '连接被拒绝或中断',
   'drop.hand': '被你丢弃',
 

@@ -6,6 +6,7 @@ import { viewOf } from '../../base/protocols/appearance.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
 import { Act } from '../shared/Head.tsx';
 import { Section } from '../../base/ui/Section.tsx';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = { readonly session: Session; readonly frame: Frame; readonly node: NodeAt };
 
@@ -59,13 +60,13 @@ function AskSection({
         >
           {asks.map(({ id }) => (
             <option key={id} value={id}>
-              {text(`ask.${id}`)}
+              {text(runtimeKey(`ask.${id}`))}
             </option>
           ))}
         </select>
         {ask.fields.map(({ name, kind }) => (
           <label key={name}>
-            <span>{text(`ask.field.${name}`)}</span>
+            <span>{text(runtimeKey(`ask.field.${name}`))}</span>
             {kind === 'node' ? (
               <select value={values[name]} onChange={(event) => change(name, event.target.value)} onKeyDown={keep}>
                 {others.map(({ id, label }) => (

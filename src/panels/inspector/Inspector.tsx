@@ -2,7 +2,7 @@ import { Suspense, useEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { loadRemainingTexts, useText } from '../../base/i18n/text.ts';
+import { useText } from '../../base/i18n/text.ts';
 import { part } from '../../base/ui/lazy-component.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
@@ -22,7 +22,7 @@ const PacketInspector = part(
 
 /** Its sentences may be about what is not on the first screen. */
 const Why = part(
-  async () => (await Promise.all([import('../why/Why.tsx'), loadRemainingTexts()]))[0],
+  () => import('../why/Why.tsx'),
   (module) => module.Why,
 );
 

@@ -3,6 +3,7 @@ import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { orderStep } from '../../base/ui/order.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** So many of the newest entries are shown at first, and so many more at a time. */
 const PAGE = 10;
@@ -32,7 +33,7 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
                   <span className={`o${orderStep(term, newest)}`}>{`${sign}${term}`}</span>
                 </td>
                 <td className="entrytext">{command}</td>
-                <td className="cm">{said === null ? null : text(said)}</td>
+                <td className="cm">{said === null ? null : text(runtimeKey(said))}</td>
               </tr>
             );
           })}

@@ -4,12 +4,13 @@ import type { Cell, NodeList, Panel } from '../../../workers/core/model/presenta
 import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
 import { NamesContext, type Names } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { hasText, useText } from '../../base/i18n/text.ts';
+import { hasText, useText, translateOr } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { part } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Pages } from './Pages.tsx';
 import { Section } from '../../base/ui/Section.tsx';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 // Drawn of balancers that choose by a hash alone.
 const HashPanel = part(
@@ -60,7 +61,7 @@ function PanelBody({ session, panel }: Props): ReactNode {
 }
 
 function Title({ of: { key, args } }: { readonly of: TextRef }): ReactNode {
-  return <Text id={key} args={args ?? {}} />;
+  return <Text id={runtimeKey(key)} args={args ?? {}} />;
 }
 
 /**
@@ -68,8 +69,8 @@ function Title({ of: { key, args } }: { readonly of: TextRef }): ReactNode {
  * they are.
  */
 function useLabel(): (name: string) => string {
-  const text = useText();
-  return (name) => (hasText(name) ? text(name) : name);
+  useText();
+  return (name) => translateOr(name, name);
 }
 
 /** A table of more rows than this is laid out only where it can be seen. */
@@ -182,7 +183,7 @@ function FieldsPanel({ panel }: Props<'fields'>): ReactNode {
   const label = useLabel();
   const names = useContext(NamesContext);
   const said = (value: string | TextRef): string =>
-    typeof value === 'string' ? value : text(value.key, value.args, names);
+    typeof value === 'string' ? value : text(runtimeKey(value.key), value.args, names);
   return (
     <dl className="pairs">
       {panel.fields.map(({ name, was, value, nodes, hand }) => (

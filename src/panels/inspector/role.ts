@@ -6,6 +6,7 @@ import { kindOf, kindOfNode, termNameOf, termOf, viewOf } from '../../base/proto
 import type { NodeAt } from '../../run/state/types.ts';
 import { roleOf, roleText } from '../../stage/scene/roles.ts';
 import { saysOf } from '../../stage/scene/node-status.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
  * What a node plays, in which term, and what it says of that; where it plays no role, what it is; null where that says
@@ -21,7 +22,7 @@ export function roleLine(node: NodeAt, text: Translate, names: Names): string | 
   const played =
     !shown || term === undefined
       ? name
-      : text('inspector.role', { role: name, term: text(termNameOf(shown), { term }) });
+      : text('inspector.role', { role: name, term: text(runtimeKey(termNameOf(shown)), { term }) });
   // A broker that follows in its Raft may well lead its partitions.
   const isBelow =
     shown && node.processes.some((each) => each !== shown && kindOf(each) && viewOf(each.process)?.seenThrough);
@@ -31,13 +32,13 @@ export function roleLine(node: NodeAt, text: Translate, names: Names): string | 
       text('inspector.role.below', { process: protocolName(shown.process), role: played }),
     ].join(text('stage.separator'));
   }
-  return [played, ...(says ? [text(says.key, says.args, names)] : [])].join(text('stage.separator'));
+  return [played, ...(says ? [text(runtimeKey(says.key), says.args, names)] : [])].join(text('stage.separator'));
 }
 
 /** Where its protocol names its nodes: what this one is, and what it says of that. */
 function kindLine(node: NodeAt, text: Translate, names: Names): string | null {
   const own = node.processes.findLast((each) => kindOf(each));
   if (!own) return null;
-  const name = text(kindOfNode(node.processes).name);
+  const name = text(runtimeKey(kindOfNode(node.processes).name));
   return [capital(name), saysOf(node, names)].filter((part) => part !== '').join(text('stage.separator'));
 }

@@ -11,6 +11,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** Something to come back to: a note that matters, what somebody did, or what broke. */
 type Item = {
@@ -63,7 +64,7 @@ function itemsOf({ moments, marks, violations }: TapeIndex, session: Session): r
     event,
     time,
     kind: 'note',
-    line: { key: `${key}.sentence`, args: { node, ...args } },
+    line: { key: runtimeKey(`${key}.sentence`), args: { node, ...args } },
     action: '',
   }));
   const actions = marks.flatMap(({ event, time, do: action }): Item[] =>

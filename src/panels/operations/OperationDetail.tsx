@@ -3,12 +3,13 @@ import type { OperationHistory } from '../../../workers/service/contract.ts';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
+import type { TextKey } from '../../base/i18n/keys.ts';
 
 /** What is said of an operation: the longest order that explains it, and why that ends where it does. */
 export function detailOf(
   { operations, orders }: OperationHistory,
   place: number,
-): { readonly key: string; readonly args: NoteArgs } | null {
+): { readonly key: TextKey; readonly args: NoteArgs } | null {
   const operation = operations[place];
   if (!operation) return null;
   const { client, text, key, outcome } = operation;

@@ -6,6 +6,7 @@ import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import { addressesOf, completed, completionsOf, type Completion } from './completions.ts';
 import { inWords } from './words.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** Completions that are seen at once. */
 const SHOWN = 6;
@@ -82,7 +83,7 @@ export function FilterField({ session, list, problem, typed }: Props): ReactNode
       </output>
       {wrong ? (
         <p className="fieldproblem" role="alert">
-          {text(wrong.key, wrong.args)}
+          {text(runtimeKey(wrong.key), wrong.args)}
         </p>
       ) : null}
       {words === null ? null : <p className="muted">{words}</p>}

@@ -1,7 +1,10 @@
 import type { Translate } from '../../base/i18n/text.ts';
 import type { Completion } from './completions.ts';
+import type { IdsUnder } from '../../base/i18n/keys.ts';
 
-const signs: { readonly [sign: string]: string } = {
+type Words = { readonly [written: string]: IdsUnder<'packets.words.'> };
+
+const signs: Words = {
   '==': 'is',
   '!=': 'is-not',
   '>': 'above',
@@ -9,18 +12,18 @@ const signs: { readonly [sign: string]: string } = {
   '>=': 'at-least',
   '<=': 'at-most',
 };
-const ends: { readonly [name: string]: string } = { 'ip.src': 'from', 'ip.dst': 'to', 'ip.addr': 'either' };
-const fates: { readonly [condition: string]: string } = { 'frame.lost': 'lost', '!frame.lost': 'arrives' };
+const ends: Words = { 'ip.src': 'from', 'ip.dst': 'to', 'ip.addr': 'either' };
+const fates: Words = { 'frame.lost': 'lost', '!frame.lost': 'arrives' };
 
 function conditionOf(condition: string, addresses: readonly Completion[], text: Translate): string | null {
-  if (Object.hasOwn(fates, condition)) return text(`packets.words.${fates[condition]}`);
+  if (Object.hasOwn(fates, condition)) return text(`packets.words.${fates[condition]!}`);
   const [, name = '', sign = '', value = ''] =
     /^(\w+\.[\w.]+)\s*([=!<>]=|[<>])\s*([\w./:-]+|"[^"]*")$/.exec(condition) ?? [];
   if (name === '') return null;
   if (sign === '==' && Object.hasOwn(ends, name)) {
-    return text(`packets.words.${ends[name]}`, { host: addresses.find((one) => one.text === value)?.name ?? value });
+    return text(`packets.words.${ends[name]!}`, { host: addresses.find((one) => one.text === value)?.name ?? value });
   }
-  return text(`packets.words.${signs[sign]}`, {
+  return text(`packets.words.${signs[sign]!}`, {
     field: name.slice(name.indexOf('.') + 1),
     value: value.replaceAll('"', ''),
   });

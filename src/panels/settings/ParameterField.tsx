@@ -7,6 +7,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import type { Shown } from './groups.ts';
 import { choiceName, isNamed, nameOf } from './names.ts';
 import { TraceField } from './TraceField.tsx';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = {
   readonly shown: Shown;
@@ -105,7 +106,7 @@ function ValueField({ shown, scenario, id, note, value, change }: ValueProps): R
   return (
     <select {...described} value={value} onChange={(event) => change(event.target.value)}>
       {control?.groups?.map(({ id: group, choices: some }) => (
-        <optgroup key={group} label={text(`setting.${setting}.group.${group}`)}>
+        <optgroup key={group} label={text(runtimeKey(`setting.${setting}.group.${group}`))}>
           {some.map(option)}
         </optgroup>
       )) ?? choices.map(option)}

@@ -2,6 +2,7 @@ import { useState, type ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import type { Group } from './groups.ts';
 import { nameOf } from './names.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = {
   readonly group: Group;
@@ -24,7 +25,7 @@ export function ParameterGroup({ group: { id, shown }, differing, folded, childr
       onToggle={(event) => setOpened(event.currentTarget.open)}
     >
       <summary>
-        <b>{text(`setting.group.${id}`)}</b>
+        <b>{text(runtimeKey(`setting.group.${id}`))}</b>
         {differing > 0 ? <em>{text('parameters.changed', { count: differing })}</em> : null}
         <small>{shown.map((each) => nameOf(each, text)).join(text('parameters.and'))}</small>
       </summary>

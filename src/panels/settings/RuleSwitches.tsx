@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { RunInfo } from '../../../workers/service/contract.ts';
-import { hasText, useText } from '../../base/i18n/text.ts';
+import { useText, translateOr } from '../../base/i18n/text.ts';
 
 type Rule = NonNullable<RunInfo['bugs']>[number];
 
@@ -31,7 +31,7 @@ export function RuleSwitches({ rules, off, change }: Props): ReactNode {
               onChange={() => change(holds ? [...off, name] : off.filter((other) => other !== name))}
             />
             <span>
-              {hasText(`rule.${name}`) ? text(`rule.${name}`) : rule}
+              {translateOr(`rule.${name}`, rule)}
               <small>
                 <code>{name}</code> {sourceOf(rule)}
               </small>

@@ -3,6 +3,7 @@ import type { Json } from '../../../workers/core/util/json.ts';
 import { showSetting } from '../controls/values.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
 import type { Shown } from './groups.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
  * The text that names a parameter: that of its setting, which outside groups belongs to one protocol, that of the nodes
@@ -26,7 +27,7 @@ export function isNamed(shown: Shown): boolean {
 
 /** What a parameter is called, as it stands inside a sentence. */
 export function nameOf(shown: Shown, text: Translate): string {
-  return isNamed(shown) ? text(keyOf(shown)) : shown.parameter.name;
+  return isNamed(shown) ? text(runtimeKey(keyOf(shown))) : shown.parameter.name;
 }
 
 /** A value as it is typed, in the words that its setting has for it. */

@@ -30,3 +30,7 @@ export const texts = {
   'rules.off_one': '{count} rule off',
   'rules.off_other': '{count} rules off',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { currentLanguage, hasText, translate } from '../../base/i18n/text.ts';
 import type { NodeAt } from '../../run/state/types.ts';
 import type { LifelineWords } from './lifelines.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 export class LifelineNames {
   private readonly known = new Map<NodeId, { readonly key: string; readonly words: LifelineWords }>();
@@ -16,7 +17,7 @@ export class LifelineNames {
     const said = !up
       ? translate('node.crashed')
       : role !== undefined && hasText(`role.${role}`)
-        ? translate(`role.${role}`)
+        ? translate(runtimeKey(`role.${role}`))
         : null;
     const words = {
       label: spec.label,

@@ -5,7 +5,6 @@ import { catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { plainOf } from '../../base/i18n/text.ts';
-import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { connect, type SimulatorClient } from '../../run/worker/client.ts';
 import { createSession, type OpenSession } from '../../run/session/session.ts';
 import { runningClock } from '../../run/testing/fake-clock.ts';
@@ -14,7 +13,6 @@ import { loadStories } from './catalogue.ts';
 import { holds } from './facts.ts';
 import { isDone, show, slotsOf, standingOf, tellAgain, tellNext } from './tell.ts';
 
-await loadAppearances();
 const stories = await loadStories();
 const clients: SimulatorClient[] = [];
 

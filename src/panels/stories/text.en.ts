@@ -11,3 +11,7 @@ export const texts = {
   'story.elsewhere': 'After your changes, this step of the story no longer happens.',
   'story.return': 'Back to the story',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -29,3 +29,7 @@ export const texts = {
   'timeline.branch.original': 'As the scenario has it',
   'timeline.branch.removed': 'With one change taken back',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -203,20 +203,20 @@ type BarsProps = {
 /** What took time in each layer: the waits of timers, and routing until its last new route. */
 function Bars({ course: { waits, rerouted }, shown, cause, x }: BarsProps): ReactNode {
   const text = useText();
-  const bars = waits.map(({ process, from, to }) => ({ process, from, to, look: 'wait', key: 'why.waits' }));
+  const bars = waits.map(({ process, from, to }) => ({ process, from, to, look: 'wait' }));
   if (rerouted && rerouted.time > cause) {
-    bars.push({ process: rerouted.process, from: cause, to: rerouted.time, look: 'rerouting', key: 'why.rerouted' });
+    bars.push({ process: rerouted.process, from: cause, to: rerouted.time, look: 'rerouting' });
   }
   return bars
     .filter(({ process }) => shown.includes(process))
-    .map(({ process, from, to, look, key }) => {
+    .map(({ process, from, to, look }) => {
       const [start, end, top] = [x(Math.max(from, cause)), x(to), middle(shown.indexOf(process)) - WAIT / 2];
       return (
         <g key={`${process}/${from}`} className={look}>
           <rect x={start} y={top} width={Math.max(0, end - start)} height={WAIT} />
           {end - start < WORDS_MIN ? null : (
             <text x={look === 'wait' ? end - BESIDE : start} y={top - 3}>
-              {text(key, { time: formatDuration(to - from) })}
+              {text(look === 'wait' ? 'why.waits' : 'why.rerouted', { time: formatDuration(to - from) })}
             </text>
           )}
         </g>

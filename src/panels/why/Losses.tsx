@@ -6,6 +6,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { ask } from '../shared/ask-why.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** What was lost although nothing failed, a chip a statement. It leads to the last loss, and says why. */
 export function Losses({ session }: { readonly session: Session }): ReactNode {
@@ -15,7 +16,7 @@ export function Losses({ session }: { readonly session: Session }): ReactNode {
   const before = losses.filter(({ event }) => event <= now);
   return [...new Set(before.map(({ invariant }) => invariant))].map((invariant) => {
     const own = before.filter((loss) => loss.invariant === invariant);
-    const counted = text(`invariant.${invariant}.lost`, { count: own.length });
+    const counted = text(runtimeKey(`invariant.${invariant}.lost`), { count: own.length });
     return (
       <button key={invariant} type="button" className="chip bad" onClick={() => ask(session, own.at(-1))}>
         <Icon name="warning" size={13} />

@@ -11,10 +11,11 @@ import type { IconName } from '../../base/ui/icons.tsx';
 import { viewOf } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, NodeAt, Selection } from '../state/types.ts';
 import { freshLink, freshNode } from './fresh.ts';
+import type { IdsUnder } from '../../base/i18n/keys.ts';
 
 export type Act = {
   /** Its name is the text `act.ID`. */
-  readonly id: string;
+  readonly id: IdsUnder<'act.'>;
   readonly icon: IconName;
   /** The key that does it, as it is written: `⇧D` is D with Shift. */
   readonly shortcut?: string;

@@ -18,3 +18,7 @@ export const texts = {
   'act.remove-link': 'Remove',
   'act.duplicate': 'Duplicate',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -6,12 +6,16 @@ import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { LinkDirection } from '../../../workers/core/model/topology.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatNumber, formatPercent } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
-import { hasText, translate } from '../../base/i18n/text.ts';
+import { hasText, translate, translateOr } from '../../base/i18n/text.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
 import type { Names } from '../../base/i18n/names.ts';
+import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 
 /** A text by its key, with what fills its slots. */
-export type Sentence = { readonly key: string; readonly args: NoteArgs };
+export type Sentence = { readonly key: TextKey; readonly args: NoteArgs };
+
+/** Actions that have texts of their own besides those of their kind. */
+type Variant = 'cut-one-way' | 'crash-lost' | 'power-failure' | 'stop-clock' | 'run-clock';
 
 /** What is done at the playhead, or to what the run begins with. */
 type Action = Intervention | Drawing;
@@ -20,12 +24,11 @@ type Action = Intervention | Drawing;
  * The kind of an action, for keys of texts: a one-way cut is told apart from a whole one, crashes by what they leave of
  * the disk, and a clock that is stopped or let run from one that is set.
  */
-function kindOf(action: Action): string {
+function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
   if (action.kind === 'cut' && action.from !== undefined) return 'cut-one-way';
   if (action.kind === 'crash' && action.disk !== undefined && action.disk !== 'kept') {
     return action.disk === 'lost' ? 'crash-lost' : 'power-failure';
   }
-  if (action.kind === 'configure') return settingKind(action);
   if (action.kind !== 'set-clock' || action.offset !== undefined) return action.kind;
   return action.drift === DRIFT_MIN ? 'stop-clock' : action.drift === 0 ? 'run-clock' : action.kind;
 }
@@ -91,7 +94,9 @@ function actionArgs(action: Action): NoteArgs {
 
 /** A few words for what was done: `Cut Denver–Kansas City`. They label branches and undo. */
 export function actionLabel(action: Action): Sentence {
-  return { key: `action.${kindOf(action)}`, args: actionArgs(action) };
+  const key: TextKey =
+    action.kind === 'configure' ? runtimeKey(`action.${settingKind(action)}`) : `action.${kindOf(action)}`;
+  return { key, args: actionArgs(action) };
 }
 
 export function actionText(action: Action, names: Names): string {
@@ -101,7 +106,9 @@ export function actionText(action: Action, names: Names): string {
 
 /** The sentence that says who did it and that later steps are recalculated. */
 export function actionSentence(action: Intervention, who: string): Sentence {
-  return { key: `caption.did.${kindOf(action)}`, args: { ...actionArgs(action), who } };
+  const key: TextKey =
+    action.kind === 'configure' ? runtimeKey(`caption.did.${settingKind(action)}`) : `caption.did.${kindOf(action)}`;
+  return { key, args: { ...actionArgs(action), who } };
 }
 
 /** `offset = 200 ms, drift = 500 ppm`: as in code, so it is the same in both languages. */
@@ -164,10 +171,10 @@ function settingArgs({ process, set, of }: Configure): NoteArgs {
   if (!setting) return {};
   const [name, value] = setting;
   if (of?.place === undefined || !Array.isArray(value)) {
-    return { setting: spoken(translate(`setting.${name}`)), value: valueText(process, name, value) };
+    return { setting: spoken(translateOr(`setting.${name}`, name)), value: valueText(process, name, value) };
   }
   return {
-    setting: translate(`setting.${name}.one`),
+    setting: translateOr(`setting.${name}.one`, name),
     value: valueText(process, name, (value as readonly Json[])[of.place] ?? null),
   };
 }
@@ -181,7 +188,7 @@ function spoken(name: string): string {
 export function valueText(process: string, name: string, value: Json): string {
   if (typeof value === 'boolean') return translate(value ? 'setting.on' : 'setting.off');
   if (typeof value === 'string') {
-    return hasText(`setting.${name}.${value}`) ? translate(`setting.${name}.${value}`) : value;
+    return translateOr(`setting.${name}.${value}`, value);
   }
   if (typeof value === 'number') {
     return viewOf(process)?.times?.includes(name) ? formatDuration(value) : formatNumber(value);

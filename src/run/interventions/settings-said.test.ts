@@ -6,10 +6,8 @@ import type { Setting } from '../../../workers/core/model/setting.ts';
 import { balanceSettings } from '../../../workers/protocols/balancing/balance/settings.ts';
 import { balanceAppearance } from '../../../workers/protocols/balancing/balance/view.ts';
 import { plainNames } from '../../base/i18n/names.ts';
-import { loadRemainingTexts, loadProtocols, translate } from '../../base/i18n/text.ts';
+import { translate } from '../../base/i18n/text.ts';
 import { actionSentence, actionText } from './sentences.ts';
-
-await Promise.all([loadRemainingTexts(), loadProtocols(['balance'])]);
 
 const set = (values: JsonObject, node?: string, place?: number): Intervention => ({
   kind: 'configure',

@@ -110,3 +110,7 @@ export const texts = {
   'stage.partition.cut_one': 'Cut {count} link',
   'stage.partition.cut_other': 'Cut {count} links',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

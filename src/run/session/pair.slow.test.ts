@@ -7,7 +7,6 @@ import { catalog } from '../../../workers/protocols/registry.ts';
 import { link } from '../../../workers/protocols/routing/scenarios/build.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { isAlone } from '../settings/compared.ts';
-import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { connect, type SimulatorClient } from '../worker/client.ts';
 import { createPair, type Pair } from './pair.ts';
 import { createSession, type OpenSession } from './session.ts';
@@ -260,7 +259,6 @@ describe('two runs side by side', () => {
 
 test('a node that is drawn in mid-run joins a cluster: both runs begin again, each with its own protocol', async () => {
   a.close();
-  await loadAppearances();
   const topology = {
     nodes: [
       { id: 'n1', label: 'n1' },

@@ -3,6 +3,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { controlsOf } from './catalogue.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** Something that a node offers to be, and what is done to make it that. */
 export type Offer = { readonly id: string; readonly name: string; readonly action: Intervention };
@@ -14,7 +15,7 @@ export function offersAt(scenario: Scenario, node: NodeId): readonly Offer[] {
       .filter(({ here }) => here)
       .map(({ setting }) => ({
         id: setting,
-        name: translate(`setting.${setting}.here`),
+        name: translate(runtimeKey(`setting.${setting}.here`)),
         action: { kind: 'configure', process, set: { [setting]: node } },
       })),
   );

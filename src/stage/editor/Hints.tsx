@@ -15,16 +15,16 @@ export function Hints({ session }: { readonly session: Session }): ReactNode {
   const written =
     nodes.some(({ spec }) => spec.label !== spec.id) || links.some(({ state }) => state.directions[0].cost !== 1);
   const hints = [
-    ...(nodes.length === 1 ? ['node'] : []),
-    ...(nodes.length > 0 && links.length === 0 ? ['link'] : []),
-    ...(nodes.length > 0 && !written ? ['write'] : []),
-    ...(links.length === 0 && !touch ? ['keys'] : []),
+    ...(nodes.length === 1 ? (['node'] as const) : []),
+    ...(nodes.length > 0 && links.length === 0 ? (['link'] as const) : []),
+    ...(nodes.length > 0 && !written ? (['write'] as const) : []),
+    ...(links.length === 0 && !touch ? (['keys'] as const) : []),
   ];
   return (
     <ul className="hints">
       {hints.map((hint) => (
         <li key={hint}>
-          {text(`draw.hint.${hint}${touch ? '.touch' : ''}`)}
+          {text(touch && hint !== 'keys' ? `draw.hint.${hint}.touch` : `draw.hint.${hint}`)}
           <small>{text(`draw.hint.${hint}.what`)}</small>
         </li>
       ))}

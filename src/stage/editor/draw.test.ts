@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { sheetOf } from '../../../workers/core/model/sheet.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
-import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { listOf, readList } from './list.ts';
 import { changesBetween, planned, renamedIn, type Plan } from '../../run/actions/network-changes.ts';
 import { restartWith } from '../../run/actions/newcomers.ts';
@@ -105,8 +104,7 @@ test('a list that replaces the network is laid out anew, wherever nodes with its
 test.each([
   ['raft', true],
   ['link-state', false],
-])('a node is drawn while %s runs. It begins again: %s', async (protocol, again) => {
-  await loadAppearances();
+])('a node is drawn while %s runs. It begins again: %s', (protocol, again) => {
   const scenario = {
     ...sheetOf('sheet', { en: '', zh: '' }, undefined, { what: protocol }),
     processes: [{ protocol, nodes: 'all', config: {} } as const],

@@ -34,3 +34,7 @@ export const texts = {
   'stage.key.tree': 'shortest paths from {root}',
   'stage.key.fresh': 'has the latest update',
 } as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -6,6 +6,7 @@ import { rimPoint, textWidth, type Box, type Point } from '../layout/geometry.ts
 import type { Scene } from '../scene/scene.ts';
 import { LETTER } from './queues.ts';
 import { ticketLineIn, type Card, type TicketLine } from './tickets.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import './band.css';
 
 type Group = ReturnType<typeof select<SVGGElement, unknown>>;
@@ -65,7 +66,7 @@ function drawLine(layer: Group, { title, cards, watches }: TicketLine, frame: Bo
     .attr('class', 'title')
     .attr('x', frame.x - frame.halfWidth + 2)
     .attr('y', frame.y - frame.halfHeight - 7)
-    .text(translate(title.key, title.args));
+    .text(translate(runtimeKey(title.key), title.args));
   const pitch = (2 * frame.halfWidth) / scene.nodes.filter(({ kind }) => kind.end).length;
   const boxes = new Map(
     cards.flatMap((card) => {

@@ -6,6 +6,7 @@ import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { textWidth, type Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { HEAD } from './frames.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import './sources.css';
 
 /** The queues of all nodes: rows in a frame, or places beside a smaller node. It lies above the nodes. */
@@ -116,7 +117,7 @@ function drawCopy(row: Group, { name, look, says, length }: Queue, halfWidth: nu
   write('qname', left + WORD, shortened(name, right - left - WORD)).attr('y', isStacked ? -3 : 4);
   if (isStacked) write('qsays', left + WORD, length).attr('y', LINE - 3);
   if (end > begin) write('qsays', right - WORD, length).attr('text-anchor', 'end');
-  const words = says ? translate(says.key, says.args ?? {}) : '';
+  const words = says ? translate(runtimeKey(says.key), says.args ?? {}) : '';
   if (begin + textWidth(words, SMALL) + WORD < end) write('qsays', begin, words);
 }
 
@@ -183,7 +184,7 @@ function drawRouted(group: Group, queues: readonly Queue[], halfWidth: number, {
         .attr('y', y + radius + line * (LINE - 1))
         .text(text);
     if (isRoomy) write('qname', 1, shortened(source.name, SOURCES - WORD));
-    if (hasWords) write('qsays', 2, translate(source.says.key, source.says.args ?? {}));
+    if (hasWords) write('qsays', 2, translate(runtimeKey(source.says.key), source.says.args ?? {}));
   });
   queues.forEach((queue, at) => {
     const middle = middleOf(at);
@@ -354,7 +355,7 @@ function drawWordsAbove(
 
 /** What is said of a queue; only its length where there is no room (px) for more beside its name. */
 function saidOf({ name, says, length }: Queue, room: number): string {
-  const words = says ? translate(says.key, says.args ?? {}) : '';
+  const words = says ? translate(runtimeKey(says.key), says.args ?? {}) : '';
   return words !== '' && (name ? name.length * LETTER + WORD : 0) + textWidth(words, SMALL) <= room
     ? words
     : String(length);
@@ -509,7 +510,7 @@ function drawBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, r
         .append('text')
         .attr('class', 'qsays')
         .attr('y', isCrowded ? 4 : 26)
-        .text(translate(says.key, says.args ?? {}));
+        .text(translate(runtimeKey(says.key), says.args ?? {}));
     }
   });
 }

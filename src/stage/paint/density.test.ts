@@ -1,6 +1,5 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { defaultDirection, type LinkSpec } from '../../../workers/core/model/topology.ts';
-import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { areAlike, bandsOf } from './density.ts';
 import { Scene } from '../scene/scene.ts';
 import { identity } from '../layout/transform.ts';
@@ -19,8 +18,6 @@ const sceneOfThree = (): Scene =>
   );
 const probe = (on: string) => ({ flight: { link: on }, process: 'probe', message: { kind: 'Probe' } });
 const update = (on: string) => ({ flight: { link: on }, process: 'link-state', message: { kind: 'LinkStateUpdate' } });
-
-beforeAll(() => loadAppearances());
 
 test('a band has the hue of most of its packets, and grows with their number', () => {
   const bands = bandsOf([update('ab'), probe('ab'), probe('ab'), update('bc')], sceneOfThree());

@@ -9,6 +9,7 @@ import { translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { DrawnLayer } from './lazy-layer.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** Between the outline and the discs that it surrounds (px): that of a quorum passes between a disc and its words. */
 const MARGIN = { group: 18, quorum: 6 };
@@ -36,7 +37,7 @@ function groupsIn(frame: Frame): readonly Quorum[] {
   for (const { spec, processes } of frame.nodes) {
     for (const { view } of processes) {
       for (const { key, args } of view.groups ?? []) {
-        const name = translate(key, args);
+        const name = translate(runtimeKey(key), args);
         members.set(name, [...(members.get(name) ?? []), spec.id]);
       }
     }

@@ -13,6 +13,7 @@ import type { NodeMark } from './scene.ts';
 import type { NodeWords } from './accessible-names.ts';
 import type { Beside } from '../layout/geometry.ts';
 import type { Clock } from '../../../workers/core/model/clock.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** How a node looks just now. */
 export type NodeAppearance = {
@@ -218,7 +219,7 @@ export class NodeAppearances {
 
 /** What a node does, in the words of its protocol where the page has them. */
 function roleName({ role, kind }: NodeFacts): string {
-  return role === '' ? translate(kind) : roleText(role).toLowerCase();
+  return role === '' ? translate(runtimeKey(kind)) : roleText(role).toLowerCase();
 }
 
 /** The class names of an outline, here and in small pictures of nodes. */
@@ -251,7 +252,7 @@ function ringOf({ up, processes }: NodeAt): Ring | null {
 
 function termOfNode({ processes }: NodeAt): string | null {
   const found = processes.findLast((shown) => termOf(shown) !== undefined);
-  return found ? translate(termNameOf(found), { term: termOf(found) ?? 0 }) : null;
+  return found ? translate(runtimeKey(termNameOf(found)), { term: termOf(found) ?? 0 }) : null;
 }
 
 /** How many wait at a server, and what it is at. */
@@ -261,7 +262,7 @@ function lineText({ processes }: NodeAt): string {
     return queues
       .map(({ name, length, look, says }) =>
         translate('stage.node.queue', {
-          name: look && says ? `${name} ${translate(says.key, says.args ?? {})}` : name,
+          name: look && says ? `${name} ${translate(runtimeKey(says.key), says.args ?? {})}` : name,
           count: length,
         }),
       )

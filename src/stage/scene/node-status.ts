@@ -3,11 +3,12 @@ import type { Search } from '../../../workers/core/model/presentation/view.ts';
 import { plainNames, type Names } from '../../base/i18n/names.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** What a node says of itself in a few words, where it does. */
 export function saysOf({ processes }: NodeAt, names: Names): string {
   const says = processes.findLast(({ view }) => view.says !== undefined)?.view.says;
-  return says ? translate(says.key, says.args, names) : '';
+  return says ? translate(runtimeKey(says.key), says.args, names) : '';
 }
 
 /** Nodes by the labels that are written in them; what asks here names no links. */

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { arcPath, isHot, remaining, roleOf } from './roles.ts';
 
 const ring = { from: 100, until: 300 };
@@ -30,8 +29,7 @@ describe('a timer that runs out', () => {
   });
 });
 
-test('a follower that is in neither half of the configuration is no member; a leader that removes itself still leads', async () => {
-  await loadAppearances(['raft']);
+test('a follower that is in neither half of the configuration is no member; a leader that removes itself still leads', () => {
   const nameOf = (id: string, role: string) =>
     roleOf({
       spec: { id, label: id },

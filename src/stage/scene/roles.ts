@@ -5,7 +5,7 @@ import type { RoleAppearance } from '../../../workers/core/model/presentation/ap
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Ring, Strip, View } from '../../../workers/core/model/presentation/view.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
-import { hasText, translate } from '../../base/i18n/text.ts';
+import { translate, translateOr } from '../../base/i18n/text.ts';
 import { viewOf } from '../../base/protocols/appearance.ts';
 import { textWidth, type Beside } from '../layout/geometry.ts';
 
@@ -34,7 +34,7 @@ export function roleOf(at: NodeAt | undefined): Role | null {
 
 /** A role's name, in the words of its protocol. */
 export function roleText(role: string): string {
-  return hasText(`role.${role}`) ? translate(`role.${role}`) : role;
+  return translateOr(`role.${role}`, role);
 }
 
 /** Entries that a strip shows, each so broad and high, so far from the next, and farther where a term ends (px). */

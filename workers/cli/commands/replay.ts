@@ -7,7 +7,7 @@ import {
   violationFindings,
   type Finding,
 } from '../../io/recordings/replay-report.ts';
-import { english } from '../../io/text/text.en.ts';
+import { texts as english } from '../../io/text/text.en.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { digestOf, interventionsOf, kernelOf, run } from './execution.ts';
 import { findRecording } from '../system/input.ts';

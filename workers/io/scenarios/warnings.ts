@@ -4,7 +4,7 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { filled, type ProblemKey } from '../text/input-error.ts';
 import { sizeWarnings } from './size.ts';
-import { english } from '../text/text.en.ts';
+import { texts as english } from '../text/text.en.ts';
 
 const PREFIX = 'warning.';
 

@@ -1,6 +1,6 @@
 import type { Problem } from '../../core/contract/types.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
-import { english } from './text.en.ts';
+import { texts as english } from './text.en.ts';
 
 export { shown } from '../../core/util/shown.ts';
 

@@ -240,7 +240,7 @@ const plain = {
 
 export type PlacedKey = keyof typeof placed;
 
-export const english = { ...atPlaces(placed, 'Line {line}, column {column}: ', '{path}: ', '.'), ...plain };
+export const texts = { ...atPlaces(placed, 'Line {line}, column {column}: ', '{path}: ', '.'), ...plain };
 
 /** What a translation has to hold. */
 export type Plain = { readonly [key in keyof typeof plain]: string };

@@ -1,7 +1,7 @@
 // Every sentence in both languages, with the same slots.
 import { expect, test } from 'vitest';
-import { english } from './text.en.ts';
-import { chinese } from './text.zh.ts';
+import { texts as english } from './text.en.ts';
+import { texts as chinese } from './text.zh.ts';
 
 const slots = (sentence: string): string[] =>
   [...sentence.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();

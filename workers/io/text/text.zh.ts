@@ -214,4 +214,4 @@ const plain: Plain = {
   'settings.bug-nearest': '这个场景的协议没有错误开关 {name}（你是想写 {nearest} 吗？）。',
 };
 
-export const chinese = { ...atPlaces(placed, '第 {line} 行第 {column} 列：', '{path}：', '。'), ...plain };
+export const texts = { ...atPlaces(placed, '第 {line} 行第 {column} 列：', '{path}：', '。'), ...plain };

@@ -4,7 +4,7 @@ import type { Json, JsonObject } from '../../core/util/json.ts';
 import { InputError, shown } from './input-error.ts';
 import type { ProblemKey } from './input-error.ts';
 import { nearest } from './nearest.ts';
-import { english } from './text.en.ts';
+import { texts as english } from './text.en.ts';
 
 /** A requirement's message is the key of its sentence. */
 function key(name: ProblemKey): ProblemKey {

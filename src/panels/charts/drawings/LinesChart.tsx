@@ -8,6 +8,7 @@ import { lineName, ofKind, withLetter, type Group, type RunChart } from '../grou
 import { drawnLines, highest, within, type DrawnLine } from './lines.ts';
 import { apart, periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
 import { LABEL_HEIGHT, TICK_GAP, widthOf, type Size } from '../paper.ts';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
 
 /** The time at the end of the axis reaches so far beyond it (px). */
 const HALF_A_TICK = 24;
@@ -130,7 +131,7 @@ function Marks({ run: { chart, names }, name, x, y, labelled }: MarksProps): Rea
     (mark) => mark.name === name && x(mark.time) >= left && mark.value >= y.domain()[0]!,
   );
   return marks.map(({ time, value, refused, text: { key, args } }) => {
-    const label = text(key, args, names);
+    const label = text(runtimeKey(key), args, names);
     const fits = labelled && widthOf(label) < (refused ? right + HALF_A_TICK - x(time) : x(time) - left);
     return (
       <g key={`${time} ${value} ${key}`} transform={`translate(${x(time)} ${y(value)})`}>

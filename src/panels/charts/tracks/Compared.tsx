@@ -3,6 +3,7 @@ import { useMeasuresOf } from '../../../run/state/measures.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import type { RunOnPage } from '../../../run/state/runs.ts';
 import { formatFigure } from './FigureTable.tsx';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
 
 /** So many rows fit into a low drawer. */
 const ROWS = 6;
@@ -14,7 +15,7 @@ export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): Rea
     (measures) =>
       new Map(
         (measures?.tracks ?? []).flatMap((track) =>
-          track.figures.map((figure) => [text(figure.name.key, figure.name.args), formatFigure(figure)]),
+          track.figures.map((figure) => [text(runtimeKey(figure.name.key), figure.name.args), formatFigure(figure)]),
         ),
       ),
   );

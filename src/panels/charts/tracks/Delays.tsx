@@ -8,6 +8,7 @@ import { Text } from '../../../base/i18n/Text.tsx';
 import { useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
 import type { Session } from '../../../run/state/types.ts';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
 
 /** So many links are drawn; the table has them all. */
 const SHOWN = 6;
@@ -23,7 +24,7 @@ export function Delays({ session, delays }: { readonly session: Session; readonl
   const names = sessionNames(session);
   const [asTable, setAsTable] = useState(false);
   const { finding, sum, links, whole } = delays;
-  const title = text(finding.key, finding.args);
+  const title = text(runtimeKey(finding.key), finding.args);
   const shown = links.slice(0, SHOWN);
   const longest = Math.max(1, ...shown.map(sumOf));
   const way = ({ from, to }: DelaysOfRun['links'][number]): string => `${names.node(from)} → ${names.node(to)}`;
@@ -85,7 +86,7 @@ export function Delays({ session, delays }: { readonly session: Session; readonl
         <span>{text('tracks.end-to-end')}</span> <b>{formatAmount(sumOf(whole), 'time')}</b>
       </p>
       <p>
-        <Text id={sum.key} args={sum.args ?? {}} />
+        <Text id={runtimeKey(sum.key)} args={sum.args ?? {}} />
       </p>
     </figure>
   );

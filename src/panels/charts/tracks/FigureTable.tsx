@@ -3,6 +3,7 @@ import type { TrackFigure } from '../../../../workers/core/model/presentation/ch
 import { formatAmount } from '../amounts.ts';
 import { formatBandwidth, formatBytes } from '../../../base/i18n/format.ts';
 import { useText } from '../../../base/i18n/text.ts';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
 
 export function formatFigure({ value, unit }: TrackFigure): string {
   return unit === 'bits' ? formatBandwidth(value) : unit === 'bytes' ? formatBytes(value) : formatAmount(value, unit);
@@ -23,7 +24,7 @@ export function FigureTable({
       <tbody>
         {figures.map((figure) => (
           <tr key={JSON.stringify(figure.name)}>
-            <th scope="row">{text(figure.name.key, figure.name.args)}</th>
+            <th scope="row">{text(runtimeKey(figure.name.key), figure.name.args)}</th>
             <td className="n">{formatFigure(figure)}</td>
           </tr>
         ))}

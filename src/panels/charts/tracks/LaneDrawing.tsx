@@ -5,6 +5,7 @@ import { widthOf } from '../paper.ts';
 import { roundUp, valueScale, type Scale } from '../scales.ts';
 import { formatBandwidth } from '../../../base/i18n/format.ts';
 import { useText } from '../../../base/i18n/text.ts';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
 
 const heights: { readonly [Kind in Lane['kind']]: number } = { values: 54, rate: 40, marks: 18, spans: 26 };
 
@@ -163,7 +164,7 @@ function Spans({ lane: { spans }, x }: { readonly lane: Of<'spans'>; readonly x:
   return spans.map(({ from, until, look, text: { key, args } }) => {
     const [start, end] = [Math.max(left, x(from)), Math.min(right, x(until ?? x.domain()[1]!))];
     if (end <= start) return null;
-    const says = text(key, args);
+    const says = text(runtimeKey(key), args);
     return (
       <g key={`${from} ${look}`} className={`trackspan ${look}`}>
         <rect x={start} y={4} width={Math.max(1.5, end - start)} height={heights.spans - 8} rx={2} />

@@ -24,6 +24,7 @@ import { FigureTable } from './FigureTable.tsx';
 import { heightOf, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
 import { bandsOf, type TrackPeriod } from './bands.ts';
 import { lengthOf, zoomBy } from './length.ts';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
 import './tracks.css';
 
 /** Room for the names of the lanes (px), and below which width there is none beside the drawing. */
@@ -134,7 +135,7 @@ type FigureProps = {
 function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNode {
   const text = useText();
   const [asTable, setAsTable] = useState(false);
-  const finding = text(track.finding.key, track.finding.args, sessionNames(session));
+  const finding = text(runtimeKey(track.finding.key), track.finding.args, sessionNames(session));
   const heights = drawn.lanes.map(heightOf);
   const height = heights.reduce((sum, each) => sum + each, 0) + 6;
   const paper = height + WORDS;
@@ -152,7 +153,7 @@ function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNod
         />
         {track.sums.map(({ key, args }) => (
           <p key={key}>
-            <Text id={key} args={args ?? {}} />
+            <Text id={runtimeKey(key)} args={args ?? {}} />
           </p>
         ))}
       </figcaption>
@@ -189,7 +190,7 @@ function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNod
           <ul className="lanenames" aria-hidden="true">
             {drawn.lanes.map((lane, at) => (
               <li key={lane.name.key} style={{ height: heights[at] }}>
-                {text(lane.name.key, lane.name.args)}
+                {text(runtimeKey(lane.name.key), lane.name.args)}
               </li>
             ))}
           </ul>

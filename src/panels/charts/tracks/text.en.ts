@@ -8,3 +8,7 @@ export const texts = {
   'tracks.end-to-end': 'end to end, on average',
   'tracks.so-far': 'So far',
 } as const;
+
+declare module '../../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

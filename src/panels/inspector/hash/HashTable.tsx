@@ -64,8 +64,8 @@ function ManyCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps):
 function FewCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): ReactNode {
   const text = useText();
   const lines = [
-    ...(ownersBefore === null ? [] : [{ name: 'hash.column.was', cells: ownersBefore }]),
-    { name: 'hash.column.now', cells: owners },
+    ...(ownersBefore === null ? [] : [{ name: 'hash.column.was' as const, cells: ownersBefore }]),
+    { name: 'hash.column.now' as const, cells: owners },
   ];
   const columns = cellsWithKeys(keys, owners.length);
   const top = lines.length * 34 + 6;

@@ -14,3 +14,7 @@ export const texts = {
   'hash.column.was': 'before',
   'hash.column.now': 'now',
 } as const;
+
+declare module '../../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -19,3 +19,7 @@ export const texts = {
   'search.key.trying': 'being tried',
   'drawer.search': 'Queue',
 } as const;
+
+declare module '../../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -1,5 +1,5 @@
 /** Words of the small controls that every part of the page uses. */
-export const en = {
+export const texts = {
   'kit.close': 'Close',
   'kit.missing': 'A part of the page could not be loaded: the server does not answer.',
   'kit.missing.answers':
@@ -8,3 +8,7 @@ export const en = {
   'kit.try-again': 'Try again',
   'kit.load-page': 'Load the page again',
 } as const;
+
+declare module '../i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -1,5 +1,5 @@
 /** 页面各处通用的小控件的文字。 */
-export const zh = {
+export const texts = {
   'kit.close': '关闭',
   'kit.missing': '页面有一部分没能加载：服务器没有响应。',
   'kit.missing.answers': '页面有一部分没能加载。服务器上可能有了新版本；重新加载页面时，你的运行会保留。',

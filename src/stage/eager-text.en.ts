@@ -51,3 +51,7 @@ export const texts = {
   'stage.island.short': '{has}/{of}',
   'stage.island.short-majority': '{has}/{of}, a majority',
 };
+
+declare module '../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}
