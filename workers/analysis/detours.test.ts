@@ -1,13 +1,14 @@
 // What a cut would move is what it does move, whatever protocol finds the ways.
 import { expect, test } from 'vitest';
 import type { Detours } from '../core/contract/types.ts';
+import { link } from '../protocols/shared/scenarios/topology.ts';
 import { detoursOf } from './detours.ts';
 import { KeyframeStore } from '../core/tape/keyframes.ts';
 import { Tape } from '../core/tape/tape.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { SECOND } from '../core/model/time.ts';
 import { registry } from '../protocols/registry.ts';
-import { link, plainNode, routingScenario } from '../protocols/routing/scenarios/build.ts';
+import { plainNode, routingScenario } from '../protocols/routing/scenarios/build.ts';
 import { finish } from '../dev/testing/small.ts';
 
 /** What is said of a link of this run at a time. */

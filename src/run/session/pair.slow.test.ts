@@ -4,7 +4,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { sheetOf } from '../../../workers/core/model/sheet.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { catalog } from '../../../workers/protocols/registry.ts';
-import { link } from '../../../workers/protocols/routing/scenarios/build.ts';
+import { link } from '../../../workers/protocols/shared/scenarios/topology.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { isAlone } from '../settings/compared.ts';
 import { connect, type SimulatorClient } from '../worker/client.ts';

@@ -10,7 +10,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { sheetOf } from '../../core/model/sheet.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
-import { link, nodesOf } from '../../protocols/shared/scenarios/builder.ts';
+import { link, nodesOf } from '../../protocols/shared/scenarios/topology.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { say, temporaryFile } from '../testing/terminal.ts';
 import { catalogOf } from '../../dev/testing/catalog.ts';

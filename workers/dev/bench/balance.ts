@@ -60,8 +60,7 @@ function choiceRows(): Cell[][] {
 function kernelOf(servers: number, entries: Registry): Kernel {
   const scenario = balanceScenario({
     id: 'balance-bench',
-    en: blank,
-    zh: blank,
+    text: { en: blank, zh: blank },
     clients: 1,
     servers,
     direction: { latency: MICROSECOND, bandwidth: 0 },

@@ -6,7 +6,8 @@ import { KeyframeStore } from '../../core/tape/keyframes.ts';
 import { Tape } from '../../core/tape/tape.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { registry } from '../../protocols/registry.ts';
-import { link, nodesOf, scenarioOf } from '../../protocols/shared/scenarios/builder.ts';
+import { scenarioOf } from '../../protocols/shared/scenarios/builder.ts';
+import { link, nodesOf } from '../../protocols/shared/scenarios/topology.ts';
 import { heapUsed } from './support/million.ts';
 import { goal, table, type Cell } from './support/table.ts';
 
@@ -21,31 +22,28 @@ const GROWTH_MAX = 30 * MEGABYTE;
 
 export function benchCoordination(): string {
   const members = Array.from({ length: MEMBERS }, (_item, at) => `m${at + 1}`);
-  const scenario = scenarioOf(
-    {
-      id: 'coordination-thousand',
-      family: 'coordination',
-      text: { en: { title: '', watch: '', try: '' }, zh: { title: '', watch: '', try: '' } },
-      topology: {
-        nodes: nodesOf(['switch', ...members]),
-        links: members.map((member) => link('switch', member, { latency: MILLISECOND })),
-      },
-      processes: [{ protocol: 'gossip', nodes: members, config: {} }],
-      workload: Array.from({ length: STEPS }, (_item, step) => ({
-        time: step * STEP + SECOND,
-        node: `m${step + 1}`,
-        process: 'gossip',
-        request: { kind: 'event', name: `news ${step}` },
-      })),
-      interventions: Array.from({ length: STEPS }, (_item, step) => ({
-        id: `power ${step}`,
-        at: { time: step * STEP + 2 * SECOND, done: 0, order: 0 },
-        do: { kind: 'crash', node: `m${500 + step}` } as const,
-      })),
-      horizon: STEPS * STEP,
+  const scenario = scenarioOf({
+    id: 'coordination-thousand',
+    family: 'coordination',
+    text: { en: { title: '', watch: '', try: '' }, zh: { title: '', watch: '', try: '' } },
+    topology: {
+      nodes: nodesOf(['switch', ...members]),
+      links: members.map((member) => link('switch', member, { latency: MILLISECOND })),
     },
-    new Map(),
-  );
+    processes: [{ protocol: 'gossip', nodes: members, config: {} }],
+    workload: Array.from({ length: STEPS }, (_item, step) => ({
+      time: step * STEP + SECOND,
+      node: `m${step + 1}`,
+      process: 'gossip',
+      request: { kind: 'event', name: `news ${step}` },
+    })),
+    interventions: Array.from({ length: STEPS }, (_item, step) => ({
+      id: `power ${step}`,
+      at: { time: step * STEP + 2 * SECOND, done: 0, order: 0 },
+      do: { kind: 'crash', node: `m${500 + step}` } as const,
+    })),
+    horizon: STEPS * STEP,
+  });
   const before = heapUsed();
   const store = new KeyframeStore(KEYFRAMES);
   const tape = Tape.start({ scenario, seed: scenario.seed, registry, interventions: scenario.interventions }, store);

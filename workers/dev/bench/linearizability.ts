@@ -5,8 +5,9 @@ import { Kernel } from '../../core/kernel/kernel.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { chaos } from '../../protocols/consensus/scenarios/chaos.ts';
-import { happens, serversOf } from '../../protocols/consensus/scenarios/build.ts';
 import { registry } from '../../protocols/registry.ts';
+import { happens } from '../../protocols/shared/scenarios/builder.ts';
+import { serversOf } from '../../protocols/shared/scenarios/topology.ts';
 import { race } from './support/measure.ts';
 import { goal, table } from './support/table.ts';
 

@@ -29,8 +29,7 @@ const blank = { title: '', watch: '', try: '' };
 function stream(loss: number, config: JsonObject = {}, checked = false): Kernel {
   const scenario = socketScenario({
     id: 'message-bench',
-    en: blank,
-    zh: blank,
+    text: { en: blank, zh: blank },
     config: { bytes: 1_000_000_000_000, ...config },
     parameters: [],
     horizon: 1_000_000 * SECOND,

@@ -2,16 +2,11 @@
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
-import {
-  campaignAt,
-  happens,
-  meshOf,
-  nodesOf,
-  raftOn,
-  raftScenario,
-  serversOf,
-} from '../../protocols/consensus/scenarios/build.ts';
+import { campaignAt, raftOn } from '../../protocols/consensus/public.ts';
+import { raftScenario } from '../../protocols/consensus/scenarios/build.ts';
 import { registry } from '../../protocols/registry.ts';
+import { happens } from '../../protocols/shared/scenarios/builder.ts';
+import { meshOf, nodesOf, serversOf } from '../../protocols/shared/scenarios/topology.ts';
 import { bareLoop } from './support/bare-loop.ts';
 import { race } from './support/measure.ts';
 import { goal, table } from './support/table.ts';

@@ -8,7 +8,8 @@ import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { LinkSpec } from '../../core/model/topology.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { registry } from '../../protocols/registry.ts';
-import { link, nodesOf, scenarioOf as scenarioWith } from '../../protocols/shared/scenarios/builder.ts';
+import { scenarioOf as scenarioWith } from '../../protocols/shared/scenarios/builder.ts';
+import { link, nodesOf } from '../../protocols/shared/scenarios/topology.ts';
 import { heapUsed } from './support/million.ts';
 import { digits, table, type Cell } from './support/table.ts';
 
@@ -31,10 +32,13 @@ function fatTree(ports: number): Scenario {
   const nodes = nodesOf([...new Set(links.flatMap(({ ends }) => ends))]);
   const blank = { title: '', watch: '', try: '' };
   const processes = [{ protocol: 'link-state', nodes: 'all', config: { floodPacing: 33 * MILLISECOND } }] as const;
-  return scenarioWith(
-    { id: 'routing-bench', family: 'routing', text: { en: blank, zh: blank }, topology: { nodes, links }, processes },
-    new Map(),
-  );
+  return scenarioWith({
+    id: 'routing-bench',
+    family: 'routing',
+    text: { en: blank, zh: blank },
+    topology: { nodes, links },
+    processes,
+  });
 }
 
 /** Runs until it is quiet. */

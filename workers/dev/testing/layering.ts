@@ -118,7 +118,7 @@ export const rules: readonly Rule[] = [
 ];
 
 /** Every import and re-export of a file, types included: a type is knowledge too. */
-function importsOf(file: SourceFile): Import[] {
+export function importsOf(file: SourceFile): Import[] {
   const found: Import[] = [];
   const add = (specifier: unknown, offset: number): void => {
     if (typeof specifier !== 'string') return;

@@ -1,7 +1,8 @@
 /** Messages between programs alone: how many a second in small and large networks, and what is kept of a million. */
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MICROSECOND, SECOND } from '../../../core/model/time.ts';
-import { link, nodesOf, patternsScenario } from '../../../protocols/messaging/scenarios/build.ts';
+import { patternsScenario } from '../../../protocols/messaging/scenarios/build.ts';
+import { link, nodesOf } from '../../../protocols/shared/scenarios/topology.ts';
 import { manyColumns, rowsOfMany } from './endless.ts';
 import { table } from './table.ts';
 
@@ -19,9 +20,8 @@ function pairs(nodes: number): Scenario {
   const receivers = senders.map((_, at) => `r${at}`);
   return patternsScenario({
     id: 'message-bench',
-    en: blank,
-    zh: blank,
-    nodes: nodesOf(...senders, ...receivers),
+    text: { en: blank, zh: blank },
+    nodes: nodesOf([...senders, ...receivers]),
     links: senders.map((sender, at) => link(sender, receivers[at]!)),
     config: { senders, receivers, manner: 'asynchronous', rate: 1000, handling: [100 * MICROSECOND] },
     parameters: [],

@@ -22,8 +22,7 @@ const blank = { title: '', watch: '', try: '' };
 function scenario() {
   return balanceScenario({
     id: 'balance-bench',
-    en: blank,
-    zh: blank,
+    text: { en: blank, zh: blank },
     clients: 1,
     servers: 4,
     direction: { latency: MICROSECOND, bandwidth: 0 },

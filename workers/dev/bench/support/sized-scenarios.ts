@@ -8,8 +8,8 @@ import { sheetOf } from '../../../core/model/sheet.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { builtinScenarios, registry } from '../../../protocols/registry.ts';
-import { link, nodesOf } from '../../../protocols/shared/scenarios/builder.ts';
 import { routingIfNeeded } from '../../../protocols/shared/scenarios/reachability.ts';
+import { link, nodesOf } from '../../../protocols/shared/scenarios/topology.ts';
 import { preferentialAttachment, type RandomGraph } from './graphs.ts';
 
 /** `routed`: all nodes talk to each other, through a router. */

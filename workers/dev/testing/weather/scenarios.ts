@@ -1,7 +1,8 @@
 import type { Family } from '../../../core/model/presentation/family.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { link, nodesOf, scenarioOf } from '../../../protocols/shared/scenarios/builder.ts';
+import { scenarioOf } from '../../../protocols/shared/scenarios/builder.ts';
+import { link, nodesOf } from '../../../protocols/shared/scenarios/topology.ts';
 import { weatherSettings } from './protocol.ts';
 
 const thermometers = ['T1', 'T2', 'T3'];
@@ -30,7 +31,7 @@ const scenario: Scenario = scenarioOf(
     parameters: [{ sets: [{ protocol: 'weather', config: 'interval' }] }],
     opening: { time: 0, speed: 0.1 },
   },
-  new Map([['weather', weatherSettings]]),
+  { weather: weatherSettings },
 );
 
 export const family: Family = {

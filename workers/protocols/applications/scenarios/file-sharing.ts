@@ -1,11 +1,11 @@
 /** Peers with lines of their own to the network share a file, over TCP. */
 import type { JsonObject } from '../../../core/util/json.ts';
-import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
-import type { Settings } from '../../../core/model/setting.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { happens, link, nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { tcpSettings } from '../../messaging/public.ts';
+import { happens, parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { bittorrentSettings } from '../bittorrent/settings.ts';
 
 const peers: readonly NodeId[] = ['origin', 'p1', 'p2', 'p3', 'p4'];
@@ -13,20 +13,17 @@ const peers: readonly NodeId[] = ['origin', 'p1', 'p2', 'p3', 'p4'];
 /** A piece is one segment, as a capture shows it where the network card cuts segments into packets. */
 const segmentBytes = 17_000;
 
-type Draft = {
-  readonly id: string;
-  readonly en: ScenarioText;
-  readonly zh: ScenarioText;
+type Draft = ScenarioBasics & {
   readonly config?: JsonObject;
   readonly parameters: readonly (keyof typeof bittorrentSettings)[];
-} & Partial<Pick<Scenario, 'workload' | 'interventions' | 'opening' | 'horizon'>>;
+};
 
-function sharingScenario({ id, en, zh, config = {}, parameters, ...rest }: Draft): Scenario {
+function sharingScenario({ id, text, config = {}, parameters, ...rest }: Draft): Scenario {
   return scenarioOf(
     {
       id,
       family: 'application',
-      text: { en, zh },
+      text,
       topology: {
         nodes: nodesOf(['net', ...peers]),
         links: peers.map((peer) => link('net', peer, { latency: 15 * MILLISECOND, bandwidth: 10_000_000 })),
@@ -43,30 +40,29 @@ function sharingScenario({ id, en, zh, config = {}, parameters, ...rest }: Draft
           config: { peers, seeds: ['origin'], unchokeInterval: SECOND, ...config },
         },
       ],
-      parameters: parameters.map((name) => ({ sets: [{ protocol: 'bittorrent', config: name }] })),
+      parameters: parametersFor('bittorrent', parameters),
       horizon: 8 * SECOND,
       ...rest,
     },
-    new Map<string, Settings>([
-      ['tcp', tcpSettings],
-      ['bittorrent', bittorrentSettings],
-    ]),
+    { tcp: tcpSettings, bittorrent: bittorrentSettings },
   );
 }
 
 export const manyPeers = sharingScenario({
   id: 'application-file-sharing',
-  en: {
-    title: 'A file from many peers',
-    watch:
-      'Four peers download a file of 12 pieces that only “origin” has. In A they also upload to each other. In B all download from origin and share its bandwidth.',
-    try: 'Once p1 in A has a piece, click p1 and choose “Damage a piece on its disk”: who notices it, and how?',
-  },
-  zh: {
-    title: '从许多节点下载一个文件',
-    watch:
-      '只有 origin 有这个文件，共 12 个分片，另外四个节点要下载它。A 中节点之间也互相上传；B 中所有节点都只从 origin 下载，分摊它的带宽。',
-    try: '等 A 中的 p1 有了分片，点它并损坏其中一个：谁会发现？怎么发现的？',
+  text: {
+    en: {
+      title: 'A file from many peers',
+      watch:
+        'Four peers download a file of 12 pieces that only “origin” has. In A they also upload to each other. In B all download from origin and share its bandwidth.',
+      try: 'Once p1 in A has a piece, click p1 and choose “Damage a piece on its disk”: who notices it, and how?',
+    },
+    zh: {
+      title: '从许多节点下载一个文件',
+      watch:
+        '只有 origin 有这个文件，共 12 个分片，另外四个节点要下载它。A 中节点之间也互相上传；B 中所有节点都只从 origin 下载，分摊它的带宽。',
+      try: '等 A 中的 p1 有了分片，点它并损坏其中一个：谁会发现？怎么发现的？',
+    },
   },
   parameters: ['sharing', 'selection', 'uploadSlots', 'unchokeInterval', 'pieces'],
   opening: { time: 250 * MILLISECOND, speed: 0.02, beside: { sharing: false } },
@@ -74,17 +70,19 @@ export const manyPeers = sharingScenario({
 
 export const lastCopy = sharingScenario({
   id: 'application-last-copy',
-  en: {
-    title: 'Gone with the only copy',
-    watch:
-      'At 0.62 s the peer “origin” leaves. In A the peers fetched the rarest pieces first: together they have every piece, and complete the file. In B they asked in order, and all lack the same pieces.',
-    try: 'Step back and crash origin a little earlier. Can the peers in A still complete the file?',
-  },
-  zh: {
-    title: '唯一的副本走了',
-    watch:
-      '0.62 s 时 origin 离开。A 中各节点优先下载最稀有的分片，合起来拥有全部分片，所以都能下载完。B 中按顺序下载，各节点缺的是同样几片。',
-    try: '后退几步，让 origin 早一点崩溃。A 里的节点还能下完整个文件吗？',
+  text: {
+    en: {
+      title: 'Gone with the only copy',
+      watch:
+        'At 0.62 s the peer “origin” leaves. In A the peers fetched the rarest pieces first: together they have every piece, and complete the file. In B they asked in order, and all lack the same pieces.',
+      try: 'Step back and crash origin a little earlier. Can the peers in A still complete the file?',
+    },
+    zh: {
+      title: '唯一的副本走了',
+      watch:
+        '0.62 s 时 origin 离开。A 中各节点优先下载最稀有的分片，合起来拥有全部分片，所以都能下载完。B 中按顺序下载，各节点缺的是同样几片。',
+      try: '后退几步，让 origin 早一点崩溃。A 里的节点还能下完整个文件吗？',
+    },
   },
   parameters: ['selection', 'uploadSlots', 'pieces'],
   interventions: [happens('origin leaves', 620 * MILLISECOND, { kind: 'crash', node: 'origin' })],
@@ -93,17 +91,19 @@ export const lastCopy = sharingScenario({
 
 export const damagedPieces = sharingScenario({
   id: 'application-damaged-pieces',
-  en: {
-    title: 'Late peers and damaged pieces',
-    watch:
-      'p1 has the whole file when a disk error damages half of its pieces (×). The other peers join from 1 s on. They check the hash of each piece, drop a damaged one and fetch it elsewhere.',
-    try: 'In the settings, turn off the rule that a piece is accepted only if its hash matches. Which peers accept a damaged piece?',
-  },
-  zh: {
-    title: '后加入的节点与损坏的分片',
-    watch:
-      'p1 下完整个文件后，磁盘故障损坏了它的一半分片（×）。其他节点从 1 s 起陆续加入，它们校验每个分片的哈希，丢弃损坏的，再向别的节点请求。',
-    try: '在设置里关掉“哈希正确的分片才算数”。谁会收下损坏的分片？',
+  text: {
+    en: {
+      title: 'Late peers and damaged pieces',
+      watch:
+        'p1 has the whole file when a disk error damages half of its pieces (×). The other peers join from 1 s on. They check the hash of each piece, drop a damaged one and fetch it elsewhere.',
+      try: 'In the settings, turn off the rule that a piece is accepted only if its hash matches. Which peers accept a damaged piece?',
+    },
+    zh: {
+      title: '后加入的节点与损坏的分片',
+      watch:
+        'p1 下完整个文件后，磁盘故障损坏了它的一半分片（×）。其他节点从 1 s 起陆续加入，它们校验每个分片的哈希，丢弃损坏的，再向别的节点请求。',
+      try: '在设置里关掉“哈希正确的分片才算数”。谁会收下损坏的分片？',
+    },
   },
   config: { joins: [0, 0, SECOND, 1200 * MILLISECOND, 1400 * MILLISECOND] },
   parameters: ['selection', 'uploadSlots'],

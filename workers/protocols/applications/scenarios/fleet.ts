@@ -1,10 +1,10 @@
 /** Three gateways with a thousand sensors each, on lines of mobile operators, and the log that they write to. */
-import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { mqttSettings } from '../../brokers/mqtt/settings.ts';
-import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { happens, link, nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { mqttSettings } from '../../brokers/public.ts';
+import { tcpSettings } from '../../messaging/public.ts';
+import { happens, parametersFor, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { fleetSettings } from '../fleet/settings.ts';
 
 const gateways: readonly NodeId[] = ['port', 'hill', 'mill'];
@@ -30,9 +30,15 @@ export const sensorFleet = scenarioOf(
     },
     topology: { nodes: nodesOf([...gateways, 'log']), links: gateways.map((gateway) => link(gateway, 'log', mobile)) },
     processes: [{ protocol: 'fleet', nodes: 'all', config: { gateways, log: 'log', buffer: 600 } }],
-    parameters: (['alarmsFirst', 'linger', 'batchSize', 'buffer', 'devices', 'radioLoss', 'deadline'] as const).map(
-      (name) => ({ sets: [{ protocol: 'fleet', config: name }] }),
-    ),
+    parameters: parametersFor('fleet', [
+      'alarmsFirst',
+      'linger',
+      'batchSize',
+      'buffer',
+      'devices',
+      'radioLoss',
+      'deadline',
+    ]),
     interventions: [
       happens('port is cut off', 10 * SECOND, { kind: 'cut', link: 'port-log' }),
       happens('port is back', 20 * SECOND, { kind: 'restore', link: 'port-log' }),
@@ -40,7 +46,7 @@ export const sensorFleet = scenarioOf(
     horizon: 40 * SECOND,
     opening: { time: 7 * SECOND, speed: 0.5 },
   },
-  new Map([['fleet', fleetSettings]]),
+  { fleet: fleetSettings },
 );
 
 const programs: readonly NodeId[] = [...gateways, 'log'];
@@ -92,9 +98,15 @@ export const fleetBroker = scenarioOf(
         config: { gateways, log: 'log', linger: 500 * MILLISECOND, requestTimeout: 10 * SECOND },
       },
     ],
-    parameters: (['linger', 'batchSize', 'alarmsFirst', 'buffer', 'devices', 'radioLoss', 'deadline'] as const).map(
-      (name) => ({ sets: [{ protocol: 'fleet', config: name }] }),
-    ),
+    parameters: parametersFor('fleet', [
+      'linger',
+      'batchSize',
+      'alarmsFirst',
+      'buffer',
+      'devices',
+      'radioLoss',
+      'deadline',
+    ]),
     interventions: [
       happens('the log is cut off', 10 * SECOND, { kind: 'cut', link: 'broker-log' }),
       happens('the log is back', 14 * SECOND, { kind: 'restore', link: 'broker-log' }),
@@ -102,9 +114,5 @@ export const fleetBroker = scenarioOf(
     horizon: 30 * SECOND,
     opening: { time: 9.5 * SECOND, speed: 0.5 },
   },
-  new Map<string, Settings>([
-    ['tcp', tcpSettings],
-    ['mqtt', mqttSettings],
-    ['fleet', fleetSettings],
-  ]),
+  { tcp: tcpSettings, mqtt: mqttSettings, fleet: fleetSettings },
 );

@@ -1,12 +1,11 @@
-import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkSpec, NodeId } from '../../../core/model/topology.ts';
-import { mqttSettings } from '../../brokers/mqtt/settings.ts';
-import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { linkStateSettings } from '../../routing/link-state/settings.ts';
-import { abilene } from '../../routing/scenarios/abilene.ts';
-import { city } from '../../routing/scenarios/build.ts';
-import { happens, link, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { mqttSettings } from '../../brokers/public.ts';
+import { tcpSettings } from '../../messaging/public.ts';
+import { linkStateSettings } from '../../routing/public.ts';
+import { abileneTopology } from '../../shared/scenarios/abilene.ts';
+import { happens, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { city, link } from '../../shared/scenarios/topology.ts';
 import { replicationSettings } from '../replication/settings.ts';
 
 /** Machines in Los Angeles, and one in Chicago; each is linked to the router of its city. */
@@ -41,8 +40,8 @@ export const layers = scenarioOf(
       },
     },
     topology: {
-      nodes: [...abilene.topology.nodes, ...hosts.map(([host]) => host)],
-      links: [...abilene.topology.links, ...hosts.map(([{ id }, router]) => inHouse(id, router))],
+      nodes: [...abileneTopology.nodes, ...hosts.map(([host]) => host)],
+      links: [...abileneTopology.links, ...hosts.map(([{ id }, router]) => inHouse(id, router))],
     },
     processes: [
       { protocol: 'link-state', nodes: 'all', config: {} },
@@ -82,10 +81,5 @@ export const layers = scenarioOf(
     horizon: 16 * SECOND,
     opening: { time: 13_950 * MILLISECOND, speed: 0.05 },
   },
-  new Map<string, Settings>([
-    ['link-state', linkStateSettings],
-    ['tcp', tcpSettings],
-    ['mqtt', mqttSettings],
-    ['replication', replicationSettings],
-  ]),
+  { 'link-state': linkStateSettings, tcp: tcpSettings, mqtt: mqttSettings, replication: replicationSettings },
 );

@@ -1,10 +1,10 @@
 /** A primary with two replicas, two shops that write, and a monitor that replaces the primary. */
 import type { JsonObject } from '../../../core/util/json.ts';
-import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
-import { happens, link, scenarioOf } from '../../shared/scenarios/builder.ts';
-import { placed } from '../../messaging/scenarios/build.ts';
+import { happens, parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { link, placed } from '../../shared/scenarios/topology.ts';
 import { replicationSettings } from '../replication/settings.ts';
 
 const servers: readonly NodeId[] = ['db1', 'db2', 'db3'];
@@ -34,20 +34,17 @@ const topology = {
   }),
 };
 
-type Draft = {
-  readonly id: string;
-  readonly en: ScenarioText;
-  readonly zh: ScenarioText;
+type Draft = ScenarioBasics & {
   readonly config?: JsonObject;
   readonly parameters: readonly (keyof typeof replicationSettings)[];
-} & Partial<Pick<Scenario, 'interventions' | 'opening' | 'horizon'>>;
+};
 
-function replicationScenario({ id, en, zh, config = {}, parameters, ...rest }: Draft): Scenario {
+function replicationScenario({ id, text, config = {}, parameters, ...rest }: Draft): Scenario {
   return scenarioOf(
     {
       id,
       family: 'application',
-      text: { en, zh },
+      text,
       topology,
       processes: [
         {
@@ -56,11 +53,11 @@ function replicationScenario({ id, en, zh, config = {}, parameters, ...rest }: D
           config: { servers, clients: ['shop', 'till'], monitor: 'monitor', ...config },
         },
       ],
-      parameters: parameters.map((name) => ({ sets: [{ protocol: 'replication', config: name }] })),
+      parameters: parametersFor('replication', parameters),
       horizon: 8 * SECOND,
       ...rest,
     },
-    new Map([['replication', replicationSettings]]),
+    { replication: replicationSettings },
   );
 }
 
@@ -75,16 +72,19 @@ const away = [
 
 export const lostWrite = replicationScenario({
   id: 'application-lost-write',
-  en: {
-    title: 'Saved, and lost',
-    watch:
-      'db1 tells the shop “saved” before any replica has the write. Then a cut separates db1 from the others, db2 takes over, and what only db1 has is lost.',
-    try: 'When “writes lost” appears at the top left, click it to trace the loss back to the cut.',
-  },
-  zh: {
-    title: '已保存，却丢了',
-    watch: 'db1 还没等副本收到，就告诉 shop“已保存”。随后 db1 与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
-    try: '等左上角出现“写入丢失”后点击它，一步步追溯到那次切断。',
+  text: {
+    en: {
+      title: 'Saved, and lost',
+      watch:
+        'db1 tells the shop “saved” before any replica has the write. Then a cut separates db1 from the others, db2 takes over, and what only db1 has is lost.',
+      try: 'When “writes lost” appears at the top left, click it to trace the loss back to the cut.',
+    },
+    zh: {
+      title: '已保存，却丢了',
+      watch:
+        'db1 还没等副本收到，就告诉 shop“已保存”。随后 db1 与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
+      try: '等左上角出现“写入丢失”后点击它，一步步追溯到那次切断。',
+    },
   },
   parameters: ['mode', 'fallback', 'misses', 'rewind'],
   interventions: away,
@@ -93,17 +93,19 @@ export const lostWrite = replicationScenario({
 
 export const semiSynchronous = replicationScenario({
   id: 'application-semi-synchronous',
-  en: {
-    title: 'Wait for one replica, but how long?',
-    watch:
-      'The primary confirms a write when one replica has it. In A it waits for ever: after the cut the shop gets no answer, and nothing is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
-    try: 'Set the mode to “asynchronous” in A: the shop never waits for a replica, and more writes are lost.',
-  },
-  zh: {
-    title: '等一个副本，但等多久？',
-    watch:
-      '有一个副本收到写入后，主库才确认。A 中主库一直等：切断后 shop 得不到答复，但不会丢失写入。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
-    try: '把 A 的模式改成“异步”：shop 不必等待副本，但丢失的写入更多。',
+  text: {
+    en: {
+      title: 'Wait for one replica, but how long?',
+      watch:
+        'The primary confirms a write when one replica has it. In A it waits for ever: after the cut the shop gets no answer, and nothing is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
+      try: 'Set the mode to “asynchronous” in A: the shop never waits for a replica, and more writes are lost.',
+    },
+    zh: {
+      title: '等一个副本，但等多久？',
+      watch:
+        '有一个副本收到写入后，主库才确认。A 中主库一直等：切断后 shop 得不到答复，但不会丢失写入。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
+      try: '把 A 的模式改成“异步”：shop 不必等待副本，但丢失的写入更多。',
+    },
   },
   config: { mode: 'semi-synchronous', fallback: 0 },
   parameters: ['mode', 'fallback', 'misses', 'rewind'],
@@ -113,17 +115,19 @@ export const semiSynchronous = replicationScenario({
 
 export const ownWrites = replicationScenario({
   id: 'application-own-writes',
-  en: {
-    title: 'I saved it. Why do I see the old one?',
-    watch:
-      'Each client writes a value to the primary and reads it back from a replica, which needs 30 ms to apply a write. In A the replica answers at once, with an old value. In B it waits until it has applied what the client wrote.',
-    try: 'Let clients read from the primary: they get the latest value, but the replicas no longer share the read load.',
-  },
-  zh: {
-    title: '明明保存了，怎么还是旧的？',
-    watch:
-      '客户端写主库，然后从副本读回来；副本应用一次写入要 30 ms。A 的副本立刻答复，给的是旧值。B 的副本等到应用了客户端的写入才答复。',
-    try: '改为从主库读：读到的是最新值，但副本无法再分担读负载。',
+  text: {
+    en: {
+      title: 'I saved it. Why do I see the old one?',
+      watch:
+        'Each client writes a value to the primary and reads it back from a replica, which needs 30 ms to apply a write. In A the replica answers at once, with an old value. In B it waits until it has applied what the client wrote.',
+      try: 'Let clients read from the primary: they get the latest value, but the replicas no longer share the read load.',
+    },
+    zh: {
+      title: '明明保存了，怎么还是旧的？',
+      watch:
+        '客户端写主库，然后从副本读回来；副本应用一次写入要 30 ms。A 的副本立刻答复，给的是旧值。B 的副本等到应用了客户端的写入才答复。',
+      try: '改为从主库读：读到的是最新值，但副本无法再分担读负载。',
+    },
   },
   config: { readFrom: 'replica', applying: 30 * MILLISECOND },
   parameters: ['readFrom', 'ownWrites', 'applying', 'mode'],

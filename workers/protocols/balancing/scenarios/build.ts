@@ -1,23 +1,10 @@
 import type { JsonObject } from '../../../core/util/json.ts';
-import type { Parameter, ProcessSpec, Scenario, ScenarioText } from '../../../core/model/scenario.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import {
-  DEFAULT_DETECTION,
-  defaultDirection,
-  type LinkDirection,
-  type LinkSpec,
-  type NodeId,
-  type Topology,
-} from '../../../core/model/topology.ts';
-import { scenarioOf } from '../../shared/scenarios/builder.ts';
+import type { Parameter, ProcessSpec, Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { LinkDirection, NodeId, Topology } from '../../../core/model/topology.ts';
+import { scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { linksBetween, nodesOf, numbered } from '../../shared/scenarios/topology.ts';
 import { balanceSettings } from '../balance/settings.ts';
-
-export { happens } from '../../shared/scenarios/builder.ts';
-
-/** `C1` to `C3`. */
-function named(letter: string, count: number): readonly NodeId[] {
-  return Array.from({ length: count }, (_item, index) => `${letter}${index + 1}`);
-}
 
 /**
  * Clients are somewhere in the country, servers in the same town: so a request is seen on its way where a run is shown
@@ -33,21 +20,17 @@ function starOf(
   servers: readonly NodeId[],
   direction: Partial<LinkDirection> = {},
 ): Topology {
-  const link = (a: NodeId, b: NodeId, latency: Nanoseconds): LinkSpec => {
-    const full = { ...defaultDirection, latency, ...direction };
-    return { id: `${a}-${b}`, ends: [a, b], directions: [full, full], detection: DEFAULT_DETECTION };
-  };
   return {
-    nodes: [...clients, ...balancers, ...servers].map((id) => ({ id, label: id })),
+    nodes: nodesOf([...clients, ...balancers, ...servers]),
     links: [
-      ...clients.flatMap((client) => balancers.map((balancer) => link(client, balancer, CLIENT_LATENCY))),
-      ...balancers.flatMap((balancer) => servers.map((server) => link(balancer, server, SERVER_LATENCY))),
+      ...linksBetween(clients, balancers, { latency: CLIENT_LATENCY, ...direction }),
+      ...linksBetween(balancers, servers, { latency: SERVER_LATENCY, ...direction }),
     ],
   };
 }
 
-/** What a parameter is besides the setting that it sets. */
-const besides: { readonly [name: string]: Partial<Parameter> } = {
+/** How these parameters differ from the settings that they set. */
+const overrides: { readonly [name: string]: Partial<Parameter> } = {
   weights: { counts: { protocol: 'balance', config: 'servers' } },
   // Whoever sets a rate wants requests.
   rate: { minimum: 0.001 },
@@ -58,16 +41,13 @@ const besides: { readonly [name: string]: Partial<Parameter> } = {
   pendingMax: { maximum: 1_000_000 },
 };
 
-/** Where requests cannot come from a trace: nobody could say from which. */
+/** The choices of `arrivals` in a scenario that has no `trace` parameter. */
 const untraced = { choices: ['constant', 'poisson', 'bursty'] };
 
 /** Settings that every scenario has; the others come with what it is about. */
 const common = ['policy', 'weights', 'requests', 'rate', 'arrivals', 'service', 'serviceMean', 'speeds', 'workers'];
 
-type Draft = {
-  readonly id: string;
-  readonly en: ScenarioText;
-  readonly zh: ScenarioText;
+type Draft = ScenarioBasics & {
   readonly clients?: number;
   readonly balancers?: number;
   readonly servers: number;
@@ -75,13 +55,12 @@ type Draft = {
   /** Settings besides the common ones. */
   readonly more?: readonly string[];
   readonly direction?: Partial<LinkDirection>;
-} & Partial<Pick<Scenario, 'seed' | 'interventions' | 'horizon' | 'opening' | 'bugs'>>;
+};
 
-/** A scenario of this family, with what most of them share. */
+/** A scenario with clients, balancers and servers in three columns. */
 export function balanceScenario({
   id,
-  en,
-  zh,
+  text,
   clients = 2,
   balancers = 1,
   servers,
@@ -90,9 +69,9 @@ export function balanceScenario({
   direction,
   ...rest
 }: Draft): Scenario {
-  const clientIds = named('C', clients);
-  const balancerIds = balancers === 1 ? ['LB'] : named('LB', balancers);
-  const serverIds = named('S', servers);
+  const clientIds = numbered('C', clients);
+  const balancerIds = balancers === 1 ? ['LB'] : numbered('LB', balancers);
+  const serverIds = numbered('S', servers);
   const settings: JsonObject = { weights: serverIds.map(() => 1), speeds: serverIds.map(() => 1), ...config };
   const processes: readonly ProcessSpec[] = [
     { protocol: 'balance', nodes: 'all', config: { balancers: balancerIds, servers: serverIds, ...settings } },
@@ -100,7 +79,7 @@ export function balanceScenario({
   const names = [...common, ...more.filter((name) => !common.includes(name))];
   const drafts = names.map((name) => ({
     sets: [{ protocol: 'balance', config: name }],
-    ...(name === 'arrivals' && !names.includes('trace') ? untraced : besides[name]),
+    ...(name === 'arrivals' && !names.includes('trace') ? untraced : overrides[name]),
   }));
   const topology = starOf(clientIds, balancerIds, serverIds, direction);
   const opening = { time: 0, speed: 0.02, select: balancerIds[0]! };
@@ -108,7 +87,7 @@ export function balanceScenario({
     {
       id,
       family: 'balance',
-      text: { en, zh },
+      text,
       topology,
       processes,
       parameters: drafts,
@@ -116,6 +95,6 @@ export function balanceScenario({
       opening,
       ...rest,
     },
-    new Map([['balance', balanceSettings]]),
+    { balance: balanceSettings },
   );
 }

@@ -1,20 +1,23 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { balanceScenario, happens } from './build.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
+import { balanceScenario } from './build.ts';
 
 /** A server goes: which keys move depends on the hash. */
 export const losingAServer = balanceScenario({
   id: 'balance-losing-a-server',
-  en: {
-    title: 'Losing a server',
-    watch:
-      'S3 crashes at 1 s, and health checks detect it. On the hash ring (A) only the keys of S3 move; with the hash modulo the number of servers (B) nearly all keys move.',
-    try: 'Set the policy of B to Maglev before the crash: nearly as few keys move as on the ring.',
-  },
-  zh: {
-    title: '失去一台服务器',
-    watch:
-      'S3 在 1 s 崩溃，健康检查随后发现。在哈希环上（A），只有 S3 的键需要迁移；若用哈希值对服务器数取模（B），几乎所有的键都要迁移。',
-    try: '在崩溃之前把 B 的策略设为 Maglev：迁移的键几乎和哈希环一样少。',
+  text: {
+    en: {
+      title: 'Losing a server',
+      watch:
+        'S3 crashes at 1 s, and health checks detect it. On the hash ring (A) only the keys of S3 move; with the hash modulo the number of servers (B) nearly all keys move.',
+      try: 'Set the policy of B to Maglev before the crash: nearly as few keys move as on the ring.',
+    },
+    zh: {
+      title: '失去一台服务器',
+      watch:
+        'S3 在 1 s 崩溃，健康检查随后发现。在哈希环上（A），只有 S3 的键需要迁移；若用哈希值对服务器数取模（B），几乎所有的键都要迁移。',
+      try: '在崩溃之前把 B 的策略设为 Maglev：迁移的键几乎和哈希环一样少。',
+    },
   },
   clients: 3,
   servers: 5,

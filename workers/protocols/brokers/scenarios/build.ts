@@ -5,13 +5,11 @@ import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
 import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { LinkDirection, NodeId } from '../../../core/model/topology.ts';
-import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { link, nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { tcpSettings } from '../../messaging/public.ts';
+import { parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { linksBetween, meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 
-type Draft = {
-  readonly id: string;
-  readonly en: ScenarioText;
-  readonly zh: ScenarioText;
+type Draft = ScenarioBasics & {
   /** What the protocol is called. */
   readonly system: string;
   readonly protocol: string;
@@ -30,7 +28,7 @@ type Draft = {
   readonly direction?: Partial<LinkDirection>;
   /** What is set of TCP. */
   readonly tcp?: JsonObject;
-} & Partial<Pick<Scenario, 'seed' | 'interventions' | 'horizon' | 'opening'>>;
+};
 
 /** The settings that the page has names for. */
 export function groupedIn(settings: Settings): readonly string[] {
@@ -49,8 +47,7 @@ function named(text: ScenarioText, system: string, colon: string): ScenarioText 
  */
 export function brokerScenario({
   id,
-  en,
-  zh,
+  text,
   system,
   protocol,
   settings,
@@ -66,40 +63,27 @@ export function brokerScenario({
 }: Draft): Scenario {
   const each = { latency: 5 * MILLISECOND, bandwidth: 1_000_000_000, ...direction };
   const links = [
-    ...(brokers.length > 0
-      ? []
-      : producers.flatMap((producer) => consumers.map((consumer) => link(producer, consumer, each)))),
-    ...producers.flatMap((producer) => brokers.map((broker) => link(producer, broker, each))),
-    ...brokers.flatMap((broker, at) => brokers.slice(at + 1).map((other) => link(broker, other, each))),
-    ...brokers.flatMap((broker) => consumers.map((consumer) => link(broker, consumer, each))),
+    ...linksBetween(producers, brokers.length > 0 ? brokers : consumers, each),
+    ...meshOf(brokers, { jitter: 0, ...each }),
+    ...linksBetween(brokers, consumers, each),
   ];
   const processes = [
     { protocol: 'tcp', nodes: 'all', config: { carries: [protocol], ...tcp } },
     { protocol, nodes: 'all', config: { producers, consumers, ...config } },
   ] as const;
-  const draftOf = (draft: string | ParameterDraft): ParameterDraft =>
-    typeof draft === 'string' ? { sets: [{ protocol, config: draft }] } : draft;
-  const own = parameters.map(draftOf);
+  const own = parametersFor(protocol, parameters);
   const taken = new Set([...withheld, ...own.flatMap(({ sets }) => sets.map((set) => set.config))]);
-  const drafts = [
-    ...own,
-    ...groupedIn(settings)
-      .filter((name) => !taken.has(name))
-      .map(draftOf),
-  ];
+  const others = groupedIn(settings).filter((name) => !taken.has(name));
   return scenarioOf(
     {
       id,
       family: 'broker',
-      text: { en: named(en, system, ': '), zh: named(zh, system, '：') },
+      text: { en: named(text.en, system, ': '), zh: named(text.zh, system, '：') },
       topology: { nodes: nodesOf([...producers, ...brokers, ...consumers]), links },
       processes,
-      parameters: drafts,
+      parameters: [...own, ...parametersFor(protocol, others)],
       ...rest,
     },
-    new Map<string, Settings>([
-      ['tcp', tcpSettings],
-      [protocol, settings],
-    ]),
+    { tcp: tcpSettings, [protocol]: settings },
   );
 }

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { scenarioOf } from '../../../dev/testing/small.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { link, nodesOf } from '../../shared/scenarios/builder.ts';
+import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import type { State } from './state.ts';
 
 /** One producer `p`, linked to consumers that are 1 ms away. */

@@ -2,8 +2,8 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../core/model/topology.ts';
-import { meshOf } from '../../consensus/scenarios/build.ts';
-import { scenarioOf, type ScenarioDraft } from '../../shared/scenarios/builder.ts';
+import { parametersFor, scenarioOf, type ScenarioDraft } from '../../shared/scenarios/builder.ts';
+import { meshOf } from '../../shared/scenarios/topology.ts';
 import { commitSettings } from '../commit/settings.ts';
 
 /** The coordinator above, the managers in a row below. */
@@ -31,9 +31,7 @@ type Draft = Pick<ScenarioDraft, 'id' | 'text' | 'processes'> & Partial<Scenario
 
 /** A scenario of the family, with what most of them share. */
 export function commitScenario(draft: Draft): Scenario {
-  const parameters = (['phases', 'work', 'patience', 'timeout', 'silence'] as const).map((config) => ({
-    sets: [{ protocol: 'commit', config }],
-  }));
+  const parameters = parametersFor('commit', ['phases', 'work', 'patience', 'timeout', 'silence']);
   const opening = { time: 5 * MILLISECOND, speed: 0.02 };
   return scenarioOf(
     {
@@ -45,6 +43,6 @@ export function commitScenario(draft: Draft): Scenario {
       opening,
       ...draft,
     },
-    new Map([['commit', commitSettings]]),
+    { commit: commitSettings },
   );
 }

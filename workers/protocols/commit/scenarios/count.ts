@@ -1,5 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { meshOf, nodesOf } from '../../consensus/scenarios/build.ts';
+import { meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 import { commitScenario } from './build.ts';
 
 const managers = ['R1', 'R2', 'R3'];

@@ -1,5 +1,6 @@
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { happens, meshOf } from '../../consensus/scenarios/build.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
+import { meshOf } from '../../shared/scenarios/topology.ts';
 import { commitOn, commitScenario, oneAboveThree } from './build.ts';
 
 export const twoPhase = commitScenario({

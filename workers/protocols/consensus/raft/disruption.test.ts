@@ -2,7 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { meshOf, nodesOf, raftOn, raftScenario, serversOf } from '../scenarios/build.ts';
+import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { raftOn } from '../public.ts';
+import { raftScenario } from '../scenarios/build.ts';
 import type { Config } from './state.ts';
 import { Lone } from './testing/lone.ts';
 import { campaign, actions, join, ms, split, stateOf, withLogs } from './testing/scripted.ts';

@@ -6,8 +6,8 @@ import { survivableFaults } from '../../../core/model/fault.ts';
 import type { Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
+import { serversOf } from '../../shared/scenarios/topology.ts';
 import { chaos } from '../scenarios/chaos.ts';
-import { serversOf } from '../scenarios/build.ts';
 import type { Config, Request } from './state.ts';
 
 const SEEDS = 25;

@@ -4,7 +4,9 @@ import { describe, expect, test } from 'vitest';
 import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at, notes, run, violations } from '../../routing/testing/run.ts';
-import { meshOf, nodesOf, raftOn, raftScenario, serversOf } from '../scenarios/build.ts';
+import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { raftOn } from '../public.ts';
+import { raftScenario } from '../scenarios/build.ts';
 import { command, Lone } from './testing/lone.ts';
 
 const slow = { syncDelay: 5 * MILLISECOND };

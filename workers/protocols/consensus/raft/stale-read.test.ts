@@ -4,8 +4,10 @@ import { expect, test } from 'vitest';
 import type { Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { notes, run, violations } from '../../routing/testing/run.ts';
+import { meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 import type { Operation } from '../kv/state.ts';
-import { kvOn, meshOf, nodesOf, raftOn, raftScenario } from '../scenarios/build.ts';
+import { kvOn, raftOn } from '../public.ts';
+import { raftScenario } from '../scenarios/build.ts';
 import { campaign, actions, ms } from './testing/scripted.ts';
 
 const servers = ['S1', 'S2', 'S3'];

@@ -1,6 +1,8 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { abilene } from '../../routing/scenarios/abilene.ts';
-import { campaignAt, happens, proposals, raftOn, raftScenario, timingParameters } from './build.ts';
+import { abileneTopology } from '../../shared/scenarios/abilene.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
+import { campaignAt, proposals, raftOn } from '../public.ts';
+import { raftScenario, timingParameters } from './build.ts';
 
 /** One server a region, none of them next to another. */
 const servers = ['SNVA', 'DNVR', 'HSTN', 'CHIN', 'WASH'] as const;
@@ -27,7 +29,7 @@ export const backbone = raftScenario({
       try: '看看路由器重新计算路由之前丢失了哪些心跳。再把“初始 SPF 延迟”设为 1 s：这时会有服务器选举超时。',
     },
   },
-  topology: abilene.topology,
+  topology: abileneTopology,
   processes: [{ protocol: 'link-state', nodes: 'all', config: {} }, raftOn(servers, { ...timing, preVote: true })],
   parameters: [...timingParameters, { maximum: 60 * SECOND, sets: [{ protocol: 'link-state', config: 'spfInitial' }] }],
   workload: [

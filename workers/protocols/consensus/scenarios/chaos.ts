@@ -1,16 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import {
-  clientMesh,
-  clientParameters,
-  clientsOf,
-  kvOn,
-  nodesOf,
-  raftOn,
-  raftParameters,
-  raftScenario,
-  serversOf,
-  timingParameters,
-} from './build.ts';
+import { clientMesh, clientsOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { clientParameters, kvOn, raftOn } from '../public.ts';
+import { raftParameters, raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(5);
 const clients = clientsOf(3);

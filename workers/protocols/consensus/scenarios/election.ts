@@ -1,5 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { meshOf, nodesOf, raftOn, raftParameters, raftScenario, serversOf, timingParameters } from './build.ts';
+import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { raftOn } from '../public.ts';
+import { raftParameters, raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(5);
 

@@ -1,6 +1,8 @@
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { campaignAt, meshOf, nodesOf, proposals, raftParameters, raftScenario } from './build.ts';
+import { meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
+import { campaignAt, proposals } from '../public.ts';
+import { raftParameters, raftScenario } from './build.ts';
 
 /** The logs of Figure 7 of the paper: the terms of the entries, one digit each. */
 const logs: readonly (readonly [server: string, terms: string])[] = [

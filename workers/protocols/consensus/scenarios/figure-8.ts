@@ -1,6 +1,9 @@
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { campaignAt, happens, meshOf, nodesOf, proposals, raftScenario, serversOf } from './build.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
+import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { campaignAt, proposals } from '../public.ts';
+import { raftScenario } from './build.ts';
 
 const servers = serversOf(5);
 const links = meshOf(servers, { latency: 20 * MILLISECOND, jitter: 0 });

@@ -1,16 +1,8 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import {
-  campaignAt,
-  happens,
-  meshOf,
-  nodesOf,
-  proposals,
-  raftOn,
-  raftParameters,
-  raftScenario,
-  serversOf,
-  timingParameters,
-} from './build.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
+import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { campaignAt, proposals, raftOn } from '../public.ts';
+import { raftParameters, raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(5);
 

@@ -1,17 +1,8 @@
 import type { WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import {
-  clientMesh,
-  clientParameters,
-  clientsOf,
-  kvOn,
-  nodesOf,
-  raftOn,
-  raftParameters,
-  raftScenario,
-  serversOf,
-  timingParameters,
-} from './build.ts';
+import { clientMesh, clientsOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { clientParameters, kvOn, raftOn } from '../public.ts';
+import { raftParameters, raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(3);
 const clients = clientsOf(2);

@@ -1,20 +1,10 @@
+import { happens } from '../../shared/scenarios/builder.ts';
+import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import type { Operation } from '../kv/state.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { WorkloadRequest } from '../../../core/model/scenario.ts';
-import {
-  campaignAt,
-  clientParameters,
-  clientsOf,
-  happens,
-  kvOn,
-  meshOf,
-  nodesOf,
-  raftOn,
-  raftParameters,
-  raftScenario,
-  serversOf,
-  timingParameters,
-} from './build.ts';
+import { campaignAt, clientParameters, kvOn, raftOn } from '../public.ts';
+import { raftParameters, raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(3);
 const clients = clientsOf(2);

@@ -1,16 +1,9 @@
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { campaignAt, proposals } from '../public.ts';
 import type { Request } from '../raft/state.ts';
-import {
-  campaignAt,
-  meshOf,
-  nodesOf,
-  proposals,
-  raftParameters,
-  raftScenario,
-  serversOf,
-  timingParameters,
-} from './build.ts';
+import { raftParameters, raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(5);
 const topology = {

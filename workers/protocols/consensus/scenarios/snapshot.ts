@@ -1,16 +1,8 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import {
-  campaignAt,
-  clientsOf,
-  happens,
-  kvOn,
-  meshOf,
-  nodesOf,
-  raftOn,
-  raftScenario,
-  serversOf,
-  timingParameters,
-} from './build.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
+import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { campaignAt, kvOn, raftOn } from '../public.ts';
+import { raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(3);
 const clients = clientsOf(1);

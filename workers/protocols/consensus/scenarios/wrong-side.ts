@@ -1,15 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import {
-  campaignAt,
-  meshOf,
-  nodesOf,
-  proposals,
-  raftOn,
-  raftParameters,
-  raftScenario,
-  serversOf,
-  timingParameters,
-} from './build.ts';
+import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
+import { campaignAt, proposals, raftOn } from '../public.ts';
+import { raftParameters, raftScenario, timingParameters } from './build.ts';
 
 const servers = serversOf(5);
 const timing = {

@@ -1,27 +1,23 @@
 /** What the scenarios of a registry share: three servers, whoever looks the service up, and its instances. */
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { ParameterDraft } from '../../../core/model/parameter.ts';
-import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
-import type { Settings } from '../../../core/model/setting.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { raftSettings } from '../../consensus/raft/settings.ts';
-import { campaignAt, meshOf, raftOn } from '../../consensus/scenarios/build.ts';
-import { nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { campaignAt, raftOn, raftSettings } from '../../consensus/public.ts';
+import { parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 import { consulSettings } from '../consul/settings.ts';
 import { gossipSettings } from '../gossip/settings.ts';
 
-type Draft = {
-  readonly id: string;
-  readonly en: ScenarioText;
-  readonly zh: ScenarioText;
+type Draft = ScenarioBasics & {
   readonly readers: readonly NodeId[];
   readonly instances: readonly NodeId[];
   readonly config?: JsonObject;
   readonly gossip?: JsonObject;
   readonly raft?: JsonObject;
   readonly parameters: readonly (keyof typeof consulSettings | ParameterDraft)[];
-} & Partial<Pick<Scenario, 'seed' | 'interventions' | 'workload' | 'horizon' | 'opening'>>;
+};
 
 export const servers = ['S1', 'S2', 'S3'] as const;
 const network = { latency: 5 * MILLISECOND, jitter: 2 * MILLISECOND };
@@ -37,8 +33,7 @@ const timing = {
 
 export function registryScenario({
   id,
-  en,
-  zh,
+  text,
   readers,
   instances,
   config = {},
@@ -49,29 +44,22 @@ export function registryScenario({
   ...rest
 }: Draft): Scenario {
   const nodes = [...readers, ...servers, ...instances];
-  const drafts = parameters.map((draft): ParameterDraft =>
-    typeof draft === 'string' ? { sets: [{ protocol: 'consul', config: draft }] } : draft,
-  );
   return scenarioOf(
     {
       id,
       family: 'coordination',
-      text: { en, zh },
+      text,
       topology: { nodes: nodesOf(nodes), links: meshOf(nodes, network) },
       processes: [
         { protocol: 'gossip', nodes: 'all', config: { above: 'consul', ...gossip } },
         raftOn(servers, { ...timing, stateMachine: 'consul', ...raft }),
         { protocol: 'consul', nodes: 'all', config: { servers, readers, ...config } },
       ],
-      parameters: drafts,
+      parameters: parametersFor('consul', parameters),
       workload: [campaignAt(10 * MILLISECOND, 'S1'), ...workload],
       ...rest,
     },
-    new Map<string, Settings>([
-      ['gossip', gossipSettings],
-      ['raft', raftSettings],
-      ['consul', consulSettings],
-    ]),
+    { gossip: gossipSettings, raft: raftSettings, consul: consulSettings },
   );
 }
 

@@ -1,18 +1,14 @@
 /** What the scenarios of ZooKeeper share: programs between its servers and what their lock protects. */
 import type { JsonObject } from '../../../core/util/json.ts';
-import type { ParameterDraft } from '../../../core/model/parameter.ts';
-import type { Scenario, ScenarioText } from '../../../core/model/scenario.ts';
-import type { Settings } from '../../../core/model/setting.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tcpSettings } from '../../messaging/tcp/settings.ts';
-import { link, nodesOf, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { tcpSettings } from '../../messaging/public.ts';
+import { parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { zookeeperSettings } from '../zookeeper/settings.ts';
 
-type Draft = {
-  readonly id: string;
-  readonly en: ScenarioText;
-  readonly zh: ScenarioText;
+type Draft = ScenarioBasics & {
   /** Who is far from all others, and close to each other. */
   readonly far?: readonly NodeId[];
   readonly observers?: readonly NodeId[];
@@ -20,7 +16,7 @@ type Draft = {
   readonly storage?: NodeId;
   readonly config: JsonObject;
   readonly parameters: readonly string[];
-} & Partial<Pick<Scenario, 'seed' | 'interventions' | 'workload' | 'horizon' | 'opening'>>;
+};
 
 const DISTANCE = 150 * MILLISECOND;
 const servers: readonly NodeId[] = ['S1', 'S2', 'S3'];
@@ -28,8 +24,7 @@ const servers: readonly NodeId[] = ['S1', 'S2', 'S3'];
 /** Every program is linked to every server and to the storage, and servers to each other. */
 export function zookeeperScenario({
   id,
-  en,
-  zh,
+  text,
   far = [],
   observers = [],
   clients,
@@ -60,20 +55,16 @@ export function zookeeperScenario({
       },
     },
   ] as const;
-  const drafts = parameters.map((name): ParameterDraft => ({ sets: [{ protocol: 'zookeeper', config: name }] }));
   return scenarioOf(
     {
       id,
       family: 'coordination',
-      text: { en, zh },
+      text,
       topology: { nodes: nodesOf([...(storage === undefined ? [] : [storage]), ...clients, ...all]), links },
       processes,
-      parameters: drafts,
+      parameters: parametersFor('zookeeper', parameters),
       ...rest,
     },
-    new Map<string, Settings>([
-      ['tcp', tcpSettings],
-      ['zookeeper', zookeeperSettings],
-    ]),
+    { tcp: tcpSettings, zookeeper: zookeeperSettings },
   );
 }

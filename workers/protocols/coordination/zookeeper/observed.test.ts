@@ -64,8 +64,7 @@ describe('an ensemble with its clients', () => {
   const ensemble = (config: JsonObject, clients = ['A', 'B']) =>
     zookeeperScenario({
       id: 'coordination-observed',
-      en: text,
-      zh: text,
+      text: { en: text, zh: text },
       clients,
       config: { tickTime: 500 * MILLISECOND, ...config },
       parameters: [],

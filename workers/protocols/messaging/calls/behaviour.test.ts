@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { MICROSECOND, MILLISECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { link } from '../scenarios/build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
 import { deadline } from '../scenarios/web/calls.ts';
 
 /** One client and one server on the same machine, whose handler goes on whatever becomes of its call. */

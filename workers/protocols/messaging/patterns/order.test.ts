@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { link } from '../scenarios/build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
 import { network, runTo } from './testing/network.ts';
 
 /** A asks, B replies; the way from A to C is long. */

@@ -1,20 +1,23 @@
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { link, placed, patternsScenario } from './build.ts';
+import { link, placed } from '../../shared/scenarios/topology.ts';
+import { patternsScenario } from './build.ts';
 
 /** 1,200 km of fibre take 6 ms; 8,192 bytes take 6.55 ms at 10 Mb/s. */
 export const endToEnd = patternsScenario({
   id: 'message-end-to-end',
-  en: {
-    title: 'One message, end to end',
-    watch:
-      'The truck sends its readings to the depot, 1,200 km away. The first bit needs 6 ms to get there, but the last bit leaves only after 6.55 ms: the transmission delay exceeds the propagation delay. Then the depot handles the message, and the answer travels back.',
-    try: 'Click the message while it travels: you see the three parts of its delay. Then set the link to 100 Mb/s, and predict how long the message takes.',
-  },
-  zh: {
-    title: '一条消息，从头到尾',
-    watch:
-      '卡车把读数发给 1,200 km 外的仓库。第一个比特走完全程要 6 ms，而最后一个比特要到 6.55 ms 才发出：发送时延大于传播时延。随后仓库处理这条消息，应答再传回来。',
-    try: '消息在途时点它一下，旁边会列出时延的三个部分。再把链路改成 100 Mb/s，预测这条消息要多久。',
+  text: {
+    en: {
+      title: 'One message, end to end',
+      watch:
+        'The truck sends its readings to the depot, 1,200 km away. The first bit needs 6 ms to get there, but the last bit leaves only after 6.55 ms: the transmission delay exceeds the propagation delay. Then the depot handles the message, and the answer travels back.',
+      try: 'Click the message while it travels: you see the three parts of its delay. Then set the link to 100 Mb/s, and predict how long the message takes.',
+    },
+    zh: {
+      title: '一条消息，从头到尾',
+      watch:
+        '卡车把读数发给 1,200 km 外的仓库。第一个比特走完全程要 6 ms，而最后一个比特要到 6.55 ms 才发出：发送时延大于传播时延。随后仓库处理这条消息，应答再传回来。',
+      try: '消息在途时点它一下，旁边会列出时延的三个部分。再把链路改成 100 Mb/s，预测这条消息要多久。',
+    },
   },
   nodes: placed(['truck', 0, 0], ['depot', 240, 0]),
   links: [link('truck', 'depot', { latency: 6 * MILLISECOND, bandwidth: 10_000_000 })],

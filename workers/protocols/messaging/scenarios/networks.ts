@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
-import { link, placed } from './build.ts';
+import { link, placed } from '../../shared/scenarios/topology.ts';
 
 /** Eight nodes in two rings that share a side: there are two ways to everybody. */
 export function rings(direction: Partial<LinkDirection>) {

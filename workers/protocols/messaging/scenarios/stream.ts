@@ -1,8 +1,8 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { scenarioOf } from '../../shared/scenarios/builder.ts';
+import { link, placed } from '../../shared/scenarios/topology.ts';
 import { grpcSettings } from '../grpc/settings.ts';
 import { tcpSettings } from '../tcp/settings.ts';
-import { link, placed } from './build.ts';
 
 const set = (config: keyof typeof grpcSettings) => ({ sets: [{ protocol: 'grpc', config }] });
 
@@ -49,8 +49,5 @@ export const stream = scenarioOf(
     horizon: 3 * SECOND,
     opening: { time: 60 * MILLISECOND, speed: 0.05, beside: { window: 65_535 } },
   },
-  new Map<string, typeof grpcSettings | typeof tcpSettings>([
-    ['grpc', grpcSettings],
-    ['tcp', tcpSettings],
-  ]),
+  { grpc: grpcSettings, tcp: tcpSettings },
 );

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { at, metric, notes, run, violations, type Run } from '../../routing/testing/run.ts';
-import { happens } from '../../consensus/scenarios/build.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { paxosBugs } from './bugs.ts';
 import { ballotAbove } from './roles.ts';
 import { wants } from '../scenarios/build.ts';

@@ -3,23 +3,22 @@ import type { ParameterDraft } from '../../../core/model/parameter.ts';
 import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../core/model/topology.ts';
-import type { Settings } from '../../../core/model/setting.ts';
-import { link, scenarioOf, type ScenarioDraft } from '../../shared/scenarios/builder.ts';
-import { kvSettings } from '../../consensus/kv/settings.ts';
-import { raftSettings } from '../../consensus/raft/settings.ts';
+import { kvSettings, raftSettings } from '../../consensus/public.ts';
+import { scenarioOf, type ScenarioDraft } from '../../shared/scenarios/builder.ts';
+import { link } from '../../shared/scenarios/topology.ts';
 import { multiPaxosSettings } from '../multi-paxos/settings.ts';
 import { paxosSettings } from '../paxos/settings.ts';
 import { viewstampedSettings } from '../viewstamped/settings.ts';
 
 type Draft = Omit<ScenarioDraft, 'family'> & Partial<Pick<ScenarioDraft, 'family'>>;
 
-const settings = new Map<string, Settings>([
-  ['paxos', paxosSettings],
-  ['multi-paxos', multiPaxosSettings],
-  ['viewstamped', viewstampedSettings],
-  ['kv', kvSettings],
-  ['raft', raftSettings],
-]);
+const settings = {
+  paxos: paxosSettings,
+  'multi-paxos': multiPaxosSettings,
+  viewstamped: viewstampedSettings,
+  kv: kvSettings,
+  raft: raftSettings,
+};
 
 /** A scenario of the Paxos family, with what most of them share. */
 export function paxosScenario(draft: Draft): Scenario {

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import { clientsOf, meshOf, nodesOf, serversOf } from '../../consensus/scenarios/build.ts';
+import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { paxosOn, paxosScenario } from './build.ts';
 
 const servers = serversOf(3);

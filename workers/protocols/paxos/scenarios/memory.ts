@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { defaultDirection } from '../../../core/model/topology.ts';
-import { happens } from '../../consensus/scenarios/build.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 
 const far = { ...defaultDirection, latency: 60 * MILLISECOND };

@@ -1,15 +1,8 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { WorkloadRequest } from '../../../core/model/scenario.ts';
-import {
-  clientMesh,
-  clientParameters,
-  clientsOf,
-  happens,
-  kvOn,
-  meshOf,
-  nodesOf,
-  serversOf,
-} from '../../consensus/scenarios/build.ts';
+import { clientParameters, kvOn } from '../../consensus/public.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
+import { clientMesh, clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { paxosScenario, timingOf, viewstampedOn } from './build.ts';
 
 const [group, clients] = [serversOf(5), clientsOf(2)];

@@ -5,8 +5,9 @@ import type { AddressedIntervention } from '../../../core/model/intervention.ts'
 import { defaultsOf } from '../../../core/model/setting.ts';
 import { tableForEach, tableGet } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { link } from '../../shared/scenarios/topology.ts';
 import { badNews } from '../scenarios/bad-news.ts';
-import { distanceVector, link, plainNode, routingScenario } from '../scenarios/build.ts';
+import { distanceVector, plainNode, routingScenario } from '../scenarios/build.ts';
 import { countToInfinity } from '../scenarios/count-to-infinity.ts';
 import { loopOfThree } from '../scenarios/loop-of-three.ts';
 import { Recorder } from '../testing/recorder.ts';

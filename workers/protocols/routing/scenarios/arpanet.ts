@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { city, linesOf, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
+import { city, fibreLinks } from '../../shared/scenarios/topology.ts';
+import { linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
 /** Leased lines of 50 kb/s. */
 const BANDWIDTH = 50_000;
@@ -27,7 +28,7 @@ export const arpanet = routingScenario({
     city('UCSB', 'Santa Barbara', 34.414, -119.849),
     city('UTAH', 'Salt Lake City', 40.765, -111.845),
   ],
-  links: linesOf(BANDWIDTH, [
+  links: fibreLinks(BANDWIDTH, [
     ['UCLA', 'SRI', 1, 3_157],
     ['UCLA', 'UCSB', 1, 841],
     ['SRI', 'UCSB', 1, 2_487],

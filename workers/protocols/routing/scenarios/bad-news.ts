@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
-import { distanceVector, distanceVectorParameters, link, plainNode, routingScenario } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { distanceVector, distanceVectorParameters, plainNode, routingScenario } from './build.ts';
 
 /** Between two regular updates, of which the next is the first round. */
 const risesAt = 165 * SECOND;

@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
-import { link, plainNode, probeParameters, routingScenario } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { plainNode, probeParameters, routingScenario } from './build.ts';
 
 const cutAt = 60 * SECOND;
 

@@ -1,35 +1,18 @@
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { ParameterDraft } from '../../../core/model/parameter.ts';
-import type { ProcessSpec, Scenario, ScenarioText } from '../../../core/model/scenario.ts';
-import type { Settings } from '../../../core/model/setting.ts';
-import { MICROSECOND, MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../../../core/model/topology.ts';
-import { link, scenarioOf } from '../../shared/scenarios/builder.ts';
+import type { ProcessSpec, Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { LinkDirection, NodeId, NodeSpec, Topology } from '../../../core/model/topology.ts';
+import { scenarioOf, type ScenarioDraft } from '../../shared/scenarios/builder.ts';
+import { link } from '../../shared/scenarios/topology.ts';
 import { dijkstraSettings } from '../dijkstra/settings.ts';
 import { distanceVectorSettings } from '../distance-vector/settings.ts';
 import { linkStateSettings } from '../link-state/settings.ts';
 import { pathVectorSettings } from '../path-vector/settings.ts';
 import { probeSettings } from '../probe/settings.ts';
 
-export { link } from '../../shared/scenarios/builder.ts';
-
-export function city(id: string, name: string, latitude: number, longitude: number): NodeSpec {
-  return { id, label: id, name, position: { longitude, latitude } };
-}
-
 export function plainNode(id: string): NodeSpec {
   return { id, label: id };
-}
-
-/**
- * Lines between cities. The latency (µs) is that of light in fibre, 200,000 km/s, along the great circle and a quarter
- * more, because cables follow railways and valleys; computed once and written down.
- */
-export function linesOf(
-  bandwidth: number,
-  lines: readonly (readonly [a: NodeId, b: NodeId, cost: number, latency: number])[],
-): LinkSpec[] {
-  return lines.map(([a, b, cost, latency]) => link(a, b, { cost, latency: latency * MICROSECOND, bandwidth }));
 }
 
 /** Two paths from A to B: via C at a cost of 20, and via D at 30. */
@@ -55,21 +38,15 @@ export function diamond(
   };
 }
 
-type Draft = {
-  readonly id: string;
-  readonly text: { readonly en: ScenarioText; readonly zh: ScenarioText };
-  readonly nodes: readonly NodeSpec[];
-  readonly links: readonly LinkSpec[];
-  readonly parameters?: readonly ParameterDraft[];
-} & Partial<Omit<Scenario, 'parameters'>>;
+type Draft = Pick<ScenarioDraft, 'id' | 'text'> & Partial<ScenarioDraft> & Pick<Topology, 'nodes' | 'links'>;
 
-const settings = new Map<string, Settings>([
-  ['link-state', linkStateSettings],
-  ['probe', probeSettings],
-  ['dijkstra', dijkstraSettings],
-  ['distance-vector', distanceVectorSettings],
-  ['path-vector', pathVectorSettings],
-]);
+const settings = {
+  'link-state': linkStateSettings,
+  probe: probeSettings,
+  dijkstra: dijkstraSettings,
+  'distance-vector': distanceVectorSettings,
+  'path-vector': pathVectorSettings,
+};
 
 /** A scenario of the routing family, with what most of them share. */
 export function routingScenario({ nodes, links, processes = [], ...draft }: Draft): Scenario {

@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
-import { distanceVector, distanceVectorParameters, link, plainNode, routingScenario } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { distanceVector, distanceVectorParameters, plainNode, routingScenario } from './build.ts';
 
 /** After B has spoken and before A does: whoever speaks first decides whether they count. */
 const cutAt = 59_500 * MILLISECOND;

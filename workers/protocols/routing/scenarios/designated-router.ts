@@ -1,7 +1,8 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { defaultDirection, type LinkSpec, type NodeId } from '../../../core/model/topology.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
-import { fullExchange, link, plainNode, routingScenario, usualParameters } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { fullExchange, plainNode, routingScenario, usualParameters } from './build.ts';
 
 const SWITCH = 'LAN';
 const ROUTERS = ['R1', 'R2', 'R3', 'R4', 'R5'] as const;

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { link, linkStateWithStreams, plainNode, routingScenario, streamParameters } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { linkStateWithStreams, plainNode, routingScenario, streamParameters } from './build.ts';
 
 const STREAMS = [1, 2, 3, 4, 5, 6];
 const WAYS = [1, 2, 3];

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { city, linesOf, linkStateWithStreams, routingScenario, streamParameters } from './build.ts';
+import { city, fibreLinks } from '../../shared/scenarios/topology.ts';
+import { linkStateWithStreams, routingScenario, streamParameters } from './build.ts';
 
 /** 100 Gb/s. */
 const BANDWIDTH = 100_000_000_000;
@@ -40,7 +41,7 @@ export const europe = routingScenario({
     city('ATH', 'Athens', 37.984, 23.728),
     city('SOF', 'Sofia', 42.698, 23.32),
   ],
-  links: linesOf(BANDWIDTH, [
+  links: fibreLinks(BANDWIDTH, [
     ['AMS', 'LON', 450, 2_234],
     ['LON', 'PAR', 430, 2_147],
     ['GVA', 'PAR', 510, 2_561],

@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeSpec } from '../../../core/model/topology.ts';
-import { link, linkStateWithStreams, plainNode, routingScenario, streamParameters } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { linkStateWithStreams, plainNode, routingScenario, streamParameters } from './build.ts';
 
 const PODS = [1, 2, 3, 4];
 const HALF = [1, 2];

@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { link, plainNode, routingScenario } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { plainNode, routingScenario } from './build.ts';
 
 const places = [
   ['0', 300, 190],

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { link, linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
 const SIDE = 4;
 const PROBE_INTERVAL = 20 * MILLISECOND;

@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
-import { distanceVector, distanceVectorParameters, link, plainNode, routingScenario } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { distanceVector, distanceVectorParameters, plainNode, routingScenario } from './build.ts';
 
 const cutAt = 40 * SECOND;
 

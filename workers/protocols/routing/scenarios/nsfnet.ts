@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { city, linesOf, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
+import { city, fibreLinks } from '../../shared/scenarios/topology.ts';
+import { linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
 /** T1. */
 const BANDWIDTH = 1_544_000;
@@ -41,7 +42,7 @@ export const nsfnet = routingScenario({
     city('NJ', 'Princeton', 40.357, -74.667),
     city('MD', 'College Park', 38.99, -76.938),
   ],
-  links: linesOf(BANDWIDTH, [
+  links: fibreLinks(BANDWIDTH, [
     ['WA', 'CA1', 1100, 7_064],
     ['WA', 'CA2', 1600, 10_700],
     ['WA', 'IL', 2800, 17_695],

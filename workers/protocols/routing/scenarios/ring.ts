@@ -1,5 +1,6 @@
 import { MICROSECOND, MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { link, linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
 const PROBE_INTERVAL = 20 * MILLISECOND;
 /** After the hold-down interval of the first computations, so that only R5 is late. */

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { link, plainNode, routingScenario } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { plainNode, routingScenario } from './build.ts';
 
 /** A customer of two providers tells each what it heard from the other (RFC 7908, type 1). */
 export const routeLeak = routingScenario({

@@ -1,5 +1,6 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { link, plainNode, routingScenario } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { plainNode, routingScenario } from './build.ts';
 
 /** The six-node graph by which Kurose & Ross, Computer Networking, explain Dijkstra's algorithm. */
 export const textbook = routingScenario({

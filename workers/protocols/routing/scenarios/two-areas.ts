@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
-import { fullExchange, link, linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
+import { fullExchange, linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
 const cutAt = 12 * SECOND;
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { link } from '../scenarios/build.ts';
+import { link } from '../../shared/scenarios/topology.ts';
 import { addCosts, costScale, unitsOf } from './cost-unit.ts';
 
 const linksOf = (costs: readonly number[]) => costs.map((cost, index) => link(`a${index}`, `b${index}`, { cost }));

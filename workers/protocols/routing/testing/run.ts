@@ -6,8 +6,9 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { LinkDirection, LinkSpec } from '../../../core/model/topology.ts';
 import { registry } from '../../registry.ts';
+import { link } from '../../shared/scenarios/topology.ts';
 import type { State } from '../link-state/state.ts';
-import { link, plainNode, routingScenario } from '../scenarios/build.ts';
+import { plainNode, routingScenario } from '../scenarios/build.ts';
 
 export type Run = { readonly kernel: Kernel; readonly events: TapeEvent[] };
 

@@ -1,34 +1,34 @@
-/** What the built-in scenarios of all families are made of. */
+/** The builder of all built-in scenarios. A family's `scenarios/build.ts` adds only its own network and processes. */
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
-import { parametersOf, type ParameterDraft } from '../../../core/model/parameter.ts';
+import { LINKS, parametersOf, type linkSettings, type ParameterDraft } from '../../../core/model/parameter.ts';
 import { SCENARIO_VERSION, type Scenario } from '../../../core/model/scenario.ts';
 import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import {
-  DEFAULT_DETECTION,
-  defaultDirection,
-  type LinkDirection,
-  type LinkSpec,
-  type NodeId,
-  type NodeSpec,
-} from '../../../core/model/topology.ts';
+import type { LinkDirection } from '../../../core/model/topology.ts';
 
+/** The part of a scenario that its author writes even where the family supplies topology and processes. */
+export type ScenarioBasics = Pick<Scenario, 'id' | 'text'> &
+  Partial<Pick<Scenario, 'seed' | 'workload' | 'interventions' | 'bugs' | 'horizon' | 'opening'>>;
+
+/** A scenario in which everything that has a default may be left out. */
 export type ScenarioDraft = Pick<Scenario, 'id' | 'family' | 'text' | 'topology' | 'processes'> & {
   readonly parameters?: readonly ParameterDraft[];
 } & Partial<Omit<Scenario, 'parameters'>>;
 
 /**
- * A scenario with what most of them have.
- * @param settings of the protocols that its parameters set, by their names
+ * Completes a draft: fills in the defaults, and gives each parameter the type and range of the setting that it sets.
+ * @param settings the settings of each protocol that a parameter names
  */
 export function scenarioOf(
   { parameters = [], ...draft }: ScenarioDraft,
-  settings: ReadonlyMap<string, Settings>,
+  settings: { readonly [protocol: string]: Settings } = {},
 ): Scenario {
+  const protocols = Object.keys(settings).sort();
+  const byName = new Map(protocols.map((protocol) => [protocol, settings[protocol]!]));
   return {
     version: SCENARIO_VERSION,
     seed: 1,
-    parameters: parametersOf(parameters, draft.processes, settings),
+    parameters: parametersOf(parameters, draft.processes, byName),
     workload: [],
     interventions: [],
     bugs: [],
@@ -39,18 +39,23 @@ export function scenarioOf(
   };
 }
 
-/** Nodes that are called by their ids. */
-export function nodesOf(ids: readonly NodeId[]): readonly NodeSpec[] {
-  return ids.map((id) => ({ id, label: id }));
+/** A parameter for each of these settings of a protocol. A draft among the names stays as it is. */
+export function parametersFor(
+  protocol: string,
+  names: readonly (string | ParameterDraft)[],
+): readonly ParameterDraft[] {
+  return names.map((name) => (typeof name === 'string' ? { sets: [{ protocol, config: name }] } : name));
 }
 
-/** A link that is alike in both directions. Its id names its ends: `DNVR-KSCY`. */
-export function link(a: NodeId, b: NodeId, direction: Partial<LinkDirection> = {}): LinkSpec {
-  const full = { ...defaultDirection, ...direction };
-  return { id: `${a}-${b}`, ends: [a, b], directions: [full, full], detection: DEFAULT_DETECTION };
+/** A parameter for each of these properties of all links, with its value in `direction` as the default. */
+export function linkParameters(
+  names: readonly (keyof typeof linkSettings)[],
+  direction: LinkDirection,
+): readonly ParameterDraft[] {
+  return names.map((name) => ({ sets: [{ protocol: LINKS, config: name }], default: direction[name] }));
 }
 
-/** Something that the scenario itself does. */
+/** An intervention that is part of the scenario. */
 export function happens(id: string, time: Nanoseconds, what: Intervention): AddressedIntervention {
   return { id, at: { time, done: 0, order: 0 }, do: what };
 }

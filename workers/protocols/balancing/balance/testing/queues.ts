@@ -134,8 +134,7 @@ export function measure({ servers, config, warmUp }: Queue, counted: number, see
   const requests = warmUp + counted;
   const scenario = balanceScenario({
     id: 'balance-queue',
-    en: text,
-    zh: text,
+    text: { en: text, zh: text },
     clients: 1,
     servers,
     direction: { latency: MICROSECOND, bandwidth: 0 },

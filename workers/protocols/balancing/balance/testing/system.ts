@@ -26,8 +26,7 @@ export function systemOf({ seed = 1, direction, ...shape }: Shape, config: JsonO
   return {
     ...balanceScenario({
       id: 'balance-test',
-      en: text,
-      zh: text,
+      text: { en: text, zh: text },
       horizon: 3600 * SECOND,
       config,
       ...shape,

@@ -8,8 +8,7 @@ export function clusterOf(config: JsonObject = {}, more: Partial<Scenario> = {})
   return {
     ...kafkaScenario({
       id: 'broker-test',
-      en: nothing,
-      zh: nothing,
+      text: { en: nothing, zh: nothing },
       producers: ['shop'],
       consumers: ['c1', 'c2'],
       config,

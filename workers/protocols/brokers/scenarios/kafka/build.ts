@@ -3,7 +3,7 @@ import { parameterOf, type ParameterDraft } from '../../../../core/model/paramet
 import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { campaignAt } from '../../../consensus/scenarios/build.ts';
+import { campaignAt } from '../../../consensus/public.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
 import { kafkaSettings } from '../../kafka/settings.ts';
 import { rabbitmqSettings } from '../../rabbitmq/settings.ts';

@@ -5,17 +5,19 @@ import { kafkaScenario } from './build.ts';
 /** What a consumer had fetched and not committed when it dies is read again by somebody else. */
 export const deadConsumer = kafkaScenario({
   id: 'broker-dead-consumer',
-  en: {
-    title: 'Fetched, handled, not committed',
-    watch:
-      'c1 crashes. Since its last commit it has handled five orders, and it has fetched nine more. The brokers keep them all, but know only the committed offset. When c1 has been silent for 10 s its session ends; c2 learns of the rebalance at its next heartbeat, and resumes from that offset.',
-    try: 'Before c1 crashes, pause and predict which of its orders are handled twice, which once, and whether any is lost. Then compare with what c2 handles.',
-  },
-  zh: {
-    title: '拉取了，处理了，还没提交',
-    watch:
-      'c1 崩溃。自上次提交以来，它处理了五份订单，另外还拉取了九份。这些订单 broker 都留着，但 broker 只知道已提交的偏移量。c1 连续 10 s 没有心跳，会话到期；c2 在下一次心跳时得知要再均衡，随后从这个偏移量继续读取。',
-    try: '在 c1 崩溃之前暂停，预测它已拉取的订单哪些会处理两次，哪些只处理一次，有没有会丢的。再与 c2 实际处理的订单对照。',
+  text: {
+    en: {
+      title: 'Fetched, handled, not committed',
+      watch:
+        'c1 crashes. Since its last commit it has handled five orders, and it has fetched nine more. The brokers keep them all, but know only the committed offset. When c1 has been silent for 10 s its session ends; c2 learns of the rebalance at its next heartbeat, and resumes from that offset.',
+      try: 'Before c1 crashes, pause and predict which of its orders are handled twice, which once, and whether any is lost. Then compare with what c2 handles.',
+    },
+    zh: {
+      title: '拉取了，处理了，还没提交',
+      watch:
+        'c1 崩溃。自上次提交以来，它处理了五份订单，另外还拉取了九份。这些订单 broker 都留着，但 broker 只知道已提交的偏移量。c1 连续 10 s 没有心跳，会话到期；c2 在下一次心跳时得知要再均衡，随后从这个偏移量继续读取。',
+      try: '在 c1 崩溃之前暂停，预测它已拉取的订单哪些会处理两次，哪些只处理一次，有没有会丢的。再与 c2 实际处理的订单对照。',
+    },
   },
   producers: ['shop'],
   consumers: ['c1', 'c2'],

@@ -5,17 +5,19 @@ import { kafkaScenario } from './build.ts';
 /** The last one in sync dies: wait for it, or go on with one that lacks something. */
 export const unclean = kafkaScenario({
   id: 'broker-unclean-election',
-  en: {
-    title: 'Available, or complete?',
-    watch:
-      'b3 was down for so long that it is out of sync. Now b1 and b2, which have every order, die as well, and b3 comes back. In A the partition has no leader, and orders wait. In B an unclean election makes b3 the leader (unclean.leader.election.enable): new orders are accepted again, but those that b3 lacks are lost, although they were confirmed.',
-    try: 'Restart b1 in both runs: what becomes of the orders that only b1 has?',
-  },
-  zh: {
-    title: '要可用，还是要完整？',
-    watch:
-      'b3 停机太久，已经不同步。现在数据完整的 b1 和 b2 也崩溃了，b3 却恢复了。A 里分区没有领导者，订单只能等。B 里允许不同步的 b3 当选（unclean.leader.election.enable）：新订单又能写入，但 b3 没有的订单都丢了，尽管它们已得到确认。',
-    try: '在两边重启 b1：只有 b1 才有的订单会怎样？',
+  text: {
+    en: {
+      title: 'Available, or complete?',
+      watch:
+        'b3 was down for so long that it is out of sync. Now b1 and b2, which have every order, die as well, and b3 comes back. In A the partition has no leader, and orders wait. In B an unclean election makes b3 the leader (unclean.leader.election.enable): new orders are accepted again, but those that b3 lacks are lost, although they were confirmed.',
+      try: 'Restart b1 in both runs: what becomes of the orders that only b1 has?',
+    },
+    zh: {
+      title: '要可用，还是要完整？',
+      watch:
+        'b3 停机太久，已经不同步。现在数据完整的 b1 和 b2 也崩溃了，b3 却恢复了。A 里分区没有领导者，订单只能等。B 里允许不同步的 b3 当选（unclean.leader.election.enable）：新订单又能写入，但 b3 没有的订单都丢了，尽管它们已得到确认。',
+      try: '在两边重启 b1：只有 b1 才有的订单会怎样？',
+    },
   },
   producers: ['shop'],
   consumers: ['c1'],

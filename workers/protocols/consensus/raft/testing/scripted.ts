@@ -7,7 +7,9 @@ import type { Scenario, WorkloadRequest } from '../../../../core/model/scenario.
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { at, type Run } from '../../../routing/testing/run.ts';
-import { meshOf, nodesOf, raftOn, raftScenario } from '../../scenarios/build.ts';
+import { meshOf, nodesOf } from '../../../shared/scenarios/topology.ts';
+import { raftOn } from '../../public.ts';
+import { raftScenario } from '../../scenarios/build.ts';
 import { entryAt } from '../log.ts';
 import type { Config, Request, State } from '../state.ts';
 

@@ -3,8 +3,11 @@ import { Kernel } from '../../../../core/kernel/kernel.ts';
 import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
 import type { ProcessSpec, Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { happens } from '../../../shared/scenarios/builder.ts';
+import { meshOf, nodesOf, serversOf } from '../../../shared/scenarios/topology.ts';
+import { campaignAt, raftOn } from '../../public.ts';
 import { raftDefinition } from '../definition.ts';
-import { campaignAt, happens, meshOf, nodesOf, raftOn, raftScenario, serversOf } from '../../scenarios/build.ts';
+import { raftScenario } from '../../scenarios/build.ts';
 
 const servers = serversOf(5);
 /** What is measured is when somebody leads: other tests judge how. */

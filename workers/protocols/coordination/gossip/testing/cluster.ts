@@ -10,8 +10,7 @@ export function cluster(members: number, config: JsonObject = {}, more: Partial<
   return {
     ...gossipScenario({
       id: 'coordination-test',
-      en: unsaid,
-      zh: unsaid,
+      text: { en: unsaid, zh: unsaid },
       members,
       config,
       parameters: [],

@@ -7,7 +7,8 @@ import type { Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { LinkDirection } from '../../../../core/model/topology.ts';
 import { registry } from '../../../registry.ts';
-import { link, nodesOf, patternsScenario } from '../../scenarios/build.ts';
+import { link, nodesOf } from '../../../shared/scenarios/topology.ts';
+import { patternsScenario } from '../../scenarios/build.ts';
 
 const text = { title: '', watch: '', try: '' };
 
@@ -35,13 +36,12 @@ export function network(
   rest: Partial<Scenario> = {},
 ): Scenario {
   const ends = links.map((name) => name.split('-') as [string, string]);
-  const nodes = nodesOf(...new Set(ends.flat()));
+  const nodes = nodesOf([...new Set(ends.flat())]);
   const full = { latency: MILLISECOND, bandwidth: 0, ...direction };
   return {
     ...patternsScenario({
       id: 'message-test',
-      en: text,
-      zh: text,
+      text: { en: text, zh: text },
       nodes,
       links: ends.map(([a, b]) => link(a, b, full)),
       config,

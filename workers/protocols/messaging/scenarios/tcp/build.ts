@@ -1,16 +1,14 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
-import { LINKS, type linkSettings, type ParameterDraft } from '../../../../core/model/parameter.ts';
-import type { ProcessSpec, Scenario, ScenarioText } from '../../../../core/model/scenario.ts';
+import type { linkSettings, ParameterDraft } from '../../../../core/model/parameter.ts';
+import type { ProcessSpec, Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { DEFAULT_DETECTION, defaultDirection, type LinkDirection } from '../../../../core/model/topology.ts';
-import { scenarioOf } from '../../../shared/scenarios/builder.ts';
+import type { LinkDirection } from '../../../../core/model/topology.ts';
+import { linkParameters, scenarioOf, type ScenarioBasics } from '../../../shared/scenarios/builder.ts';
+import { link, placed } from '../../../shared/scenarios/topology.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 import { udpSettings } from '../../udp/settings.ts';
 
-type Draft = {
-  readonly id: string;
-  readonly en: ScenarioText;
-  readonly zh: ScenarioText;
+type Draft = ScenarioBasics & {
   readonly direction?: Partial<LinkDirection>;
   readonly config: JsonObject;
   /** Settings of TCP that can be chosen before a run, and quantities of the link. */
@@ -18,13 +16,21 @@ type Draft = {
   readonly links?: readonly (keyof typeof linkSettings)[];
   /** Whether the same program may use datagrams instead. */
   readonly datagrams?: true;
-} & Partial<Pick<Scenario, 'seed' | 'interventions' | 'horizon' | 'opening'>>;
+};
+
+const transport: ParameterDraft = {
+  name: 'transport',
+  type: 'text',
+  choices: ['tcp', 'udp'],
+  default: 'tcp',
+  sets: [],
+  exchanges: true,
+};
 
 /** Two programs with a connection between them: C sends, S receives. */
 export function socketScenario({
   id,
-  en,
-  zh,
+  text,
   direction,
   config,
   parameters,
@@ -32,50 +38,28 @@ export function socketScenario({
   datagrams,
   ...rest
 }: Draft): Scenario {
-  const full: LinkDirection = {
-    ...defaultDirection,
+  const wire = link('C', 'S', {
     latency: 25 * MILLISECOND,
     bandwidth: 1_000_000_000,
     queue: 1_000_000_000,
     ...direction,
-  };
+  });
   const processes: readonly ProcessSpec[] = [
     { protocol: 'tcp', nodes: 'all', config: { from: 'C', to: 'S', ...config } },
   ];
-  const topology = {
-    nodes: [
-      { id: 'C', label: 'C', drawn: { x: 0, y: 0 } },
-      { id: 'S', label: 'S', drawn: { x: 1, y: 0 } },
-    ],
-    links: [{ id: 'C-S', ends: ['C', 'S'] as const, directions: [full, full] as const, detection: DEFAULT_DETECTION }],
-  };
+  const topology = { nodes: placed(['C', 0, 0], ['S', 1, 0]), links: [wire] };
+  const protocolsWith = (name: string) => (datagrams && name in udpSettings ? ['tcp', 'udp'] : ['tcp']);
   const drafts: readonly ParameterDraft[] = [
-    ...parameters.map((name) => ({
-      sets: (datagrams && name in udpSettings ? ['tcp', 'udp'] : ['tcp']).map((protocol) => ({
-        protocol,
-        config: name,
-      })),
-    })),
-    ...links.map((name) => ({ sets: [{ protocol: LINKS, config: name }], default: full[name] })),
-    ...(datagrams
-      ? [
-          {
-            name: 'transport',
-            type: 'text',
-            choices: ['tcp', 'udp'],
-            default: 'tcp',
-            sets: [],
-            exchanges: true,
-          } as const,
-        ]
-      : []),
+    ...parameters.map((name) => ({ sets: protocolsWith(name).map((protocol) => ({ protocol, config: name })) })),
+    ...linkParameters(links, wire.directions[0]),
+    ...(datagrams ? [transport] : []),
   ];
   const opening = { time: 0, speed: 0.01, select: 'C' };
   return scenarioOf(
     {
       id,
       family: 'message',
-      text: { en, zh },
+      text,
       topology,
       processes,
       parameters: drafts,
@@ -83,6 +67,6 @@ export function socketScenario({
       opening,
       ...rest,
     },
-    new Map([['tcp', tcpSettings]]),
+    { tcp: tcpSettings },
   );
 }

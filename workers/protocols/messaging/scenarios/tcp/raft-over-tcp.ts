@@ -1,15 +1,9 @@
-import { LINKS, parametersOf, type ParameterDraft } from '../../../../core/model/parameter.ts';
+import { LINKS, type ParameterDraft } from '../../../../core/model/parameter.ts';
 import type { ProcessSpec } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import {
-  campaignAt,
-  meshOf,
-  nodesOf,
-  proposals,
-  raftOn,
-  raftScenario,
-  serversOf,
-} from '../../../consensus/scenarios/build.ts';
+import { campaignAt, proposals, raftOn } from '../../../consensus/public.ts';
+import { scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { meshOf, nodesOf, serversOf } from '../../../shared/scenarios/topology.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 
 const servers = serversOf(3);
@@ -29,10 +23,10 @@ const parameters: readonly ParameterDraft[] = [
 ];
 
 /** Raft knows nothing of what carries its messages. */
-export const raftOverTcp = {
-  ...raftScenario({
-    id: 'message-raft-over-tcp',
+export const raftOverTcp = scenarioOf(
+  {
     family: 'message',
+    id: 'message-raft-over-tcp',
     text: {
       en: {
         title: 'Raft over TCP on a lossy link',
@@ -49,9 +43,10 @@ export const raftOverTcp = {
     },
     topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 20 * MILLISECOND, jitter: 0, loss: 0.03 }) },
     processes,
+    parameters,
     workload: [campaignAt(10 * MILLISECOND, 'S1'), ...proposals('S1', 200 * MILLISECOND, 10 * MILLISECOND, 400)],
     horizon: 10 * SECOND,
     opening: { time: 275 * MILLISECOND, speed: 0.005, select: 'S1' },
-  }),
-  parameters: parametersOf(parameters, processes, new Map([['tcp', tcpSettings]])),
-};
+  },
+  { tcp: tcpSettings },
+);

@@ -1,32 +1,29 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
-import type { Scenario, ScenarioText } from '../../../../core/model/scenario.ts';
+import type { Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { LinkDirection } from '../../../../core/model/topology.ts';
-import { scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { parametersFor, scenarioOf, type ScenarioBasics } from '../../../shared/scenarios/builder.ts';
+import { link, placed } from '../../../shared/scenarios/topology.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
-import { link, placed } from '../build.ts';
 
-type Draft = {
-  readonly id: string;
-  readonly en: ScenarioText;
-  readonly zh: ScenarioText;
+type Draft = ScenarioBasics & {
   readonly direction?: Partial<LinkDirection>;
   /** A second server. */
   readonly spare?: string;
   readonly config: JsonObject;
   readonly parameters: readonly (keyof typeof httpSettings)[];
-} & Partial<Pick<Scenario, 'interventions' | 'horizon' | 'opening'>>;
+};
 
 /** A browser C that loads a page from a server S. */
-export function webScenario({ id, en, zh, direction, spare, config, parameters, ...rest }: Draft): Scenario {
+export function webScenario({ id, text, direction, spare, config, parameters, ...rest }: Draft): Scenario {
   const way = { latency: 25 * MILLISECOND, bandwidth: 10_000_000, ...direction };
   const others = spare === undefined ? [] : [[spare, -1, 0] as const];
   return scenarioOf(
     {
       id,
       family: 'message',
-      text: { en, zh },
+      text,
       topology: {
         nodes: placed(['C', 0, 0], ['S', 1, 0], ...others),
         links: [link('C', 'S', way), ...others.map(([other]) => link('C', other, way))],
@@ -39,13 +36,10 @@ export function webScenario({ id, en, zh, direction, spare, config, parameters, 
           config: { browser: 'C', server: 'S', ...(spare !== undefined && { spare }), ...config },
         },
       ],
-      parameters: parameters.map((name) => ({ sets: [{ protocol: 'http', config: name }] })),
+      parameters: parametersFor('http', parameters),
       horizon: 2 * SECOND,
       ...rest,
     },
-    new Map<string, typeof httpSettings | typeof tcpSettings>([
-      ['http', httpSettings],
-      ['tcp', tcpSettings],
-    ]),
+    { http: httpSettings, tcp: tcpSettings },
   );
 }

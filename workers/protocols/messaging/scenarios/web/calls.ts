@@ -1,9 +1,9 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
 import type { Scenario, ScenarioText } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { parametersFor, scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { link, placed } from '../../../shared/scenarios/topology.ts';
 import { callsSettings } from '../../calls/settings.ts';
-import { link, placed } from '../build.ts';
 
 const chain = ['phone', 'cart', 'orders', 'stock'];
 
@@ -39,11 +39,11 @@ function callsScenario(
           },
         },
       ],
-      parameters: parameters.map((name) => ({ sets: [{ protocol: 'calls', config: name }] })),
+      parameters: parametersFor('calls', parameters),
       horizon: 2 * SECOND,
       opening: { time: 10 * MILLISECOND, speed: 0.02, beside: { heeds: false } },
     },
-    new Map([['calls', callsSettings]]),
+    { calls: callsSettings },
   );
 }
 

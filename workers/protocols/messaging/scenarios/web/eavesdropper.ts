@@ -1,9 +1,9 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { link, placed } from '../../../shared/scenarios/topology.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 import { tlsSettings } from '../../tls/settings.ts';
-import { link, placed } from '../build.ts';
 
 const way = { latency: 25 * MILLISECOND, bandwidth: 10_000_000 };
 
@@ -46,9 +46,5 @@ export const eavesdropper = scenarioOf(
     horizon: 2 * SECOND,
     opening: { time: 75 * MILLISECOND, speed: 0.01 },
   },
-  new Map<string, typeof httpSettings | typeof tcpSettings | typeof tlsSettings>([
-    ['http', httpSettings],
-    ['tcp', tcpSettings],
-    ['tls', tlsSettings],
-  ]),
+  { http: httpSettings, tcp: tcpSettings, tls: tlsSettings },
 );

@@ -42,8 +42,5 @@ export const overUdp = scenarioOf(
     horizon,
     opening: { ...opening, time: 146 * MILLISECOND, beside: { transport: 'quic' } },
   },
-  new Map<string, typeof httpSettings | typeof tcpSettings>([
-    ['http', httpSettings],
-    ['tcp', tcpSettings],
-  ]),
+  { http: httpSettings, tcp: tcpSettings },
 );

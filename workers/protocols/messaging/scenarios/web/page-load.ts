@@ -56,8 +56,5 @@ export const pageLoad = scenarioOf(
     horizon: 5 * SECOND,
     opening: { time: 238 * MILLISECOND, speed: 0.01, beside: { version: '2' } },
   },
-  new Map<string, typeof httpSettings | typeof tcpSettings>([
-    ['http', httpSettings],
-    ['tcp', tcpSettings],
-  ]),
+  { http: httpSettings, tcp: tcpSettings },
 );

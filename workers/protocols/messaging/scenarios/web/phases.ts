@@ -1,11 +1,11 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { parametersFor, scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { link, placed } from '../../../shared/scenarios/topology.ts';
 import { dnsSettings } from '../../dns/settings.ts';
 import { HOST } from '../../http/paths.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 import { tlsSettings } from '../../tls/settings.ts';
-import { link, placed } from '../build.ts';
 
 const bandwidth = 10_000_000;
 
@@ -58,18 +58,11 @@ export const phases = scenarioOf(
     ],
     parameters: [
       { sets: [{ protocol: 'tls', config: 'encrypted' }] },
-      ...(['looksUp', 'version', 'connections', 'making'] as const).map((config) => ({
-        sets: [{ protocol: 'http', config }],
-      })),
-      ...(['recursion', 'timeout'] as const).map((config) => ({ sets: [{ protocol: 'dns', config }] })),
+      ...parametersFor('http', ['looksUp', 'version', 'connections', 'making']),
+      ...parametersFor('dns', ['recursion', 'timeout']),
     ],
     horizon: 12 * SECOND,
     opening: { time: 2 * MILLISECOND, speed: 0.02 },
   },
-  new Map<string, typeof dnsSettings | typeof httpSettings | typeof tcpSettings | typeof tlsSettings>([
-    ['dns', dnsSettings],
-    ['http', httpSettings],
-    ['tcp', tcpSettings],
-    ['tls', tlsSettings],
-  ]),
+  { dns: dnsSettings, http: httpSettings, tcp: tcpSettings, tls: tlsSettings },
 );
