@@ -93,3 +93,17 @@ test('a worker of another version is refused before it is asked for anything', a
   await settle(page);
   await expect(network(page).getByRole('button', { name: /^DNVR, / })).toBeVisible();
 });
+
+test.describe('a family of protocols that does not load', () => {
+  test.use({ expectedComplaint: /Failed to load resource|Failed to fetch dynamically imported module/ });
+
+  test('is said in one sentence, and can be tried again', async ({ page, context }) => {
+    await context.route('**/definition-*.js', (route) => route.abort());
+    await page.goto('#/routing-abilene');
+    await expect(page.getByRole('alert')).toContainText('The simulator did not start');
+    await context.unroute('**/definition-*.js');
+    await button(page, 'Try again').click();
+    await settle(page);
+    await expect(network(page).getByRole('button', { name: /^DNVR, / })).toBeVisible();
+  });
+});
