@@ -1,4 +1,4 @@
-/** What page and worker say to each other: the worker's service. What it speaks of stands in `contract/`. */
+/** The interface through which the page calls the worker. The data types are in `workers/core/contract/`. */
 import type { Scenario } from '../core/model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/contract/open.ts';
 import type { OperationHistory } from '../core/contract/operations.ts';
@@ -28,46 +28,46 @@ import type { LinkId, NodeId } from '../core/model/topology.ts';
 
 export type * from '../core/contract/types.ts';
 
-/** Goes up with every change of this file that an older page or worker would misunderstand. */
+/** The version of this interface. Raised with every change that an older page or worker would misunderstand. */
 export const CONTRACT_VERSION = 1;
 
 /**
- * What a worker says of itself, besides its answers, where the browser has Web Locks: whoever gets this lock knows that
- * the worker is gone. However busy it is, it holds it.
+ * The worker's announcement of the Web Lock that the worker holds for as long as it lives, however busy. When the page
+ * is granted this lock, the worker has died.
  */
 export type Alive = { readonly lock: string };
 
 /**
- * The worker's service. Long work runs in slices of about 10 ms, the newest chunk first; a request that is no longer
- * wanted is dropped by `cancel`. User errors come back as answers, never as exceptions.
+ * The worker's service. Long work runs in slices of about 10 ms, the newest chunk request first. Errors in the user's
+ * input come back as answers, never as exceptions.
  */
 export interface Simulator {
-  /** The handshake: answers at once. */
+  /** The handshake. Answers at once with the worker's `CONTRACT_VERSION`. */
   hello(version: number): Promise<{ readonly version: number }>;
   open(request: OpenRequest): Promise<Answer<RunInfo>>;
-  /** What can run on any network. */
+  /** The placements that can run on a drawn network. */
   offers(): Promise<readonly Offer[]>;
-  /** The text of a file, in whatever encoding it is. */
+  /** Decodes a text file in any supported encoding. */
   readText(bytes: Uint8Array): Promise<Answer<string>>;
   summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>>;
   openFile(request: OpenFileRequest): Promise<Answer<RunInfo>>;
   /**
-   * `null` when it was cancelled by a newer request of the same `slot`, or lies beyond the end. With a `port`, the
-   * lists come through it in parts, then null, and are empty in the answer: a large chunk in one message would hold the
-   * page.
+   * Reads an event chunk. With a `port`, the chunk's lists arrive through the port in parts, followed by null, and are
+   * empty in the answer: one large message would block the page.
+   * @returns null if a newer request for the same `slot` cancelled this one, or the tape ends earlier
    */
   chunk(request: ChunkRequest, slot: ChunkSlot, port?: ChunkPort): Promise<EventChunk | null>;
   /**
-   * The last event at or before this time (−1: none), computing the tape so far if need be. Called off by a newer
-   * `locate` of the same run, or by `interrupt`, it answers with the last event computed so far.
+   * The last event at or before a time (−1: none), computing the tape as far as needed. If a newer `locate` of the same
+   * run or `interrupt` cancels the call, the answer is the last event computed so far.
    */
   locate(run: RunId, branch: BranchId, time: Nanoseconds): Promise<number>;
-  /** Calls off `locate` and the `current` chunk of a run. */
+  /** Cancels a run's pending `locate` and its pending request for the `current` chunk. */
   interrupt(run: RunId): Promise<void>;
-  /** Null while no such work is being done, or where it cannot say how far it has come. */
+  /** The progress of a task; null if the task is not running or cannot measure its progress. */
   progress(task: Task): Promise<Progress | null>;
   /**
-   * Ends such work early. A recording that is being opened, and a branch that is being made, are whole all the same
+   * Stops a task early. A recording that is being opened, and a branch that is being made, are still complete
    * (`BranchInfo.early`); `export` and `share` leave out the digest; `digest` and `capture` answer with null.
    */
   stop(task: Task): Promise<void>;
@@ -77,28 +77,31 @@ export interface Simulator {
   computeTo(run: RunId, branch: BranchId, time: Nanoseconds): Promise<void>;
   inspect(run: RunId, branch: BranchId, event: number, node: NodeId, process: string): Promise<Inspection | null>;
   /**
-   * What can be said in numbers of the tape up to this event. Null where it was called off by a newer request for the
-   * same run and place, the tape ends before, or the run is closed.
+   * The metrics and charts up to an event.
+   * @returns null if a newer request for the same run and `where` cancelled this one, the tape ends earlier, or the run
+   *   is closed
    */
   measure(run: RunId, branch: BranchId, event: number, where?: MeasuredAt): Promise<Measures | null>;
   /**
-   * What data would do if a link were cut at this event: a run of its own finds out. Null where nothing is sent there,
-   * or the routes would not settle; or it was called off by a newer question about the same run.
+   * Where traffic would move if a link were cut at this event, found by a separate run.
+   * @returns null if the link carries no data, the routes do not converge, or a newer request for the same run
+   *   cancelled this one
    */
   detours(run: RunId, branch: BranchId, event: number, link: LinkId): Promise<Detours | null>;
-  /** Why an event happened; with `missing`, also why something has not come to where it is missed. */
+  /** The causal chain of an event; with `missing`, also the chain that explains why a result has not reached a node. */
   why(run: RunId, branch: BranchId, event: number, missing: Missing | null): Promise<Why>;
   /**
-   * Whether a loss would have been avoided if one thing had been otherwise: what was done at the event `cause`, or a
-   * setting. The run is played again for each. Null where it was called off by a newer question about the same run.
+   * Repeats the run with one change at a time (without the intervention at the event `cause`, or with another parameter
+   * value), and tells which changes avoid the loss.
+   * @returns null if a newer request for the same run cancelled this one
    */
   trials(run: RunId, branch: BranchId, loss: Violation, cause: number | null): Promise<readonly Trial[] | null>;
-  /** What clients did in the part of the tape that is known. */
+  /** The clients' operations in the computed part of the tape. */
   operations(run: RunId, branch: BranchId): Promise<OperationHistory>;
   /**
-   * The packets in the part of the tape that is known, through a display filter in the syntax of Wireshark; an empty
-   * one shows all. Rows are told from the one called `first`, at most 500; of each also what it has under the names of
-   * `fields`.
+   * The packets in the computed part of the tape that match a Wireshark display filter; an empty filter matches all.
+   * @param first the index of the first row; at most 500 rows are returned
+   * @param fields further fields to include in each row
    */
   packets(
     run: RunId,
@@ -108,50 +111,63 @@ export interface Simulator {
     fields?: readonly string[],
   ): Promise<Answer<PacketList>>;
   /**
-   * Null where no such packet has been on a link. Its bytes have the changes and damages up to `event`; without it,
-   * all.
+   * The bytes and layers of a packet, with the changes and damage up to `event` (default: all).
+   * @returns null if the packet has not been on a link
    */
   packet(run: RunId, branch: BranchId, packet: PacketId, event?: number): Promise<PacketDetail | null>;
-  /** Of a run that tells a capture: a scenario with the same hosts, delays, sizes and rates, which can be changed. */
+  /** For a run that replays a capture: an editable scenario with the same hosts, delays, sizes and rates. */
   simulate(run: RunId): Promise<Answer<Scenario>>;
-  /** All packets of that part as a file. */
+  /**
+   * Exports the packets in the computed part of the tape.
+   * @returns null if the export was stopped
+   */
   capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array | null>;
   /**
-   * SHA-256 over the events before `events` (all to the horizon where nothing is said). Null where it was called off.
+   * The digest of the first `events` events (default: all up to the horizon).
+   * @returns null if the computation was cancelled
    */
   digest(run: RunId, branch: BranchId, events?: number): Promise<string | null>;
   /**
-   * Of a run that was opened from a recording: sentences on whether its violations still happen, and whether its
-   * built-in scenario has changed. The answer comes when the recorded branch has been computed to its end.
+   * For a run that was opened from a recording: whether the recorded violations still happen, and whether the built-in
+   * scenario has changed. Answers when the recorded branch has been computed to its end.
    */
   findings(run: RunId, isSameTape: boolean): Promise<readonly Problem[]>;
   /**
-   * The run with all its branches, as it is looked at: `branch` at `playhead`. `besides` is what only the page knows.
+   * The run as a recording with all its branches, positioned at `playhead` in `branch`.
+   * @param extras the view state and comment, which only the page knows
    */
   export(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<Recording>;
   /**
-   * The same as a link: the part of an address from `#` on. Null where it would be too long; then a file is the way.
+   * The run as a share link: the part of a URL from `#` on.
+   * @returns null if the link would be too long
    */
   share(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<string | null>;
-  /** Opens what such a link holds. */
+  /** Opens a share link. */
   openLink(link: string): Promise<Answer<RunInfo>>;
-  /** A scenario or a recording as a file; or why that file could not be opened again. */
+  /** Serialises a scenario or a recording, and checks that the file can be opened again. */
   save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>>;
-  /** Opens a recording that the page has kept. It is checked like one from outside, but may be longer. */
+  /**
+   * Opens a recording that the page has autosaved. The recording is validated like a file, but without the limits on
+   * length.
+   */
   openRecording(recording: Json): Promise<Answer<RunInfo>>;
-  /** Checks such a recording and brings it up to the present version, without running it. */
+  /** Validates an autosaved recording and migrates it to the current version, without running it. */
   readRecording(recording: Json): Promise<Answer<Recording>>;
-  /** Runs seeds with random faults, at once and without a pause: whoever asks has a worker of its own. */
+  /** Runs seeds with random faults. Blocks the worker, so the caller uses a separate worker. */
   hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>>;
-  /** Records how a seed fails; `small`: made small first, which takes some hundred runs. Null when it does not fail. */
+  /**
+   * Records the failure of a seed.
+   * @param small whether to shrink the failure first, which takes some hundred runs
+   * @returns null if the seed does not fail
+   */
   counterexample(request: HuntRequest, seed: number, small: boolean): Promise<Answer<Counterexample | null>>;
   /**
-   * Explores until so many states are known, at once and without a pause; null goes on with what was asked for last.
+   * Explores until `states` states are known, blocking the worker. A null request continues the previous exploration.
    */
   explore(request: ExploreRequest | null, states: number): Promise<Answer<Explored>>;
   /**
-   * The shortest way to the first violation that exploring has found, as a run; null where there is none, or no run can
-   * go that way.
+   * The shortest path to the exploration's first violation, as a run; null if there is no violation, or the simulator
+   * cannot reproduce the path.
    */
   exploredWay(): Promise<Counterexample | null>;
   close(run: RunId): Promise<void>;

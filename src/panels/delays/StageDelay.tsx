@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
-import { isInHand, propagation } from '../../../workers/core/model/packet.ts';
+import { isAwaitingRelease, propagation } from '../../../workers/core/model/packet.ts';
 import { formatBandwidth, formatBytes, formatDuration } from '../../base/i18n/format.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
@@ -25,7 +25,9 @@ export function StageDelay({ session }: { readonly session: Session }): ReactNod
     );
   }
   const flying = frame.flights.find(({ packet }) => packet === selection.id);
-  return flying && !readsPackets && !isInHand(flying.flight) ? <MessageDelay frame={frame} flying={flying} /> : null;
+  return flying && !readsPackets && !isAwaitingRelease(flying.flight) ? (
+    <MessageDelay frame={frame} flying={flying} />
+  ) : null;
 }
 
 /** From when the message joined the line until its last bit arrives, with the numbers of this hop. */

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { isInHand } from '../../../workers/core/model/packet.ts';
+import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import { actsOnLink, actsOnNode, type Act } from '../../run/actions/actions.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -189,7 +189,9 @@ function Messages({ session, frame }: Props): ReactNode {
           <td>{`${names.node(flight.from)} → ${names.node(flight.to)}`}</td>
           <td>{names.long(to)}</td>
           <td className="n">{formatBytes(bytes)}</td>
-          <td className="n">{isInHand(flight) ? text('drawer.packets.in-hand') : formatInstant(flight.arrive)}</td>
+          <td className="n">
+            {isAwaitingRelease(flight) ? text('drawer.packets.in-hand') : formatInstant(flight.arrive)}
+          </td>
           <td className="n mono">{packet}</td>
         </tr>
       )}

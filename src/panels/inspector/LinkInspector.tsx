@@ -1,5 +1,5 @@
 import { Suspense, useState, type ReactNode } from 'react';
-import { isInHand } from '../../../workers/core/model/packet.ts';
+import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import type { LinkDirection } from '../../../workers/core/model/topology.ts';
 import { actsOnLink } from '../../run/actions/actions.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
@@ -176,7 +176,7 @@ function OnTheLink({ session, frame, link }: Props): ReactNode {
                 </td>
                 <td>{`${names.node(flight.from)} → ${names.node(flight.to)}`}</td>
                 <td className="n">
-                  {isInHand(flight)
+                  {isAwaitingRelease(flight)
                     ? text('inspector.packet.held')
                     : text('inspector.packet.arrives', { at: formatInstant(flight.arrive) })}
                 </td>

@@ -1,7 +1,7 @@
 import { Suspense, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
-import { isInHand, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
+import { isAwaitingRelease, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
 import { parseDuration, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { actsOnPacket } from '../../run/actions/actions.ts';
@@ -64,8 +64,8 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
         {flying && !fixed ? <Act icon="pen" name={text('packets.change')} act={() => setChanging(packet)} /> : null}
       </Head>
       {bytesFirst ? bytes : null}
-      {flying && !isInHand(flying.flight) ? <WayBar flying={flying} time={frame.playhead.time} /> : null}
-      {flying && !isInHand(flying.flight) && !fixed ? <DelayBy session={session} packet={packet} /> : null}
+      {flying && !isAwaitingRelease(flying.flight) ? <WayBar flying={flying} time={frame.playhead.time} /> : null}
+      {flying && !isAwaitingRelease(flying.flight) && !fixed ? <DelayBy session={session} packet={packet} /> : null}
       {flying ? <Hop session={session} flying={flying} frame={frame} /> : null}
       <Section title={text('inspector.packet.fields')}>
         {flying && changing === packet ? (
@@ -148,7 +148,9 @@ function Hop({
   return (
     <Section
       title={text('inspector.packet.hop', { from: flight.from, to: flight.to }, names)}
-      aside={isInHand(flight) ? undefined : text('inspector.packet.arrives', { at: formatInstant(flight.arrive) })}
+      aside={
+        isAwaitingRelease(flight) ? undefined : text('inspector.packet.arrives', { at: formatInstant(flight.arrive) })
+      }
     >
       <DelayBar flight={flight} bytes={bytes} bandwidth={bandwidth} time={time} hue={glyphOf(message, process).hue} />
       <dl className="pairs">
@@ -158,7 +160,7 @@ function Hop({
             <dd className="value handtext">{formatDuration(held)}</dd>
           </div>
         )}
-        {isInHand(flight) ? null : (
+        {isAwaitingRelease(flight) ? null : (
           <div className="hl">
             <dt>{text('inspector.packet.delay')}</dt>
             <dd className="value">{formatDuration(flight.arrive - flight.queuedAt)}</dd>

@@ -1,7 +1,7 @@
 import { useEffect, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PacketList, PacketRow } from '../../../workers/service/contract.ts';
-import { isInHand } from '../../../workers/core/model/packet.ts';
+import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { describeMessage } from './info.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
@@ -117,7 +117,7 @@ function Rows({ session, list, ask, columns }: RowsProps): ReactNode {
   const { events, rows } = list;
   const height = useMedia(PHONE) ? TOUCH_ROW : ROW;
   const flying = new Map(
-    frame?.flights.map((flight) => [flight.packet, isInHand(flight.flight) ? 'held' : 'flying'] as const),
+    frame?.flights.map((flight) => [flight.packet, isAwaitingRelease(flight.flight) ? 'held' : 'flying'] as const),
   );
   // While the packet that was chosen here is on its way, its row stays in sight: what is done to it shows there.
   const [chosen, choose] = useState<{ readonly row: PacketRow; readonly index: number } | null>(null);

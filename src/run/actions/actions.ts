@@ -5,7 +5,7 @@
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { DRIFT_MIN, isStopped } from '../../../workers/core/model/clock.ts';
 import type { Cut, Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
-import { isInHand } from '../../../workers/core/model/packet.ts';
+import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 import { viewOf } from '../../base/protocols/appearance.ts';
@@ -92,7 +92,7 @@ export function actsOnPacket({ packet, flight }: Pick<PacketInFlight, 'packet' |
   return [
     { id: 'drop', icon: 'close', shortcut: '⌫', action: { kind: 'drop', packet } },
     { id: 'delay', icon: 'clock', shortcut: 'D', action: { kind: 'delay', packet, by } },
-    isInHand(flight)
+    isAwaitingRelease(flight)
       ? { id: 'release', icon: 'play', shortcut: '⇧D', action: { kind: 'release', packet } }
       : { id: 'hold', icon: 'pause', shortcut: '⇧D', action: { kind: 'hold', packet } },
     { id: 'duplicate', icon: 'duplicate', shortcut: '⇧C', action: { kind: 'duplicate', packet } },

@@ -1,5 +1,5 @@
 import type { Frame } from '../../run/state/types.ts';
-import { isInHand, isWaiting, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
+import { isAwaitingRelease, isWaiting, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { messageName } from '../../base/protocols/appearance.ts';
@@ -11,7 +11,7 @@ export function packetName(frame: Frame, packet: PacketId, scene: Scene): string
   if (!flight) return '';
   const message = messageName(flight.message, flight.process);
   const to = scene.node(flight.to)?.spec.label ?? flight.to;
-  if (isInHand(flight.flight)) return translate('stage.packet.in-hand', { message, to });
+  if (isAwaitingRelease(flight.flight)) return translate('stage.packet.in-hand', { message, to });
   const { time } = frame.playhead;
   if (isWaiting(flight.flight, time)) return translate('stage.packet.waiting', { message, to });
   return translate('stage.packet', {

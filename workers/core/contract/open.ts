@@ -1,53 +1,50 @@
-/** What is asked for to open a run, and what a file offers. */
+/** Requests to open a run, and summaries of files. */
 import type { Json } from '../util/json.ts';
 import type { PlacementText } from '../model/placement.ts';
 import type { Runs } from '../model/scenario.ts';
 import type { NodeId } from '../model/topology.ts';
 
 /**
- * What to run: a built-in scenario by id, or a scenario as such (validated by the worker), with settings laid over it.
+ * Opens a built-in scenario by id, or a scenario document (which the worker validates), with overrides of its settings.
  */
 export type OpenRequest = {
   readonly scenario: string | Json;
-  /** Of a built-in scenario that `open` is asked for: an earlier definition. */
+  /** For a built-in scenario: the revision to open instead of the current one. */
   readonly revision?: number;
   readonly seed?: number;
   readonly set?: { readonly [parameter: string]: Json };
   readonly bugs?: readonly string[];
-  /** Something else runs on its network. */
+  /** Places another protocol on the scenario's network. */
   readonly runs?: Runs;
-  /** Bytes of keyframes to keep; 256 MB where nothing is said. Of several runs open at once each keeps its part. */
+  /** The memory budget for keyframes in bytes (default: 256 MB). Runs that are open together share the budget. */
   readonly keyframeBudget?: number;
 };
 
-/**
- * A file that a person opened: a graph, with what should run on it, or a scenario or recording (then the rest is
- * ignored).
- */
+/** Opens a file. The optional fields only apply to a graph. */
 export type OpenFileRequest = {
   readonly name: string;
   readonly bytes: Uint8Array;
-  /** The first that can run on a graph where nothing is said. */
+  /** The routing protocol to run. Default: the first that is offered. */
   readonly protocol?: string;
   readonly source?: NodeId;
-  /** The edge attribute that is the cost; 1 a hop where none is named. */
+  /** The edge attribute that holds the link cost. Default: cost 1 for every link. */
   readonly cost?: string;
   /** Costs are divided by this and rounded, to at least 1. */
   readonly costDivide?: number;
 };
 
-/** A protocol that finds the routes of any graph. */
+/** A protocol that computes the routes of any graph. */
 export type GraphProtocol = {
   readonly name: string;
-  /** It begins at one node. */
+  /** The protocol starts from one source node. */
   readonly hasSource: boolean;
-  /** It carries whole costs only: the others are divided (`divisors`) and rounded. */
+  /** The protocol needs integer costs. Costs that are too large are divided (`divisors`) and rounded. */
   readonly wholeCosts: boolean;
-  /** Of more nodes it would take too much memory. */
+  /** The maximum number of nodes, because of memory. */
   readonly most?: number;
 };
 
-/** What a graph file offers to choose from, before it is run. */
+/** The contents of a graph file, and the choices that the file dialog offers for the graph. */
 export type GraphSummary = {
   readonly kind: 'graph';
   readonly nodes: readonly { readonly id: NodeId; readonly label: string }[];
@@ -55,22 +52,26 @@ export type GraphSummary = {
   /** Edge attributes that can be the cost. */
   readonly costs: readonly string[];
   readonly protocols: readonly GraphProtocol[];
-  /** What to divide a cost by, by its name, where a protocol with whole costs cannot carry it as it is. */
+  /**
+   * By cost attribute, the divisor that brings the costs into the range of a protocol with integer costs; only where
+   * needed.
+   */
   readonly divisors: { readonly [cost: string]: number };
-  /** Whether the file says where nodes are, on Earth or on a drawing. */
+  /** Whether the file has positions of nodes, geographic or drawn. */
   readonly places: boolean;
-  /** Directed edges without one that leads back: each is used both ways. */
+  /** The number of directed edges without a reverse edge. Each such edge is used in both directions. */
   readonly oneWay: number;
 };
 
-/** What can be put onto a network that somebody has drawn. */
+/** A placement that the page offers for a drawn network. */
 export type Offer = PlacementText & {
   readonly what: string;
-  /** The id of its family. */
+  /** The id of the placement's family. */
   readonly family: string;
   readonly least: number;
 };
 
+/** What the file dialog shows of a file before opening it. */
 export type FileSummary =
   | GraphSummary
   | { readonly kind: 'scenario' | 'recording' | 'capture'; readonly title: string };

@@ -1,45 +1,51 @@
-/** What the clients of a run asked and were answered. */
+/** The operations of a run's clients, with the result of the linearizability check. */
 import type { Nanoseconds } from '../model/time.ts';
 import type { NodeId } from '../model/topology.ts';
 
-/** One operation of a client, as it was asked and answered. */
+/** One operation of a client, with its result. */
 export type ClientOperation = {
   readonly client: NodeId;
-  /** Its number among the client's operations. */
+  /** The operation's number within the client. */
   readonly request: number | null;
   readonly key: string;
-  /** What was asked, with what was read where it was answered: `x = 3`. */
+  /** The operation as a short text, with the value read if there is one: `x = 3`. */
   readonly text: string;
-  /** `fail`: surely without effect. `info`: nobody knows. `open`: not answered so far. */
+  /** `fail`: certainly had no effect. `info`: the effect is unknown. `open`: not answered so far. */
   readonly outcome: 'ok' | 'fail' | 'info' | 'open';
-  /** When it was asked, and when it was answered or given up; null while it is open. */
+  /**
+   * The time of the invocation. `returnedAt` is the time of the response or timeout; null while the operation is open.
+   */
   readonly invokedAt: Nanoseconds;
   readonly returnedAt: Nanoseconds | null;
   readonly invokedEvent: number;
   readonly returnedEvent: number | null;
-  /** Place, in `orders`, of the longest order of operations that holds it; null where it says nothing. */
+  /**
+   * The index in `orders` of the longest order that contains this operation; null if the operation does not constrain
+   * the check.
+   */
   readonly order: number | null;
 };
 
-/** Operations on one key in the order of their effects: as far as they can be put in one that explains every answer. */
+/** The longest valid linearization that was found for some operations on one key. */
 export type OperationOrder = {
   readonly key: string;
-  /** Places in `operations`; operations older than those are left out, and counted in `before`. */
+  /** Indices into `OperationHistory.operations`. Older operations are left out, and counted in `before`. */
   readonly operations: readonly number[];
   readonly before: number;
-  /** What the key then holds, as text. */
+  /** The key's value after these operations, as text. */
   readonly value: string;
   /**
-   * The operation that had to come next and could not; null where none is left, −1 where it is older than `operations`.
+   * The operation that had to come next but could not; null if none is left, −1 if that operation is older than the
+   * listed ones.
    */
   readonly blocked: number | null;
 };
 
-/** What the clients of a run asked and were answered, and whether one store explains it (linearizability). */
+/** The operations of a run's clients, and whether the history is linearizable. */
 export type OperationHistory = {
-  /** The newest 2,000, in the order in which they were asked. */
+  /** The newest 2,000 operations, in the order of their invocations. */
   readonly operations: readonly ClientOperation[];
-  /** How many came before them. */
+  /** The number of older operations that are left out. */
   readonly before: number;
   readonly orders: readonly OperationOrder[];
   readonly keys: readonly { readonly key: string; readonly verdict: 'linearizable' | 'violation' | 'unknown' }[];

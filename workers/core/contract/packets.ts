@@ -1,24 +1,26 @@
-/** The packets of a run as an analyser lists them. */
+/** The packets of a run, as a network analyser lists them. */
 import type { Json } from '../util/json.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 
-/**
- * How packets are saved for other programs: a capture for Wireshark, an archive of requests, a log with vector clocks.
- */
+/** The export formats for packets: a Wireshark capture, an HTTP archive, or a log with vector clocks. */
 export type CaptureForm = 'pcapng' | 'har' | 'shiviz';
 
-/** A packet as it stands in the list. `message` is null for what opened a connection before the run began. */
+/**
+ * One row of the packet list. `message` is null for the handshake of a connection that was open before the run began.
+ */
 export type PacketRow = {
   readonly number: number;
   readonly event: number;
   readonly time: Nanoseconds;
   readonly packet: PacketId;
   readonly process: string;
-  /** As analysers call it. */
+  /** The protocol's name as analysers write it in filters. */
   readonly protocol: string;
-  /** How people write that, of a packet that was captured; otherwise its protocol's view says so. */
+  /**
+   * The protocol's display name, for a captured packet. For simulated packets the protocol's appearance has the name.
+   */
   readonly spelling?: string;
   readonly message: Json;
   readonly from: NodeId;
@@ -26,47 +28,48 @@ export type PacketRow = {
   readonly link: LinkId;
   /** Bytes on the link, all headers included. */
   readonly length: number;
-  /** It never arrives. */
+  /** The packet never arrives. */
   readonly lost?: true;
-  /** A person has changed it on this link: `message` is what it says since. */
+  /** An intervention changed the packet on this link; `message` is the changed message. */
   readonly changed?: true;
-  /** A person has damaged its bytes on this link. */
+  /** An intervention damaged the packet on this link. */
   readonly damaged?: true;
-  /** What it has under the names that were asked for, in their order. */
+  /** The packet's values for the requested fields, in the requested order. */
   readonly values?: readonly string[];
 };
 
-/** The packets that a filter shows: when each was sent, and some of them as rows. */
+/** The packets that match a filter: the events of all, and a window of rows. */
 export type PacketList = {
-  /** The event at which each was sent, in ascending order. */
+  /** The event at which each matching packet was sent, in ascending order. */
   readonly events: Int32Array;
-  /** The place of the first row among them. */
+  /** The index of the first row among the matching packets. */
   readonly first: number;
   readonly rows: readonly PacketRow[];
   readonly all: number;
-  /** All that match; null without a filter. */
+  /** The ids of all matching packets; null without a filter. */
   readonly packets: readonly PacketId[] | null;
-  /** The forms in which they can be saved. */
+  /** The export formats that apply to this run. */
   readonly forms: readonly CaptureForm[];
-  /** Fields by which can be filtered. */
+  /** The field names that a filter can use. */
   readonly names: readonly string[];
-  /** Of fields that hold one of a few words, these words. */
+  /** The possible values of enumerated fields, for completion. */
   readonly values: readonly { readonly name: string; readonly values: readonly string[] }[];
   readonly addresses: readonly { readonly node: NodeId; readonly ip: string }[];
 };
 
-/** A field of a packet, and the bytes in which it stands, counted from the start of the packet. */
+/** A decoded field of a packet, with its offset from the start of the packet and its length in bytes. */
 export type PacketField = {
   readonly name: string;
   readonly value?: Json;
   readonly meaning?: string;
   readonly offset: number;
   readonly length: number;
-  /** What would be right, where it is not: a checksum. */
+  /** The correct value, if the field's value is wrong, as for a bad checksum. */
   readonly expected?: Json;
   readonly fields?: readonly PacketField[];
 };
 
+/** One protocol's header or message within a packet. */
 export type Layer = {
   readonly name: string;
   readonly offset: number;
@@ -74,7 +77,7 @@ export type Layer = {
   readonly fields: readonly PacketField[];
 };
 
-/** A packet with its bytes, and what both ends have said to each other. */
+/** A packet's bytes and decoded layers, and all packets of the same conversation. */
 export type PacketDetail = {
   readonly number: number;
   readonly bytes: Uint8Array;

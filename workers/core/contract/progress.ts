@@ -1,10 +1,7 @@
-/** Long work that a person waits for. */
+/** Progress of long work that the user waits for. */
 
-/**
- * What the work is for: parsing a file, computing a run as far as a step, the digest of its events, or a file of its
- * packets.
- */
+/** The kind of long work: parsing a file, computing a run up to an event, computing a digest, or exporting packets. */
 export type Task = 'read' | 'run' | 'digest' | 'export';
 
-/** The event that the work has come to, and which part of the whole that is, from 0 to 1. */
+/** The event that the work has reached, and the completed fraction of the work (0 to 1). */
 export type Progress = { readonly event: number; readonly fraction: number };

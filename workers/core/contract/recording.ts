@@ -1,4 +1,4 @@
-/** A run as a file or a link holds it, with how somebody has it before them. */
+/** Recordings: a run as a file or a link stores it, together with the state of the view. */
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { ViolationPlace } from '../model/invariant.ts';
 import type { PacketId } from '../model/packet.ts';
@@ -8,64 +8,70 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 import type { BranchEdit, BranchId } from './branch.ts';
 
-/** Something on the stage that is looked at. */
+/** The node, link or packet that is selected on the stage. */
 export type Selection =
   | { readonly kind: 'node'; readonly id: NodeId }
   | { readonly kind: 'link'; readonly id: LinkId }
   | { readonly kind: 'packet'; readonly id: PacketId };
 
-/** How somebody has a run before them. None of it changes the run; what is not there is as the scenario opens. */
+/**
+ * The state of the page's view of a run. None of these fields affects events; missing fields default to the scenario's
+ * opening.
+ */
 export type ViewState = {
-  /** Where the playhead stands after its event, and before the next. */
+  /** The playhead's time, between the current event and the next. */
   readonly time?: Nanoseconds;
   readonly selection?: Selection | null;
   readonly speed?: number | 'even';
-  /** Where nodes were put by hand, in units of the page's layout. */
+  /** The positions of nodes that the user has moved, in layout units. */
   readonly positions?: { readonly [node: NodeId]: readonly [x: number, y: number] };
   /** Branches that were undone, the latest last. */
   readonly undone?: readonly BranchId[];
-  /** The story that is told in it. */
+  /** The story in progress. */
   readonly story?: StoryAt;
 };
 
-/** A branch as a recording keeps it: what was done to which other branch. What is added has its id. */
+/** A branch in a recording: the parent branch, and the edit. An added intervention always has its id. */
 export type RecordedBranch = { readonly parent: BranchId; readonly edit: BranchEdit };
 
-/** Everything that makes a run again, as a file or a link holds it. */
+/** Everything needed to reproduce a run. `netsplit` is the version of the format. */
 export type Recording = ViewState & {
   readonly netsplit: number;
-  /** A sentence of whoever passes it on. */
+  /** A comment from the person who shared the run. */
   readonly comment?: string;
   readonly scenario: Scenario;
   readonly seed: number;
-  /** All that is done in branch 0. */
+  /** The interventions of branch 0. */
   readonly interventions: readonly AddressedIntervention[];
-  /** Branches 1, 2, … as they were made. */
+  /** Branches 1, 2, … in order of creation. */
   readonly branches: readonly RecordedBranch[];
-  /** The branch that is looked at, and the event under its playhead (−1: before the first). */
+  /** The current branch. `playhead` is the current event in that branch (−1: before the first). */
   readonly branch: BranchId;
   readonly playhead: number;
   readonly behaviours: { readonly [protocol: string]: number };
-  /** The digest of so many events of that branch; a run that is kept while it is worked on has none. */
+  /** The number of events of the current branch that `digest` covers. Runs that the page autosaves have no digest. */
   readonly events: number;
   readonly digest?: string;
-  /** The first violation of each invariant in that branch, as far as it was computed. Missing before version 4. */
+  /**
+   * The first violation of each invariant in the current branch, as far as the branch was computed. Missing before
+   * version 4.
+   */
   readonly violations?: readonly ViolationPlace[];
-  /** The run that stands beside it, where two are compared. */
+  /** The second run, if two runs are compared side by side. */
   readonly beside?: Omit<Recording, 'beside'>;
 };
 
-/** What a recording holds that changes no run. */
+/** The fields of a recording that do not affect events. */
 export type RecordingExtras = ViewState & Pick<Recording, 'comment' | 'beside'>;
 
 /**
- * How the person had the run who made a recording, and the digest of the first `events` events of that branch, where it
- * was taken.
+ * What the page needs of the recording from which a run was opened: the view to restore, and the results to compare
+ * with.
  */
 export type Recorded = ViewState &
   Pick<Recording, 'branch' | 'playhead' | 'events' | 'digest' | 'violations' | 'comment' | 'beside'> & {
-    /** The page has kept it for whoever made it: what was done in it, he did. */
+    /** The recording is the user's own autosaved run, so captions attribute the interventions to the user. */
     readonly own?: boolean;
-    /** Protocols that behave otherwise now than when the recording was made. */
+    /** The protocols whose `behaviour` has changed since the recording was made. */
     readonly changed: readonly string[];
   };

@@ -1,4 +1,4 @@
-/** What a run is, and the branches that are made of it. */
+/** Descriptions of an open run and of its branches. */
 import type { ChartTab } from '../model/presentation/chart.ts';
 import type { NoteArgs } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
@@ -11,44 +11,46 @@ import type { Recorded, Recording } from './recording.ts';
 export type RunId = string;
 
 /**
- * An error that is the user's to read: what is wrong, where, and what was expected. The page has the sentence under
- * `key`.
+ * A message for the user, as a text key and arguments. For an error, the text says what is wrong, where, and what was
+ * expected.
  */
 export type Problem = { readonly key: string; readonly args: NoteArgs };
 
+/** A result, or the problem with the user's input. */
 export type Answer<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: Problem };
 
+/** An open run with all its branches. */
 export type RunInfo = RunFacts & {
   readonly run: RunId;
   readonly branches: readonly BranchInfo[];
-  /** What it was opened from, where that was a recording: where to look, and what its tape should be. */
+  /** Present if the run was opened from a recording. */
   readonly recorded?: Recorded;
 };
 
-/** What a run is made of, and what there is to see of its protocols. */
+/** A run's scenario, and the features that the page should offer for the run's protocols. */
 export type RunFacts = {
   readonly scenario: Scenario;
-  /** What a person should know of the scenario, such as that it is too large to run well. */
+  /** Warnings about the scenario, such as a network that is too large to run well. */
   readonly warnings?: readonly Problem[];
-  /** Rules of the scenario's protocols that can be turned off. */
+  /** The bug switches of the scenario's protocols. */
   readonly bugs?: readonly BugSwitch[];
-  /** It tells what happened elsewhere: nothing can be done to it. */
+  /** The run replays a capture, and accepts no interventions. */
   readonly fixed?: boolean;
-  /** Its protocols give charts. */
+  /** The run has charts. */
   readonly charts?: boolean;
-  /** Those of its charts that have a tab of their own on a phone, in their order. */
+  /** The charts that get their own tab on a phone, in order. */
   readonly chartTabs?: readonly ChartTab[];
-  /** Figures of what happened of late stand beside its name. */
+  /** The run has figures over a sliding window, which are shown beside the run's name. */
   readonly figures?: boolean;
-  /** Its servers have logs that can be laid side by side. */
+  /** The run has replicated logs that can be shown side by side. */
   readonly logs?: boolean;
-  /** Its protocols tell what nodes do over time. */
+  /** The run has an activity timeline. */
   readonly activity?: boolean;
-  /** How much each link carries is drawn as its width. */
+  /** The load of each link is drawn as the link's width. */
   readonly loads?: boolean;
-  /** As in a recording. */
+  /** The `behaviour` of each protocol, as a recording stores it. */
   readonly behaviours: Recording['behaviours'];
 };
 
@@ -56,15 +58,15 @@ export type RunFacts = {
 export type BranchInfo = {
   readonly branch: BranchId;
   readonly parent: BranchId | null;
-  /** Where it leaves its parent: the first event that may differ. */
+  /** The first event that may differ from the parent branch. */
   readonly forkEvent: number;
-  /** Computing was stopped before the fork: `forkEvent` is only a lower bound, and `forkTime` leads there. */
+  /** Computing was stopped before the fork, so `forkEvent` is only a lower bound. `forkTime` is exact. */
   readonly early?: true;
   readonly forkTime: Nanoseconds;
-  /** What was done to get here from the parent. */
+  /** The edit that made this branch from its parent. */
   readonly edit: BranchEdit | null;
-  /** All that holds in this branch, as it comes on the tape. */
+  /** All interventions of this branch, in tape order. */
   readonly interventions: readonly AddressedIntervention[];
-  /** What it is a run of, where that was drawn in it; otherwise, of the same as its parent. */
+  /** The facts of the edited scenario, for a branch made by a `draw` edit. Other branches have their parent's facts. */
   readonly facts?: RunFacts;
 };

@@ -1,4 +1,4 @@
-/** Looking for what breaks a check: by random faults, or in every order of events. */
+/** Searches for violations: hunts with random faults, and exploration of every order of events. */
 import type { FaultKind } from '../model/fault.ts';
 import type { Allowance } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
@@ -6,42 +6,45 @@ import type { OpenRequest } from './open.ts';
 import type { Recording } from './recording.ts';
 import type { Problem } from './run.ts';
 
-/** What to hunt in, and which kinds of fault may happen. */
+/** The scenario of a hunt, and the kinds of fault to inject. */
 export type HuntRequest = Pick<OpenRequest, 'scenario' | 'set' | 'bugs'> & { readonly faults: readonly FaultKind[] };
 
-/** What became of one seed. `events` counts those of its run, up to the violation where there is one. */
+/** The result of one seed. `events` is the number of events run, up to the violation if there is one. */
 export type HuntOutcome = { readonly seed: number; readonly events: number } & (
   | { readonly result: 'fine' }
   | { readonly result: 'violation'; readonly invariant: string; readonly event: number; readonly time: Nanoseconds }
-  /** A check ran out of its budget before it could say. */
+  /** An invariant's check exceeded its budget without a verdict. */
   | { readonly result: 'unknown'; readonly invariant: string }
-  /** The run stopped itself. */
+  /** The run halted, for example because a handler threw. */
   | { readonly result: 'halted'; readonly problem: Problem }
 );
 
-/** What to explore: every order of events in a scenario, and so many faults of each kind. */
+/** The scenario to explore, and the maximum number of faults of each kind on one path. */
 export type ExploreRequest = Pick<OpenRequest, 'scenario' | 'set' | 'bugs'> & { readonly allowance: Allowance };
 
-/** How far exploring has come. `depth`: steps to the farthest state; `complete`: there are no others. */
+/**
+ * The progress of an exploration. `depth` is the distance of the farthest state; `complete` means that all states were
+ * visited.
+ */
 export type Explored = {
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
   readonly complete: boolean;
-  /** The invariants by which every state is judged, and those for states in which nothing more can happen. */
+  /** The invariants checked in every state. `eventually` lists those checked in final states. */
   readonly always: readonly string[];
   readonly eventually: readonly string[];
-  /** The fewest steps after which each note can be written. */
+  /** For each note key, the fewest steps after which the note can be written. */
   readonly first: { readonly [note: string]: number };
-  /** The nearest first. */
+  /** The violations found, in ascending order of depth. */
   readonly violations: readonly { readonly invariant: string; readonly depth: number }[];
 };
 
-/** How a check comes to be violated: the tape ends there, and there its playhead stands. */
+/** A run that violates an invariant. The recording ends at the violation, with the playhead there. */
 export type Counterexample = {
   readonly recording: Recording;
-  /** When the check breaks. */
+  /** The time of the violation. */
   readonly time: Nanoseconds;
-  /** As in `share`. */
+  /** The recording as a share link; null if the link would be too long. */
   readonly link: string | null;
 };

@@ -1,4 +1,4 @@
-/** Pieces of a run's tape, and what can be said of it. */
+/** Event chunks, the index of a tape, and measurements of a tape. */
 import type { ChartReading } from '../model/presentation/chart.ts';
 import type { Clock } from '../model/clock.ts';
 import type { LinkState, NoteArgs, TapeEvent } from '../model/event.ts';
@@ -13,7 +13,7 @@ import type { View } from '../model/presentation/view.ts';
 import type { BranchId } from './branch.ts';
 import type { Problem, RunId } from './run.ts';
 
-/** A packet on its way. */
+/** A packet on a link. */
 export type PacketInFlight = {
   readonly packet: PacketId;
   readonly process: string;
@@ -22,53 +22,56 @@ export type PacketInFlight = {
   readonly bytes: number;
   readonly message: Json;
   readonly flight: Flight;
-  /** The event that put it on this link. */
+  /** The number of the event that put the packet on this link. */
   readonly sent: number;
 };
 
+/** A node as the stage draws it at one event. */
 export type NodeFrame = {
   readonly spec: NodeSpec;
   readonly up: boolean;
-  /** Where it does not tell virtual time. */
+  /** The node's clock, if the clock differs from virtual time. */
   readonly clock?: Clock;
-  /** One a process, in the order of the node's stack. */
+  /** The view of each process, lowest layer first. */
   readonly processes: readonly { readonly process: string; readonly view: View }[];
 };
 
+/** A link as it was added, and its state at one event. */
 export type LinkFrame = { readonly spec: LinkSpec; readonly state: LinkState };
 
-/** The whole picture after event `event` (−1: before the first). */
+/** A snapshot of everything that the stage draws, after event `event` (−1: before the first). */
 export type Opening = {
   readonly event: number;
   readonly time: Nanoseconds;
   readonly nodes: readonly NodeFrame[];
   readonly links: readonly LinkFrame[];
   readonly flights: readonly PacketInFlight[];
-  /** What the watched node shows, a list a process. */
+  /** The panels of the watched node, by process. */
   readonly panels: readonly ProcessPanels[];
 };
 
 export type ProcessPanels = { readonly node: NodeId; readonly process: string; readonly panels: readonly Panel[] };
 
 /**
- * A piece of tape: an opening picture, and the events after it. Event numbers are consecutive from `opening.event + 1`.
+ * A piece of tape for the page: a snapshot, and the following events. Event numbers are consecutive from
+ * `opening.event + 1`.
  */
 export type EventChunk = {
   readonly run: RunId;
   readonly branch: BranchId;
   readonly opening: Opening;
   readonly events: readonly TapeEvent[];
-  /** Panels of the watched node after those of its events that changed them, by event number. */
+  /** The watched node's panels after each of that node's events. */
   readonly panels: readonly { readonly event: number; readonly panels: ProcessPanels }[];
   readonly watch: NodeId | null;
-  /** Time of the event after the last one; null when nothing more will ever happen. */
+  /** The time of the first event after this chunk; null if the tape ends here. */
   readonly nextTime: Nanoseconds | null;
 };
 
-/** The next items of each of a chunk's lists, on their way to the page. */
+/** A slice of each of a chunk's lists. A large chunk is sent to the page in several parts. */
 export type ChunkPart = Pick<Opening, 'nodes' | 'links' | 'flights'> & Pick<EventChunk, 'events' | 'panels'>;
 
-/** The end of a message channel into which parts are put. */
+/** The message port through which a chunk's parts are sent. */
 export type ChunkPort = { postMessage(part: ChunkPart | null): void };
 
 export type ChunkRequest = {
@@ -77,13 +80,13 @@ export type ChunkRequest = {
   /** Events `first` to `first + length − 1`. */
   readonly first: number;
   readonly length: number;
-  /** The node that someone looks at: its panels come along. */
+  /** The selected node, whose panels are included in the chunk. */
   readonly watch: NodeId | null;
 };
 
 /**
- * What a chunk is wanted for: the picture under the playhead, where the playhead is going, a drawing of more than that,
- * or a search.
+ * The purpose of a chunk request: the frame under the playhead, prefetching, a diagram over a longer period, or a
+ * search. A newer request with the same purpose cancels the older one.
  */
 export type ChunkSlot = 'current' | 'ahead' | 'window' | 'sought';
 
@@ -92,13 +95,13 @@ export type Mark = {
   readonly kind: 'intervention' | 'violation' | 'settled';
   readonly event: number;
   readonly time: Nanoseconds;
-  /** The intervention's or the invariant's name. */
+  /** The intervention's id, or the invariant's name. */
   readonly id: string;
   readonly do?: Intervention;
   readonly applied?: boolean;
 };
 
-/** A note that is worth coming back to. */
+/** A key moment: an event with a note of at least `MOMENT_WEIGHT`. */
 export type Moment = {
   readonly event: number;
   readonly time: Nanoseconds;
@@ -107,59 +110,62 @@ export type Moment = {
   readonly args: NoteArgs;
 };
 
-/** A coarse index of what is known of a branch's tape so far. */
+/** A summary of the computed part of a branch's tape, for the timeline and the list of checks. */
 export type TapeIndex = {
   readonly branch: BranchId;
   /** Events computed so far, and the time of the last of them. */
   readonly events: number;
   readonly time: Nanoseconds;
-  /** Whether the worker goes on computing ahead: false at the horizon, or when nothing more will happen. */
+  /** Whether the worker is still computing ahead; false at the horizon, or when the tape has ended. */
   readonly computing: boolean;
-  /** Nothing more will ever happen. */
+  /** The tape has no further events. */
   readonly ended: boolean;
-  /** Packets sent and dropped, a bucket of `bucket` ns from time 0 on. */
+  /** The width of a time bucket (ns). `sent` and `dropped` count the packets in each bucket, from time 0 on. */
   readonly bucket: Nanoseconds;
   readonly sent: readonly number[];
   readonly dropped: readonly number[];
   /** Number of events before each bucket's start. */
   readonly eventsBefore: readonly number[];
   readonly marks: readonly Mark[];
-  /** The newest 200. */
+  /** The newest 200 key moments. */
   readonly moments: readonly Moment[];
   readonly violations: readonly Violation[];
-  /** What was lost although nothing failed: the system, as it is set, does not promise more. */
+  /** Violations of invariants that the system does not promise with its current settings. */
   readonly losses?: readonly Violation[];
   readonly invariants: readonly Check[];
-  /** A run that stopped itself, such as ten million events at one instant. */
+  /** The reason why the run has halted, such as ten million events at one instant; otherwise null. */
   readonly problem: Problem | null;
 };
 
-/** How an invariant stands at the end of what is computed. */
+/** The status of an invariant at the end of the computed part of the tape. */
 export type Check = {
   readonly name: string;
   readonly source: string;
   readonly broken: boolean;
-  /** It is judged only when the run has come to rest. */
+  /** The invariant is only checked when the run is quiescent. */
   readonly atRest?: boolean;
-  /** From this event on it is not judged: a setting on which it depends was changed. */
+  /**
+   * The event from which the invariant is no longer checked, because a setting that the invariant assumes was changed.
+   */
   readonly lapsedAt?: number;
 };
 
+/** A process's whole state and panels after one event. */
 export type Inspection = { readonly event: number; readonly state: Json; readonly panels: readonly Panel[] };
 
-/** Whether a run is measured where it is looked at, or a little ahead, for what is drawn pale. */
+/** Whether a measurement is for the playhead, or for a later event whose data the charts draw pale. */
 export type MeasuredAt = 'playhead' | 'ahead';
 
 /**
- * What a cut would move, in parts of all data: to which links, those first that gain most, and how much of it would
- * find no way.
+ * The effect of cutting a link, in fractions of all data: the links that gain load, largest gain first, and the
+ * fraction that has no route.
  */
 export type Detours = {
   readonly gains: readonly { readonly link: LinkId; readonly more: number }[];
   readonly stranded: number;
 };
 
-/** Numbers and charts of a run up to an event, that one included. */
+/** The metrics and charts of a run up to and including one event. */
 export type Measures = ChartReading & {
   readonly branch: BranchId;
   readonly event: number;

@@ -1,4 +1,4 @@
-/** Why something happened: from an event back to what it comes from, step by step. */
+/** Answers to "Why?": the causal chain from an event back to its origin. */
 import type { TapeEvent } from '../model/event.ts';
 import type { Intervention } from '../model/intervention.ts';
 import type { Json } from '../util/json.ts';
@@ -6,16 +6,16 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 import type { PacketInFlight } from './tape.ts';
 
-/** An event on the way from effect to cause. */
+/** One step of a causal chain. */
 export type Reason = {
   readonly event: TapeEvent;
-  /** The packet that was lost, where the event names it by id alone. */
+  /** The lost packet, if the event only has the packet's id. */
   readonly packet?: PacketInFlight;
-  /** The events between it and the next step, which are not told. */
+  /** The numbers of the omitted events between this step and the next. */
   readonly via?: readonly number[];
 };
 
-/** What a timer waited before something went on. */
+/** A period in which an operation waited for a timer. */
 export type Wait = {
   readonly node: NodeId;
   readonly process: string;
@@ -24,9 +24,7 @@ export type Wait = {
   readonly to: Nanoseconds;
 };
 
-/**
- * From the beginning of an operation to its end: where the time went. Waits, delays and the rest add up to the whole.
- */
+/** The breakdown of an operation's latency. The waits, the network delays and `rest` add up to `to − from`. */
 export type Course = {
   readonly from: Nanoseconds;
   readonly to: Nanoseconds;
@@ -34,34 +32,32 @@ export type Course = {
   readonly queueing: Nanoseconds;
   readonly transmission: Nanoseconds;
   readonly propagation: Nanoseconds;
-  /** Everything else: packets held by hand, link failures that had to be detected. */
+  /** All other time: packets held by an intervention, and the detection of link failures. */
   readonly rest: Nanoseconds;
-  /** The last change to a forwarding table in this time, and the protocol that made it. */
+  /** The last change to a forwarding table during the operation, and the protocol that made the change. */
   readonly rerouted: { readonly process: string; readonly time: Nanoseconds } | null;
-  /** Which links its messages took, and which those took that were lost. */
+  /** The links that the operation's messages crossed. `lost` has the links crossed by messages that were lost. */
   readonly links: readonly LinkId[];
   readonly lost: readonly LinkId[];
 };
 
-/**
- * The effect comes first; each is so because of the next. `missing`: why something has not come to where it is missed.
- */
+/** Two causal chains, effect first: why the event `happened`, and why an expected result is `missing`. */
 export type Why = {
   readonly missing: readonly Reason[];
   readonly happened: readonly Reason[];
-  /** Null where nothing is known to have begun, or it did not lead here. */
+  /** The latency breakdown; null if the chain does not lead back to the start of an operation. */
   readonly course: Course | null;
 };
 
-/** One thing that is otherwise: something was not done, or a setting has another value. */
+/** One change to a run for a what-if trial: an intervention is left out, or a parameter gets another value. */
 export type Change =
   | { readonly kind: 'without'; readonly id: string; readonly do: Intervention }
   | { readonly kind: 'set'; readonly name: string; readonly value: Json };
 
-/** What became of a loss when the run was played with one change. */
+/** The result of repeating a run with one change. `helps` says whether the loss was avoided. */
 export type Trial = {
   readonly change: Change;
   readonly helps: boolean;
-  /** How the same operation ended there; null where it has no end, or none that can be compared. */
+  /** The event that ended the same operation in the trial; null if there is no comparable event. */
   readonly end: TapeEvent | null;
 };

@@ -11,10 +11,14 @@ import { findNode, type ProcessRecord, type World } from './world.ts';
 
 type Sent = Extract<Effect, { readonly kind: 'send' | 'flight' }>;
 
+/** Tests sent packets against the world's breakpoints, and caches the parsed filters. */
 export class Breakpoints {
   readonly #filters = new Map<string, Filter>();
 
-  /** @returns the effects on the packets that were just sent, with notes that name the filter */
+  /**
+   * Holds the packets of an event that match a breakpoint.
+   * @returns the effects of holding them, each with a note that names the filter
+   */
   hold(world: World, { process, input, effects }: Handled): readonly Effect[] {
     if (process === null || input.kind === 'hop') return [];
     const sender = world.processes[process]!;
@@ -22,17 +26,10 @@ export class Breakpoints {
       if ((effect.kind !== 'send' && effect.kind !== 'flight') || !effect.flight) return [];
       const lookup = lookupOf(world, sender, effect);
       const filter = world.breakpoints.find((text) => this.#filterOf(text).matches(lookup));
-      const held = filter === undefined ? null : hold(world, effect.packet);
-      return held
-        ? [
-            held,
-            {
-              kind: 'note',
-              key: 'breakpoint',
-              args: { node: effect.flight.from, to: effect.to, packet: effect.packet, filter: filter! },
-            },
-          ]
-        : [];
+      if (filter === undefined) return [];
+      const held = hold(world, effect.packet);
+      const args = { node: effect.flight.from, to: effect.to, packet: effect.packet, filter };
+      return held ? [held, { kind: 'note', key: 'breakpoint', args }] : [];
     });
   }
 
@@ -46,8 +43,8 @@ export class Breakpoints {
 }
 
 /**
- * What is known of a packet when it is sent, without earlier packets: its messages, its addresses, its length and its
- * link.
+ * The fields that a breakpoint's filter can test: the packet's messages, addresses, length and link. Fields that depend
+ * on earlier packets are not available.
  */
 function lookupOf(world: World, sender: ProcessRecord, sent: Sent): Lookup {
   const { entry, name: process } = sender;

@@ -15,7 +15,7 @@ function processConfig(entry: ProtocolEntry, spec: ProcessSpec): Json {
   return { ...defaultsOf(entry.settings), ...spec.config };
 }
 
-/** What runs on a node, lowest layer first. */
+/** The processes of a node, lowest layer first. */
 function processesOn(setup: Setup, node: NodeId): readonly ProcessSpec[] {
   return setup.scenario.processes.filter((process) => process.nodes === 'all' || process.nodes.includes(node));
 }
@@ -28,6 +28,7 @@ export function settlingOf(world: World): Nanoseconds {
   return world.processes.reduce((longest, { entry, config }) => Math.max(longest, entry.protocol.settling(config)), 0);
 }
 
+/** A protocol by name. @throws Error if the registry does not have the protocol */
 export function findEntry(registry: Registry, protocol: string): ProtocolEntry {
   const entry = registry.find((candidate) => candidate.protocol.name === protocol);
   if (!entry) throw new Error(`The scenario names a protocol that does not exist: ${protocol}`);
@@ -35,9 +36,9 @@ export function findEntry(registry: Registry, protocol: string): ProtocolEntry {
 }
 
 /**
- * Adds a node with the processes that run on every node, or on this one by name. A node that is added again after it
- * was removed has no state, but its counters of packets and draws continue, so that no id is used twice.
- * @returns its index.
+ * Adds a node with its processes. A node that is added again after its removal has no state, but its counters of
+ * packets and random draws continue, so that no id is used twice.
+ * @returns the node's index
  */
 export function addNode(world: World, setup: Setup, spec: NodeSpec): number {
   const known = world.nodeIndices.get(spec.id);
@@ -46,7 +47,7 @@ export function addNode(world: World, setup: Setup, spec: NodeSpec): number {
     : createNode(world, setup, spec);
 }
 
-/** Finds out which of a node's processes stand on another one. */
+/** Sets `carrier` of each process whose messages another process of the same node carries, as TCP does. */
 function joinLayers(world: World, processes: readonly number[]): void {
   for (const carrier of processes) {
     const { entry, config } = world.processes[carrier]!;
@@ -121,7 +122,11 @@ function createNode(world: World, setup: Setup, spec: NodeSpec): number {
   return index;
 }
 
-/** Adds a link between existing nodes, with carrier as given. @returns its index. */
+/**
+ * Adds a link between existing nodes.
+ * @param carrier whether both ends start with the link up
+ * @returns the link's index
+ */
 export function addLink(world: World, spec: LinkSpec, carrier: boolean): number {
   const index = world.links.length;
   const ends = [findNode(world, spec.ends[0]), findNode(world, spec.ends[1])] as const;

@@ -1,9 +1,9 @@
-/** The words of a draw that is keyed by several things in a row: numbers, nodes and purposes. */
+/** Turns a composite key (numbers, node ids and names of purposes) into the counter words of a random draw. */
 import type { DrawKey } from '../model/protocol.ts';
 import { mixed, nameWords, numberWords, type DrawWords } from './draws.ts';
 import type { Packet, World } from './world.ts';
 
-/** Words of purposes, which are few: hashed once. */
+/** Cache of the hashed names of purposes, of which there are few. */
 const purposes = new Map<string, DrawWords>();
 
 function purposeWords(name: string): DrawWords {
@@ -14,20 +14,22 @@ function purposeWords(name: string): DrawWords {
   return words;
 }
 
-export function drawWords({ nodes, nodeIndices }: World, key: DrawWords, whose: DrawWords, of: DrawKey): DrawWords {
+function partWords({ nodes, nodeIndices }: World, part: number | string): DrawWords {
+  if (typeof part === 'number') return numberWords(part);
+  const node = nodeIndices.get(part);
+  return node === undefined ? purposeWords(part) : nodes[node]!.words;
+}
+
+/** Hashes each part of the key `of` into the words `whose`. */
+export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: DrawKey): DrawWords {
   let words = whose;
   for (const part of of) {
-    const node = typeof part === 'number' ? undefined : nodeIndices.get(part);
-    words = mixed(
-      key,
-      words,
-      typeof part === 'number' ? numberWords(part) : node === undefined ? purposeWords(part) : nodes[node]!.words,
-    );
+    words = mixed(key, words, partWords(world, part));
   }
   return words;
 }
 
-/** The link, the sender and the receiver are mixed in where the network draws. */
+/** Neutral start words for a packet's number: `packetKeyOf` mixes in the link, the sender and the receiver. */
 const NOBODY: DrawWords = [0, 0];
 
 /**

@@ -16,14 +16,15 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 
+/** 64 bits of a key or counter, as two unsigned 32-bit words. */
 export type DrawWords = readonly [number, number];
 
-/** What a draw is for. */
+/** The purpose of a random draw. Part of the counter, so that draws for different purposes are independent. */
 export const Purpose = { process: 1, loss: 2, lossPlace: 3, jitter: 4, duplication: 5, path: 6, named: 7 } as const;
 
 /**
- * High 32 bits of the product of two unsigned 32-bit integers. All three are held as signed ones, which engines keep in
- * registers.
+ * High 32 bits of the product of two unsigned 32-bit integers. Arguments and result are signed integers, which engines
+ * keep in registers.
  */
 function multiplyHigh(a: number, b: number): number {
   const aHigh = a >>> 16;
@@ -70,7 +71,7 @@ export function seedKey(seed: number): DrawWords {
   return numberWords(seed);
 }
 
-/** 64 bits that stand for a name. */
+/** The first 64 bits of a name's SHA-256. */
 export function nameWords(name: string): DrawWords {
   const digest = sha256(utf8ToBytes(name));
   const view = new DataView(digest.buffer, digest.byteOffset);
@@ -88,7 +89,7 @@ export function drawBelow(key: DrawWords, whose: DrawWords, which: number, purpo
   return Math.floor(drawFraction(key, whose, which, purpose) * below);
 }
 
-/** Words that stand for a name and for what follows it: the order counts. */
+/** Hashes `follows` into `whose`. The order of the arguments matters. */
 export function mixed(key: DrawWords, whose: DrawWords, follows: DrawWords): DrawWords {
   const next = philox(key, follows[0], follows[1], whose);
   return [next[0]!, next[1]!];

@@ -42,7 +42,7 @@ export class EventQueue {
     return first;
   }
 
-  /** Moves `entry` from a hole at `at` down to its place. */
+  /** Sifts `entry` down the heap, from the hole at index `at`. */
   #sink(at: number, entry: QueueEntry): void {
     const heap = this.#heap;
     const size = heap.length;
@@ -59,8 +59,8 @@ export class EventQueue {
   }
 
   /**
-   * Replaces entries (null takes one out). Rare: only interventions need it. The order is total, so the result does not
-   * depend on the heap's layout.
+   * Replaces each entry by the result of `change`, and removes the entries for which that is null. Takes linear time.
+   * The order of entries is total, so the result does not depend on the heap's layout.
    */
   rewrite(change: (entry: QueueEntry) => QueueEntry | null): void {
     this.#heap = this.#heap.map(change).filter((entry) => entry !== null);

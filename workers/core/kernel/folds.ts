@@ -16,11 +16,11 @@ import { emptyTable } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId } from '../model/topology.ts';
 import { findEntry } from './create.ts';
-import { carries, isUp, trafficOf } from './network.ts';
+import { isDirectionUsable, isUp, trafficOf } from './network.ts';
 import { trafficChart } from './traffic.ts';
 import { findLink, findNode, processNamed, type ProcessRecord, type Setup, type World } from './world.ts';
 
-/** The world as checks see it. */
+/** The read-only view of the world that invariants, metrics and charts are given. */
 export class KernelWorldView implements WorldView {
   readonly #world: World;
 
@@ -53,7 +53,7 @@ export class KernelWorldView implements WorldView {
     const index = findLink(this.#world, link);
     if (index < 0) return false;
     const record = this.#world.links[index]!;
-    return carries(this.#world, record, record.spec.ends[0] === from ? 0 : 1);
+    return isDirectionUsable(this.#world, record, record.spec.ends[0] === from ? 0 : 1);
   }
 
   state(node: NodeId, process: string): Json | undefined {
@@ -79,7 +79,7 @@ export class KernelWorldView implements WorldView {
 
 type Broken = Parameters<Invariant['step']>[3];
 
-/** The protocols that a scenario runs, each once, in the order in which it names them. */
+/** The protocols of a scenario, each once, in the order of the scenario's processes. */
 export function protocolsOf(scenario: Scenario, registry: Registry): readonly ProtocolEntry[] {
   const names = [...new Set(scenario.processes.map((process) => process.protocol))];
   return names.map((name) => findEntry(registry, name));
@@ -98,14 +98,14 @@ export class Folds {
   /** Invariants that have a deadline, the soonest first. */
   readonly #deadlines: readonly { readonly invariant: Invariant; readonly deadline: Nanoseconds }[];
   /**
-   * Metrics and charts that read one record (the same `on`, `initial` and `step`) share its fold: here is each fold's
-   * first reader.
+   * The first metric or chart of each shared fold. Metrics and charts with the same `on`, `initial` and `step` share
+   * one value.
    */
   readonly #records: readonly (Metric | ChartFold)[];
-  /** Each metric's place among them, then each chart's. */
+  /** For each metric and then each chart, the index of its fold in `#records`. */
   readonly #recordOf: readonly number[];
   readonly #interested = new Map<string, number[]>();
-  /** For each fold, the value of `#steps` when it last ran, so that it runs once an event. */
+  /** For each fold, the value of `#steps` at the fold's last run, so that a fold runs once for each event. */
   readonly #seen: number[];
   #steps = 0;
   /** For each invariant, the callback that records a violation at the current event. */
@@ -144,7 +144,10 @@ export class Folds {
     return [...this.invariants, ...this.#records].map((fold) => fold.initial);
   }
 
-  /** Folds one event in. A fold sees an event once, whether it asked for its input or for several of its notes. */
+  /**
+   * Applies an event to the folds. A fold sees an event once, even if the fold subscribes to the input and to several
+   * notes.
+   */
   step(world: World, event: TapeEvent, worldView: WorldView): void {
     if (this.#interested.size === 0) return;
     this.#steps++;
@@ -156,7 +159,10 @@ export class Folds {
     }
   }
 
-  /** Shows an event to those that asked for this kind of input or note and have not seen it yet. */
+  /**
+   * Applies an event to the folds that subscribe to `asked` (an input kind or a note key) and have not seen the event
+   * yet.
+   */
   #show(world: World, asked: string, event: TapeEvent, worldView: WorldView): void {
     const wanting = this.#interested.get(asked);
     if (wanting === undefined) return;
@@ -177,7 +183,10 @@ export class Folds {
     }
   }
 
-  /** Judges the run when it has become quiescent. `time`: when it did. */
+  /**
+   * Checks the invariants that apply at rest.
+   * @param time when the run became quiescent
+   */
   settled(world: World, worldView: WorldView, time: Nanoseconds): void {
     for (const [index, invariant] of this.invariants.entries()) {
       const wrong = invariant.settled?.(worldView, world.folds[index]);
@@ -185,12 +194,15 @@ export class Folds {
     }
   }
 
-  /** The next deadline, counted from the last disturbance, after so many of them have passed. */
+  /**
+   * The next deadline, counted from the last disturbance.
+   * @param passed the number of deadlines that have already passed
+   */
   deadlineAfter(passed: number): Nanoseconds {
     return this.#deadlines[passed]?.deadline ?? Infinity;
   }
 
-  /** The run has not come to rest by its next deadline. */
+  /** Records the violation of the next deadline: the run has not become quiescent in time. */
   overdue(world: World): void {
     const { invariant, deadline } = this.#deadlines[world.overdue++]!;
     violate(world, invariant, world.event - 1, world.time, { deadline });
@@ -203,7 +215,7 @@ export class Folds {
     );
   }
 
-  /** What the charts say of the world as it is now. */
+  /** Reads all charts at the world's current time. */
   chartReading(world: World, worldView: WorldView): ChartReading {
     const readings = this.charts.map((chart, index) =>
       chart.read(this.#recorded(world, this.metrics.length + index), world.time, worldView),
@@ -222,7 +234,10 @@ export class Folds {
     };
   }
 
-  /** The value of the fold that this metric or chart reads. */
+  /**
+   * The current value of the fold behind a metric or chart.
+   * @param reader an index into the metrics, followed by the charts
+   */
   #recorded(world: World, reader: number): Json {
     return world.folds[this.invariants.length + this.#recordOf[reader]!]!;
   }
@@ -237,11 +252,8 @@ function violate(
   { allowed, missing }: Circumstances = {},
 ): void {
   const before = allowed ? world.losses : world.violations;
-  if (
-    before.filter((violation) => violation.invariant === invariant).length >= (allowed ? LOSSES_MAX : VIOLATIONS_MAX)
-  ) {
-    return;
-  }
+  const kept = before.filter((violation) => violation.invariant === invariant).length;
+  if (kept >= (allowed ? LOSSES_MAX : VIOLATIONS_MAX)) return;
   const after = [...before, { invariant, event, time, args, ...(missing && { missing }) }];
   if (allowed) world.losses = after;
   else world.violations = after;

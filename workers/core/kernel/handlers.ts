@@ -5,7 +5,7 @@ import type { DropReason } from '../model/packet.ts';
 import type { AnyProtocol } from '../model/protocol.ts';
 import type { LinkId } from '../model/topology.ts';
 import type { DrawWords } from './draws.ts';
-import { carries, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
+import { isDirectionUsable, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
 import { countDrop } from './packet-interventions.ts';
 import { ProcessSelf } from './self.ts';
 import {
@@ -19,7 +19,7 @@ import {
   type World,
 } from './world.ts';
 
-/** The result of an entry: an event without its number, time and cause. */
+/** The result of handling a queue entry: an event without number, time and cause. */
 export type Handled = {
   readonly node: string | null;
   readonly process: number | null;
@@ -27,6 +27,7 @@ export type Handled = {
   readonly effects: readonly Effect[];
 };
 
+/** Handles queue entries for one world: moves packets, and calls the protocols' handlers. */
 export class Handlers {
   readonly #world: World;
   readonly #key: DrawWords;
@@ -38,7 +39,7 @@ export class Handlers {
     this.#self = new ProcessSelf(setup, key, world);
   }
 
-  /** Does a piece of work that is due. */
+  /** Handles the work of one queue entry. */
   handle(work: Work): Handled {
     switch (work.kind) {
       case 'transit':
@@ -78,7 +79,10 @@ export class Handlers {
     return { node: this.#world.nodes[process.node]!.spec.id, process: index, input, effects };
   }
 
-  /** What the operating system sends for a process that has just crashed, such as TCP resets. */
+  /**
+   * Calls a crashed process's `onCrash`.
+   * @returns the packets that the operating system still sends, such as TCP resets
+   */
   onCrash(index: number, state: Json): readonly Effect[] {
     const process = this.#world.processes[index]!;
     const effects: Effect[] = [];
@@ -95,7 +99,7 @@ export class Handlers {
     });
   }
 
-  /** A handler that throws halts the run with a message; everything up to there stays. */
+  /** Halts the run because a handler has thrown. The events so far are kept. */
   #fail(index: number, error: unknown): void {
     const process = this.#world.processes[index]!;
     const what = error instanceof Error ? error.message : String(error);
@@ -130,7 +134,7 @@ export class Handlers {
       return this.#drop(transit.packet, 'cut', null, transit.direction >> 1, link.cut[side]);
     }
     const receiver = link.ends[1 - side]!;
-    // Every hop checks the frame (IEEE 802.3, section 3.2.9), so what was damaged gets no further.
+    // Every hop checks the frame (IEEE 802.3, section 3.2.9), so a damaged packet gets no further.
     if (transit.damaged && isUp(world, receiver)) {
       return this.#drop(transit.packet, 'checksum', receiver, transit.direction >> 1, 1);
     }
@@ -216,13 +220,15 @@ export class Handlers {
     const record = world.processes[process]!;
     const link = world.links[index]!;
     const end = link.ends[0] === record.node ? 0 : 1;
-    const up = record.entry.protocol.seesMap ? carries(world, link, 0) && carries(world, link, 1) : link.told[end];
+    const up = record.entry.protocol.seesMap
+      ? isDirectionUsable(world, link, 0) && isDirectionUsable(world, link, 1)
+      : link.told[end];
     const input: Input = { kind: 'link', link: link.spec.id, up, cost: link.spec.directions[end].cost };
     return this.#call(process, input);
   }
 }
 
-/** The state after an input; unchanged if the protocol has no handler for it. */
+/** Calls the protocol's handler for an input. Without such a handler the state stays the same. */
 function stateAfter(protocol: AnyProtocol, self: ProcessSelf, state: Json, input: Input): Json {
   switch (input.kind) {
     case 'receive':

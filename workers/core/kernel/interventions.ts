@@ -1,4 +1,7 @@
-/** Applies interventions to the world. Processes that are started or told get events of their own, at once. */
+/**
+ * Applies interventions to the world. Each process that an intervention starts or notifies gets an event of its own, at
+ * the same instant.
+ */
 import type { ClockError } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
 import type { Cut, DiskFate, Intervention } from '../model/intervention.ts';
@@ -8,7 +11,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
 import { addLink, addNode, settlingOf } from './create.ts';
 import type { Handlers } from './handlers.ts';
-import { carries } from './network.ts';
+import { isDirectionUsable } from './network.ts';
 import {
   damage,
   delay,
@@ -31,11 +34,12 @@ import {
   type LinkRecord,
   type Setup,
   type World,
+  type Work,
 } from './world.ts';
 
 /**
- * One intervention being done. `effects` tell what it did to the world; where there are none, it had no effect
- * (its target does not exist any more, or is already as wanted).
+ * Applies one intervention, and collects the changes in `effects`. No effects means that nothing changed: the target no
+ * longer exists, or is already in the wanted state.
  */
 export class InterventionRunner {
   readonly effects: Effect[] = [];
@@ -130,17 +134,11 @@ export class InterventionRunner {
     if (index < 0) return;
     const link = this.#world.links[index]!;
     const position = cut.position ?? 0.5;
-    const oneWay =
-      cut.from === undefined
-        ? null
-        : link.spec.ends[0] === cut.from
-          ? 0
-          : link.spec.ends[1] === cut.from
-            ? 1
-            : undefined;
-    if (oneWay === undefined) return;
-    const after = [oneWay === 1 ? link.cut[0] : position, oneWay === 0 ? link.cut[1] : 1 - position] as const;
-    this.#setCut(index, link, after);
+    const onlySide = cut.from === undefined ? null : link.spec.ends.indexOf(cut.from);
+    if (onlySide === -1) return;
+    const forward = onlySide === 1 ? link.cut[0] : position;
+    const backward = onlySide === 0 ? link.cut[1] : 1 - position;
+    this.#setCut(index, link, [forward, backward]);
   }
 
   #restore(id: string): void {
@@ -179,7 +177,10 @@ export class InterventionRunner {
     this.effects.push({ kind: 'link', link: link.spec.id, state: { cut: link.cut, directions: link.spec.directions } });
   }
 
-  /** Both ends check their carrier after the detection delay. Processes with `seesMap` are told at once. */
+  /**
+   * Schedules the carrier check at both ends of a link, after the detection delay. Processes with `seesMap` are
+   * notified at once.
+   */
   #lightChanged(index: number): void {
     const world = this.#world;
     const { detection } = world.links[index]!.spec;
@@ -223,7 +224,7 @@ export class InterventionRunner {
     for (const link of node.links) this.#lightChanged(link);
   }
 
-  /** A process loses its volatile state and its timers. */
+  /** Stops a process: its volatile state and its timers are lost, and `disk` decides what remains on the disk. */
   #stop(process: number, disk: DiskFate): void {
     const record = this.#world.processes[process]!;
     forgetTimers(this.#world, record);
@@ -243,8 +244,8 @@ export class InterventionRunner {
     for (const link of node.links) {
       const record = world.links[link]!;
       if (record.spec.detection === null) continue;
-      if (record.ends[0] === index) record.told[0] = carries(world, record, 1);
-      if (record.ends[1] === index) record.told[1] = carries(world, record, 0);
+      if (record.ends[0] === index) record.told[0] = isDirectionUsable(world, record, 1);
+      if (record.ends[1] === index) record.told[1] = isDirectionUsable(world, record, 0);
     }
     for (const process of node.processes) {
       schedule(world, world.time, { kind: 'start', process, reason: 'restart' }, world.event, false, this.#by);
@@ -344,14 +345,8 @@ export class InterventionRunner {
       found = true;
       record.config = { ...(record.config as { readonly [key: string]: Json }), ...set };
       if (record.state !== undefined) {
-        schedule(
-          world,
-          world.time,
-          { kind: 'told', process, layer: 'config', data: record.config },
-          world.event,
-          false,
-          this.#by,
-        );
+        const work: Work = { kind: 'told', process, layer: 'config', data: record.config };
+        schedule(world, world.time, work, world.event, false, this.#by);
       }
     }
     if (!found) return;
@@ -365,7 +360,7 @@ export class InterventionRunner {
   }
 }
 
-/** Tells every process at one end of a link, each in an event of its own, that the link has changed. */
+/** Notifies each process at one end of a link that the link has changed, in one event for each process. */
 export function tellProcesses(
   world: World,
   link: number,

@@ -1,4 +1,7 @@
-/** The machine that turns the event queue into events: one call of `step`, one event of the tape. */
+/**
+ * The discrete-event simulator. Each call of `Kernel.step` handles one queue entry or one intervention, and returns one
+ * event of the tape.
+ */
 import type { TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
@@ -8,13 +11,13 @@ import { seedKey } from './draws.ts';
 import { Folds, protocolsOf, KernelWorldView } from './folds.ts';
 import { Handlers, type Handled } from './handlers.ts';
 import { InterventionRunner, tellProcesses } from './interventions.ts';
-import { carries, isUp } from './network.ts';
-import { isAnyInHand } from './packet-interventions.ts';
+import { isDirectionUsable, isUp } from './network.ts';
+import { isAnyAwaitingRelease } from './packet-interventions.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
 import { viewOf } from './views.ts';
 import type { QueueEntry, Halt, Setup, World } from './world.ts';
 
-/** So many events at one instant are a loop without a delay, not a run. */
+/** More events at one instant halt the run: the protocol is in a loop without a delay. */
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
 
 /**
@@ -23,23 +26,27 @@ export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
  */
 export const EVENT_QUEUE_MAX = 300_000;
 
-/** What events carry besides what happened. */
+/** The optional fields that the kernel adds to events: the process's view, and its whole state. */
 export type Detail = { readonly views: boolean; readonly states: boolean };
 
 const plain: Detail = { views: false, states: false };
 
+/** Runs one scenario with one seed and a list of interventions, event by event. */
 export class Kernel {
   readonly setup: Setup;
   readonly world: World;
   readonly folds: Folds;
   readonly worldView: KernelWorldView;
   detail: Detail = plain;
-  /** Where the run became quiescent for the first time since the last disturbance, as this kernel last saw it. */
+  /**
+   * The event and time at which the run first became quiescent after the last disturbance, if this kernel has computed
+   * that point.
+   */
   rest: { readonly event: number; readonly time: Nanoseconds } | null = null;
   readonly #handlers: Handlers;
   readonly #breakpoints = new Breakpoints();
 
-  /** @param world The state to continue from; the kernel changes it. Default: the state before the first event. */
+  /** @param world The state to continue from, which the kernel mutates. Default: the state before the first event. */
   constructor(setup: Setup, world?: World) {
     this.setup = setup;
     this.folds = new Folds(protocolsOf(setup.scenario, setup.registry), setup.folds);
@@ -48,7 +55,7 @@ export class Kernel {
     this.#handlers = new Handlers(setup, seedKey(setup.seed), this.world);
   }
 
-  /** Why the run cannot go on, if it cannot. */
+  /** The reason why the run has halted; null while the run can continue. */
   get halt(): Halt | null {
     return this.world.halt;
   }
@@ -71,9 +78,9 @@ export class Kernel {
   }
 
   /**
-   * Does the next event.
-   * @param until Nothing later than this time is done.
-   * @returns the event, or null when there is none up to then, or the run has halted.
+   * Computes the next event.
+   * @param until the latest time that the event may have
+   * @returns null when no event is due by that time, or the run has halted
    */
   step(until: Nanoseconds = Infinity): TapeEvent | null {
     if (this.world.halt) return null;
@@ -144,7 +151,7 @@ export class Kernel {
   #checkCarrier(entry: QueueEntry, index: number, end: 0 | 1): void {
     const { world } = this;
     const link = world.links[index]!;
-    const carrier = carries(world, link, end === 0 ? 1 : 0);
+    const carrier = isDirectionUsable(world, link, end === 0 ? 1 : 0);
     if (link.removed || link.told[end] === carrier) return;
     link.told[end] = carrier;
     world.nodes[link.ends[end]]!.interfaces = null;
@@ -161,14 +168,12 @@ export class Kernel {
     return time === entry.time && (this.world.time === time ? this.world.done : 0) >= done;
   }
 
-  /** Judges quiescence and deadlines as they stand before time moves on to the earlier of these. */
+  /** Checks for quiescence and for missed deadlines, before time advances to the next entry or intervention. */
   #judge(entry: QueueEntry | undefined, intervention: AddressedIntervention | undefined): void {
     const { world } = this;
     if (world.settledAt !== null) return;
-    if (
-      world.foreground === 0 &&
-      Math.min(entry?.time ?? Infinity, intervention?.at.time ?? Infinity) - world.lastForeground >= world.settling
-    ) {
+    const nextTime = Math.min(entry?.time ?? Infinity, intervention?.at.time ?? Infinity);
+    if (world.foreground === 0 && nextTime - world.lastForeground >= world.settling) {
       const time = world.lastForeground + world.settling;
       world.settledAt = world.event;
       if (!world.rested) this.rest = { event: world.event - 1, time };
@@ -177,7 +182,7 @@ export class Kernel {
     } else if (!world.rested && world.foreground > world.requests) {
       while (world.time > world.lastDisturbance + this.folds.deadlineAfter(world.overdue)) {
         // A disturbance lasts as long as any packet is held.
-        if (isAnyInHand(world)) world.lastDisturbance = world.time;
+        if (isAnyAwaitingRelease(world)) world.lastDisturbance = world.time;
         else this.folds.overdue(world);
       }
     }
@@ -261,8 +266,8 @@ export class Kernel {
 }
 
 /**
- * An event as the tape has it. Written out key by key: this runs for every event, and spreading costs ten times as
- * much.
+ * Builds the tape's record of an event. Written out key by key: this runs for every event, and spreading costs ten
+ * times as much.
  */
 function recordOf(
   event: number,

@@ -5,11 +5,11 @@
 import type { Effect } from '../model/event.ts';
 import type { Traffic } from '../model/invariant.ts';
 import type { Flight, DropReason } from '../model/packet.ts';
-import { isInHand, propagation, reaches } from '../model/packet.ts';
+import { isAwaitingRelease, propagation, reaches } from '../model/packet.ts';
 import type { NextHop } from '../model/protocol.ts';
 import { tableGet } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
-import type { LinkId } from '../model/topology.ts';
+import type { LinkDirection, LinkId } from '../model/topology.ts';
 import { packetNumber } from './draw-words.ts';
 import { drawBelow, drawFraction, Purpose, type DrawWords } from './draws.ts';
 import {
@@ -44,9 +44,10 @@ function purposeOf(purpose: number, direction: number, hops: number, copy: numbe
 }
 
 /**
- * What transmit needs to know of a packet's way so far. The delay is an object of its own: a field that holds small
- * numbers at first and large ones later would change the shape of all that have it, and V8 may then move every packet
- * from one shape to the other for ever.
+ * The state that a packet has accumulated over its earlier hops.
+ *
+ * The delay is a separate object for speed: a field that holds small numbers at first and large ones later changes the
+ * hidden class of all objects with that field, and V8 may then keep migrating every packet between two classes.
  */
 export type Way = Pick<Transit, 'ttl' | 'hops' | 'copies' | 'delay'>;
 
@@ -55,9 +56,51 @@ function transmissionTime(bytes: number, bandwidth: number): Nanoseconds {
   return bandwidth === 0 ? 0 : Math.ceil((bytes * BITS_PER_BYTE_TIMES_SECOND) / bandwidth);
 }
 
+function drawJitter(
+  key: DrawWords,
+  { whose, number }: PacketKey,
+  { jitter }: LinkDirection,
+  side: number,
+  hops: number,
+  copy: number,
+): Nanoseconds {
+  return jitter > 0 ? drawBelow(key, whose, number, purposeOf(Purpose.jitter, side, hops, copy), jitter + 1) : 0;
+}
+
+function isDuplicated(
+  key: DrawWords,
+  { whose, number }: PacketKey,
+  { duplication }: LinkDirection,
+  side: number,
+  hops: number,
+): boolean {
+  return (
+    duplication > 0 && drawFraction(key, whose, number, purposeOf(Purpose.duplication, side, hops, 0)) < duplication
+  );
+}
+
+/** The position on the link (0 to 1) at which a packet is lost at random; null if the packet is not lost. */
+function drawLoss(
+  key: DrawWords,
+  { whose, number }: PacketKey,
+  { loss }: LinkDirection,
+  side: number,
+  hops: number,
+  copy: number,
+): number | null {
+  const isLost = loss > 0 && drawFraction(key, whose, number, purposeOf(Purpose.loss, side, hops, copy)) < loss;
+  return isLost ? drawFraction(key, whose, number, purposeOf(Purpose.lossPlace, side, hops, copy)) : null;
+}
+
+/** Whether the sender's settings drop this packet (`Protocol.shouldDrop`). */
+function isScriptedLoss(world: World, { sender, source, message }: Packet): boolean {
+  const { entry, config } = world.processes[sender]!;
+  return entry.protocol.shouldDrop?.(message, config, world.nodes[source]!.spec.id) === true;
+}
+
 /**
- * Puts a packet on a direction of a link, and records what it did in `effects`.
- * @returns false if the transmitter's queue is full; nothing was done then.
+ * Puts a packet on one direction of a link, and appends the resulting effects to `effects`.
+ * @returns false, without any change, if the transmitter's queue is full
  */
 export function transmit(
   world: World,
@@ -79,16 +122,7 @@ export function transmit(
   }
   const draws = parameters.jitter > 0 || parameters.loss > 0 || parameters.duplication > 0;
   const packetKey = draws ? packetKeyOf(world, key, link, packet) : null;
-  const jitter =
-    packetKey && parameters.jitter > 0
-      ? drawBelow(
-          key,
-          packetKey.whose,
-          packetKey.number,
-          purposeOf(Purpose.jitter, side, way.hops, packet.copy),
-          parameters.jitter + 1,
-        )
-      : 0;
+  const jitter = packetKey ? drawJitter(key, packetKey, parameters, side, way.hops, packet.copy) : 0;
   const transmitEnd = start + transmissionTime(packet.bytes, parameters.bandwidth);
   const arrive = Math.max(transmitEnd + parameters.latency + jitter, link.lastArrive[side]);
   link.busyUntil[side] = transmitEnd;
@@ -113,12 +147,7 @@ export function transmit(
     message: packet.message,
     flight,
   });
-  const twice =
-    packetKey !== null &&
-    parameters.duplication > 0 &&
-    packet.copy === 0 &&
-    drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.duplication, side, way.hops, 0)) <
-      parameters.duplication;
+  const twice = packetKey !== null && packet.copy === 0 && isDuplicated(key, packetKey, parameters, side, way.hops);
   depart(world, key, packet, twice ? { ...way, copies: way.copies + 1 } : way, exit, flight, packetKey);
   if (twice) {
     const copy = copyOf(world, packet, way.copies + 1);
@@ -136,7 +165,7 @@ export function transmit(
   return true;
 }
 
-/** Sums of one direction in `LinkRecord.carried`. */
+/** The number of counters for each direction in `LinkRecord.carried`. */
 const SUMS = 5;
 
 function countPacket(
@@ -154,7 +183,7 @@ function countPacket(
   carried[from + 4]! += propagates;
 }
 
-/** What a link has carried, from its first end to the second and back. */
+/** The traffic counters of a link: from its first end to the second, and back. */
 export function trafficOf({ carried }: LinkRecord): readonly [Traffic, Traffic] {
   const sums = (from: number): Traffic => {
     const [packets = 0, bytes = 0, queueing = 0, transmission = 0, propagates = 0] = carried.slice(from, from + SUMS);
@@ -163,15 +192,16 @@ export function trafficOf({ carried }: LinkRecord): readonly [Traffic, Traffic] 
   return [sums(0), sums(SUMS)];
 }
 
-/** The `number`-th copy of a packet: a name of its own, the same content. Copies can be copied by hand. */
+/** The `number`-th duplicate of a packet: a new id, the same content. A duplicate can be duplicated again. */
 export function copyOf({ nodeIndices }: World, packet: Packet, number: number): Packet {
-  // Beside a node `a.1`, a copy of the first packet of `a` is `a.1.0.1`: `a.1.1` is that node's own packet.
+  // If a node is named `a.1`, the id `a.1.1` is that node's first packet; so a duplicate of packet `a.1` becomes
+  // `a.1.0.1`.
   let stem = packet.id;
   while (nodeIndices.has(stem)) stem += '.0';
   return { ...packet, id: `${stem}.${number}`, copy: Math.imul(packet.copy, 31) + number };
 }
 
-/** Sends one packet on its flight, with its own draw of whether and where it is lost. */
+/** Schedules one packet's flight over a link. Draws whether and where the packet is lost. */
 function depart(
   world: World,
   key: DrawWords,
@@ -182,20 +212,9 @@ function depart(
   packetKey: PacketKey | null,
 ): void {
   const side = direction & 1 ? 1 : 0;
-  const loss = world.links[direction >> 1]!.spec.directions[side].loss;
-  const sender = world.processes[packet.sender]!;
-  const lost =
-    packetKey !== null &&
-    loss > 0 &&
-    drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.loss, side, hops, packet.copy)) < loss;
-  const shouldDrop =
-    hops === 0 &&
-    sender.entry.protocol.shouldDrop?.(packet.message, sender.config, world.nodes[packet.source]!.spec.id) === true;
-  const lossAt = shouldDrop
-    ? 0.5
-    : lost
-      ? drawFraction(key, packetKey.whose, packetKey.number, purposeOf(Purpose.lossPlace, side, hops, packet.copy))
-      : null;
+  const parameters = world.links[direction >> 1]!.spec.directions[side];
+  const drawnLoss = packetKey && drawLoss(key, packetKey, parameters, side, hops, packet.copy);
+  const lossAt = hops === 0 && isScriptedLoss(world, packet) ? 0.5 : drawnLoss;
   const stage = stageOf(world, direction, flight, lossAt);
   const transit: Transit = {
     kind: 'transit',
@@ -216,9 +235,9 @@ function depart(
   schedule(world, stageTime(world, transit), transit, world.event, packet.background, null);
 }
 
-/** What happens next to a packet on its hop: it reaches a cut, the place where it is lost, or the far end. */
+/** The next thing that happens to a packet on its hop: the packet reaches a cut, is lost, or arrives at the far end. */
 export function stageOf(world: World, direction: number, flight: Flight, lossAt: number | null): Transit['stage'] {
-  if (isInHand(flight)) return 'arrive';
+  if (isAwaitingRelease(flight)) return 'arrive';
   const cut = world.links[direction >> 1]!.cut[direction & 1 ? 1 : 0];
   if (cut !== null) {
     const cutTime = reaches(flight, cut);
@@ -229,9 +248,9 @@ export function stageOf(world: World, direction: number, flight: Flight, lossAt:
   return lossAt === null ? 'arrive' : 'lose';
 }
 
-/** When that happens. A held packet waits indefinitely. */
+/** The time at which a transit's `stage` happens. Infinity for a held packet. */
 export function stageTime(world: World, { stage, direction, flight, lossAt }: Transit): Nanoseconds {
-  if (stage === 'arrive') return isInHand(flight) ? Infinity : flight.arrive;
+  if (stage === 'arrive') return isAwaitingRelease(flight) ? Infinity : flight.arrive;
   const position = stage === 'lose' ? lossAt : world.links[direction >> 1]!.cut[direction & 1 ? 1 : 0];
   return Math.max(reaches(flight, position!), world.time);
 }
@@ -245,12 +264,12 @@ export function delayAfter({ flight, delay }: Transit): Delay {
   };
 }
 
-/** What all packets from one node to another have in common. */
+/** The source and destination of packets. All packets of one flow take the same path. */
 type Flow = Pick<Packet, 'source' | 'destination'>;
 
 /**
- * Where a packet leaves a node: by its forwarding table; a node on which none was installed reaches its neighbours over
- * their links. Among equal-cost paths, a flow (source, destination) always takes the same one.
+ * The link on which a packet leaves a node, by the node's forwarding table. A node without a table reaches only its
+ * neighbours. Among equal-cost paths, a flow always takes the same one.
  * @returns null when there is no route
  */
 export function routeFrom(world: World, key: DrawWords, from: number, packet: Flow): Exit | null {
@@ -269,13 +288,13 @@ export function routeFrom(world: World, key: DrawWords, from: number, packet: Fl
   };
 }
 
-/** Where a packet leaves a switch, which looks only at the address of the next hop. */
+/** The link on which a packet leaves a switch. A switch looks only at the next hop's address, `via`. */
 export function passOn(world: World, from: number, via: number): Exit | null {
   const exit = directRoute(world, from, via);
   return exit && { ...exit, via };
 }
 
-/** The links that such packets cross, as the tables stand; null where they do not arrive. */
+/** The links that a flow's packets cross with the current forwarding tables; null if the packets do not arrive. */
 export function wayOf(world: World, key: DrawWords, flow: Flow): readonly LinkId[] | null {
   const links: LinkId[] = [];
   let [at, via] = [flow.source, -1];
@@ -283,14 +302,17 @@ export function wayOf(world: World, key: DrawWords, flow: Flow): readonly LinkId
     const exit: Exit | null = via >= 0 && via !== at ? passOn(world, at, via) : routeFrom(world, key, at, flow);
     const link = exit && world.links[exit.direction >> 1]!;
     // A path with more links than the network has is a loop.
-    if (!link || !carries(world, link, exit.direction & 1 ? 1 : 0) || links.length > world.links.length) return null;
+    if (!link || !isDirectionUsable(world, link, exit.direction & 1 ? 1 : 0) || links.length > world.links.length)
+      return null;
     links.push(link.spec.id);
     [at, via] = [link.ends[exit.direction & 1 ? 0 : 1], exit.via];
   }
   return links;
 }
 
-/** The direction of a link that leads away from this node; null where there is no such link here. */
+/**
+ * The direction (2 × link + side) in which a link leads away from a node; null if the link does not end at the node.
+ */
 export function leaving(world: World, id: LinkId, from: number): number | null {
   const link = findLink(world, id);
   if (link < 0) return null;
@@ -332,7 +354,7 @@ function flowChoice(world: World, key: DrawWords, node: NodeRecord, packet: Flow
   return drawBelow(key, whose, 0, Purpose.path, next.length);
 }
 
-/** Ends a packet in a node, at once, as an event of its own. */
+/** Schedules the drop of a packet in a node, at the current instant, as an event of its own. */
 export function scheduleDrop(
   world: World,
   packet: Packet,
@@ -352,10 +374,11 @@ export function scheduleDrop(
 }
 
 /** Whether this direction of a link works: it is not cut, and both ends are running. */
-export function carries(world: World, link: LinkRecord, side: 0 | 1): boolean {
+export function isDirectionUsable(world: World, link: LinkRecord, side: 0 | 1): boolean {
   return !link.removed && link.cut[side] === null && isUp(world, link.ends[0]) && isUp(world, link.ends[1]);
 }
 
+/** Whether a node is running and has not been removed. */
 export function isUp(world: World, node: number): boolean {
   const record = world.nodes[node]!;
   return record.up && !record.removed;

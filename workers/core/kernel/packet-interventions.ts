@@ -1,8 +1,15 @@
-/** What an intervention does to packets that are on their way. */
+/** Interventions on packets in flight: drop, delay, hold, release, change, damage and duplicate. */
 import type { Effect } from '../model/event.ts';
 import { misfitOf, type Misfit } from '../model/form.ts';
 import type { Json } from '../util/json.ts';
-import { isInHand, positionAt, reaches, type DropReason, type Flight, type PacketId } from '../model/packet.ts';
+import {
+  isAwaitingRelease,
+  positionAt,
+  reaches,
+  type DropReason,
+  type Flight,
+  type PacketId,
+} from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { copyOf, stageOf, stageTime } from './network.ts';
 import { findNode, replaced, schedule, transitWith, type QueueEntry, type Transit, type World } from './world.ts';
@@ -15,7 +22,10 @@ export function restage(world: World, link: number): void {
   });
 }
 
-/** Takes a packet off its link. @returns the effect; null if it is not on a link. */
+/**
+ * Removes a packet from its link.
+ * @returns the effect; null if the packet is not on a link
+ */
 export function takeOff(world: World, packet: PacketId): Effect | null {
   const found = find(world, packet);
   if (!found) return null;
@@ -26,38 +36,47 @@ export function takeOff(world: World, packet: PacketId): Effect | null {
   return { kind: 'lost', packet, link: flight.link, position: positionAt(flight, world.time).tail };
 }
 
-/** Delays a packet where it is. @returns the effect; null if it is not on a link, or is held. */
+/**
+ * Delays a packet at its current position.
+ * @returns the effect; null if the packet is not on a link, or is held
+ */
 export function delay(world: World, packet: PacketId, by: Nanoseconds): Effect | null {
-  return fly(world, packet, (flight) => (isInHand(flight) ? null : heldLonger(flight, world.time, by)));
+  return fly(world, packet, (flight) => (isAwaitingRelease(flight) ? null : heldLonger(flight, world.time, by)));
 }
 
 /**
- * Holds a packet where it is, and cancels the rest of any delay.
- * @returns the effect; null if it is not on a link, or is held already.
+ * Holds a packet at its current position, and cancels the rest of any delay.
+ * @returns the effect; null if the packet is not on a link, or is already held
  */
 export function hold(world: World, packet: PacketId): Effect | null {
   return fly(world, packet, (flight) => {
-    if (isInHand(flight)) return null;
+    if (isAwaitingRelease(flight)) return null;
     const free = heldLonger(flight, world.time, 0);
     return heldFlight(free, 0, free.arrive - (free.held?.for ?? 0), { at: world.time, for: null });
   });
 }
 
-/** Releases a held packet. @returns the effect; null if it is not held. */
+/**
+ * Releases a held packet.
+ * @returns the effect; null if the packet is not held
+ */
 export function release(world: World, packet: PacketId): Effect | null {
   return fly(world, packet, (flight) => {
-    if (!flight.held || !isInHand(flight)) return null;
+    if (!flight.held || !isAwaitingRelease(flight)) return null;
     const lasted = world.time - flight.held.at;
     return heldFlight(flight, 0, flight.arrive + lasted, { at: flight.held.at, for: lasted });
   });
 }
 
 /** Whether any packet is held. */
-export function isAnyInHand(world: World): boolean {
-  return world.eventQueue.entries().some(({ work }) => work.kind === 'transit' && isInHand(work.flight));
+export function isAnyAwaitingRelease(world: World): boolean {
+  return world.eventQueue.entries().some(({ work }) => work.kind === 'transit' && isAwaitingRelease(work.flight));
 }
 
-/** Gives a packet another flight. @returns the effect; null when it is on no link, or the flight would not change. */
+/**
+ * Replaces a packet's flight by the result of `change`.
+ * @returns the effect; null if the packet is not on a link, or `change` returns null
+ */
 function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight | null): Effect | null {
   const found = find(world, packet);
   const flight = found && change(found.transit.flight);
@@ -68,9 +87,9 @@ function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight 
 }
 
 /**
- * Puts another message into a packet.
- * @returns the effect, or where the message does not have the form of the one that was there; null when the packet is
- *   on no link
+ * Replaces the message in a packet.
+ * @returns the effect; a misfit if the new message has other fields or types than the old one; null if the packet is
+ *   not on a link
  */
 export function putMessage(world: World, packet: PacketId, message: Json): Effect | Misfit | null {
   const found = find(world, packet);
@@ -87,8 +106,8 @@ export function putMessage(world: World, packet: PacketId, message: Json): Effec
 }
 
 /**
- * Damages a packet, so that the next node discards it.
- * @returns the effect; null when it is on no link, or damaged already
+ * Damages a packet, so that the next node discards the packet.
+ * @returns the effect; null if the packet is not on a link, or is already damaged
  */
 export function damage(world: World, packet: PacketId, by: string): Effect | null {
   const found = find(world, packet);
@@ -98,7 +117,10 @@ export function damage(world: World, packet: PacketId, by: string): Effect | nul
   return flightEffect(world, damaged);
 }
 
-/** Makes a copy of a packet, which flies on beside it. @returns the effect; null when it is on no link. */
+/**
+ * Duplicates a packet at its current position.
+ * @returns the effect; null if the packet is not on a link
+ */
 export function duplicate(world: World, packet: PacketId, by: string): Effect | null {
   const found = find(world, packet);
   if (!found) return null;
@@ -143,6 +165,7 @@ export function silence(world: World, node: number, by: string): void {
   });
 }
 
+/** Counts a dropped packet, in total and by reason. */
 export function countDrop(world: World, reason: DropReason): void {
   world.dropped++;
   world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
@@ -155,7 +178,10 @@ function find(world: World, packet: PacketId): { readonly entry: QueueEntry; rea
   return null;
 }
 
-/** @param by the intervention that ends the packet, where one does */
+/**
+ * Replaces a transit in the event queue.
+ * @param by the id of the intervention that will cause the packet's drop, if any
+ */
 function replace(world: World, old: QueueEntry, transit: Transit, by = old.by): void {
   world.eventQueue.rewrite((entry) => (entry === old ? restaged(world, entry, transit, by) : entry));
 }
@@ -169,7 +195,7 @@ function staged(world: World, transit: Transit): Transit {
   return transitWith(transit, { stage: stageOf(world, transit.direction, transit.flight, transit.lossAt) });
 }
 
-/** The entry of a packet that ends here and now. */
+/** A queue entry that drops the packet at the current instant. */
 function dropped(
   world: World,
   entry: QueueEntry,
@@ -201,18 +227,22 @@ function flightEffect(world: World, { packet, flight }: Transit): Effect {
   };
 }
 
-/** Held where it is at `now` for `by`: everything after `now` comes that much later. */
+/** A flight that is paused at `now` for the duration `by`. All later instants shift by that duration. */
 function heldLonger(flight: Flight, now: Nanoseconds, by: Nanoseconds): Flight {
   const { held } = flight;
   const arrive = flight.arrive + by;
   if (!held) return heldFlight(flight, 0, arrive, { at: now, for: by });
-  // An older hold becomes part of the instants, as far as it has lasted; the rest of it is part of the new one.
+  // The elapsed part of an earlier pause moves into the flight's instants; the remaining part is added to the new
+  // pause.
   const whole = held.for ?? 0;
   const lasted = Math.min(whole, Math.max(0, now - held.at));
   return heldFlight(flight, lasted, arrive, { at: now, for: whole - lasted + by });
 }
 
-/** A flight that was held. @param lasted how much later its first and last bit left, seen from now on */
+/**
+ * A flight with a pause.
+ * @param lasted the elapsed time of earlier pauses, which is added to the start and end of transmission
+ */
 function heldFlight(
   { link, from, to, queuedAt, transmitStart, transmitEnd }: Flight,
   lasted: Nanoseconds,

@@ -1,4 +1,7 @@
-/** What a process may use and do: records its effects, and puts what follows from them in the event queue. */
+/**
+ * The kernel's implementation of `Self`: records a process's effects, and schedules their consequences in the event
+ * queue.
+ */
 import { clockReading, ownTime } from '../model/clock.ts';
 import type { Effect, NoteArgs } from '../model/event.ts';
 import type { Json } from '../util/json.ts';
@@ -9,7 +12,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId, Topology } from '../model/topology.ts';
 import { drawWords } from './draw-words.ts';
 import { drawBelow, Purpose, type DrawWords } from './draws.ts';
-import { carries, leaving, routeFrom, scheduleDrop, transmit, type Way } from './network.ts';
+import { isDirectionUsable, leaving, routeFrom, scheduleDrop, transmit, type Way } from './network.ts';
 import { forgetTimer, setTimer } from './timers.ts';
 import {
   atOnce,
@@ -23,11 +26,12 @@ import {
   type ProcessRecord,
   type Setup,
   type World,
+  type Work,
 } from './world.ts';
 
-/** One object serves all processes in turn: `attend` says whose event it is. */
+/** One object serves all processes in turn: `attend` selects the process whose handler runs. */
 export class ProcessSelf implements Self<Json, Json, string> {
-  /** The way so far of a packet that has just been sent. */
+  /** The initial state of a newly sent packet: full TTL, no hops, no delay. */
   readonly #newWay: Way;
   readonly #key: DrawWords;
   readonly #bugs: ReadonlySet<string>;
@@ -36,7 +40,10 @@ export class ProcessSelf implements Self<Json, Json, string> {
   #node!: NodeRecord;
   #index = 0;
   #effects: Effect[] = [];
-  /** The delay of the packet that arrived last. It is the last leg of the messages that a carrier delivers from it. */
+  /**
+   * The delay of the last packet that arrived. Messages that a carrier delivers from that packet take their
+   * transmission and propagation time from this delay.
+   */
   arrived: Delay = atOnce;
   /** Peers by protocol, cached until a node is added or removed. */
   #peers: { readonly protocol: string; readonly ids: readonly NodeId[] }[] = [];
@@ -49,7 +56,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     this.#bugs = new Set(setup.scenario.bugs);
   }
 
-  /** From here on, everything is done by this process, and recorded in `effects`. */
+  /** Selects the process for the following calls, and the list to which the process's effects are appended. */
   attend(index: number, effects: Effect[]): void {
     this.#index = index;
     this.#process = this.#world.processes[index]!;
@@ -111,7 +118,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const index = findLink(this.#world, link);
     if (index < 0) return false;
     const record = this.#world.links[index]!;
-    return carries(this.#world, record, record.spec.ends[0] === from ? 0 : 1);
+    return isDirectionUsable(this.#world, record, record.spec.ends[0] === from ? 0 : 1);
   }
 
   bug(name: string): boolean {
@@ -157,8 +164,8 @@ export class ProcessSelf implements Self<Json, Json, string> {
   }
 
   /**
-   * Index of the node that a packet is for, or −1. Mostly it is the one at the far end of the link, and then nothing is
-   * looked up. A node that was removed keeps its name: a packet for it is dropped with `no-route`.
+   * The index of a packet's destination node, or −1. The usual destination is the far end of the link, which needs no
+   * lookup. A removed node keeps its index: packets for that node are dropped with `no-route`.
    */
   #destination(to: NodeId, direction: number | null): number {
     const { links, nodes, nodeIndices } = this.#world;
@@ -166,7 +173,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     return end !== undefined && nodes[end]!.spec.id === to ? end : (nodeIndices.get(to) ?? -1);
   }
 
-  /** Gives a packet to a process on this node. */
+  /** Delivers a packet locally, to a process on the sender's own node. */
   #keep(packet: Packet, to: NodeId): void {
     schedule(this.#world, this.#world.time, { kind: 'local', packet }, this.#world.event, packet.background, null);
     this.#effects.push({
@@ -197,7 +204,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     });
   }
 
-  /** Gives a message to the process that carries it to the other node. */
+  /** Passes a message to the carrier process (such as TCP), which transports the message to the other node. */
   #handDown(carrier: number, to: NodeId, message: Json, background: boolean): void {
     const world = this.#world;
     const { entry, name: process } = this.#process;
@@ -216,14 +223,8 @@ export class ProcessSelf implements Self<Json, Json, string> {
       ...(connection > 0 && { connection }),
       ...(stream > 0 && { stream }),
     };
-    schedule(
-      world,
-      world.time,
-      { kind: 'told', process: carrier, layer: process, data: carried },
-      world.event,
-      background,
-      null,
-    );
+    const work: Work = { kind: 'told', process: carrier, layer: process, data: carried };
+    schedule(world, world.time, work, world.event, background, null);
     this.#effects.push({ kind: 'send', packet: carried.packet, to, link: null, bytes, message, flight: null });
   }
 
@@ -231,17 +232,11 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const world = this.#world;
     const packet = this.#unpacked(carried);
     const whole = world.time - carried.sentAt;
-    // What it waited for before its last leg, in a buffer or behind a gap, is queueing.
+    // All time before the last packet's flight, in a send buffer or behind a gap, counts as queueing.
     const transmission = Math.min(whole, this.arrived.transmission);
     const propagation = Math.min(whole - transmission, this.arrived.propagation);
-    schedule(
-      world,
-      world.time,
-      { kind: 'carried', packet, way: { queueing: whole - transmission - propagation, transmission, propagation } },
-      world.event,
-      carried.background,
-      null,
-    );
+    const way = { queueing: whole - transmission - propagation, transmission, propagation };
+    schedule(world, world.time, { kind: 'carried', packet, way }, world.event, carried.background, null);
   }
 
   abandon(carried: CarriedMessage): void {
@@ -308,8 +303,8 @@ export class ProcessSelf implements Self<Json, Json, string> {
 const lastDigits = Array.from({ length: 1000 }, (_, number) => String(number).padStart(3, '0'));
 
 /**
- * `id.count`. Making the text of every fresh number would be a tenth of all work, so the node keeps all but the last
- * digits.
+ * The next packet id of a node: `NODE.COUNT`. Converting each new count to text would take a tenth of the run's time,
+ * so the node caches the id without its last three digits.
  */
 function nextPacketId(sender: NodeRecord): PacketId {
   const count = ++sender.sent;

@@ -5,9 +5,9 @@ import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { entryOf, put, replaced, type QueueEntry, type ProcessRecord, type Work, type World } from './world.ts';
 
 /**
- * Sets or moves a timer. `delay` is counted by the node's own clock.
- * @returns when it expires if nothing changes; null when the clock stands.
- * @throws Error when it would expire at no whole number of ns below 2^53.
+ * Sets or moves a timer. `delay` is measured by the node's own clock.
+ * @returns the virtual time of expiry if the clock keeps its rate; null if the clock is stopped
+ * @throws Error if the expiry is not a whole number of nanoseconds below 2^53
  */
 export function setTimer(
   world: World,
@@ -43,9 +43,10 @@ export function setTimer(
 }
 
 /**
- * The existing entry of a timer that is postponed. Most timers are postponed again and again, as an election timeout is
- * by every heartbeat. The old entry stays as an alarm, and only when that is due is the timer put in the event queue
- * with its new time.
+ * The existing queue entry of a timer that is being postponed; null if a new entry is needed.
+ *
+ * Most timers are postponed again and again, as an election timeout is by every heartbeat. The old entry stays in the
+ * queue as an alarm, and the timer is only queued with its new time when the alarm is due.
  */
 function alarmFor(before: QueueEntry | undefined, at: Nanoseconds | null): QueueEntry | null {
   if (at === null || before?.work.kind !== 'timer') return null;
@@ -53,7 +54,7 @@ function alarmFor(before: QueueEntry | undefined, at: Nanoseconds | null): Queue
   return alarm.time <= at ? alarm : null;
 }
 
-/** A stale entry is due. If it was the alarm of a postponed timer, that timer now goes onto the event queue. */
+/** Handles a stale timer entry. If the entry was the alarm of a postponed timer, that timer is queued now. */
 export function passAlarm({ processes, eventQueue }: World, entry: QueueEntry): void {
   if (entry.work.kind !== 'timer') return;
   const { timers } = processes[entry.work.process]!;
@@ -72,14 +73,17 @@ function withoutAlarm(
   return replaced(entry, time, { kind, process, timer, setAt, due, alarm: null }, entry.by);
 }
 
-/** Whether nothing waits for this entry of a timer. */
+/** Whether a timer entry is neither the current entry of its timer nor that entry's alarm. */
 function isStale({ processes }: World, entry: QueueEntry): boolean {
   if (entry.work.kind !== 'timer') return false;
   const current = processes[entry.work.process]!.timers.get(entry.work.timer);
   return current !== entry && !(current?.work.kind === 'timer' && current.work.alarm === entry);
 }
 
-/** The entry stays in the event queue, stale. @returns whether there was one. */
+/**
+ * Clears a timer. The timer's entry stays in the event queue and becomes stale.
+ * @returns whether the timer was set
+ */
 export function forgetTimer(world: World, process: ProcessRecord, timer: string): boolean {
   const entry = process.timers.get(timer);
   if (!entry) return false;
@@ -93,12 +97,12 @@ export function forgetTimers(world: World, process: ProcessRecord): void {
   process.timers = new Map();
 }
 
-/** A smaller event queue is not swept. */
+/** The smallest size of the event queue at which stale timers are removed. */
 export const SWEEP_MIN = 1024;
 
 /**
- * Takes the stale timers off an event queue that has doubled since the last time: a router that sets one anew for every
- * LSA it learns would leave tens of thousands of them. The tape does not change, because stale timers make no events.
+ * Removes stale timers once the event queue has doubled since the last sweep. A router that resets a timer for every
+ * LSA would otherwise leave tens of thousands of them. The tape does not change, because stale timers make no events.
  */
 export function sweepTimers(world: World): void {
   const { eventQueue } = world;
@@ -107,14 +111,14 @@ export function sweepTimers(world: World): void {
   world.sweepAt = SWEEP_MIN + 2 * eventQueue.size;
 }
 
-/** Whether an entry is among the foreground work of the event queue. */
+/** Whether a timer entry counts as foreground work, which keeps the run from being quiescent. */
 function counts(entry: QueueEntry): boolean {
   return !entry.background && entry.time !== Infinity;
 }
 
 /**
- * Sets a node's clock. Its timers keep their remaining time by that clock.
- * @returns the effect; null if nothing changes.
+ * Sets a node's clock. The node's timers keep their remaining time by that clock.
+ * @returns the effect; null if nothing changes
  */
 export function setNodeClock(world: World, index: number, set: Partial<ClockError>): Effect | null {
   const node = world.nodes[index]!;
@@ -127,8 +131,8 @@ export function setNodeClock(world: World, index: number, set: Partial<ClockErro
 }
 
 /**
- * Reschedules the timers of a process after the drift of its clock has changed. While the clock is stopped they are off
- * the event queue.
+ * Reschedules the timers of a process after its clock's drift has changed. Timers of a stopped clock are not in the
+ * event queue.
  */
 function retime(world: World, process: ProcessRecord): void {
   const { clock } = world.nodes[process.node]!;

@@ -1,5 +1,5 @@
 /**
- * What every run has, whatever its protocols are: how long packets took and why, how much arrived, and what was lost.
+ * The network charts that every run has, whatever its protocols: packet delay and its parts, throughput, and losses.
  */
 import type { ChartFold, Delays, Timed, Track, TrackFigure } from '../model/presentation/chart.ts';
 import type { TapeEvent } from '../model/event.ts';
@@ -9,29 +9,32 @@ import type { DropReason } from '../model/packet.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../util/table.ts';
 import { millisecondsOf, SECOND, type Nanoseconds } from '../model/time.ts';
 
-/** Sums over all packets that arrived (ns, bytes), how many were lost for which reason, and the newest of both. */
+/**
+ * The fold's value: sums over all arrived packets (ns, bytes), losses by reason, and the most recent arrivals and
+ * losses.
+ */
 type Seen = {
   readonly arrived: number;
   readonly bytes: number;
   readonly queueing: Nanoseconds;
   readonly transmission: Nanoseconds;
   readonly propagation: Nanoseconds;
-  /** Three numbers a packet: when it came to its destination, how long that took, and its bytes. */
+  /** Three numbers for each packet: time of arrival, delay, and bytes. */
   readonly arrivals: Newest<number>;
   readonly lost: readonly (readonly [reason: DropReason, count: number])[];
   readonly losses: Newest<Nanoseconds>;
-  /** By link: packets that were put on it and lost there. */
+  /** The number of packets lost on each link, by link id. */
   readonly lostOn: Table<number>;
 };
 
-/** Marks that a person can tell apart on one axis. */
+/** The number of recent arrivals and losses that are kept: more marks cannot be told apart on one axis. */
 const MARKS = 768;
 /** The number of link directions whose delay is listed. */
 const LINKS = 256;
 
 function see(seen: Seen, { input, effects, time }: TapeEvent): Seen {
   if (input.kind === 'receive') {
-    // What a node sends to itself, or another protocol carries, is no packet of the network.
+    // Local messages and messages carried by another protocol are not packets of the network.
     if (input.link === null) return seen;
     const { queueing, transmission, propagation, bytes } = input;
     return {
@@ -98,7 +101,7 @@ function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen
   };
 }
 
-/** The mean delay on each link that carried something, those first that carried most. */
+/** The mean delay on each link direction that has carried packets, in descending order of bytes. */
 function linkDelays({ links, traffic }: WorldView, lostOn: Seen['lostOn']): Delays['links'] {
   return links
     .flatMap(({ id, ends: [a, b] }, at) => {
@@ -153,12 +156,12 @@ function deliveryTrack({ arrived, arrivals, lost, losses }: Seen): Track {
   };
 }
 
-/** A count as it is written in both languages: `1,284`. */
+/** A count with thousands separators, the same in both languages: `1,284`. */
 function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** Bits a second, as they are written in both languages. */
+/** A rate in bits per second with its unit, the same in both languages: `2.5 Mb/s`. */
 function bandwidthText(rate: number): string {
   const [unit, size]: readonly [string, number] =
     rate >= 1e9 ? ['Gb/s', 1e9] : rate >= 1e6 ? ['Mb/s', 1e6] : rate >= 1e3 ? ['kb/s', 1e3] : ['b/s', 1];
@@ -192,6 +195,7 @@ function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
   };
 }
 
+/** The fold behind the tracks of delivery and throughput, and the table of delays. */
 export const trafficChart: ChartFold = {
   name: 'network.traffic',
   on: ['receive', 'drop', 'intervention'],

@@ -1,8 +1,11 @@
-/** What is shown of a process: the one place where a state becomes a view. */
+/** Turns a process's state into the `View` that the page draws. */
 import type { Ring, View } from '../model/presentation/view.ts';
 import type { ProcessRecord } from './world.ts';
 
-/** @returns null while the process does not run. */
+/**
+ * The view of a process, with its timer ring.
+ * @returns null while the process is not running
+ */
 export function viewOf(process: ProcessRecord): View | null {
   const { state } = process;
   if (state === undefined) return null;
@@ -12,7 +15,7 @@ export function viewOf(process: ProcessRecord): View | null {
   return ring === null ? shown.project(state) : { ...shown.project(state), ring };
 }
 
-/** How a timer runs out; null where it is not set. */
+/** The start and expiry of a timer; null if the timer is not set. */
 function ringOf(process: ProcessRecord, timer: string): Ring | null {
   const entry = process.timers.get(timer);
   return entry?.work.kind === 'timer' ? { from: entry.work.setAt, until: entry.work.due } : null;

@@ -1,4 +1,7 @@
-/** The state of a run: everything that its future depends on, as records that the kernel changes and keyframes copy. */
+/**
+ * The state of a run: everything that later events depend on. The kernel mutates these records, and keyframes copy
+ * them.
+ */
 import type { Clock } from '../model/clock.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { Violation } from '../model/invariant.ts';
@@ -11,32 +14,32 @@ import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { DrawWords } from './draws.ts';
 
-/** What never changes during a run. */
+/** The inputs of a run, which never change while the kernel runs. */
 export type Setup = {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly registry: Registry;
-  /** In the order of their addresses. */
+  /** All interventions, sorted by address. */
   readonly interventions: readonly AddressedIntervention[];
   /** Which folds run; default: all. A hunt needs the invariants, but no metrics or charts. */
   readonly folds?: 'all' | 'invariants' | 'none';
 };
 
-/** A packet, whatever hop it is on. */
+/** A packet's data that stays the same over all hops. */
 export type Packet = {
   readonly id: PacketId;
-  /** Index of the process that sent it. */
+  /** Index of the sending process. `source` and `destination` are indices of nodes. */
   readonly sender: number;
   readonly source: number;
   readonly destination: number;
-  /** Name of the protocol: of the process that sent it, and of the one that it is for. */
+  /** Name of the protocol of both the sending and the receiving process. */
   readonly process: string;
   readonly message: Json;
   readonly bytes: number;
   readonly background: boolean;
   /**
-   * What names it in keyed draws: its number from this process to this receiver (null: its protocol names it), and
-   * which copy it is.
+   * The packet's key for random draws: its sequence number from this process to this receiver, or null if
+   * `Protocol.identity` gives the key. `copy` tells duplicates apart.
    */
   readonly number: number | null;
   readonly copy: number;
@@ -55,48 +58,44 @@ export const atOnce: Delay = { queueing: 0, transmission: 0, propagation: 0 };
 /** A packet on one hop. */
 export type Transit = {
   readonly kind: 'transit';
-  /** What happens to it next: it arrives at the far end, is lost, or reaches a cut. */
+  /** What happens to the packet next: arrival at the far end, random loss, or reaching a cut. */
   readonly stage: 'arrive' | 'lose' | 'reach';
   readonly packet: Packet;
   /** 2 × link + direction. */
   readonly direction: number;
   /**
-   * The node to which it is handed, where that lies behind others that only pass it on, as a switch does; −1: the one
-   * at the end of this hop.
+   * Index of the next-hop node when that node lies behind switches; −1 when the next hop is the far end of this link.
    */
   readonly via: number;
   readonly flight: Flight;
-  /** The event that put it on this link. */
+  /** The number of the event that put the packet on this link. */
   readonly sent: number;
   readonly ttl: number;
   readonly hops: number;
-  /** Copies that were made of it so far. */
+  /** The number of duplicates made of the packet so far. */
   readonly copies: number;
-  /** Where it is lost, if the draw says so; otherwise null. */
+  /** The position on the link (0 to 1) at which the packet is lost; null if the packet is not lost. */
   readonly lossAt: number | null;
-  /** Whether an intervention has damaged its bytes on this hop. */
+  /** Whether an intervention has damaged the packet on this hop. */
   readonly damaged: boolean;
-  /** On the hops before this one. */
+  /** The delay accumulated on earlier hops. */
   readonly delay: Delay;
 };
 
-/**
- * Where a packet leaves a node: the direction of a link (2 × link + side), and to whom it is handed over it
- * (`Transit.via`).
- */
+/** How a packet leaves a node: the link direction (2 × link + side), and the next hop (`Transit.via`). */
 export type Exit = { readonly direction: number; readonly via: number };
 
-/** What is to be done at some time. */
+/** The action of a queue entry. */
 export type Work =
   | { readonly kind: 'start'; readonly process: number; readonly reason: 'boot' | 'restart' }
   | Transit
-  /** To a process on the same node. */
+  /** Delivers a packet to a process on the sender's node. */
   | { readonly kind: 'local'; readonly packet: Packet }
-  /** What another process has carried here; the parts of its delay are known. */
+  /** Delivers a message that a carrier such as TCP has transported; `way` holds the parts of the message's delay. */
   | { readonly kind: 'carried'; readonly packet: Packet; readonly way: Delay }
   /**
-   * `setAt` and `due` in the node's own time. `alarm`: the entry in the event queue that stands for it until then; null
-   * when it is there itself.
+   * Expires a timer. `setAt` and `due` are in the node's own time. `alarm` is the earlier queue entry that stands in
+   * for a postponed timer; null if this entry is in the queue itself.
    */
   | {
       readonly kind: 'timer';
@@ -118,13 +117,13 @@ export type Work =
       readonly node: number | null;
       readonly link: number | null;
       readonly position: number | null;
-      /** The hop on which it was, and is seen until this event; null when it was on none. */
+      /** The hop on which the packet is drawn until the drop; null if the packet was not on a link. */
       readonly transit: Transit | null;
     };
 
 /**
- * An entry of the event queue. Never changed once it is in. Its time is Infinity where only an intervention can bring
- * it about.
+ * An entry of the event queue, immutable once queued. The time is Infinity for a held packet, which only an
+ * intervention can release.
  */
 export type QueueEntry = {
   readonly time: Nanoseconds;
@@ -135,116 +134,121 @@ export type QueueEntry = {
   readonly work: Work;
 };
 
+/** The mutable state of a node. */
 export type NodeRecord = {
   spec: NodeSpec;
   readonly words: DrawWords;
   up: boolean;
   clock: Clock;
   removed: boolean;
-  /** Packets sent so far: the next one's id is `id.(sent + 1)`. */
+  /** The number of packets sent so far. The next packet's id is `NODE.(sent + 1)`. */
   sent: number;
-  /** What that id begins with: all but the last three digits. */
+  /** The next packet's id without its last three digits. */
   packetStem: string;
-  /** Null while no process has installed any. */
+  /** The forwarding table; null until a process installs one. */
   routes: Routes | null;
-  /** Indices of its links that are not removed, in order. */
+  /** Indices of the node's links, without removed ones. */
   links: readonly number[];
-  /** What leads to each neighbour, by its index; null when that has changed and must be looked at again. */
+  /** Cache of the outgoing links by the neighbour's index; null when the cache must be rebuilt. */
   ways: ReadonlyMap<number, readonly Exit[]> | null;
-  /** What its processes see of its links; null when that has changed and must be looked at again. */
+  /** Cache of `Self.links`; null when the cache must be rebuilt. */
   interfaces: readonly Interface[] | null;
-  /** Indices of its processes, lowest layer first. */
+  /** Indices of the node's processes, lowest layer first. */
   processes: readonly number[];
 };
 
+/** The mutable state of one protocol on one node. */
 export type ProcessRecord = {
   readonly node: number;
   readonly entry: ProtocolEntry;
   readonly name: string;
-  /** Index of the process on the same node that carries its messages; null where they travel as packets. */
+  /**
+   * Index of the process on the same node that carries this process's messages; null if the messages travel as packets.
+   */
   carrier: number | null;
   readonly words: DrawWords;
   config: Json;
-  /** Undefined while the node is down. */
+  /** The process's volatile state; undefined while the node is down. */
   state: Json | undefined;
   disk: Json | undefined;
-  /** What of the disk survives a power failure. */
+  /** The disk contents that survive a power failure. */
   synced: Json | undefined;
   draws: number;
-  /** Packets sent so far to each node, by its index. */
+  /** The number of packets sent so far, by the destination node's index. */
   sentTo: Map<number, number>;
   /**
-   * The entry that counts for each timer; others of that name are stale. One that stands (time Infinity) or has an
-   * alarm is not in the event queue.
+   * The current entry of each timer, by name; other entries of that name are stale. An entry with an alarm, or of a
+   * stopped clock (time Infinity), is not in the event queue.
    */
   timers: Map<string, QueueEntry>;
 };
 
-/** A run that cannot go on: what stopped it, for the user to read. */
+/** The reason why a run has halted, as a text key and its arguments. */
 export type Halt = {
   readonly key: 'kernel.instant' | 'kernel.storm' | 'kernel.fault' | 'kernel.misfit';
   readonly args: { readonly [slot: string]: string | number };
 };
 
+/** The mutable state of a link. */
 export type LinkRecord = {
-  /** As it was added, and as it is now. */
+  /** The link as it was added. `spec` holds the current parameters. */
   readonly origin: LinkSpec;
   spec: LinkSpec;
   readonly words: DrawWords;
   readonly ends: readonly [number, number];
   removed: boolean;
-  /** Where each direction is cut, counted from its sender. */
+  /** The position of the cut in each direction, counted from that direction's sender; null if not cut. */
   cut: readonly [number | null, number | null];
-  /** Until when each direction's transmitter is busy, and when its last packet arrives. */
+  /**
+   * For each direction, the time until which the transmitter is busy. `lastArrive` is the arrival time of the last
+   * packet.
+   */
   busyUntil: [Nanoseconds, Nanoseconds];
   lastArrive: [Nanoseconds, Nanoseconds];
-  /**
-   * What each direction has carried: the five sums of `Traffic` in their order, first of the one and then of the other.
-   * Added to in place, for every packet.
-   */
+  /** The five counters of `Traffic` for the first direction, then for the second. Updated in place for every packet. */
   carried: number[];
-  /** Carrier as each end has been told. */
+  /** The carrier state (link up or down) that each end has last been told. */
   told: [boolean, boolean];
 };
 
-/** Everything that a run's future depends on, and the folds over its past. */
+/** The whole state of a run: everything that later events depend on, and the values of the folds. */
 export type World = {
   time: Nanoseconds;
   /** Number of the next event. */
   event: number;
-  /** Events done at this instant, interventions not counted. */
+  /** The number of events at the current instant so far, without interventions. */
   done: number;
   sequence: number;
   /** Index of the next intervention. */
   intervention: number;
-  /** Filters of the breakpoints that are set: replaced, never changed. */
+  /** The filters of the active breakpoints. The array is replaced, never mutated. */
   breakpoints: readonly string[];
   halt: Halt | null;
   nodes: NodeRecord[];
   processes: ProcessRecord[];
   links: LinkRecord[];
-  /** Index by id; of ids used twice over time, the last one. Replaced, never changed, when something is added. */
+  /** Node indices by id; for an id that was used twice, the later node. The map is replaced, never mutated. */
   nodeIndices: ReadonlyMap<string, number>;
   linkIndices: ReadonlyMap<string, number>;
-  /** Counts how often a node or a link came or went. */
+  /** Incremented whenever a node or link is added or removed; invalidates cached lists of peers. */
   membership: number;
   eventQueue: EventQueue;
-  /** Entries of foreground work in the event queue; with none for `settling`, the run is quiescent. */
+  /** The number of foreground entries in the event queue. The run is quiescent when this has been 0 for `settling`. */
   foreground: number;
-  /** Requests among them, which may lie far ahead. */
+  /** The number of client requests among the foreground entries. Requests may lie far in the future. */
   requests: number;
   settling: Nanoseconds;
   lastForeground: Nanoseconds;
   lastDisturbance: Nanoseconds;
-  /** Where the run last became quiescent and was judged; null since something happened. */
+  /** The event number at which the run last became quiescent; null after any later foreground work. */
   settledAt: number | null;
-  /** Whether it has been quiescent since the last disturbance. */
+  /** Whether the run has been quiescent since the last disturbance (an intervention or a request). */
   rested: boolean;
-  /** How many deadlines have passed since the last disturbance without the run having come to rest. */
+  /** The number of invariants' deadlines that have been missed since the last disturbance. */
   overdue: number;
   /** The size of the event queue at which stale entries are next removed. */
   sweepAt: number;
-  /** Counters for the index of the tape. */
+  /** Packets sent and dropped so far, for the timeline. */
   sent: number;
   dropped: number;
   drops: { readonly [reason: string]: number };
@@ -272,7 +276,10 @@ export function schedule(
   return entry;
 }
 
-/** Entries are made here alone, so that all have one shape. */
+/**
+ * Creates a queue entry without queueing it. The only constructor of new entries, so that all entries have one hidden
+ * class.
+ */
 export function entryOf(
   world: World,
   time: Nanoseconds,
@@ -284,7 +291,10 @@ export function entryOf(
   return { time, sequence: world.sequence++, cause, by, background, work };
 }
 
-/** An entry that takes the place of another one. Written out, so that it has the shape of all the others. */
+/**
+ * A queue entry that replaces another and keeps its sequence number. Written out key by key, to keep the hidden class
+ * of all entries.
+ */
 export function replaced(
   { sequence, cause, background }: QueueEntry,
   time: Nanoseconds,
@@ -294,7 +304,10 @@ export function replaced(
   return { time, sequence, cause, by, background, work };
 }
 
-/** A packet's hop with other values in some fields. Written out, so that all have one shape: every event reads them. */
+/**
+ * A copy of a transit with some fields changed. Written out key by key, so that all transits have one hidden class:
+ * every event reads one.
+ */
 export function transitWith(transit: Transit, fields: Partial<Transit>): Transit {
   const { kind, stage, packet, direction, via, flight, sent, ttl, hops, copies, lossAt, damaged, delay } = transit;
   return Object.assign(
@@ -303,6 +316,7 @@ export function transitWith(transit: Transit, fields: Partial<Transit>): Transit
   );
 }
 
+/** Queues an entry that `entryOf` has created. */
 export function put(world: World, entry: QueueEntry): void {
   if (!entry.background) world.foreground++;
   world.eventQueue.push(entry);
@@ -321,7 +335,7 @@ export function scheduleRequest(
   schedule(world, time, { kind: 'request', process, request }, cause, false, by);
 }
 
-/** A copy that shares whatever is never changed: states, tables, entries of the event queue. */
+/** Copies the world's mutable records, and shares the immutable parts: states, tables and queue entries. */
 export function copyWorld(world: World): World {
   return {
     ...world,
@@ -349,7 +363,7 @@ export function findNode(world: World, id: NodeId): number {
   return index === undefined || world.nodes[index]!.removed ? -1 : index;
 }
 
-/** Index of the process of that name on a node. */
+/** Index of the process with a given protocol name on a node. */
 export function processNamed({ processes }: World, node: NodeRecord, name: string): number | undefined {
   for (const index of node.processes) if (processes[index]!.name === name) return index;
   return undefined;

@@ -1,63 +1,72 @@
-/** A history of clients' operations, and the judgement of it key by key. */
+/** Histories of client operations, and their linearizability check key by key. */
 import type { NoteArgs } from '../model/event.ts';
 import type { Json } from '../util/json.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { judgeRegister, STEPS_MAX, type Judgement } from './linearizability.ts';
 import type { Operation, Verdict } from './register-search.ts';
 
+/** An invocation or a response, in Jepsen's vocabulary. */
 export type HistoryEvent = {
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   readonly client: string;
-  /** Which of the client's operations; null where a client does one at a time. */
+  /** The operation's number within the client; null if the client has one operation at a time. */
   readonly request: number | null;
   readonly op: 'get' | 'put' | 'cas';
   readonly key: string;
   /**
-   * What is written, or was read; of a compare-and-set [expected, new]. Of a get that has not returned it says nothing.
+   * The value written or read; `[expected, new]` for a compare-and-set. Meaningless for a get that has not returned.
    */
   readonly value: Json;
   readonly time: Nanoseconds | null;
 };
 
+/** An invocation together with its response. */
 export type HistoryOperation = {
   readonly client: string;
   readonly request: number | null;
   readonly op: 'get' | 'put' | 'cas';
   readonly key: string;
-  /** As in the event that ended it, or else in the one that began it. */
+  /** The value read by a successful get; otherwise the value of the invocation. */
   readonly value: Json;
   /**
-   * `fail`: surely had no effect. `info`: given up, so nobody knows. `open`: still under way where the history ends.
+   * `fail`: certainly had no effect. `info`: timed out, so the effect is unknown. `open`: still pending at the end of
+   * the history.
    */
   readonly outcome: 'ok' | 'fail' | 'info' | 'open';
-  /** Positions in the history. */
+  /** The positions of the invocation and of the response in the history. */
   readonly invoked: number;
   readonly returned: number | null;
   readonly invokedAt: Nanoseconds | null;
   readonly returnedAt: Nanoseconds | null;
 };
 
-/** Why an event cannot stand where it stands. */
+/** Why an event is invalid at its position in a history. */
 export type HistoryFault = 'not-invoked' | 'still-open' | 'another-operation';
 
-/** Makes operations of events, one after the other. */
+/** Pairs invocations with their responses, one event at a time. */
 export class History {
   readonly #operations: HistoryOperation[] = [];
-  /** Operations under way: indices by client and request. */
+  /** The indices of pending operations, by client and request. */
   readonly #open = new Map<string, number>();
   #position = 0;
 
-  /** In the order of their invocations. */
+  /** All operations, in the order of their invocations. */
   get operations(): readonly HistoryOperation[] {
     return this.#operations;
   }
 
-  /** A client that has lost its disk counts its operations anew: the one of this number will not be answered. */
+  /**
+   * Abandons a pending operation. A client that has lost its disk numbers its operations from the start again, so the
+   * old operation with this number will never be answered.
+   */
   forget({ client, request }: Pick<HistoryEvent, 'client' | 'request'>): void {
     this.#open.delete(whoOf(client, request));
   }
 
-  /** @returns what is wrong with it; then it is not taken */
+  /**
+   * Adds an event.
+   * @returns why the event is invalid and was not added; null if the event was added
+   */
   add(event: HistoryEvent): HistoryFault | null {
     const who = whoOf(event.client, event.request);
     const index = this.#open.get(who);
@@ -103,7 +112,7 @@ function whoOf(client: string, request: number | null): string {
 export type KeyJudgement = {
   readonly key: string;
   /**
-   * Indices, in the history, of the operations that were judged; `judgement` speaks of them by their place in this
+   * The history indices of the operations that were checked. `judgement` refers to operations by their position in this
    * list.
    */
   readonly operations: readonly number[];
@@ -111,9 +120,9 @@ export type KeyJudgement = {
 };
 
 /**
- * Judges a history key by key, in the order in which the keys appear.
- * @param stepsMax for each key
- * @param initial what every key holds before the first operation
+ * Checks a history key by key, in the order in which the keys appear.
+ * @param stepsMax the search budget for each key
+ * @param initial the value of every key before the first operation
  */
 export function judgeHistory(
   history: readonly HistoryOperation[],
@@ -138,22 +147,23 @@ export function judgeHistory(
   });
 }
 
-/** The verdict on a whole history: a violation is one, whatever else is unknown. */
+/** The verdict on a whole history. One key's violation decides, even if other keys are unknown. */
 export function verdictOf(keys: readonly KeyJudgement[]): Verdict {
   const verdicts = keys.map(({ judgement }) => judgement.verdict);
   return verdicts.includes('violation') ? 'violation' : verdicts.includes('unknown') ? 'unknown' : 'linearizable';
 }
 
-/** What failed had no effect, and a get without an answer has told nothing. */
+/**
+ * Whether an operation constrains the check. A failed operation had no effect, and an unanswered get observed nothing.
+ */
 function saysSomething({ op, outcome }: HistoryOperation): boolean {
   return outcome === 'ok' || (outcome !== 'fail' && op !== 'get');
 }
 
-/** As the search wants it. */
+/** Converts a history's operation to the form that the search uses. */
 export function operationOf({ op, value, outcome, invoked, returned }: HistoryOperation): Operation {
   const end = outcome === 'ok' ? returned : null;
-  // Written out: this is done for every operation whenever one ends, and each spread would make an object of a kind of
-  // its own.
+  // No spread: this runs for every operation whenever one ends, and each spread would create a new hidden class.
   if (op !== 'cas') return { op, invoked, returned: end, value };
   const [expected, written] = Array.isArray(value) ? (value as readonly Json[]) : [];
   return { op, invoked, returned: end, value: written ?? null, expected: expected ?? null };
@@ -161,7 +171,9 @@ export function operationOf({ op, value, outcome, invoked, returned }: HistoryOp
 
 const noteTypes = new Map((['invoke', 'ok', 'fail', 'info'] as const).map((type) => [`client.${type}`, type]));
 
-/** What a note `client.invoke`, `client.ok`, `client.fail` or `client.info` says; null for any other note. */
+/**
+ * The history event in a note `client.invoke`, `client.ok`, `client.fail` or `client.info`; null for any other note.
+ */
 export function historyEventOf(key: string, args: NoteArgs, time: Nanoseconds): HistoryEvent | null {
   const type = noteTypes.get(key);
   const { client, request, op, key: of, value } = args;

@@ -1,13 +1,14 @@
 /**
  * Linearizability of a register with get, put and compare-and-set: the search of Wing and Gong ("Testing and Verifying
- * Concurrent Objects", 1993) with the memory of Lowe ("Testing for linearizability", 2017). Keys are judged one by one,
- * because a history is linearizable where that of every key is (Horn, Kroening: "Faster linearizability checking via
- * P-compositionality", 2015).
+ * Concurrent Objects", 1993) with Lowe's memoisation ("Testing for linearizability", 2017). Keys are checked
+ * separately, because a history is linearizable if each key's history is (Horn, Kroening: "Faster linearizability
+ * checking via P-compositionality", 2015).
  *
- * Three more facts about registers keep it fast. A get that may come next and reads what is there comes next: it
- * changes nothing, and whatever follows may follow it as well. A put that may come next and whose value nobody asks for
- * comes just before the next put, which covers it. And of two ways to the same value over the same answered operations,
- * the one that needed fewer unanswered ones can do all that the other can.
+ * Three facts about registers prune the search:
+ * - A get that may come next and reads the current value is placed next, because a get changes nothing.
+ * - A put whose value is never observed is placed just before the next put, which overwrites the value.
+ * - Of two paths to the same value over the same answered operations, the path with fewer unanswered operations
+ *   dominates.
  */
 import type { Json } from '../util/json.ts';
 import {
@@ -19,25 +20,27 @@ import {
   type Verdict,
 } from './register-search.ts';
 
+/** The result of checking one key. */
 export type Judgement = {
   readonly verdict: Verdict;
   readonly steps: number;
-  /** The longest order found: all answered operations where they are linearizable. */
+  /** The longest valid order found. If the history is linearizable, this order has all answered operations. */
   readonly longest: Linearization;
   /**
-   * The longest order that holds this operation; the longest of all where none does. The same one is the same object.
+   * The longest valid order that contains this operation; `longest` if no order does. Equal orders are the same object.
    */
   longestWith(operation: number): Linearization;
 };
 
 /**
- * Steps after which the answer is "unknown": seconds of work, and far more than the history of a real register takes.
+ * The search budget, after which the verdict is "unknown": seconds of work, and far more than a real register's history
+ * needs.
  */
 export const STEPS_MAX = 1_000_000;
 
 /**
- * Judges the operations on one key.
- * @param initial what it holds before the first
+ * Checks the operations on one key.
+ * @param initial the key's value before the first operation
  */
 export function judgeRegister(
   operations: readonly Operation[],
@@ -54,15 +57,15 @@ export function judgeRegister(
   };
 }
 
-/** Whether some order of the operations exists that begins at one of these configurations. */
+/** Whether the operations are linearizable when starting from one of these configurations. */
 export function continues(operations: readonly Operation[], from: readonly Configuration[], stepsMax: number): Verdict {
   return new Search(operations, askedIn(operations)).run(from, stepsMax, false);
 }
 
 /**
- * All configurations in which the register may be after these operations, of which none is under way any more except
- * those that stay unanswered. Configurations that can do no more than another are left out.
- * @returns none when the history is no history of a register; null when that took too many steps
+ * All configurations that the register can have after these operations, which must all be finished or permanently
+ * unanswered. Dominated configurations are left out.
+ * @returns an empty list if the operations are not linearizable; null if the search exceeded its budget
  */
 export function configurationsAfter(
   operations: readonly Operation[],
@@ -85,7 +88,7 @@ export function configurationsAfter(
   return leastOf([...ends, ...overwritten(operations, asked, leastOf(ends))]);
 }
 
-/** Values that nobody has asked for, of answered puts that may be the last: nothing was begun after them. */
+/** The unobserved values of answered puts that may come last, because no operation was invoked after their response. */
 function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>): readonly string[] {
   const begun = operations.reduce(
     (latest, { invoked, returned }) => (returned === null ? latest : Math.max(latest, invoked)),
@@ -98,7 +101,7 @@ function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>
     .map(({ value }) => textOf(value));
 }
 
-/** What an unanswered operation that nobody has asked for makes of an end: it may always be the last. */
+/** The configurations that result if an unanswered, unobserved write takes effect after everything else. */
 function overwritten(
   operations: readonly Operation[],
   asked: ReadonlySet<string>,
@@ -112,7 +115,7 @@ function overwritten(
   });
 }
 
-/** Those that can do what no other one can. */
+/** The configurations that no other configuration dominates. */
 function leastOf(ends: readonly Configuration[]): readonly Configuration[] {
   return ends.filter(
     (end, at) =>
@@ -120,7 +123,10 @@ function leastOf(ends: readonly Configuration[]): readonly Configuration[] {
   );
 }
 
-/** One operation with nothing beside it needs no search: what it has found or read must have been there. */
+/**
+ * The configurations after a single operation, which needs no search: the value read or expected must have been
+ * present.
+ */
 function afterOne({ op, value, expected }: Operation, from: readonly Configuration[]): readonly Configuration[] {
   const found = textOf(op === 'get' ? value : (expected ?? null));
   return op === 'put' || from.some((configuration) => textOf(configuration.value) === found)
@@ -128,12 +134,12 @@ function afterOne({ op, value, expected }: Operation, from: readonly Configurati
     : [];
 }
 
-/** Whether what can follow `end` can follow `other` as well. */
+/** Whether `other` dominates `end`: every continuation of `end` is also a continuation of `other`. */
 function doesAll(other: Configuration, end: Configuration): boolean {
   return other.value === end.value && other.used.every((operation) => end.used.includes(operation));
 }
 
-/** The values that somebody asks for, as texts: what gets have read, and what compare-and-sets expect. */
+/** The observed values, as texts: the results of gets, and the expected values of compare-and-sets. */
 function askedIn(operations: readonly Operation[]): ReadonlySet<string> {
   const asked = new Set<string>();
   for (const { op, value, expected } of operations) {

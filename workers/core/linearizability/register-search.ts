@@ -1,91 +1,99 @@
 /** The search for an order of the operations on one register that explains every answer: see `linearizability.ts`. */
 import type { Json } from '../util/json.ts';
 
-/** An operation on one key. Its places are positions in the history, all different. */
+/** An operation on one key. `invoked` and `returned` are distinct positions in the history. */
 export type Operation = {
   readonly op: 'get' | 'put' | 'cas';
   readonly invoked: number;
   /**
-   * Null: unanswered. It takes effect at any time after `invoked`, or never. A get always has an answer: others say
-   * nothing.
+   * Null for an unanswered operation, which takes effect at any time after `invoked`, or never. Unanswered gets are
+   * left out beforehand.
    */
   readonly returned: number | null;
-  /** What a get read, and what the others write. */
+  /** The value that a get read, or that a put or compare-and-set writes. */
   readonly value: Json;
-  /** What a compare-and-set that succeeded has found. */
+  /** The expected value of a compare-and-set. */
   readonly expected?: Json;
 };
 
-/** What a register may hold, and which unanswered operations (indices) have then taken effect. */
+/**
+ * A possible value of the register, and the indices of the unanswered operations that have taken effect to produce that
+ * value.
+ */
 export type Configuration = { readonly value: Json; readonly used: readonly number[] };
 
-/** As far as one order of operations comes. */
+/** A valid order of some or all operations. */
 export type Linearization = {
-  /** Indices of operations, in the order of their points. */
+  /** Indices of operations, in the order of their linearization points. */
   readonly order: readonly number[];
-  /** What the register then holds. */
+  /** The register's value after these operations. */
   readonly value: Json;
-  /** The operation that had to come next and could not; null when all answered ones have their place. */
+  /** The operation that had to come next but could not; null if all answered operations are placed. */
   readonly blocked: number | null;
 };
 
 export type Verdict = 'linearizable' | 'violation' | 'unknown';
 
-/**
- * Values are the same where their texts are. No other JSON begins with a quotation mark, so a string needs no more than
- * that.
- */
+/** A text for comparing values. No other JSON text begins with a quotation mark, so a string only needs that prefix. */
 export function textOf(value: Json): string {
   if (value === null) return 'null';
   return typeof value === 'string' ? `"${value}` : JSON.stringify(value);
 }
 
-/** A way so far, told backwards. */
+/** A path of the search, as a linked list from the last operation back to the start. */
 type Way = {
-  /** −1 at the start. */
+  /** The index of the last operation on the path; −1 at the start. */
   readonly operation: number;
   readonly before: Way | null;
-  /** Number of the value that the register holds. */
+  /** The number under which the register's value is interned. */
   readonly value: number;
-  /** Answered operations on the way. */
+  /** The number of answered operations on the path. */
   readonly answered: number;
-  /** Position, among the answered operations, of the first one without a place. */
+  /** The position, among the answered operations, of the first one that is not placed yet. */
   readonly first: number;
-  /** The longest way found that goes on from here; null: this one. */
+  /** The longest path found that extends this path; null if none is longer. */
   longest: Way | null;
 };
 
-/** A way that is gone on from; it was entered from another one, mostly by one operation. */
+/**
+ * A frame of the search's stack: a path, the path from which the search entered, and the candidates for the next
+ * operation.
+ */
 type Branch = { readonly way: Way; readonly from: Way | null; readonly candidates: readonly number[]; next: number };
 
-/** Tries orders, depth first, and remembers where each way led. */
+/** A depth-first search over orders of operations, which remembers the states that were already tried. */
 export class Search {
   steps = 0;
   longest: Way;
   readonly #operations: readonly Operation[];
-  /** Answered operations in the order of their invocations, and their bounds. */
+  /** The indices of the answered operations, in the order of their invocations. */
   readonly #answered: readonly number[];
-  /** Unanswered ones whose value somebody asks for: an order without the others is one. */
+  /** The unanswered operations whose value is observed. Other unanswered operations can be left out of any order. */
   readonly #unanswered: readonly number[];
-  /** By operation: answered puts whose value nobody asks for. */
+  /** For each operation, whether it is an answered put whose value is never observed. */
   readonly #unasked: readonly boolean[];
   readonly #numbers = new Map<string, number>();
   readonly #values: Json[] = [];
-  /** By operation: the number of the value it writes or has read, and of the one that a compare-and-set has found. */
+  /**
+   * For each operation, the interned value written or read. `#expected` has the expected values of compare-and-sets.
+   */
   readonly #value: readonly number[];
   readonly #expected: readonly number[];
   readonly #placed: Uint8Array;
-  /** Unanswered operations that were used on the ways tried, by what else there is to say of a way's end. */
+  /**
+   * For each visited state (value and placed answered operations), the sets of unanswered operations with which the
+   * search reached that state.
+   */
   readonly #seen = new Map<string, (readonly number[])[]>();
-  /** Unanswered operations on the way so far. */
+  /** The unanswered operations on the current path. */
   #used: number[] = [];
   readonly #ends: { readonly value: number; readonly used: readonly number[] }[] = [];
   readonly #longestWith: (Way | undefined)[] = [];
   readonly #linearizations = new Map<Way, Linearization>();
 
   /**
-   * @param asked values that matter once they are written, as texts
-   * @param initial what the register holds on the way on which nothing has its place yet
+   * @param asked the values, as texts, that are observed
+   * @param initial the register's value before any operation
    */
   constructor(operations: readonly Operation[], asked: ReadonlySet<string>, initial: Json = null) {
     this.#operations = operations;
@@ -114,7 +122,10 @@ export class Search {
     return { operation: -1, before: null, value: this.#number(value), answered: 0, first: 0, longest: null };
   }
 
-  /** @param all whether to go on after the first order, to find every end */
+  /**
+   * Searches from each of the given configurations.
+   * @param all whether to continue after the first valid order, to find every final configuration
+   */
   run(from: readonly Configuration[], stepsMax: number, all: boolean): Verdict {
     let found = false;
     for (const { value, used } of from) {
@@ -158,7 +169,7 @@ export class Search {
     return this.#operations[operation]!.returned ?? Infinity;
   }
 
-  /** Depth-first, with a stack of its own: a history is longer than an engine's stack is deep. */
+  /** Depth-first search with an explicit stack, because a history can be longer than the call stack is deep. */
   #explore(start: Way, stepsMax: number, all: boolean): Verdict {
     const endsBefore = this.#ends.length;
     const stack: Branch[] = [];
@@ -187,7 +198,7 @@ export class Search {
     return gaveUp ? 'unknown' : this.#ends.length > endsBefore ? 'linearizable' : 'violation';
   }
 
-  /** What the register holds afterwards; −1 where the operation cannot come here. */
+  /** The register's value after an operation; −1 if the operation cannot come next. */
   #apply(operation: number, value: number): number {
     const { op } = this.#operations[operation]!;
     if (op === 'put') return this.#value[operation]!;
@@ -195,7 +206,7 @@ export class Search {
     return this.#expected[operation] === value ? this.#value[operation]! : -1;
   }
 
-  /** A put covers all that may come before it and that nobody asks for. */
+  /** Extends a path by an operation. Before a put, all unobserved puts that may come next are placed too. */
   #enter(operation: number, value: number, before: Way): Way {
     let way = before;
     if (this.#operations[operation]!.op === 'put') {
@@ -231,7 +242,7 @@ export class Search {
     return { operation, before, value, answered: before.answered + (isAnswered ? 1 : 0), first, longest: null };
   }
 
-  /** Takes back everything since `from`. */
+  /** Undoes the placements on the path back to `from`. */
   #retreat(left: Way, from: Way | null): void {
     for (let at: Way | null = left; at && at !== from; at = at.before) this.#unplace(at);
   }
@@ -242,7 +253,7 @@ export class Search {
     if (this.#operations[operation]!.returned === null) this.#used.pop();
   }
 
-  /** Everything that goes on from here has been tried. */
+  /** Backtracks from a frame whose candidates have all been tried, and records the longest paths found. */
   #leave({ way, from }: Branch): void {
     for (let at: Way | null = way; at && at !== from; at = at.before) {
       const { operation, before } = at;
@@ -256,7 +267,7 @@ export class Search {
     }
   }
 
-  /** What may come next: whatever was invoked before the first return of those that have no place yet. */
+  /** The operations that may come next: those invoked before the earliest response among the unplaced operations. */
   #candidates({ value, first }: Way): readonly number[] {
     const candidates: number[] = [];
     let unasked: number | null = null;
@@ -271,7 +282,7 @@ export class Search {
       if (this.#unasked[operation]!) unasked = operation;
       else candidates.push(operation);
     }
-    // Those last: an order that does without them is as good.
+    // Unanswered operations are tried last: an order without them is as good.
     for (const operation of this.#unanswered) {
       if (
         this.#placed[operation] === 0 &&
@@ -281,17 +292,17 @@ export class Search {
         candidates.push(operation);
       }
     }
-    // One is as good as another: what they write, nobody asks for.
+    // Unobserved puts are interchangeable, so only one is tried.
     if (unasked !== null) candidates.push(unasked);
     return candidates;
   }
 
-  /** Whether nothing was tried before that can do at least as much as what holds now. Remembers it. */
+  /** Whether no state that was tried before dominates the current state. Records the current state. */
   #isNew({ value, first }: Way): boolean {
     let key = `${value}.${first}`;
     let bits = 0;
     let count = 0;
-    // Which of the operations that overlap the first one without a place have theirs.
+    // A bit for each operation that overlaps the first unplaced operation: whether the operation is placed.
     const bound = first < this.#answered.length ? this.#returned(this.#answered[first]!) : 0;
     for (
       let at = first + 1;

@@ -3,68 +3,62 @@ import type { Json, JsonObject } from '../util/json.ts';
 import type { PacketId, CarriedMessage } from './packet.ts';
 import type { NodeId } from './topology.ts';
 
-/** The packet that carries a message, for whoever says what its bytes are. */
+/** The context in which a message is encoded: the packet, its ends, and the sender's state. */
 export interface Carriage<State = Json, Config = JsonObject> {
   readonly packet: PacketId;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** How many bytes the message takes (`Protocol.size`). */
+  /** The length of the message in bytes (`Protocol.size`). */
   readonly bytes: number;
-  /** The sender's state after it was sent. */
+  /** The sender's state after the event that sent the message. */
   readonly state: State;
   readonly config: Config;
   /** The IPv4 address of a node, which serves as its router id, too. */
   readonly addressOf: (node: NodeId) => string;
 }
 
-/**
- * Where messages stand: behind a header of TCP or UDP, with the port at which receivers listen, or behind IP, by their
- * protocol's number.
- */
+/** The layer below a protocol's messages: TCP or UDP with the receiver's port, or IP with a protocol number. */
 export type Below = { readonly tcp: number } | { readonly udp: number } | { readonly ip: number };
 
-/**
- * How the messages of a protocol stand in packets: what `bytes.ts` of its folder exports, and its `definition.ts`
- * names.
- */
+/** How a protocol's messages are encoded in packets. `bytes.ts` in the protocol's folder exports this. */
 export interface MessageBytes<Message, State = Json, Config = JsonObject> {
   readonly below: Below;
-  /** The description of its bytes, by its name in `workers/wire/codecs.ts`. */
+  /** The name of the codec in `workers/wire/codecs.ts`. */
   readonly format: string;
-  /** The same, where not all messages are written alike. */
+  /** The codec of one message, for protocols that use several. */
   readonly formatOf?: (message: Message) => string;
-  /**
-   * Where a message is written as plain data that has a form of its own: the description by which these bytes are read.
-   */
+  /** The codec for a message's payload, if the payload is opaque data in a format of its own. */
   readonly contentOf?: (message: Message, config: Config) => string | null;
-  /** The address of all receivers together, where a link has no others. */
+  /** The multicast address to which all messages are sent. */
   readonly group?: string;
   /**
-   * The same, where it depends on the message (null: it is for its receiver alone), and who said it where its sender
-   * only passes it on.
-   * @param state the sender's
+   * The multicast address of one message (null for unicast), and the original sender if this node only relays the
+   * message.
+   * @param state the sender's state
    */
   readonly addressed?: (
     message: Message,
     to: NodeId,
     state: State,
   ) => { readonly group: string | null; readonly from?: NodeId };
-  /** Messages are as long as a setting says: zeros fill up what their fields leave. */
+  /** Messages have a configured length: zeros pad the encoded fields to that length. */
   readonly filled?: true;
   /**
-   * What both sides have said first on a connection that is open when the run begins: analysers learn from it what
-   * follows.
+   * The handshake of a connection that is already open when the run begins. Analysers need the handshake to decode
+   * later messages.
    */
   readonly opening?: { readonly client: readonly JsonObject[]; readonly server: readonly JsonObject[] };
-  /** Whether whoever listens says it to whoever asked; without it, every sender asks. Only TCP has two sides. */
+  /**
+   * Whether the server sends this message to the client. By default every sender is the client. Only matters over TCP.
+   */
   readonly isAnswer?: (message: Message) => boolean;
-  /** The fields of a message, in the words of its description; of several that follow each other, a list. */
+  /** The fields of a message, named as in the codec; a list if the message is several consecutive frames. */
   readonly fields: (message: Message, carriage: Carriage<State, Config>) => JsonObject | readonly JsonObject[];
 }
 
 /**
- * What a segment holds of the stream that its sender writes: `at` counts from its first byte, `from` and `to` along the
- * stream.
+ * A part of the sender's byte stream in a segment. `at` is the offset in the segment; `from` and `to` are offsets in
+ * the stream.
  */
 export type StreamPart = {
   readonly at: number;
@@ -72,33 +66,31 @@ export type StreamPart = {
   readonly to: number;
   readonly text?: string;
   readonly packet?: PacketId;
-  /** The message that ends here. */
+  /** The carried message whose last byte is in this part. */
   readonly parcel?: CarriedMessage;
 };
 
-/**
- * A protocol that is itself a stream, under others or alone: it has the header of TCP, and behind it what was written.
- */
+/** The encoding of a transport protocol: a TCP header, followed by the bytes that were written to the stream. */
 export interface StreamBytes<Message> {
   readonly stream: true;
-  /** Where everybody listens. */
+  /** The port on which all nodes listen. */
   readonly port: number;
-  /** Bytes of data. */
+  /** The number of payload bytes in a segment. */
   readonly length: (message: Message) => number;
   /**
-   * The fields of the header (`workers/wire/codecs/internet/tcp.ts`).
-   * @param stamps the sender's clock, and what it saw of the receiver's (RFC 7323)
+   * The fields of the TCP header (`workers/wire/codecs/internet/tcp.ts`).
+   * @param stamps the sender's timestamp, and the echo of the receiver's (RFC 7323)
    */
   readonly header: (message: Message, stamps: { readonly tsval: number; readonly tsecr: number }) => JsonObject;
   readonly parts: (message: Message) => readonly StreamPart[];
 }
 
-/** A protocol whose messages are whole packets, as somebody has captured them. */
+/** The encoding of a protocol whose messages are whole captured packets. */
 export interface CapturedBytes<Message, Config = JsonObject> {
   readonly captured: true;
   /**
-   * The type of its link (tcpdump.org/linktypes.html), its bytes in hexadecimal digits, and how many it had on the
-   * wire; null where they are not known.
+   * A packet's link type (tcpdump.org/linktypes.html), its bytes in hexadecimal, and its length on the wire; null if
+   * the bytes are unknown.
    */
   readonly packetOf: (
     message: Message,
@@ -114,10 +106,10 @@ export type ProtocolBytes<Message, State, Config> =
 
 export type AnyMessageBytes = ProtocolBytes<Json, Json, JsonObject>;
 
-/** How an analyser calls a protocol: without its version. */
+/** A codec's name without the version, as a display filter spells the protocol: `mqtt` for `mqtt-3.1.1`. */
 export const prefixOf = (format: string): string => format.replace(/[-v]?\d.*$/, '');
 
-/** The messages of other protocols that end in a segment. */
+/** The carried messages whose last byte is in a segment. */
 export function carriedIn(bytes: AnyMessageBytes | undefined, message: Json): readonly CarriedMessage[] {
   return bytes && 'stream' in bytes ? bytes.parts(message).flatMap(({ parcel }) => parcel ?? []) : [];
 }

@@ -1,15 +1,17 @@
 /**
- * A node's own clock: a quartz that runs too fast, too slow or not at all, and a reading that a hand may set. Its
- * timers run by the quartz, so that setting the reading moves none of them (as with CLOCK_MONOTONIC and CLOCK_REALTIME
- * of POSIX).
+ * A node's own clock: an oscillator that may run fast, slow or not at all, and a reading that an intervention may set.
+ * Timers run by the oscillator, so setting the reading moves no timer (as with CLOCK_MONOTONIC and CLOCK_REALTIME of
+ * POSIX).
  */
 import { TIME_MAX, type Nanoseconds } from './time.ts';
 
-/** How a clock is off, as a person says it. */
+/** A clock's error, as scenarios and interventions state it. */
 export type ClockError = {
-  /** How far its reading is ahead of virtual time (ns); negative: behind. */
+  /** How far the clock's reading is ahead of virtual time (ns); negative if behind. */
   readonly offset: Nanoseconds;
-  /** What it gains on virtual time, in parts per million: 200 is 200 µs a second, −1,000,000 stands still. */
+  /**
+   * The clock's gain on virtual time in parts per million: 200 is 200 µs a second, and −1,000,000 is a stopped clock.
+   */
   readonly drift: number;
 };
 
@@ -19,26 +21,28 @@ export const DRIFT_MAX = 1_000_000;
 
 const PARTS = 1_000_000;
 
+/** A node's clock since the clock was last set. `drift` is in parts per million. */
 export type Clock = {
-  /** The virtual time from which on it runs as it does. */
+  /** The virtual time at which the clock was last set. */
   readonly at: Nanoseconds;
-  /** What its quartz had counted then. */
+  /** The oscillator's count at that time. */
   readonly elapsed: Nanoseconds;
-  /** How far its reading was ahead of virtual time then. */
+  /** The reading's offset from virtual time at that time. */
   readonly offset: Nanoseconds;
   readonly drift: number;
 };
 
+/** A clock that shows virtual time exactly. */
 export const trueClock: Clock = { at: 0, elapsed: 0, offset: 0, drift: 0 };
 
-/** The clock of a node that comes at `now`. */
+/** The clock of a node that is created at `now`. */
 export function clockOf(error: ClockError | undefined, now: Nanoseconds): Clock {
   return error === undefined ? trueClock : { at: now, elapsed: now, offset: error.offset, drift: error.drift };
 }
 
 /**
- * What a clock gains in `time`. Every step is exact in doubles: the quotient is taken apart before anything exceeds
- * 2^53.
+ * The time that a clock with this drift gains during `time`. Exact in doubles: the product is split so that no step
+ * exceeds 2^53.
  */
 function gained(time: Nanoseconds, drift: number): Nanoseconds {
   if (drift === 0) return 0;
@@ -46,7 +50,7 @@ function gained(time: Nanoseconds, drift: number): Nanoseconds {
   return whole * drift + Math.floor(((time - whole * PARTS) * drift) / PARTS);
 }
 
-/** The node's own time: what its quartz has counted. It is what timers and their rings go by. */
+/** The node's monotonic time: the oscillator's count. Timers use this time. */
 export function ownTime(clock: Clock, now: Nanoseconds): Nanoseconds {
   const passed = now - clock.at;
   return clock.elapsed + passed + gained(passed, clock.drift);
@@ -57,14 +61,14 @@ export function clockOffset(clock: Clock, now: Nanoseconds): Nanoseconds {
   return clock.offset + gained(now - clock.at, clock.drift);
 }
 
-/** What the clock shows: never less than nothing. */
+/** The clock's reading, which is never negative. */
 export function clockReading(clock: Clock, now: Nanoseconds): Nanoseconds {
   return Math.max(0, now + clockOffset(clock, now));
 }
 
 /**
- * The first virtual time, `now` or later, at which the node's own time is at least `own`; null where that never comes,
- * as on a clock that stands.
+ * The first virtual time, `now` or later, at which the node's monotonic time reaches `own`; null if that never happens,
+ * as with a stopped clock.
  */
 export function whenOwnTime(clock: Clock, own: Nanoseconds, now: Nanoseconds): Nanoseconds | null {
   if (own <= ownTime(clock, now)) return now;
@@ -77,7 +81,7 @@ export function whenOwnTime(clock: Clock, own: Nanoseconds, now: Nanoseconds): N
   return when <= TIME_MAX ? when : null;
 }
 
-/** The clock as it runs from `now` on when a hand sets its reading, its drift or both. */
+/** The clock after an intervention at `now` has set its offset, its drift or both. */
 export function setClock(clock: Clock, now: Nanoseconds, set: Partial<ClockError>): Clock {
   return {
     at: now,
@@ -87,7 +91,7 @@ export function setClock(clock: Clock, now: Nanoseconds, set: Partial<ClockError
   };
 }
 
-/** Whether the clock tells virtual time. */
+/** Whether the clock shows virtual time exactly. */
 export function isTrue(clock: Clock): boolean {
   return clock.offset === 0 && clock.drift === 0 && clock.elapsed === clock.at;
 }

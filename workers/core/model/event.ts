@@ -6,14 +6,14 @@ import type { Nanoseconds } from './time.ts';
 import type { LinkDirection, LinkId, LinkSpec, NodeId, NodeSpec } from './topology.ts';
 import type { View } from './presentation/view.ts';
 
-/** What set an event off. */
+/** The input that triggered an event. */
 export type Input<Message = Json, Request = Json> =
   | { readonly kind: 'start'; readonly reason: 'boot' | 'restart' }
   | {
       readonly kind: 'receive';
       readonly packet: PacketId;
       readonly from: NodeId;
-      /** The last hop's link; null for what a node sent to itself. */
+      /** The last hop's link; null for a local message, and for one that a carrier has delivered. */
       readonly link: LinkId | null;
       readonly message: Message;
       readonly bytes: number;
@@ -25,9 +25,9 @@ export type Input<Message = Json, Request = Json> =
   | { readonly kind: 'timer'; readonly timer: string }
   | { readonly kind: 'request'; readonly request: Request }
   | { readonly kind: 'told'; readonly layer: string; readonly data: Json }
-  /** Carrier lost or back, or the administrator changed the interface. */
+  /** A link's carrier went down or came back, or the link's cost changed. */
   | { readonly kind: 'link'; readonly link: LinkId; readonly up: boolean; readonly cost: number }
-  /** A packet for somebody else, forwarded here by this node's table. */
+  /** This node forwarded a packet for another node. */
   | {
       readonly kind: 'hop';
       readonly packet: PacketId;
@@ -39,43 +39,48 @@ export type Input<Message = Json, Request = Json> =
       readonly kind: 'drop';
       readonly packet: PacketId;
       readonly reason: DropReason;
-      /** Who it was for. */
+      /** The packet's destination. */
       readonly to: NodeId;
-      /** Where on which link, counted from the hop's sender (0) to its receiver (1); absent when it ended in a node. */
+      /**
+       * The link and the position on it (0 at the hop's sender, 1 at its receiver); absent if the packet was dropped in
+       * a node.
+       */
       readonly link?: LinkId;
       readonly position?: number;
     }
   | { readonly kind: 'intervention'; readonly intervention: AddressedIntervention; readonly applied: boolean };
 
-/** What an event did. */
+/** One thing that an event did. An event has a list of effects. */
 export type Effect<Message = Json> =
   | {
       readonly kind: 'send';
       readonly packet: PacketId;
       /** The destination. */
       readonly to: NodeId;
-      /** The first link of the way; null when it did not get as far as a link, or is for the sender itself. */
+      /** The first link of the path; null if the packet reached no link, or is local. */
       readonly link: LinkId | null;
       readonly bytes: number;
       readonly message: Message;
-      /** Null when no link took it: a drop event says why. */
+      /** Null if the packet was put on no link. If the packet was dropped, a drop event gives the reason. */
       readonly flight: Flight | null;
     }
   | { readonly kind: 'note'; readonly key: string; readonly args: NoteArgs }
-  /** `at`: when it will expire if nothing changes; null where the node's clock stands still. */
+  /** A timer was set. `at` is the virtual time of expiry; null if the node's clock is stopped. */
   | { readonly kind: 'timer'; readonly timer: string; readonly at: Nanoseconds | null }
   | { readonly kind: 'clear'; readonly timer: string }
-  /** Written to the disk; `synced: false` where it was not flushed, so that a power failure loses it. */
+  /**
+   * The process wrote to its disk. With `synced: false` the write was not flushed, and a power failure loses the write.
+   */
   | { readonly kind: 'persist'; readonly synced?: false }
   | { readonly kind: 'sync' }
   | { readonly kind: 'tell'; readonly layer: string; readonly data: Json }
-  /** The forwarding table was replaced; `changed` destinations are reached in another way than before. */
+  /** The forwarding table was replaced. `changed` is the number of destinations whose route differs. */
   | { readonly kind: 'routes'; readonly changed: number }
-  // What an intervention did to the world:
+  // The remaining effects are those of interventions.
   | { readonly kind: 'link'; readonly link: LinkId; readonly state: LinkState }
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
   | { readonly kind: 'clock'; readonly node: NodeId; readonly clock: Clock }
-  /** A packet in flight was delayed, held or released, or a copy of it was made. */
+  /** A packet in flight was delayed, held, released or duplicated. */
   | {
       readonly kind: 'flight';
       readonly packet: PacketId;
@@ -99,13 +104,16 @@ export type Effect<Message = Json> =
 /** The arguments of a note: flat values that fill the slots of a sentence. */
 export type NoteArgs = { readonly [slot: string]: string | number | boolean | null | readonly (string | null)[] };
 
-/** A link as it stands. `cut[d]` is where direction d is cut, from its sender (0) to its receiver (1), or null. */
+/**
+ * The current state of a link. `cut[d]` is the position of the cut in direction d (0 at the sender, 1 at the receiver),
+ * or null.
+ */
 export type LinkState = {
   readonly cut: readonly [number | null, number | null];
   readonly directions: readonly [LinkDirection, LinkDirection];
 };
 
-/** One event of a tape. It changes at most one process on one node. */
+/** One event of a tape. An event changes at most one process on one node. */
 export type TapeEvent<Message = Json, Request = Json> = {
   readonly event: number;
   readonly time: Nanoseconds;
@@ -114,12 +122,12 @@ export type TapeEvent<Message = Json, Request = Json> = {
   /** Null where no node takes part: a packet lost on a link, an intervention. */
   readonly node: NodeId | null;
   readonly process: string | null;
-  /** The intervention that directly started it. */
+  /** The id of the intervention that directly triggered this event. */
   readonly by?: string;
   readonly input: Input<Message, Request>;
   readonly effects: readonly Effect<Message>[];
-  /** What is shown of the process after the event; only in chunks and tapes, never in the digest. */
+  /** The process's view after the event. Present only in chunks and tape files, and not part of the digest. */
   readonly view?: View;
-  /** The whole state after the event, where asked for; never in the digest. */
+  /** The process's whole state after the event, if requested. Not part of the digest. */
   readonly state?: Json;
 };

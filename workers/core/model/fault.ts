@@ -1,4 +1,4 @@
-/** What a hunt does to a network. All but `disk-lost` is what a correct protocol survives. */
+/** The kinds of fault that a hunt can inject. A correct protocol survives all except `disk-lost`. */
 export const faultKinds = [
   'cut',
   'one-way',
@@ -15,5 +15,8 @@ export const faultKinds = [
 
 export type FaultKind = (typeof faultKinds)[number];
 
-/** What is tried where nobody names faults. A lost disk breaks every promise that was written on it. */
+/**
+ * The faults of a hunt by default. `disk-lost` is left out, because a lost disk breaks every promise that was stored on
+ * the disk.
+ */
 export const survivableFaults: readonly FaultKind[] = faultKinds.filter((kind) => kind !== 'disk-lost');

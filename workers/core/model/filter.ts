@@ -4,7 +4,7 @@ import { isObject, type Json } from '../util/json.ts';
 import { compilePattern, type Pattern, type Refusal } from '../util/pattern.ts';
 import { shown } from '../util/shown.ts';
 
-/** What was typed is no filter: `key` names the sentence that says why. */
+/** A syntax error in a display filter. `key` names the error's text. */
 export class FilterError extends Error {
   readonly key: 'filter.expected' | 'filter.unfinished' | 'filter.too-long' | `filter.pattern.${Refusal}`;
   readonly args: NoteArgs;
@@ -16,12 +16,10 @@ export class FilterError extends Error {
   }
 }
 
-/** The values that a packet has under a name; none where it has no such field. */
+/** Returns a packet's values for a field name; an empty list if the packet has no such field. */
 export type Lookup = (name: string) => readonly Json[];
 
-/**
- * What is known of a packet when it is sent, besides what its message says: more than that, no breakpoint can ask for.
- */
+/** The fields that a breakpoint can test besides those of the message: all that is known when the packet is sent. */
 export const knownWhenSent = [
   'frame.interface_name',
   'frame.len',
@@ -32,23 +30,24 @@ export const knownWhenSent = [
   'ip.src',
 ] as const;
 
+/** A parsed display filter. */
 export interface Filter {
   readonly text: string;
-  /** The fields that it asks for. */
+  /** The field names that the filter uses. */
   readonly names: readonly string[];
   matches(packet: Lookup): boolean;
 }
 
 /**
- * Characters of a filter, and states of all its regular expressions: they bound the depth of brackets and the time for
- * a packet.
+ * The maximum length of a filter in characters. With `STATES_MAX`, the states of all its regular expressions, this
+ * bounds the nesting depth and the time for each packet.
  */
 export const FILTER_LENGTH_MAX = 1_000;
 const STATES_MAX = 256;
 
 type Token = { readonly kind: 'word' | 'text' | 'sign' | 'end'; readonly text: string; readonly at: number };
 
-/** A text in quotes; a word, number or address; a sign. */
+/** Matches one token: a quoted string, a word (also a number or an address), or an operator. */
 const tokenPattern = /\s*(?:("(?:[^"\\]|\\.)*")|([\w.:/-]*[\w])|(&&|\|\||[=!<>]=|[!<>(){},~=]))/y;
 
 function tokensOf(text: string): readonly Token[] {
@@ -93,10 +92,13 @@ type Test = (packet: Lookup) => boolean;
 const MASK_BITS = 32;
 const addressOf = (text: string): number => text.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 
-/** How a value stands to what was asked for: below 0, 0, above 0; undefined where they cannot be compared. */
+/**
+ * Compares a field's value with a literal of the filter: negative, 0 or positive; undefined if the two cannot be
+ * compared.
+ */
 function compare(value: Json, asked: Token): number | undefined {
   const { text } = asked;
-  // Of a list, its length: `raft.entries > 0`.
+  // A list is compared by its length: `raft.entries > 0`.
   const own = Array.isArray(value) ? value.length : typeof value === 'boolean' ? Number(value) : value;
   if (text === 'true' || text === 'false') {
     return typeof value === 'boolean' ? Number(value) - Number(text === 'true') : undefined;
@@ -228,7 +230,7 @@ class Parser {
     }
     const asked = this.#value();
     if (sign === 'contains') return (packet) => packet(name).some((value) => textOf(value).includes(asked.text));
-    // As in Wireshark 4: every value differs.
+    // As in Wireshark 4, `!=` holds only if every value of the field differs.
     if (sign === '!=') {
       return (packet) => packet(name).length > 0 && packet(name).every((value) => compare(value, asked) !== 0);
     }
@@ -265,7 +267,10 @@ class Parser {
   }
 }
 
-/** @throws FilterError that names the place */
+/**
+ * Parses a display filter.
+ * @throws FilterError with the position of the error
+ */
 export function parseFilter(text: string): Filter {
   if (text.length > FILTER_LENGTH_MAX) throw new FilterError('filter.too-long', { maximum: FILTER_LENGTH_MAX });
   const parser = new Parser(text);
@@ -273,13 +278,13 @@ export function parseFilter(text: string): Filter {
   return { text, names: [...parser.names], matches };
 }
 
-/** What two names mean together. */
+/** Field names that stand for two fields, as `ip.addr` stands for `ip.src` and `ip.dst`. */
 const pairs = new Map([
   ['addr', ['src', 'dst']],
   ['port', ['srcport', 'dstport']],
 ]);
 
-/** Everything that stands at a path, in each element of the lists on the way. */
+/** All values at a path of keys. A list on the path contributes the values of each element. */
 export function valuesAt(value: Json, path: readonly string[]): readonly Json[] {
   const [first, ...rest] = path;
   if (first === undefined) return [value];

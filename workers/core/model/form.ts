@@ -1,16 +1,17 @@
-/** Whether a message that somebody changed has the form of the one that a protocol sent. */
+/** Checks that a message which a user has edited has the same fields and types as the original message. */
 import { isObject, type Json, type JsonObject } from '../util/json.ts';
 import { shown } from '../util/shown.ts';
 
-/** Where it has not (`entries[0].term`), what stands there, and what would fit. */
+/** A mismatch in an edited message: the path (`entries[0].term`), the value found, and an example of a valid value. */
 export type Misfit = { readonly path: string; readonly found: string; readonly expected: string };
 
 const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
 
 /**
- * Values are of the same kind, and the same fields are there; a list may lose elements, and each of them has the form
- * of one that was in it. Numbers stay whole where they were, and nowhere fall below 0 that did not stand there; what
- * named a node names one.
+ * The first mismatch between an edited message and the original; null if there is none.
+ *
+ * Values keep their types, and objects their fields. A list may lose elements, and each element must match one of the
+ * original's. Integers stay integers, non-negative numbers stay non-negative, and a node id stays a node id.
  */
 export function misfitOf(changed: Json, original: Json, isNode: (name: string) => boolean, path = ''): Misfit | null {
   const unlike = (expected: string): Misfit => ({ path: path || 'message', found: shown(changed), expected });
@@ -24,19 +25,16 @@ export function misfitOf(changed: Json, original: Json, isNode: (name: string) =
   return expected === null ? null : unlike(expected);
 }
 
-/** What would fit in the place of a single value; null where it fits. */
+/** An example of a valid replacement for a primitive value; null if the replacement is valid. */
 function expectedFor(changed: Json, original: Json, isNode: (name: string) => boolean): string | null {
   if (typeof original === 'number') {
-    return typeof changed === 'number' && isLike(changed, original)
-      ? null
-      : Number.isInteger(original)
-        ? original < 0
-          ? '-1, 0, 1, …'
-          : '0, 1, 2, …'
-        : '0.5';
+    if (typeof changed === 'number' && isLike(changed, original)) return null;
+    if (!Number.isInteger(original)) return '0.5';
+    return original < 0 ? '-1, 0, 1, …' : '0, 1, 2, …';
   }
   if (typeof original === 'string') {
-    return typeof changed !== 'string' ? '"…"' : isNode(original) && !isNode(changed) ? shown(original) : null;
+    if (typeof changed !== 'string') return '"…"';
+    return isNode(original) && !isNode(changed) ? shown(original) : null;
   }
   if (typeof original === 'boolean') return typeof changed === 'boolean' ? null : 'true, false';
   return changed === null ? null : 'null';
@@ -76,7 +74,7 @@ function misfitIn(
   );
 }
 
-/** Null where it has the form of any of them; otherwise what is wrong beside the one at its place. */
+/** Null if a list element matches any of the original elements; otherwise the mismatch with the first original. */
 function nearestMisfit(
   one: Json,
   originals: readonly Json[],

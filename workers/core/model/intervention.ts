@@ -4,17 +4,20 @@ import type { PacketId } from './packet.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkDirection, LinkId, LinkSpec, NodeId, NodeSpec } from './topology.ts';
 
-/** A link cut at `position` (0 at `ends[0]`, 1 at `ends[1]`); `from` cuts only what this end sends. */
+/**
+ * A cut of a link at `position` (0 at `ends[0]`, 1 at `ends[1]`). With `from`, only the direction leaving that node is
+ * cut.
+ */
 export type Cut = { readonly link: LinkId; readonly position?: number; readonly from?: NodeId };
 
 /**
- * What a crash leaves of a node's disk: all that was written (the process alone failed), what was synced (the power
- * failed), or nothing. Where nothing is said, all.
+ * What a crash leaves on a node's disk: all writes (`kept`: a process crash, the default), synced writes (`synced`: a
+ * power failure), or nothing (`lost`).
  */
 export type DiskFate = 'kept' | 'synced' | 'lost';
 
 /**
- * A change of what the network is made of. `from` names one direction of a link by its sending end; without it both
+ * A change to the topology. `from` selects one direction of a link by its sending end; without `from` both directions
  * change.
  */
 export type NetworkChange =
@@ -24,10 +27,10 @@ export type NetworkChange =
   | { readonly kind: 'remove-link'; readonly link: LinkId }
   | { readonly kind: 'set-link'; readonly link: LinkId; readonly from?: NodeId; readonly set: Partial<LinkDirection> };
 
-/** What a person can do to a run. */
+/** An action that a user or a scenario performs on a run. */
 export type Intervention =
   | NetworkChange
-  /** Several changes in one step: a copy of a node with its links, a list that was pasted. */
+  /** Several topology changes in one step, such as copying a node with its links. */
   | { readonly kind: 'redraw'; readonly changes: readonly NetworkChange[] }
   | ({ readonly kind: 'cut' } & Cut)
   | { readonly kind: 'restore'; readonly link: LinkId }
@@ -35,35 +38,30 @@ export type Intervention =
   | { readonly kind: 'heal'; readonly links: readonly LinkId[] }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly disk?: DiskFate }
   | { readonly kind: 'restart'; readonly node: NodeId }
-  /** Sets a node's clock: its reading so much ahead of virtual time now, its drift, or both. */
+  /** Sets a node's clock: the offset from virtual time, the drift, or both. */
   | ({ readonly kind: 'set-clock'; readonly node: NodeId } & Partial<ClockError>)
   | { readonly kind: 'drop'; readonly packet: PacketId }
   | { readonly kind: 'delay'; readonly packet: PacketId; readonly by: Nanoseconds }
-  /** Holds a packet where it is; `release` lets it go on from there. */
+  /** Holds a packet at its current position until a `release`. */
   | { readonly kind: 'hold'; readonly packet: PacketId }
   | { readonly kind: 'release'; readonly packet: PacketId }
   | { readonly kind: 'duplicate'; readonly packet: PacketId }
   /**
-   * Puts another message into a packet on its way, as a proxy does: lengths and checksums follow. It has the form of
-   * the one that was there.
+   * Replaces the message in a packet, as a proxy would: lengths and checksums are updated. The new message must have
+   * the fields and types of the old one.
    */
   | { readonly kind: 'change'; readonly packet: PacketId; readonly message: Json }
-  /**
-   * Puts other bytes (hexadecimal digits) at a place of a packet on its way, as a bad cable does: its checksums fit no
-   * longer.
-   */
+  /** Overwrites bytes (hexadecimal) of a packet at an offset, as a bad cable would: the checksums no longer match. */
   | { readonly kind: 'damage'; readonly packet: PacketId; readonly offset: number; readonly bytes: string }
-  /**
-   * From now on, whatever is sent and matches a display filter is held at once, until `clear-breakpoint` names the same
-   * filter.
-   */
+  /** Holds every packet that is sent and matches a display filter, until a `clear-breakpoint` with the same filter. */
   | { readonly kind: 'set-breakpoint'; readonly filter: string }
   | { readonly kind: 'clear-breakpoint'; readonly filter: string }
   | { readonly kind: 'request'; readonly node: NodeId; readonly process: string; readonly request: Json }
   /**
-   * Without `node`, on every node that runs the process. `of`: of whom it says something, where the value is a list and
-   * only this node's part of it was changed; `place` is where that stands, in a list of one value a node. Sentences
-   * need it, the run does not.
+   * Changes settings of a process; without `node`, on every node that runs the process.
+   *
+   * `of` is only used for captions: if the value is a list and only one node's entry was changed, `of` names that node
+   * and the entry's index.
    */
   | {
       readonly kind: 'configure';
@@ -74,20 +72,21 @@ export type Intervention =
     };
 
 /**
- * When an intervention happens: at `time`, after `done` of that instant's events (interventions not counted),
- * and after the interventions of a lower `order` at the same place. Event numbers follow from it, never the other
- * way round, so that it stays valid when another intervention before it is removed.
+ * The position of an intervention in a run: at `time`, after `done` events of that instant (interventions not counted),
+ * and after interventions with a lower `order`. An address holds no event number, so the address stays valid when an
+ * earlier intervention is removed.
  */
 export type Address = { readonly time: Nanoseconds; readonly done: number; readonly order: number };
 
+/** An intervention with its id and its position in the run. */
 export type AddressedIntervention = {
-  /** Unique within a recording: events that it starts carry it as `by`. */
+  /** Unique within a recording. Events that the intervention triggers have this id in `by`. */
   readonly id: string;
   readonly at: Address;
   readonly do: Intervention;
 };
 
-/** Orders addresses as they come on a tape. */
+/** Compares addresses by their order on the tape. */
 export function compareAddresses(a: Address, b: Address): number {
   return a.time - b.time || a.done - b.done || a.order - b.order;
 }

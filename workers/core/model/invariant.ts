@@ -5,8 +5,8 @@ import type { LinkId, LinkSpec, NodeId } from './topology.ts';
 import type { Routes } from './protocol.ts';
 
 /**
- * What was sent over a link in one direction so far, and what its parts of the delay add up to (ns), as far as that was
- * known when it left.
+ * Counters of one link direction: packets and bytes sent so far, and the sums of the parts of their delays (ns), as
+ * computed when each packet was sent.
  */
 export type Traffic = {
   readonly packets: number;
@@ -16,56 +16,62 @@ export type Traffic = {
   readonly propagation: Nanoseconds;
 };
 
-/** The world as a check may see it: everything, but only to read. */
+/** A read-only view of the whole simulated world, for invariants, metrics and charts. */
 export interface WorldView {
   readonly time: Nanoseconds;
   /** Ids of the nodes that are part of the network now, in their defined order. */
   readonly nodes: readonly NodeId[];
   isUp(node: NodeId): boolean;
-  /** Links with the parameters that they have now. */
+  /** The current links, with their current parameters. */
   readonly links: readonly LinkSpec[];
-  /** Whether a packet that enters this link at this end gets to the other one (not cut, both ends up). */
-  isLinkUsable(link: LinkId, from: NodeId): boolean;
   /**
-   * From the first end of the link to the second, and back; of the links that are part of the network now, in their
-   * order.
+   * Whether a packet sent from this end of the link reaches the other end: the direction is not cut, and both nodes are
+   * up.
    */
+  isLinkUsable(link: LinkId, from: NodeId): boolean;
+  /** For each link in `links`, the counters from the first end to the second, and back. */
   readonly traffic: readonly (readonly [Traffic, Traffic])[];
-  /** The state of a process, or undefined where it does not run. */
+  /** The state of a process; undefined while the process is not running. */
   state(node: NodeId, process: string): Json | undefined;
   /**
-   * The configuration of a process as it stands, whether its node is up, down or removed; undefined where there is no
-   * such process.
+   * The current configuration of a process, also on a node that is down or removed; undefined if there is no such
+   * process.
    */
   config(node: NodeId, process: string): Json | undefined;
   routes(node: NodeId): Routes;
 }
 
-/** What happened at the event `from` has not come to this node. */
+/** Says that the result of the event `from` has not reached `node`. "Why?" starts its search here. */
 export type Missing = { readonly node: NodeId; readonly from: number };
 
-/** What else is known where a statement is false. */
+/** Optional details of a violation. */
 export type Circumstances = {
   /**
-   * The system, as it is set, does not promise it: that is a loss and no failure. It is told, and no run ends there.
+   * With its current settings the system does not promise this invariant. The violation is recorded as a loss, and
+   * fails no run.
    */
   readonly allowed?: true;
   readonly missing?: Missing;
 };
 
 /**
- * A statement about runs, as a fold over events.
- * Its value is JSON and stands in keyframes, outside the digest.
+ * A property of runs, checked by a fold over events. The fold's value is JSON, is stored in keyframes, and is not part
+ * of the digest.
  */
 export interface Invariant<Value extends Json = Json> {
   readonly name: string;
   /** Paper and section, or RFC and section. */
   readonly source: string;
   readonly sense: 'always' | 'sometimes' | 'eventually';
-  /** Input kinds and note keys that it wants to see; `persist` for the events that write to a disk. */
+  /**
+   * The input kinds and note keys of the events that `step` is given; `persist` selects events that write to a disk.
+   */
   readonly on: readonly string[];
   readonly initial: Value;
-  /** @returns the next value; calls `broken` when the statement is false at this event. */
+  /**
+   * Folds in one event, and calls `broken` if the invariant is violated at that event.
+   * @returns the fold's next value
+   */
   step(
     value: Value,
     event: TapeEvent,
@@ -73,23 +79,21 @@ export interface Invariant<Value extends Json = Json> {
     broken: (args: NoteArgs, more?: Circumstances) => void,
   ): Value;
   /**
-   * What is wrong with the world as it stands, as far as that can be told without what went before: `explore` judges
-   * every state by it.
+   * Checks the current world without any history; `explore` calls this for every state.
+   * @returns the details of a violation, or null
    */
   wrong?(worldView: WorldView): NoteArgs | null;
   /**
-   * Judged when the run has become quiescent.
-   * @param value what was folded so far; undefined where states are explored, which have no past
-   * @returns what is wrong, or null
+   * Checks the world when the run has become quiescent.
+   * @param value the fold's value; undefined during `explore`, whose states have no history
+   * @returns the details of a violation, or null
    */
   settled?(worldView: WorldView, value: Value | undefined): NoteArgs | null;
-  /**
-   * Whether its value says that it gave up: it ran out of its budget and cannot tell any more whether the statement is
-   * true.
-   */
+  /** Whether the check has exceeded its budget, and can no longer decide the invariant. */
   unknown?(value: Value): boolean;
   /**
-   * The event from which on it is judged no longer, because what it assumes was changed there; null while it is judged.
+   * The event from which the invariant is no longer checked, because a setting that the invariant assumes was changed;
+   * null while it is checked.
    */
   lapsedAt?(value: Value): number | null;
   /** With sense 'eventually': how long after the last disturbance the run must have become quiescent. */
@@ -97,8 +101,8 @@ export interface Invariant<Value extends Json = Json> {
 }
 
 /**
- * An invariant that needs no memory: a statement about the world as it stands, whatever went before.
- * @param statement `wrong` tells what is wrong with the world, or null
+ * An invariant that depends only on the current world, and needs no fold value.
+ * @param statement `wrong` returns the details of a violation, or null
  */
 export function ofState(
   statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'wrong'>>,
@@ -133,11 +137,17 @@ export interface Metric<Value extends Json = Json> extends Fold<Value> {
   read(value: Value, worldView: WorldView): number | null;
 }
 
-/** Violations of one invariant that are kept: the first is the cause, and later ones mostly repeat it. */
+/**
+ * The number of violations kept for each invariant. The first shows the cause, and later ones mostly repeat the first.
+ */
 export const VIOLATIONS_MAX = 20;
-/** Allowed losses are kept longer: each has a cause of its own, and the page counts them. */
+/**
+ * The number of allowed losses kept for each invariant. Larger, because each loss has its own cause and the page counts
+ * them.
+ */
 export const LOSSES_MAX = 500;
 
+/** A violated invariant: where on the tape, and the arguments of the explaining text. */
 export type Violation = {
   readonly invariant: string;
   readonly event: number;

@@ -1,6 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arrival, isHeld, isInHand, isWaiting, positionAt, propagation, reaches, type Flight } from './packet.ts';
+import {
+  arrival,
+  isHeld,
+  isAwaitingRelease,
+  isWaiting,
+  positionAt,
+  propagation,
+  reaches,
+  type Flight,
+} from './packet.ts';
 
 const flight: Flight = {
   link: 'l',
@@ -58,7 +67,12 @@ describe('where a packet is', () => {
     const held: Flight = { ...flight, held: { at: 200, for: null } };
     expect(positionAt(held, 5000)).toEqual(positionAt(flight, 200));
     expect([0.2, 0.25, 0.3, 1].map((position) => reaches(held, position))).toEqual([190, 200, Infinity, Infinity]);
-    expect([propagation(held), arrival(held), isInHand(held), arrival(flight)]).toEqual([200, Infinity, true, 350]);
+    expect([propagation(held), arrival(held), isAwaitingRelease(held), arrival(flight)]).toEqual([
+      200,
+      Infinity,
+      true,
+      350,
+    ]);
     expect([199, 200, 5000].map((time) => isHeld(held, time))).toEqual([false, true, true]);
   });
 

@@ -2,20 +2,22 @@ import type { Json } from '../util/json.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId } from './topology.ts';
 
-/** `sender.count`, or `sender.count.copy` for a duplicate: the same packet in every branch in which it is sent. */
+/**
+ * A packet's id: `SENDER.COUNT`, or `SENDER.COUNT.COPY` for a duplicate. A packet has the same id in every branch that
+ * sends it.
+ */
 export type PacketId = string;
 
 /**
- * The packet of which this one is a copy. Zeros before the number of a copy keep its name apart from another node's
- * packets.
+ * The id of the packet that a duplicate was made from. Zeros before the duplicate's number are padding: see `copyOf`.
  */
 export function originalOf(copy: PacketId): PacketId {
   return copy.replace(/(\.0)*\.\d+$/, '');
 }
 
 /**
- * The node that sent a packet. A name such as `10.0.0.1` ends like a packet's, so only the network can tell where the
- * count begins.
+ * The node that sent a packet. A node id such as `10.0.0.1` looks like a packet id, so `isNode` decides where the count
+ * begins.
  */
 export function senderOf(packet: PacketId, isNode: (id: NodeId) => boolean): NodeId {
   const stem = packet.slice(0, packet.lastIndexOf('.'));
@@ -23,7 +25,7 @@ export function senderOf(packet: PacketId, isNode: (id: NodeId) => boolean): Nod
 }
 
 /**
- * A message that another protocol carries, on both ends: what a process sent, for the process of the same protocol on
+ * A message that a carrier protocol such as TCP transports, from a process on `from` to the same protocol's process on
  * `to`.
  */
 export type CarriedMessage = {
@@ -36,9 +38,9 @@ export type CarriedMessage = {
   readonly message: Json;
   readonly background: boolean;
   readonly sentAt: Nanoseconds;
-  /** Over which of several connections to the same node; without it, over the first. */
+  /** The index of the connection, if there are several to the same node. Default: 0. */
   readonly connection?: number;
-  /** Of which stream it is, where its carrier keeps each in order by itself. */
+  /** The stream of the message, for a carrier with independent streams, such as QUIC. */
   readonly stream?: number;
 };
 
@@ -48,20 +50,26 @@ export type Flight = {
   readonly from: NodeId;
   /** The node at the far end of this hop, not the packet's destination. */
   readonly to: NodeId;
-  /** When it joined the transmitter's queue. */
+  /** When the packet joined the transmitter's queue. */
   readonly queuedAt: Nanoseconds;
-  /** When its first bit left. */
+  /** When the packet's first bit left. */
   readonly transmitStart: Nanoseconds;
-  /** When its last bit left. */
+  /** When the packet's last bit left. */
   readonly transmitEnd: Nanoseconds;
-  /** When its last bit arrives, if nothing stops it; for a held packet, as if it had been released at once. */
+  /**
+   * When the packet's last bit arrives, unless the packet is dropped. For a held packet, as if it had been released at
+   * once.
+   */
   readonly arrive: Nanoseconds;
-  /** Held by hand where it was at `at`, for this long (only `arrive` includes it); null: until it is released. */
+  /**
+   * A pause by an intervention: from the time `at`, for the duration `for` (null: until released). Only `arrive`
+   * includes the pause.
+   */
   readonly held?: { readonly at: Nanoseconds; readonly for: Nanoseconds | null };
 };
 
 /** Whether the packet is held and has no time of release yet. */
-export function isInHand({ held }: Flight): boolean {
+export function isAwaitingRelease({ held }: Flight): boolean {
   return held?.for === null;
 }
 
@@ -75,12 +83,12 @@ export function isWaiting(flight: Flight, time: Nanoseconds): boolean {
   return flightTime(flight, time) < flight.transmitStart;
 }
 
-/** When its last bit arrives, if nothing stops it; Infinity while it is held. */
+/** When the packet's last bit arrives, unless the packet is dropped; Infinity while the packet is held. */
 export function arrival(flight: Flight): Nanoseconds {
-  return isInHand(flight) ? Infinity : flight.arrive;
+  return isAwaitingRelease(flight) ? Infinity : flight.arrive;
 }
 
-/** A flight's clock, which stands still while the packet is held. */
+/** Virtual time minus the pause, which is the time that determines the packet's position. */
 function flightTime(flight: Flight, time: Nanoseconds): Nanoseconds {
   const held = flight.held;
   if (!held || time <= held.at) return time;
@@ -112,7 +120,7 @@ export function reaches(flight: Flight, position: number): Nanoseconds {
   return held && due > held.at ? due + (held.for ?? Infinity) : due;
 }
 
-/** Why a packet ended before its destination. */
+/** The reason why a packet was dropped. `hand` is a drop by an intervention. */
 export type DropReason =
   | 'loss'
   | 'cut'
@@ -123,8 +131,8 @@ export type DropReason =
   | 'sender-down'
   | 'no-process'
   | 'removed'
-  /** Its bytes were damaged on the way, and whoever received it noticed. */
+  /** The packet was damaged on the way, and the receiving node noticed. */
   | 'checksum'
-  /** The connection that carried it was refused, or broke. */
+  /** The connection that carried the message was refused, or broke. */
   | 'connection'
   | 'hand';

@@ -4,10 +4,10 @@ import type { Range, Settings } from './setting.ts';
 import { DAY } from './time.ts';
 import { defaultDirection } from './topology.ts';
 
-/** A parameter that names this instead of a protocol sets both directions of every link. */
+/** A pseudo-protocol name: a parameter that sets it changes both directions of every link. */
 export const LINKS = 'link';
 
-/** What a parameter may set of them. */
+/** The settings of links that a parameter can set. */
 export const linkSettings = {
   latency: { type: 'duration', default: defaultDirection.latency, maximum: DAY },
   jitter: { type: 'duration', default: defaultDirection.jitter, maximum: DAY },
@@ -17,10 +17,13 @@ export const linkSettings = {
   duplication: { type: 'number', default: defaultDirection.duplication, minimum: 0, maximum: 1 },
 } as const satisfies Settings;
 
-/** A parameter as a scenario says it: which setting it sets, and what is to be otherwise than that setting has it. */
+/**
+ * A parameter as written in a scenario: the settings that the parameter sets, and any overrides of their name, range or
+ * default.
+ */
 export type ParameterDraft = Pick<Parameter, 'sets'> & Partial<Parameter>;
 
-/** What a setting may be, for a parameter that sets it; undefined where no parameter could. */
+/** The range of a setting, for use by a parameter; undefined if the setting is unknown or structured. */
 function rangeOf(settings: Settings | undefined, name: string): Range | undefined {
   const setting = settings?.[name];
   if (!setting || setting.type === 'object' || setting.type === 'variant' || setting.type === 'json') return undefined;
@@ -38,10 +41,10 @@ function rangeOf(settings: Settings | undefined, name: string): Range | undefine
 }
 
 /**
- * The whole parameter: it is called like the first setting that it sets, has its type and range, and begins with what
- * the process has there.
- * @param settings by the name of the protocol
- * @returns null where neither the draft nor a setting says of what type it is
+ * Completes a parameter. Name, type and range default to those of the first setting in `sets`, and the value to the
+ * process's configuration.
+ * @param settings the declared settings, by protocol name
+ * @returns null if neither the draft nor a setting gives the parameter's type
  */
 export function parameterOf(
   draft: ParameterDraft,
@@ -58,7 +61,7 @@ export function parameterOf(
   return range && value !== undefined && name !== undefined ? { ...range, ...draft, name, default: value } : null;
 }
 
-/** The parameters of a built-in scenario. */
+/** Completes the parameters of a built-in scenario, and leaves out drafts whose type is unknown. */
 export function parametersOf(
   drafts: readonly ParameterDraft[],
   processes: readonly ProcessSpec[],

@@ -1,4 +1,4 @@
-/** How an algorithm is put onto a network that somebody has drawn or opened. */
+/** Placements: how a protocol is set up on a network that a user has drawn or opened. */
 import type { InEachLanguage } from './presentation/language.ts';
 import type { NetworkChange } from './intervention.ts';
 import type { ParameterDraft } from './parameter.ts';
@@ -6,50 +6,57 @@ import type { Runs, Scenario } from './scenario.ts';
 import type { NodeId, Topology } from './topology.ts';
 
 /**
- * What a person reads of it. In each text `{first}` is the node that has the first part, `{second}` the next one,
- * `{count}` how many there are, `{others}` how many besides the first.
+ * The texts of a placement. Slots: `{first}` is the node with the first role, `{second}` the next node, `{count}` the
+ * number of nodes, and `{others}` the number without the first.
  */
 export type PlacementText = {
   readonly title: InEachLanguage;
-  /** Which part the nodes take, in a few words. */
+  /** The roles of the nodes, in a few words. */
   readonly roles: InEachLanguage;
-  /** What is to be seen when it runs. */
+  /** What to watch for while the protocol runs. */
   readonly watch: InEachLanguage;
   /** A first thing to try. */
   readonly try?: InEachLanguage;
 };
 
-/** What stands in `put.ts` of a protocol's folder: which processes run where, and what may be set of them. */
+/**
+ * Decides which processes run on which nodes, and with which parameters. `placement.ts` in a protocol's folder exports
+ * this.
+ */
 export type Placement = PlacementText & {
-  /** Its name in a scenario's `runs`. */
+  /** The placement's name in a scenario's `runs`. */
   readonly name: string;
-  /** It runs where nobody has chosen anything yet, and is offered first. */
+  /** The default placement, which is also offered first. */
   readonly usual?: true;
-  /** With fewer nodes nothing runs yet. */
+  /** The minimum number of nodes. On a smaller network no process runs. */
   readonly least: number;
-  /** With more nodes it takes more memory than a usual machine gives: it is refused. */
+  /** The maximum number of nodes. A larger network is refused, because the run would not fit into memory. */
   readonly most?: number;
   /**
-   * It finds the routes between all nodes: the dialog that opens a file offers it, and `netsplit routes` runs it. Some
-   * protocols carry whole costs only, from 1 to 65,535.
+   * The protocol computes routes between all nodes, so the file dialog and `netsplit routes` offer this placement.
+   * `whole` restricts link costs to integers from 1 to 65,535.
    */
   readonly routes?: { readonly costs: 'any' | 'whole' };
-  /** @param first the node that was chosen for the first part, or the first one of the network */
+  /**
+   * Sets the protocol up on a network.
+   * @param first the node chosen for the first role; by default the network's first node
+   */
   place(network: Topology, first: NodeId): Placed;
 };
 
+/** The parts of a scenario that a placement produces. */
 export type Placed = Pick<Scenario, 'processes' | 'horizon'> &
   Partial<Pick<Scenario, 'workload'>> & {
     readonly parameters?: readonly ParameterDraft[];
-    /** How fast it is shown at first. */
+    /** The initial playback speed. */
     readonly speed: Scenario['opening']['speed'];
   };
 
-/** A change of what a run begins with. */
+/** An edit of the scenario itself. Unlike an intervention, such an edit starts the run again from time 0. */
 export type Drawing =
   | NetworkChange
   | { readonly kind: 'redraw'; readonly changes: readonly NetworkChange[] }
-  /** A name means nothing to a run: what was done in it stays. */
+  /** Changes a node's label. Labels do not affect events, so all interventions stay valid. */
   | { readonly kind: 'rename'; readonly node: NodeId; readonly label: string }
-  /** Something else runs, on the network as it is after these changes. */
+  /** Applies `changes` to the network, and places another protocol on the network. */
   | { readonly kind: 'run'; readonly runs: Runs; readonly changes: readonly NetworkChange[] };

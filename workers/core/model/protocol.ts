@@ -16,8 +16,9 @@ import type { AnyProtocolView, ProtocolView } from './presentation/appearance.ts
 /** A next hop: a neighbour, and the link to it. */
 export type NextHop = { readonly link: LinkId; readonly node: NodeId };
 
-/** A forwarding table: destination → the equal-cost next hops and the cost of the path. */
+/** One entry of a forwarding table: the cost of the path, and all equal-cost next hops. */
 export type Route = { readonly cost: number; readonly next: readonly NextHop[] };
+/** A forwarding table: routes by destination node. */
 export type Routes = Table<Route>;
 
 /** An interface of a node, as its own operating system reports it. */
@@ -25,126 +26,132 @@ export type Interface = {
   readonly link: LinkId;
   readonly neighbour: NodeId;
   readonly cost: number;
-  /** Carrier, as far as this end has been told. */
+  /** Whether the link is up, as far as this end has detected. */
   readonly up: boolean;
 };
 
-/** What names a draw: whole numbers, and names of nodes or of purposes. */
+/** The key of a random draw: integers, node ids and names of purposes. */
 export type DrawKey = readonly (number | string)[];
 
-/** What a process may use and do. Everything it does becomes an effect of the event being handled. */
+/** A process's interface to the simulation. Each action through this object becomes an effect of the current event. */
 export interface Self<Config, Message, Timer extends string> {
   readonly id: NodeId;
-  /** The configuration as it stands; an intervention may change it (the process is then `told('config', config)`). */
+  /**
+   * The current configuration. After an intervention changes the configuration, the process's `told` is called with the
+   * layer `config`.
+   */
   readonly config: Config;
-  /** Own interfaces, in a defined order. */
+  /** The node's interfaces, in a deterministic order. */
   readonly links: readonly Interface[];
-  /** Ids of the nodes that run the same protocol, itself included, in a defined order. */
+  /** Ids of all nodes that run this protocol, including this node, in a deterministic order. */
   readonly peers: readonly NodeId[];
-  /**
-   * What the node's own clock shows: virtual time, unless the clock is off. It goes back only when an intervention sets
-   * it.
-   */
+  /** The node's wall clock: virtual time plus the clock's error. Only an intervention can set this clock back. */
   readonly now: Nanoseconds;
-  /**
-   * The node's monotonic clock, by which its timers run: interventions set `now`, never this. Durations are measured by
-   * it.
-   */
+  /** The node's monotonic clock, for timers and durations. Setting `now` does not change this clock. */
   readonly monotonic: Nanoseconds;
-  /**
-   * The whole network as it is, for an algorithm that works on a map instead of in a network (see `Protocol.seesMap`).
-   */
+  /** The whole current topology, for centralised algorithms such as Dijkstra's (see `Protocol.seesMap`). */
   map(): Topology;
-  /** Whether the link is physically whole; for the same algorithms. */
+  /** Whether a link physically works in one direction, for centralised algorithms. */
   isLinkUsable(link: LinkId, from: NodeId): boolean;
   /** Whether a bug switch is on. */
   bug(name: string): boolean;
-  /** A whole number in [0, below), keyed by (seed, node, process, how many draws it made before). */
+  /** A random integer in [0, below), keyed by seed, node, process and the number of the process's earlier draws. */
   random(below: number): number;
   /**
-   * A whole number in [0, below), keyed by (seed, node, process) and by what it is of, such as (client, request,
-   * attempt): the same key always gives the same number, whatever else was drawn and in whatever order.
+   * A random integer in [0, below), keyed by seed, node, process and `of`, such as (client, request, attempt). The same
+   * key always gives the same number, whatever else is drawn.
    */
   draw(of: DrawKey, below: number): number;
   /**
-   * Sends to any node: over `link` if given (it must be one of `links`), otherwise by the node's forwarding table.
+   * Sends a message to any node: over `link` if given (one of `links`), otherwise by the node's forwarding table.
    * Background traffic (hellos, refreshes, streams) does not keep a run from being quiescent.
    */
   send(to: NodeId, message: Message, link?: LinkId, background?: boolean): void;
-  /** Sets or moves the timer of that name. Its delay is measured by the node's own clock. */
+  /** Sets or moves the named timer. The delay is measured by the node's own clock. */
   setTimer(timer: Timer, delay: Nanoseconds, background?: boolean): void;
   clearTimer(timer: Timer): void;
   /**
-   * Replaces what survives a crash. What is not `synced` is only written, not yet flushed: a power failure loses it, a
-   * crash of the process does not.
+   * Replaces the process's disk contents. A write that is not `synced` survives a process crash, but not a power
+   * failure.
    */
   persist(disk: Json, synced?: boolean): void;
-  /** Flushes what was written: from now on it survives a power failure too. */
+  /** Flushes earlier writes, so that they survive a power failure too. */
   sync(): void;
-  /** Tells another process on this node; it is an event of its own, at once. */
+  /**
+   * Passes data to another process on this node. That process's `told` runs in an event of its own, at the same
+   * instant.
+   */
   tell(layer: string, data: Json): void;
   /**
-   * Of a protocol that carries others: which of them on this node want to know what becomes of their connections
+   * For a carrier: the carried protocols on this node that want notifications about their connections
    * (`Protocol.followsConnections`).
    */
   readonly followers: readonly string[];
   /**
-   * Of a protocol that carries others: gives a message to the process on this node that it is for; or says that it will
-   * never arrive.
+   * For a carrier: `deliver` passes a message to the receiving process on this node; `abandon` reports that a message
+   * will never arrive.
    */
   deliver(carried: CarriedMessage): void;
   abandon(carried: CarriedMessage): void;
   installRoutes(routes: Routes): void;
-  /** Says what happened and why, with numbers: the page makes a sentence of it. */
+  /**
+   * Records what happened and why, as a key with arguments. The page turns notes into captions, and checks subscribe to
+   * notes.
+   */
   note(key: string, args: NoteArgs): void;
 }
 
 /**
- * A protocol: pure functions from (state, input) to the next state; what it does goes through `self`.
- * A handler returns a new state and shares what did not change.
- * State, message, timer and request types are type aliases of JSON.
+ * A protocol as a state machine: pure functions from a state and an input to the next state, with all effects through
+ * `self`. A handler returns a new state that shares the unchanged parts. States, messages, timers and requests are
+ * JSON.
  */
 export interface Protocol<Config, State, Message, Timer extends string, Request> {
   readonly name: string;
-  /** Goes up when a golden tape changes. */
+  /** The version of the protocol's behaviour. Raised whenever the same scenario gives other events. */
   readonly behaviour: number;
-  /** Bytes of the headers below a message, a stated constant. */
+  /** The bytes of lower-layer headers that are added to each message. */
   readonly header: number;
-  /** The run is quiescent when only background work was left for this long (ns). */
+  /** How long only background work must remain for the run to count as quiescent (ns). */
   readonly settling: (config: Config) => Nanoseconds;
-  /** Works on the map of the network: told at once (`linkChanged`) of every link that changes anywhere. */
+  /**
+   * The protocol is centralised: `linkChanged` is called at once for every link that changes, anywhere in the network.
+   */
   readonly seesMap?: true;
   /** Exact length of the message's encoding in bytes. */
   readonly size: (message: Message) => number;
   /**
-   * What a message is part of, and which part: (client, request, attempt, leg). The network's draws for its packet are
-   * keyed by that; without it, or where it is null, by the packet's number from this sender to this receiver. So
-   * whether the answer to a client's tenth request is lost does not depend on how many other messages went the same way
-   * before.
+   * A key for the network's random draws on this message, such as (client, request, attempt, leg). With a key, the loss
+   * of the answer to a client's tenth request does not depend on how many other messages took the same link before.
+   * Without a key, draws use the packet's sequence number from this sender to this receiver.
    */
   readonly identity?: (message: Message) => DrawKey | null;
   /**
-   * The protocols on its nodes whose messages it carries, instead of letting them travel as packets of their own. It is
-   * told of each (`told(PROTOCOL, parcel)`), and delivers it at the other end. They know nothing of it. What they send
-   * over a certain link is meant for that neighbour's interface, and stays a packet.
+   * Makes this protocol a carrier, like TCP: the names of the protocols on the same node whose messages the carrier
+   * transports. The carrier's `told` receives each message, and the carrier at the other end calls `self.deliver`. The
+   * carried protocols need no change. A message that is sent over an explicit link bypasses the carrier.
    */
   readonly carriedProtocols?: (config: Config) => readonly string[];
   /**
-   * Where it is carried over connections: over which of those to the same node a message travels; without it, over the
-   * first (0).
+   * For a carried protocol: the index of the connection that a message uses, if there are several to the same node.
+   * Default: 0.
    */
   readonly connection?: (message: Message) => number;
   /**
-   * Of a protocol that carries others: each stream of a connection is in order by itself. Then `stream` says of a
-   * message to which it belongs.
+   * For a carrier: each stream of a connection is ordered independently. The carried protocol's `stream` then gives
+   * each message's stream.
    */
   readonly hasStreams?: true;
   readonly stream?: (message: Message) => number;
-  /** It is told when a connection that carries its messages ends: `News` in `messaging/tcp/socket.ts`. */
+  /** For a carried protocol: the carrier calls `told` when a connection of this protocol ends. */
   readonly followsConnections?: true;
-  /** Whether the scenario has this packet lost on its first link. */
+  /** Whether the scenario's settings drop this message on its first link. */
   readonly shouldDrop?: (message: Message, config: Config, sender: NodeId) => boolean;
-  /** @param reason whether the node begins, or comes back after a crash; with a lost disk, nothing else tells it */
+  /**
+   * Returns the initial state.
+   * @param disk the contents last written by `self.persist`, if any
+   * @param reason first boot or restart after a crash; after a lost disk, only this tells the two apart
+   */
   readonly start: (
     self: Self<Config, Message, Timer>,
     config: Config,
@@ -162,16 +169,18 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly request?: (self: Self<Config, Message, Timer>, state: State, request: Request) => State;
   readonly told?: (self: Self<Config, Message, Timer>, state: State, layer: string, data: Json) => State;
   /**
-   * What the operating system still sends for a program that has crashed while the machine runs on (`DiskFate` 'kept').
-   * @param state the last one; there is none after it
+   * Sends what the operating system still sends after a process crash while the machine keeps running (`DiskFate`
+   * 'kept'), such as TCP resets.
+   * @param state the process's last state
    */
   readonly onCrash?: (self: Self<Config, Message, Timer>, state: State) => void;
   readonly linkChanged?: (self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean) => State;
 }
 
+/** A protocol with its types erased, as the kernel calls it. */
 export type AnyProtocol = Protocol<Json, Json, Json, string, Json>;
 
-/** One rule of a paper that can be turned off, to see which check catches it. */
+/** A rule of the protocol that can be turned off, to show which invariant then fails. */
 export type BugSwitch = { readonly name: string; readonly rule: string };
 
 /**
@@ -185,20 +194,19 @@ export interface ProtocolEntry {
   readonly metrics: readonly Metric[];
   readonly charts?: readonly ChartFold[];
   readonly bugs: readonly BugSwitch[];
-  /** How its messages stand in packets; without it, none does. */
+  /** How messages are encoded in packets. Without this, the protocol's messages do not appear in captures. */
   readonly bytes?: AnyMessageBytes;
-  /** How large a network it runs well. Only the small protocols of tests have none. */
+  /** The network size that the protocol runs well. Only the small protocols of tests have no limit. */
   readonly limit?: SizeLimit;
-  /** What can be set, and what `config` holds where a scenario says nothing. */
+  /** The protocol's settings, with their ranges and defaults. */
   readonly settings: Settings;
-  /**
-   * Names of settings that the real system has as well, and that would change nothing here; one that ends in `*` stands
-   * for all that begin so.
-   */
+  /** Settings of the real system that are not simulated. A name that ends in `*` is a prefix. */
   readonly unsimulated?: readonly string[];
-  /** What may be asked of a process; without it, nothing. */
+  /** The requests that users and workloads can send to a process. Default: none. */
   readonly requests?: Requests;
-  /** Ways in which it runs on any network; without one, only where a scenario has it. */
+  /**
+   * Ways to set the protocol up on any network. Without a placement, the protocol runs only in scenarios that name it.
+   */
   readonly placements?: readonly Placement[];
   /** The id of the protocol's family, which the catalog adds when it loads the family. */
   readonly family?: string;
@@ -238,8 +246,8 @@ export function defineProtocol<
   return erased as ProtocolEntry;
 }
 
-/** A family with its protocols: what `definition.ts` of its folder exports. */
+/** A family with its protocols, as `definition.ts` in the family's folder exports it. */
 export type FamilyDefinition = Family & { readonly protocols: readonly ProtocolEntry[] };
 
-/** Protocols by name; the kernel is given one and knows no protocol itself. */
+/** The protocols that a run may use. The kernel is given a registry, and imports no protocol itself. */
 export type Registry = readonly ProtocolEntry[];

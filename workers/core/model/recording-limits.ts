@@ -1,8 +1,8 @@
-/** What is run again of a recording in a file or a link. */
+/** Limits for recordings that are read from a file or a link. */
 
 export const EVENTS_MAX = 20_000_000;
 
 export const BRANCHES_MAX = 1_000;
 
-/** A branch begins within so many horizons of its scenario. */
+/** The latest start of a branch, as a multiple of the scenario's horizon. */
 export const HORIZONS_MAX = 100;

@@ -1,5 +1,5 @@
 /** The version of recordings and tapes. */
 export const RECORDING_VERSION = 4;
 
-/** Characters of the sentence that a recording may carry. */
+/** The maximum length of a recording's comment, in characters. */
 export const COMMENT_LENGTH_MAX = 280;

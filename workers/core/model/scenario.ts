@@ -5,44 +5,45 @@ import type { Range } from './setting.ts';
 import type { Nanoseconds } from './time.ts';
 import type { NodeId, Topology } from './topology.ts';
 
+/** The version of the scenario file format. */
 export const SCENARIO_VERSION = 1;
 
-/** A sentence on what to watch, and a first thing to try. */
+/** A scenario's title, a sentence on what to watch, and a first thing to try. */
 export type ScenarioText = { readonly title: string; readonly watch: string; readonly try: string };
 
-/** A protocol on some nodes. */
+/** A protocol, and the nodes that run it. */
 export type ProcessSpec = {
   readonly protocol: string;
   readonly nodes: 'all' | readonly NodeId[];
-  /** Laid over the protocol's defaults. */
+  /** Settings that override the protocol's defaults. */
   readonly config: JsonObject;
 };
 
-/** Something that `--set NAME=VALUE` and the page may change before a run. */
+/** A value that `--set NAME=VALUE` and the settings dialog can change before a run. */
 export type Parameter = Range & {
   readonly name: string;
   readonly default: Json;
   /**
-   * Which protocols' configuration the value goes to, under which name; `nodes` also moves the process to the named
-   * node.
+   * The settings that receive the parameter's value. With `places`, the value names nodes, and the protocol's process
+   * moves to those nodes.
    */
   readonly sets: readonly { readonly protocol: string; readonly config: string }[];
   readonly places?: { readonly protocol: string };
-  /**
-   * Its value is the protocol that runs in the place of the other choices, with those of their settings that it has as
-   * well.
-   */
+  /** The value is the name of a protocol, which replaces the other choices and keeps the settings that both have. */
   readonly exchanges?: true;
   /**
-   * What other parameters become when this one is set and they are not: a trace is of no use to requests that come by a
-   * law.
+   * Values for other parameters, applied when this parameter is set and the others are not. For example, setting a
+   * trace switches arrivals to the trace.
    */
   readonly implies?: JsonObject;
-  /** How many nodes the configuration names under this name: as many as this number, or as this list has values. */
+  /**
+   * A setting that lists nodes. The network grows or shrinks so that the list has as many nodes as this parameter's
+   * number, or the length of this parameter's list.
+   */
   readonly counts?: { readonly protocol: string; readonly config: string };
 };
 
-/** A request of a client, at a time known beforehand. */
+/** A client request that the scenario schedules in advance. */
 export type WorkloadRequest = {
   readonly time: Nanoseconds;
   readonly node: NodeId;
@@ -51,53 +52,60 @@ export type WorkloadRequest = {
 };
 
 /**
- * What was put onto a drawn network, by its name (the first there is, without one), and the node that has the first
- * part in it. Nodes that come later take part as well.
+ * The placement on a drawn network: `what` is the placement's name (default: the usual placement), and `first` is the
+ * node with the first role.
  */
 export type Runs = { readonly what?: string; readonly first?: NodeId };
 
 /**
- * What may go wrong on one way while every order of events is tried. A message that may come `any` number of times
- * never leaves the network.
+ * The maximum number of faults on one path of `explore`. With `duplicates: 'any'`, a delivered message stays in the
+ * network and can arrive again.
  */
 export type Allowance = { readonly losses: number; readonly duplicates: number | 'any'; readonly crashes: number };
 
+/** Everything that a run starts with: the network, the processes, the workload and the scripted interventions. */
 export type Scenario = {
   readonly version: typeof SCENARIO_VERSION;
   readonly id: string;
-  /** Of a built-in scenario, and of what derives from one: goes up with every change of the definition. */
+  /**
+   * The revision of the built-in scenario from which this scenario derives. Every change to a built-in definition
+   * raises the revision.
+   */
   readonly revision?: number;
-  /** The id of its family. */
+  /** The id of the scenario's family. */
   readonly family: string;
   readonly text: InEachLanguage<ScenarioText>;
   readonly seed: number;
   readonly topology: Topology;
   readonly processes: readonly ProcessSpec[];
-  /** Its processes follow from its network: whoever changes the one has the others put there anew. */
+  /**
+   * Marks a drawn network: `processes` are derived from the topology by a placement, and are derived again after each
+   * edit.
+   */
   readonly runs?: Runs;
   readonly parameters: readonly Parameter[];
   readonly workload: readonly WorkloadRequest[];
-  /** What the scenario itself does to the network. */
+  /** The interventions that are part of the scenario. */
   readonly interventions: readonly AddressedIntervention[];
   /** Bug switches that are on. */
   readonly bugs: readonly string[];
-  /** Hops that a packet may make. */
+  /** The maximum number of hops of a packet. */
   readonly ttl: number;
-  /** Where a run ends unless told otherwise. */
+  /** The virtual time at which a run ends by default. */
   readonly horizon: Nanoseconds;
-  /** What may go wrong when it is explored; without it, nothing. */
+  /** The faults that `explore` may inject. Default: none. */
   readonly allows?: Partial<Allowance>;
   /**
-   * How it is first shown: from when, how fast (virtual seconds a second, or 'even': every event the same time), what
-   * selected.
+   * How the page first shows the run: the start time, the speed (virtual seconds per second, or 'even' for equal time
+   * per event), and the selected node.
    */
   readonly opening: {
     readonly time: Nanoseconds;
     readonly speed: number | 'even';
     readonly select?: NodeId;
-    /** It waits to be stepped through, instead of playing. */
+    /** The run opens paused. */
     readonly paused?: boolean;
-    /** Values of parameters with which a second run is shown beside this one, on the same clock. */
+    /** Parameter values for a second run, which is shown beside this run on the same clock. */
     readonly beside?: JsonObject;
   };
 };

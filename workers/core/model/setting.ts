@@ -1,6 +1,6 @@
 /**
- * What a value from outside may be. A protocol's settings, a scenario's parameters and the fields of a request all say
- * it in these words, so that a scenario, a link, `--set`, a recording and a field on the page are judged alike.
+ * Declarations of settings, and their validation. A protocol's settings, a scenario's parameters and the fields of a
+ * request share these types, so that scenarios, links, recordings, `--set` and the page's fields are validated alike.
  */
 import type { Live } from './presentation/control.ts';
 import type { NoteArgs } from './event.ts';
@@ -11,51 +11,51 @@ import type { Nanoseconds } from './time.ts';
 import type { NodeId } from './topology.ts';
 import { isTraced, type Traced } from './trace.ts';
 
-/** One value, or a list of such values. */
+/** The allowed values of a primitive setting, or of each item of a list. */
 export type Range = {
   readonly type: 'integer' | 'number' | 'boolean' | 'text' | 'duration' | 'node' | 'trace';
   readonly list?: true;
-  /** For a list: it has at least one entry. */
+  /** For a list: at least one item is required. */
   readonly filled?: true;
   readonly minimum?: number;
   readonly maximum?: number;
-  /** For type 'integer': it must be a prime. */
+  /** For type 'integer': the value must be a prime. */
   readonly prime?: true;
   /** For type 'text': the values allowed. */
   readonly choices?: readonly string[];
-  /** For type 'text': it names two nodes or more, with this character between them (`joinNames`). */
+  /** For type 'text': the value names two or more nodes, separated by this character (see `joinNames`). */
   readonly between?: string;
 };
 
 /**
- * Named values that belong together; `variant`: several such groups, told apart by the text that stands under the name
- * `by`.
+ * A structured value: an `object` has named fields; a `variant` is one of several objects, selected by the field that
+ * `by` names.
  */
 type Composed =
   | { readonly type: 'object'; readonly fields: Fields; readonly list?: true }
   | { readonly type: 'variant'; readonly by: string; readonly of: { readonly [name: string]: Fields } }
-  /** Whatever JSON can say. */
+  /** Any JSON value. */
   | { readonly type: 'json' };
 
 export type Shape = Range | Composed;
-/** A field that is optional may be left out. */
+/** The fields of an object or a request, by name. */
 export type Fields = { readonly [name: string]: Shape & { readonly optional?: true; readonly orNull?: true } };
 
-/** A bound that depends on another setting, which is named so that a refusal can say why. */
+/** Bounds that depend on another setting. `because` names that setting for the error message. */
 export type Bounds = { readonly minimum?: number; readonly maximum?: number; readonly because: string };
 
-/** A setting of a protocol: what it may be, and what it is where a scenario says nothing. That value always fits. */
+/** A setting of a protocol: its allowed values and its default. The default always counts as valid. */
 export type Setting = Shape & {
   readonly default: Json;
-  /** It says what a run is made of, and stays as it is while the run plays. */
+  /** The setting cannot be changed during a run. */
   readonly fixed?: true;
-  /** 0 turns it off; what is above 0 is at least this. */
+  /** The smallest allowed value above 0, for a setting that 0 turns off. */
   readonly least?: number;
-  /** What it may be with these values of the others, where that is less than its own range. */
+  /** Narrower bounds that follow from the values of other settings; null if there are none. */
   readonly bounds?: (config: JsonObject) => Bounds | null;
-  /** With which others it stands on the page before a run: the text `setting.group.ID`. */
+  /** The setting's group in the settings dialog. The group's name is the text `setting.group.ID`. */
   readonly group?: string;
-  /** Where it stands on the page while a run plays; without this it cannot be changed there. */
+  /** Where the page offers the setting during a run. Without `live`, the page offers the setting only before a run. */
   readonly live?: Live;
 };
 
@@ -64,7 +64,7 @@ export type Setting = Shape & {
  */
 export type Settings = { readonly [name: string]: Setting };
 
-/** The requests that a process takes, by their `kind`. */
+/** The requests that a process accepts, by `kind`. */
 export type Requests = { readonly [kind: string]: Fields };
 
 // ── The types that follow from a declaration ──
@@ -96,28 +96,28 @@ type VariantOf<By extends string, Of> = {
   [Name in keyof Of]: { readonly [key in By]: Name } & ObjectOf<Of[Name]>;
 }[keyof Of];
 
-/** The configuration that such settings make. */
+/** The type of the configuration that a declaration of settings describes. */
 export type ConfigOf<S extends Settings> = { readonly [Name in keyof S]: ValueOf<S[Name]> };
 
-/** A request as one of these declarations says it. */
+/** The type of the requests that a declaration describes. */
 export type RequestOf<R extends Requests> = VariantOf<'kind', R>;
 
-// ── Judging a value ──
+// ── Validation ──
 
-/** Why a value does not fit: the key of its sentence, and what stands in it. */
+/** A validation error: a text key, and the text's arguments. */
 export type Misfit = {
   readonly key:
     | `settings.${'integer' | 'number' | 'boolean' | 'text' | 'choice' | 'between' | 'duration' | 'node' | 'trace' | 'prime' | 'list' | 'minimum' | 'maximum' | 'least' | 'minimum-with' | 'maximum-with'}`
     | `value.${'missing' | 'type' | 'unknown-key' | 'one-of' | 'too-few'}`
     | 'scenario.duplicate';
   readonly args: NoteArgs;
-  /** The numbers in it are times. */
+  /** The numeric arguments are durations (ns). */
   readonly times?: boolean;
-  /** A word that is none of the known ones: one of them may have been meant. */
+  /** An unknown word and the known words, for a "did you mean" suggestion. */
   readonly slip?: { readonly word: string; readonly known: Iterable<string> };
 };
 
-/** What stands in the sentence, times as they are written where it is read. */
+/** The arguments of a validation error, with durations formatted by `write`. */
 export function saidWith({ args, times }: Misfit, write: (time: Nanoseconds) => string): NoteArgs {
   return times
     ? Object.fromEntries(
@@ -126,7 +126,7 @@ export function saidWith({ args, times }: Misfit, write: (time: Nanoseconds) => 
     : args;
 }
 
-/** The nodes that a value may name; null: any. */
+/** The node ids that a value may name; null allows any id. */
 export type Nodes = ReadonlySet<NodeId> | null;
 
 function misfitOfNumber(
@@ -194,7 +194,7 @@ function misfitOfList(range: Range, value: Json, name: string, nodes: Nodes): Mi
     const wrong = misfitOfOne(range, item, `${name}[${at}]`, nodes);
     if (wrong) return wrong;
   }
-  // A node stands in a list once: it is a member, or it is none.
+  // A list of nodes is a set: no node may appear twice.
   if (range.type !== 'node' || new Set(items).size === items.length) return null;
   const twice = items.findIndex((item, at) => items.indexOf(item) < at);
   return { key: 'scenario.duplicate', args: { path: `${name}[${twice}]`, found: shown(items[twice]) } };
@@ -270,8 +270,9 @@ function misfitOfVariant(
 }
 
 /**
- * Why a value is not of this shape; null where it is.
- * @param name how the value is called, or where it stands
+ * Validates a value against a shape.
+ * @param name the value's name or path, for the error
+ * @returns the error, or null if the value is valid
  */
 export function misfitOf(shape: Shape, value: Json, name: string, nodes: Nodes): Misfit | null {
   if (shape.type === 'json') return null;
@@ -287,7 +288,10 @@ export function misfitOf(shape: Shape, value: Json, name: string, nodes: Nodes):
   return misfitOfVariant(shape.by, shape.of, value as JsonObject, name, nodes);
 }
 
-/** Why a setting cannot have this value, whatever the others are; null where it can. */
+/**
+ * Validates one setting's value, without regard to other settings.
+ * @returns the error, or null
+ */
 export function misfitOfSetting(setting: Setting, value: Json, name: string, nodes: Nodes): Misfit | null {
   if (value === setting.default) return null;
   const { least = 0, type } = setting;
@@ -297,7 +301,10 @@ export function misfitOfSetting(setting: Setting, value: Json, name: string, nod
   return misfitOf(setting, value, name, nodes);
 }
 
-/** Why a setting does not go with the others; null where it does, or is no number. */
+/**
+ * Validates a numeric setting against the bounds that other settings impose.
+ * @returns the error, or null
+ */
 export function misfitWithOthers(setting: Setting, config: JsonObject, key: string, name: string): Misfit | null {
   const value = config[key];
   const bounds = setting.bounds?.(config);
@@ -310,8 +317,8 @@ export function misfitWithOthers(setting: Setting, config: JsonObject, key: stri
 }
 
 /**
- * What a configuration holds where a scenario says nothing, in the order of the declaration: a process that is told of
- * its configuration has it on its tape.
+ * The default configuration. Keys keep the order of the declaration, because a configuration appears on the tape when
+ * an intervention changes it.
  */
 export function defaultsOf<const S extends Settings>(settings: S): ConfigOf<S> {
   return Object.fromEntries(

@@ -3,7 +3,7 @@ import { SCENARIO_VERSION, type Runs, type Scenario } from './scenario.ts';
 import { SECOND } from './time.ts';
 import type { Topology } from './topology.ts';
 
-/** A network that somebody draws or opens, before what `runs` on it has been put there. */
+/** A scenario for a drawn or opened network, before a placement has added the processes. */
 export function sheetOf(
   id: string,
   title: InEachLanguage,

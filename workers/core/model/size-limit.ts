@@ -1,26 +1,30 @@
 /**
- * How large a network a protocol runs well: what `limit` in its `definition.ts` says. docs/limits.md has the method.
+ * The network size that a protocol runs well, as `limit` in the protocol's `definition.ts` states it. docs/limits.md
+ * has the method of measurement.
  */
 import type { JsonObject } from '../util/json.ts';
 import type { Nanoseconds } from './time.ts';
 
 export type SizeLimit = {
-  /** Nodes that run the protocol. With more, a person is warned that the run may be slow. */
+  /** The number of nodes that run the protocol. A larger run gets a warning that it may be slow. */
   readonly nodes: number;
   /**
-   * Where every link carries news of every node: links among so many nodes. Fewer nodes may have more links, in
-   * proportion.
+   * For flooding protocols: the number of links at `nodes` nodes. A network with fewer nodes may have proportionally
+   * more links.
    */
   readonly links?: number;
-  /** Where the routes of a network that can be opened may not fit into memory. */
+  /** For routing protocols whose tables may exceed the memory: an estimate of the tables' size. */
   readonly memory?: RouteMemory;
 };
 
-/** Lower bounds, so that no run is refused that would fit. */
+/** Lower bounds on the memory for routes, so that no run is refused that would fit. */
 export type RouteMemory = {
-  /** Bytes for each route of a node, and more for each link of that node. */
+  /** Bytes for each route of a node. `bytesPerLink` is added for each route and each link of that node. */
   readonly bytes: number;
   readonly bytesPerLink: number;
-  /** Over how many links a node has learnt of all others after so long, where no link is worse than `worst`. */
+  /**
+   * The distance in hops within which a node knows all routes after `time`, if no link has a higher cost or latency
+   * than `worst`.
+   */
   hops(config: JsonObject, time: Nanoseconds, worst: { readonly cost: number; readonly latency: Nanoseconds }): number;
 };

@@ -31,7 +31,7 @@ export function parseDuration(text: string): Nanoseconds | null {
   return value <= TIME_MAX ? value : null;
 }
 
-/** A duration as `parseDuration` reads it: `250ms`. */
+/** Formats a duration so that `parseDuration` can read the text: `250ms`. */
 export function writeDuration(value: Nanoseconds): string {
   for (const [unit, size] of [
     ['s', SECOND],
@@ -43,7 +43,7 @@ export function writeDuration(value: Nanoseconds): string {
   return value === 0 ? '0s' : `${value}ns`;
 }
 
-/** In milliseconds, to so many parts of one: a number that a sentence can hold. */
+/** A duration in milliseconds, rounded to 1 / `parts` ms, for captions. */
 export function millisecondsOf(time: Nanoseconds, parts = 10): number {
   return Math.round((time * parts) / MILLISECOND) / parts;
 }

@@ -8,38 +8,39 @@ export type LinkId = string;
 export type GeographicPosition = { readonly longitude: number; readonly latitude: number };
 
 /**
- * A place on a drawing, in units of whoever drew it: `x` grows to the right, `y` downwards. It means nothing to a run.
+ * A position in a drawing, in arbitrary units: `x` grows to the right, `y` downwards. Positions do not affect events.
  */
 export type DrawingPosition = { readonly x: number; readonly y: number };
 
+/** A node as a scenario describes it. */
 export type NodeSpec = {
   readonly id: NodeId;
-  /** What is written in the node: short, such as `DNVR`. */
+  /** The short name that is drawn in the node, such as `DNVR`. */
   readonly label: string;
   /** The long name, such as `Denver`. */
   readonly name?: string;
   readonly position?: GeographicPosition;
-  /** Where it stands in the picture, if it has no position on Earth. */
+  /** The node's position in the drawing, for a node without a geographic position. */
   readonly drawn?: DrawingPosition;
-  /** How its clock is off when it comes; without it, the clock tells virtual time. */
+  /** The initial error of the node's clock. By default the clock shows virtual time. */
   readonly clock?: ClockError;
 };
 
 /** One direction of a link. */
 export type LinkDirection = {
-  /** What routing pays for this direction. */
+  /** The routing cost of this direction. */
   readonly cost: number;
   readonly latency: Nanoseconds;
   /**
-   * The largest extra delay; each packet draws uniformly from [0, jitter]. A direction is first in, first out all the
-   * same.
+   * The largest extra delay; each packet draws uniformly from [0, jitter]. Jitter never reorders the packets of a
+   * direction.
    */
   readonly jitter: Nanoseconds;
   /** Bits a second; 0 is unlimited. */
   readonly bandwidth: number;
   /**
-   * The most bytes that may be in the line, what is left of the packet being transmitted included; what does not fit is
-   * dropped. An idle transmitter takes any packet.
+   * The capacity of the transmit queue in bytes, including the rest of the packet being transmitted. A packet that does
+   * not fit is dropped. An idle transmitter accepts any packet.
    */
   readonly queue: number;
   /** Probability in [0, 1] that a packet is lost on the way. */
@@ -48,18 +49,23 @@ export type LinkDirection = {
   readonly duplication: number;
 };
 
+/** A link as a scenario describes it. */
 export type LinkSpec = {
   readonly id: LinkId;
   readonly ends: readonly [NodeId, NodeId];
   /** `directions[0]` leads from `ends[0]` to `ends[1]`, `directions[1]` back. */
   readonly directions: readonly [LinkDirection, LinkDirection];
-  /** How long after carrier is lost or back an end is told; null: never (only the protocol's own timers find out). */
+  /**
+   * The delay until each end detects that the link went down or came back; null if only the protocol's own timeouts
+   * detect that.
+   */
   readonly detection: Nanoseconds | null;
 };
 
+/** The nodes and links of a network. */
 export type Topology = { readonly nodes: readonly NodeSpec[]; readonly links: readonly LinkSpec[] };
 
-/** Where nothing is known of a link: 1 ms, 1 Gb/s, 1 MB of queue, no loss, cost 1. */
+/** The default parameters of a link direction: 1 ms, 1 Gb/s, 1 MB of queue, no loss, cost 1. */
 export const defaultDirection: LinkDirection = {
   cost: 1,
   latency: 1_000_000,
@@ -70,7 +76,7 @@ export const defaultDirection: LinkDirection = {
   duplication: 0,
 };
 
-/** Loss of light is noticed by the interface, and told to the process, within this time. */
+/** The default delay until an interface detects the loss or return of carrier. */
 export const DEFAULT_DETECTION: Nanoseconds = 10_000_000;
 
 /** The other end of a link; for a self-loop, the node itself. */

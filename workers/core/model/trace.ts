@@ -2,8 +2,8 @@ import type { Json } from '../util/json.ts';
 import { TIME_MAX, type Nanoseconds } from './time.ts';
 
 /**
- * A request of a trace: when it comes, counted from the start of the run, and its key and its work where the trace
- * says. A time alone stands for itself.
+ * One request of a trace: the time from the start of the run, and optionally a key and a service time. A bare number is
+ * the time alone.
  */
 export type Traced = Nanoseconds | { readonly time: Nanoseconds; readonly key?: string; readonly work?: Nanoseconds };
 
@@ -15,7 +15,7 @@ function isTime(value: Json | undefined): boolean {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 && value <= TIME_MAX;
 }
 
-/** Whether this is a request of a trace, as scenarios hold them. */
+/** Whether a JSON value is a valid `Traced`. */
 export function isTraced(value: Json): value is Traced {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return isTime(value);
   const { time, key, work, ...others } = value as { readonly [name: string]: Json };

@@ -1,8 +1,9 @@
 /**
- * The digest of a tape: SHA-256, chained over blocks of 1,024 events. A block's text is its events' canonical lines,
- * each ended by a newline; its digest is SHA-256(digest of the block before, as 64 hex digits, followed by the text);
- * before the first block there is nothing. The canonical line of an event is the JSON of it with the keys in the order
- * in which the tape has them, without notes, view and state.
+ * The digest of a tape: SHA-256, chained over blocks of 1,024 events.
+ *
+ * An event's canonical line is the event's JSON with the keys in tape order, without notes, view and state. A block's
+ * text is the canonical lines of its events, each ended by a newline. A block's digest is the SHA-256 of the previous
+ * block's digest (64 hex digits; empty for the first block) followed by the block's text.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -10,6 +11,7 @@ import type { TapeEvent } from '../model/event.ts';
 
 export const BLOCK_EVENTS = 1024;
 
+/** An event as the digest sees it. */
 export function canonicalLine(event: TapeEvent): string {
   const { view: _view, state: _state, ...kept } = event;
   return JSON.stringify({ ...kept, effects: event.effects.filter((effect) => effect.kind !== 'note') });
@@ -21,12 +23,12 @@ export class Digest {
   #text = '';
   #events = 0;
 
-  /** @param blocks Digests of the full blocks before. */
+  /** @param blocks The digests of the full blocks from which to continue. */
   constructor(blocks: readonly string[] = []) {
     this.blocks = blocks.slice();
   }
 
-  /** Events taken in so far. */
+  /** The number of events added so far. */
   get events(): number {
     return this.blocks.length * BLOCK_EVENTS + this.#events;
   }
@@ -43,7 +45,7 @@ export class Digest {
     return bytesToHex(sha256(utf8ToBytes((this.blocks.at(-1) ?? '') + this.#text)));
   }
 
-  /** 64 hex digits. */
+  /** The digest of all events so far, as 64 hex digits. */
   value(): string {
     return this.#events > 0 || this.blocks.length === 0 ? this.#block() : this.blocks.at(-1)!;
   }

@@ -1,4 +1,4 @@
-/** Records a chunk: an opening picture, and the events after it with what is shown of them. */
+/** Records an event chunk: a snapshot of the network, and the following events with their views. */
 import type {
   LinkFrame,
   NodeFrame,
@@ -16,10 +16,13 @@ import type { Steps, Tape } from './tape.ts';
 import { viewOf } from '../kernel/views.ts';
 import { findNode, type World } from '../kernel/world.ts';
 
-/** Events between two pauses while recording. */
+/** The number of events between two yields while recording. */
 const PAUSE_EVENTS = 16;
 
-/** Reads `request` from a tape. @returns null when the tape ends before the first of its events. */
+/**
+ * Reads the requested events from a tape.
+ * @returns null if the tape ends before the first requested event
+ */
 export function* recordChunk(tape: Tape, request: ChunkRequest): Steps<EventChunk | null> {
   const kernel = yield* tape.kernelAt(request.first);
   if (!kernel) return null;
@@ -73,7 +76,7 @@ function viewsOf(world: World, processes: readonly number[]): NodeFrame['process
   });
 }
 
-/** Packets on links, in the order in which they left. */
+/** All packets that are on a link, in the order in which they were sent. */
 function flightsOf(world: World): PacketInFlight[] {
   const flights: { readonly sequence: number; readonly packet: PacketInFlight }[] = [];
   for (const { sequence, work } of world.eventQueue.entries()) {
@@ -97,7 +100,10 @@ function flightsOf(world: World): PacketInFlight[] {
   return flights.sort((a, b) => a.packet.sent - b.packet.sent || a.sequence - b.sequence).map(({ packet }) => packet);
 }
 
-/** What a node's processes show, lowest layer first; or one of them alone. */
+/**
+ * The panels of a node's processes, lowest layer first.
+ * @param only the name of a single process
+ */
 function panelsOf(world: World, id: NodeId, only: string | null = null): ProcessPanels[] {
   const node = world.nodes[findNode(world, id)];
   if (!node) return [];

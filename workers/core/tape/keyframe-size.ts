@@ -1,4 +1,4 @@
-/** An estimate of what a keyframe adds to memory: only what it does not share with the keyframe before. */
+/** Estimates the memory that a keyframe adds: the parts that the keyframe does not share with the previous one. */
 import type { Json } from '../util/json.ts';
 import type { QueueEntry, World } from '../kernel/world.ts';
 
@@ -9,7 +9,7 @@ const MAP_ENTRY_BYTES = 40;
 const RECORD_BYTES = 200;
 const ENTRY_BYTES = 240;
 
-/** Longer arrays are compared place by place only; in shorter ones an element may have moved. */
+/** Arrays up to this length are searched for moved elements. Longer arrays are only compared index by index. */
 const MOVED_LENGTH_MAX = 64;
 
 /**
@@ -20,13 +20,13 @@ const SAMPLE_MAX = 32;
 
 type Structure = readonly Json[] | { readonly [key: string]: Json };
 
-/** Compares two versions of a value, skipping the parts that they share. */
+/** Compares two versions of a value, and skips the parts that both share. */
 class Comparison {
   /** Bytes of the later version that the earlier one does not have. */
   added = 0;
   /** Bytes of the earlier version that the later one does not have any more. */
   replaced = 0;
-  /** What was met before in this comparison counts once. */
+  /** Objects already counted in this comparison. */
   readonly #met = new Set<object>();
 
   compare(next: Json | undefined, previous: Json | undefined): void {
@@ -77,6 +77,7 @@ function fieldsOf(value: { readonly [key: string]: Json }): readonly string[] {
 /** The bytes that a world adds to the previous keyframe, and the bytes of that keyframe that it no longer shares. */
 export type WorldBytes = { readonly added: number; readonly replaced: number };
 
+/** Estimates a world's memory relative to the previous keyframe's world. */
 export function worldBytes(world: World, previous: World | undefined): WorldBytes {
   const comparison = new Comparison();
   let records = (world.nodes.length + world.processes.length + world.links.length) * RECORD_BYTES;

@@ -3,13 +3,17 @@ import type { Nanoseconds } from '../model/time.ts';
 import { worldBytes } from './keyframe-size.ts';
 import { copyWorld, type World } from '../kernel/world.ts';
 
-/** Events between two keyframes as they are made: a multiple of a digest's block. */
+/** The number of events between two keyframes. A multiple of the digest's block size. */
 export const KEYFRAME_GAP = 2048;
-/** A keyframe copies a record for each node and link, so with more of them than this it is made half as often. */
+/**
+ * A keyframe copies a record for each node and link, so a network with more nodes and links than this gets keyframes
+ * half as often.
+ */
 const SMALL_NETWORK_MAX = 256;
+/** The default memory budget for keyframes, in bytes. */
 export const KEYFRAME_BUDGET = 256 * 1024 * 1024;
 
-/** The whole world before event `event`. Never changed: a kernel continues from a copy. */
+/** The whole world before event `event`. Immutable: a kernel continues from a copy. */
 export type Keyframe = {
   readonly event: number;
   readonly time: Nanoseconds;
@@ -20,13 +24,13 @@ export type Keyframe = {
 /** The keyframes of one tape, ascending. */
 export type Strip = { keyframes: Keyframe[] };
 
-/** What a keyframe costs: what it adds to the one before, and what would be free if it went (estimates, bytes). */
+/** Estimated bytes of a keyframe: `added` to the previous keyframe, and `freed` if the keyframe were dropped. */
 type Cost = { added: number; freed: number };
 
 /**
- * Keeps the keyframes within a budget by dropping one at a time: first the one that frees most memory for each event
- * that a seek then has to replay. If all cost the same, every second one goes. Most go where the state changes fastest,
- * as when a network starts, and none where little happens.
+ * Keeps keyframes within a budget by dropping one at a time: first the keyframe that frees the most memory for each
+ * event that a seek then has to replay. With equal costs, every second keyframe is dropped. Most are dropped where the
+ * state changes fastest, as when a network starts.
  */
 export class KeyframeStore {
   #budget: number;
@@ -36,8 +40,8 @@ export class KeyframeStore {
   #bytes = 0;
 
   /**
-   * @param budget Bytes, as estimated.
-   * @param gap Events between two keyframes as they are made, in a small network.
+   * @param budget The most estimated bytes to keep.
+   * @param gap The number of events between two keyframes in a small network.
    */
   constructor(budget: number = KEYFRAME_BUDGET, gap: number = KEYFRAME_GAP) {
     this.#budget = budget;
@@ -53,14 +57,14 @@ export class KeyframeStore {
     return this.#costs.size;
   }
 
-  /** A new tape's strip, beginning with keyframes that it shares with the tape it leaves. */
+  /** Starts the keyframe list of a new tape, with the keyframes that the tape shares with its parent. */
   open(keyframes: readonly Keyframe[]): Strip {
     const strip = { keyframes: keyframes.slice() };
     this.#strips.add(strip);
     return strip;
   }
 
-  /** Keeps the world as it is, if it stands at the gap and is not kept yet. */
+  /** Stores a copy of the world if a keyframe is due at the world's event and does not exist yet. */
   keep(strip: Strip, world: World): void {
     const last = strip.keyframes.at(-1);
     const gap = world.nodes.length + world.links.length > SMALL_NETWORK_MAX ? 2 * this.#gap : this.#gap;
@@ -72,7 +76,10 @@ export class KeyframeStore {
     this.#dropBeyondBudget(keyframe);
   }
 
-  /** From now on no more than this is kept (bytes, as estimated), apart from what has to stay. */
+  /**
+   * Changes the budget (estimated bytes), and drops keyframes to meet it. The first and last keyframe of each tape
+   * stay.
+   */
   limit(budget: number): void {
     this.#budget = budget;
     this.#dropBeyondBudget();
@@ -82,7 +89,10 @@ export class KeyframeStore {
     while (this.#bytes > this.#budget && this.#dropOne(newest)) continue;
   }
 
-  /** Works out what a keyframe adds to the one before it, and what of that one would be free if it went. */
+  /**
+   * Estimates the bytes that a keyframe adds to the previous one, and the bytes that dropping the previous one would
+   * free.
+   */
   #measure(keyframe: Keyframe, before: Keyframe | undefined): void {
     const { added, replaced } = worldBytes(keyframe.world, before?.world);
     const cost = this.#costs.get(keyframe)!;
@@ -92,7 +102,11 @@ export class KeyframeStore {
     if (costBefore) costBefore.freed = Math.min(costBefore.added, replaced);
   }
 
-  /** @param newest It stays, and so does the first of each strip. @returns whether there was one to drop. */
+  /**
+   * Drops the least useful keyframe.
+   * @param newest A keyframe that must stay, like the first and last of each tape.
+   * @returns whether a keyframe could be dropped
+   */
   #dropOne(newest: Keyframe | undefined): boolean {
     let worst: { readonly before: Keyframe; readonly keyframe: Keyframe; readonly after: Keyframe } | null = null;
     let worstScore = 0;

@@ -3,10 +3,10 @@ import type { TapeEvent } from '../model/event.ts';
 import type { Registry } from '../model/protocol.ts';
 import { MOMENT_WEIGHT } from '../model/presentation/appearance.ts';
 
-/** Moments that are kept; the oldest are dropped first. */
+/** The number of key moments that are kept; the oldest are dropped first. */
 const MOMENTS_MAX = 200;
 
-/** The notes of a tape that matter most, in order: a short story of the run. */
+/** The key moments of a tape: for each event with a note of at least `MOMENT_WEIGHT`, the heaviest note. */
 export class Moments {
   private readonly weights: ReadonlyMap<string, number>;
   private list: readonly Moment[];
@@ -34,7 +34,7 @@ export class Moments {
     if (moment) this.list = [...this.list.slice(1 - MOMENTS_MAX), moment];
   }
 
-  /** Those before an event. */
+  /** The moments before an event. */
   before(event: number): readonly Moment[] {
     return this.list.filter((moment) => moment.event < event);
   }

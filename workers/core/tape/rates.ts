@@ -1,4 +1,4 @@
-/** How much happens when: running totals at the start of each stretch of time. */
+/** Event and packet counts over time, for the timeline: running totals at the start of each time bucket. */
 import type { TapeIndex } from '../contract/types.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 import type { World } from '../kernel/world.ts';
@@ -11,20 +11,24 @@ function totalsOf(world: World): Totals {
   return { events: world.event, sent: world.sent, dropped: world.dropped };
 }
 
+/** Counts events and packets in at most 1,024 time buckets, which widen as the run grows. */
 export class TapeRates {
   #bucket: Nanoseconds;
   /** Totals before each bucket. */
   #before: Totals[];
-  /** Totals after the last event taken in. */
+  /** Totals after the last added event. */
   #now: Totals = { events: 0, sent: 0, dropped: 0 };
 
-  /** @param horizon How long the run is expected to be: sets the first width of a bucket. */
+  /** @param horizon The expected length of the run, which sets the initial bucket width. */
   constructor(horizon: Nanoseconds) {
     this.#bucket = Math.max(MILLISECOND, Math.ceil(horizon / (BUCKETS_MAX / 2)));
     this.#before = [];
   }
 
-  /** Takes in the event at `time`; the world stands after it. */
+  /**
+   * Adds an event.
+   * @param world the world after the event
+   */
   add(time: Nanoseconds, world: World): void {
     while (this.#before.length * this.#bucket <= time) {
       if (this.#before.length === BUCKETS_MAX) this.#widen();
@@ -33,13 +37,13 @@ export class TapeRates {
     this.#now = totalsOf(world);
   }
 
-  /** Buckets of twice the width. */
+  /** Doubles the bucket width. */
   #widen(): void {
     this.#bucket *= 2;
     this.#before = this.#before.filter((_, index) => index % 2 === 0);
   }
 
-  /** The same up to where this world stands, to go on from there in a branch. */
+  /** A copy that ends at the given world, for a branch that continues from there. */
   copyTo(world: World): TapeRates {
     const copy = new TapeRates(0);
     copy.#bucket = this.#bucket;

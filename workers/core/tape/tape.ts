@@ -1,6 +1,6 @@
 /**
- * A tape: what is kept of a run so that any event of it can be shown. Events are not kept; keyframes are, and what lies
- * between is computed again. Long work is a generator, so that the caller decides when to pause.
+ * A tape gives access to any event of a run. The tape stores keyframes instead of events, and recomputes the events in
+ * between. Long operations are generators, so that the caller decides when to pause.
  */
 import type { BranchEdit, Mark, Problem, TapeIndex } from '../contract/types.ts';
 import type { TapeEvent } from '../model/event.ts';
@@ -13,23 +13,27 @@ import { Moments } from './moments.ts';
 import { TapeRates } from './rates.ts';
 import { copyWorld, type Setup, type World } from '../kernel/world.ts';
 
-/** Work in steps; each `yield` is a good moment to pause. */
+/** Long work as a generator. Each `yield` is a point at which the caller may pause. */
 export type Steps<Result> = Generator<void, Result, void>;
 
-/** Events between two pauses of long work. */
+/** The number of events between two yields of long work. */
 const PAUSE_EVENTS = 16;
 
-/** So that stepping back from where one has just arrived does not begin at the keyframe again. */
+/**
+ * The spacing of waypoints: temporary keyframes near the playhead, so that stepping back need not replay from a distant
+ * keyframe.
+ */
 const WAYPOINT_GAP = 512;
 const WAYPOINTS_MAX = 4;
 
+/** The events of one branch, computed on demand from keyframes. */
 export class Tape {
   readonly setup: Setup;
-  /** Events that were computed again to get somewhere; what a seek costs. */
+  /** The number of events that seeks have recomputed so far. */
   replayed = 0;
   readonly #store: KeyframeStore;
   readonly #strip: Strip;
-  /** The furthest that this tape has been computed. */
+  /** The kernel at the furthest computed event. */
   readonly #head: Kernel;
   readonly #rates: TapeRates;
   #marks: Mark[];
@@ -73,19 +77,22 @@ export class Tape {
     );
   }
 
-  /** The same run with other interventions: it shares everything before the first that differs. */
+  /**
+   * A branch of this tape with other interventions. The branch shares all keyframes before the first intervention that
+   * differs.
+   */
   fork(interventions: readonly AddressedIntervention[]): Tape {
     const at = firstDifference(this.setup.interventions, interventions);
     const isShared = (keyframe: Keyframe): boolean =>
       at === null || (keyframe.world.intervention <= at.index && isBefore(keyframe, at.address));
     const kept = this.#strip.keyframes.filter(isShared);
-    // The parent often has a waypoint nearby, because that is where the person was looking.
+    // The parent often has a waypoint near the fork, because the playhead was there.
     const waypoints = this.#waypoints.filter(isShared);
     const last = waypoints.reduce(
       (latest, waypoint) => (waypoint.event > latest.event ? waypoint : latest),
       kept.at(-1)!,
     );
-    // A run that has come to rest just before this keyframe comes to rest again after it.
+    // If the run became quiescent just before this keyframe, the branch finds that again, so the mark is not copied.
     const marks = this.#marks.filter((mark) => (mark.kind === 'settled' ? mark.event + 1 : mark.event) < last.event);
     const moments = new Moments(this.setup.registry, this.#moments.before(last.event));
     const blocks = this.#blocks.slice(0, Math.floor(last.event / BLOCK_EVENTS));
@@ -123,12 +130,15 @@ export class Tape {
     return this.#head.settled;
   }
 
-  /** The world at the furthest event, to look at. */
+  /** The kernel at the furthest computed event. Callers only read from the kernel. */
   get head(): Kernel {
     return this.#head;
   }
 
-  /** Computes one event more. @returns it, or null when nothing happens up to `until`. */
+  /**
+   * Computes one more event.
+   * @returns the event, or null if no event is due by `until`
+   */
   advance(until: Nanoseconds = Infinity): TapeEvent | null {
     const { world, rest } = this.#head;
     const event = this.#head.step(until);
@@ -153,7 +163,7 @@ export class Tape {
     return event;
   }
 
-  /** A kernel of its own that stands before this event; null when the tape ends earlier. */
+  /** A new kernel whose next event is `event`; null if the tape ends earlier. */
   *kernelAt(event: number): Steps<Kernel | null> {
     while (this.events < event) {
       if (!this.advance()) return null;
@@ -185,7 +195,7 @@ export class Tape {
     this.#waypoints = [];
   }
 
-  /** Keeps a world as a waypoint. The caller must not change it afterwards. */
+  /** Keeps a world as a waypoint. The caller must not change the world afterwards. */
   leave(world: World): void {
     const others = this.#waypoints.filter((waypoint) => waypoint.event !== world.event);
     this.#waypoints = [
@@ -211,7 +221,7 @@ export class Tape {
     return found;
   }
 
-  /** The digest of the events before `events`. Blocks known already are not computed again. */
+  /** The digest of the first `events` events. Blocks that are already known are not computed again. */
   *digest(events: number): Steps<string> {
     const wanted = Math.floor(events / BLOCK_EVENTS);
     const digest = new Digest(this.#blocks.slice(0, wanted));
@@ -220,19 +230,22 @@ export class Tape {
       const event = kernel?.step();
       if (!event) break;
       digest.add(event);
-      // Kept at once: a digest that is stopped goes on from here the next time.
+      // Stored after each block, so that a stopped digest can resume here.
       if (digest.blocks.length > this.#blocks.length) this.#blocks = digest.blocks;
       if (event.event % PAUSE_EVENTS === 0) yield;
     }
     return digest.value();
   }
 
-  /** Events whose digest is known. */
+  /** The number of events in the blocks whose digest is known. */
   get digested(): number {
     return this.#blocks.length * BLOCK_EVENTS;
   }
 
-  /** @param computing Whether someone is computing it further. */
+  /**
+   * A summary of the computed part of the tape.
+   * @param computing whether the worker is still computing ahead
+   */
   index(branch: number, computing: boolean): TapeIndex {
     const { world, folds, halt } = this.#head;
     const violations = world.violations.map((violation): Mark => ({
@@ -267,20 +280,23 @@ export class Tape {
     };
   }
 
-  /** Which event of this tape an intervention is, computing so far; null when it does not come before `until`. */
+  /**
+   * The number of an intervention's event, computing the tape as far as needed; null if the intervention does not
+   * happen by `until`.
+   */
   *eventOf(id: string, until: Nanoseconds): Steps<number | null> {
     for (;;) {
       const mark = this.#marks.find((candidate) => candidate.kind === 'intervention' && candidate.id === id);
       if (mark) return mark.event;
       if (!this.advance(until)) return null;
-      // The caller is about to show the events just before it.
+      // The caller is about to show the events just before the intervention.
       if (this.events % WAYPOINT_GAP === 0) this.leave(copyWorld(this.#head.world));
       if (this.events % PAUSE_EVENTS === 0) yield;
     }
   }
 }
 
-/** The interventions after an edit, in the order of the tape. A new one comes after all others at its place. */
+/** The interventions after an edit, in tape order. A new intervention comes after others with the same address. */
 export function edited(
   interventions: readonly AddressedIntervention[],
   edit: BranchEdit,
@@ -300,7 +316,7 @@ export function edited(
   }
 }
 
-/** The first place at which two lists of interventions differ. */
+/** The index and address of the first difference between two lists of interventions; null if the lists are equal. */
 function firstDifference(
   a: readonly AddressedIntervention[],
   b: readonly AddressedIntervention[],
@@ -315,7 +331,7 @@ function firstDifference(
   return null;
 }
 
-/** Whether a keyframe stands before the place where an address applies. */
+/** Whether a keyframe was taken before an intervention at this address applies. */
 function isBefore(keyframe: Keyframe, address: Address): boolean {
   return (
     keyframe.time < address.time ||

@@ -3,8 +3,8 @@
 export type CsvCell = string | number;
 
 /**
- * What a spreadsheet computes (OWASP, "CSV Injection"). A text with apostrophes before it gets one more, so that no two
- * texts become one.
+ * Text that a spreadsheet would evaluate (OWASP, "CSV Injection"). Such text after leading apostrophes matches too, so
+ * that escaping never makes two texts equal.
  */
 const formula = /^'*(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
 
@@ -13,7 +13,7 @@ function written(cell: CsvCell): string {
   return `"${formula.test(cell) ? "'" : ''}${cell.replaceAll('"', '""')}"`;
 }
 
-/** Numbers stay numbers, and no text is a formula: an apostrophe stands before one that looks like it. */
+/** Writes rows as CSV. Numbers stay numbers, and text that looks like a formula gets a leading apostrophe. */
 export function csvOf(rows: readonly (readonly CsvCell[])[]): string {
   return rows.map((row) => `${row.map(written).join(',')}\r\n`).join('');
 }

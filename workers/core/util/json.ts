@@ -1,6 +1,6 @@
 /**
- * Whatever survives `JSON.parse(JSON.stringify(x))` unchanged: states, messages, configurations and fold values are
- * made of it.
+ * A value that survives `JSON.parse(JSON.stringify(x))` unchanged. States, messages, configurations and fold values are
+ * JSON.
  */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 

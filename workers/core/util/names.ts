@@ -1,22 +1,22 @@
 /**
- * Names that people give (of nodes, links, topics, queues, keys) can be any text. These functions keep them from
- * meaning anything.
+ * Names of nodes, links, topics, queues and keys come from users, and can be any text. These functions keep special
+ * names and separators from being misread.
  */
 
-/** What an object holds under a name. Plain indexing would find `constructor` and `__proto__` in every object. */
+/** An object's own property. Plain indexing would find `constructor` and `__proto__` in every object. */
 export function lookUp<Value>(record: { readonly [name: string]: Value }, name: string): Value | undefined {
   return Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
-/** A name as it stands in `joinNames`: for keys that are made at every message. */
+/** Escapes one name as `joinNames` does, for hot paths that build their keys by hand. */
 export function escapedName(name: string, separator = ' '): string {
   if (!name.includes(separator) && !name.includes('\\')) return name;
   return name.replaceAll('\\', '\\\\').replaceAll(separator, `\\${separator}`);
 }
 
 /**
- * Several names as one text, which no other names give: a key of a table, or a setting such as `A B New\ York`.
- * A backslash stands before a separator or a backslash within a name.
+ * Joins names unambiguously, for a table key or a setting such as `A B New\ York`. A separator or backslash within a
+ * name is escaped with a backslash.
  * @param separator one character
  */
 export function joinNames(names: readonly string[], separator = ' '): string {
@@ -25,7 +25,7 @@ export function joinNames(names: readonly string[], separator = ' '): string {
   return text;
 }
 
-/** The names that `joinNames` has joined. A backslash before any other character is a part of its name. */
+/** The reverse of `joinNames`. A backslash before any other character is part of the name. */
 export function splitNames(text: string, separator = ' '): string[] {
   if (!text.includes('\\')) return text.split(separator);
   const names = [''];

@@ -1,29 +1,33 @@
 /**
- * The newest items of a list that grows for as long as a run goes on: plain JSON in bounded memory, which shares what
- * did not change, so that one more item mostly copies nothing.
+ * A bounded list that keeps the newest items of an endless sequence. Plain JSON with structural sharing, so adding an
+ * item rarely copies anything.
  */
 import type { Json } from './json.ts';
 import { appended } from './list.ts';
 
-/** Full chunks, and the `count` items since then. */
+/** Full chunks, and a linked list of the `count` items added since the last chunk. */
 export type Newest<Item extends Json> = {
   readonly full: readonly (readonly Item[])[];
   readonly count: number;
   readonly last: Added<Item> | null;
 };
 
-/** What was added last, and what before it. */
+/** A node of the linked list: the items of one addition, and the previous addition. */
 type Added<Item extends Json> = { readonly added: readonly Item[]; readonly before: Added<Item> | null };
 
-/** Close to the root of what is kept, so that neither the last chunk nor the list of chunks is long. */
+/**
+ * Items in a chunk. Near the square root of the usual capacity, so that both the last chunk and the list of chunks stay
+ * short.
+ */
 const CHUNK = 48;
 
 export const none: Newest<never> = { full: [], count: 0, last: null };
 
 /**
- * The list with a few more items. At least `most` items are kept, and fewer than a chunk more. What belongs together,
- * such as a time and a value, can lie side by side in a list of numbers, which takes a third of the room: always two,
- * or always three.
+ * Adds items to the list. At least `most` items are kept, and less than one chunk more.
+ *
+ * Tuples such as (time, value) can be stored flat in a list of numbers, which takes a third of the memory; all tuples
+ * must then have the same length, two or three.
  */
 export function withNewest<Item extends Json>(
   { full, count, last }: Newest<Item>,
@@ -32,7 +36,7 @@ export function withNewest<Item extends Json>(
 ): Newest<Item> {
   if (count < CHUNK) return { full, count: count + added.length, last: { added, before: last } };
   const first = Math.max(0, full.length + 1 - Math.ceil(most / CHUNK));
-  // An array that grew has room to spare, and its copy has none.
+  // An array that has grown has spare capacity, and a copy has none.
   return {
     full: appended(full.slice(first), chunkOf(last).slice()),
     count: added.length,
@@ -47,12 +51,12 @@ function chunkOf<Item extends Json>(last: Added<Item> | null): Item[] {
   return chunk;
 }
 
-/** The oldest first. */
+/** All kept items, oldest first. */
 export function newest<Item extends Json>({ full, last }: Newest<Item>): readonly Item[] {
   return [...full.flat(), ...chunkOf(last)];
 }
 
-/** What lies side by side, two numbers each. */
+/** Reads a flat list of numbers as pairs. */
 export function pairs(list: Newest<number>): readonly (readonly [number, number])[] {
   const numbers = newest(list);
   return Array.from({ length: numbers.length / 2 }, (_pair, at) => [numbers[2 * at]!, numbers[2 * at + 1]!]);

@@ -5,7 +5,8 @@
  */
 
 /**
- * A state takes one character that fits `reads`, or none; with `holds` it is passed only at certain places of the text.
+ * A state of the automaton. The state consumes one character that matches `reads`, or none; with `holds`, the state is
+ * only passed at positions where the assertion is true.
  */
 type State = {
   readonly reads?: RegExp;
@@ -17,12 +18,12 @@ type State = {
 type Part = (next: State) => State;
 
 export type Pattern = {
-  /** What each character of a text costs. */
+  /** The number of states, which is the cost for each character of a text. */
   readonly size: number;
   test(text: string): boolean;
 };
 
-/** The expression is wrong or needs backtracking (`\1`, `(?<=`, `a(?=`); or it has too many states. */
+/** Why an expression is refused: invalid or in need of backtracking (`\1`, `(?<=`, `a(?=`), or too many states. */
 export type Refusal = 'unsupported' | 'too-large';
 
 const repetition = String.raw`(?:[*+?]|\{\d+(?:,\d*)?\})\??`;
@@ -64,7 +65,10 @@ class Compiler {
     this.#flags = flags;
   }
 
-  /** @throws RangeError where it is one too many */
+  /**
+   * Counts a new state.
+   * @throws RangeError beyond the maximum number of states
+   */
   #state(state: State): State {
     if (++this.size > this.#sizeMax) throw new RangeError('too many states');
     return state;
@@ -75,24 +79,17 @@ class Compiler {
     const options: Part[][] = [[]];
     for (let token = this.#tokens.shift(); token !== undefined && token !== ')'; token = this.#tokens.shift()) {
       if (token === '|') options.push([]);
-      else {
-        options
-          .at(-1)!
-          .push(
-            this.#repeated(
-              isLookahead(token)
-                ? this.#lookahead(token === '(?=')
-                : token.startsWith('(')
-                  ? this.either()
-                  : this.#single(token),
-            ),
-          );
-      }
+      else options.at(-1)!.push(this.#repeated(this.#atom(token)));
     }
     return (next) =>
       this.#state({
         next: options.map((parts) => parts.reduceRight((after, part) => part(after), this.#state({ next: [next] }))),
       });
+  }
+
+  #atom(token: string): Part {
+    if (isLookahead(token)) return this.#lookahead(token === '(?=');
+    return token.startsWith('(') ? this.either() : this.#single(token);
   }
 
   #lookahead(wanted: boolean): Part {
@@ -106,7 +103,7 @@ class Compiler {
 
   #single(token: string): Part {
     const holds = anchors.get(token);
-    // On one character, the engine has nothing to backtrack over.
+    // A native expression for a single character cannot backtrack.
     const condition = holds ? { holds } : { reads: new RegExp(token, this.#flags) };
     return (next) => this.#state({ ...condition, next: [next] });
   }
@@ -124,7 +121,7 @@ class Compiler {
   }
 }
 
-/** Follows all ways at once, one character at a time. A match may begin anywhere. */
+/** Simulates the automaton on all paths at once, one character at a time. A match may begin anywhere. */
 function reaches(start: State, end: State, text: string): boolean {
   const visited = new Map<State, number>();
   let following: State[] = [];
@@ -142,10 +139,13 @@ function reaches(start: State, end: State, text: string): boolean {
   return false;
 }
 
-/** @param flags as those of `RegExp`: `i` ignores case, and with `s` a dot matches a line break */
+/**
+ * Compiles a regular expression.
+ * @param flags as for `RegExp`: `i` ignores case, and with `s` a dot matches a line break
+ */
 export function compilePattern(source: string, sizeMax: number, flags: '' | 'is'): Pattern | Refusal {
   try {
-    // The engine judges the syntax, and runs nothing.
+    // The native `RegExp` only checks the syntax here, and matches nothing.
     const tokens = new RegExp(source).source.match(tokenPattern) ?? [];
     if (tokens.some((token, at) => needsBacktracking(token, tokens[at - 1]))) return 'unsupported';
     const compiler = new Compiler(tokens, sizeMax, flags);

@@ -1,4 +1,4 @@
-/** Words that a person wrote, as they are shown inside a sentence: quoted, one line, never longer than a line. */
+/** A user's value as quoted in an error message: JSON on one line, cut to 80 characters. */
 export function shown(value: unknown): string {
   const text =
     JSON.stringify(value, (_key, item: unknown) =>

@@ -6,7 +6,7 @@
 export type Chunk<Value> = { readonly keys: readonly string[]; readonly values: readonly Value[] };
 export type Table<Value> = { readonly size: number; readonly chunks: readonly Chunk<Value>[] };
 
-/** Entries a chunk holds at most; a full one is halved. */
+/** The maximum number of entries in a chunk; a fuller chunk is split in half. */
 export const CHUNK_MAX = 32;
 
 const empty: Table<never> = { size: 0, chunks: [] };
@@ -93,14 +93,14 @@ export function tableForEach<Value>(table: Table<Value>, visit: (value: Value, k
   }
 }
 
-/** Whether a key comes before the other one, or with it; a table that has no more keys gives undefined. */
+/** Whether `key` sorts before or equal to `other`. Undefined stands for the end of a table. */
 function isNext(key: string | undefined, other: string | undefined): boolean {
   return key !== undefined && (other === undefined || key <= other);
 }
 
 /**
- * Visits the keys at which two tables differ (by identity), ascending; a value is undefined where a table lacks the
- * key. What they share costs nothing.
+ * Visits, in ascending order, the keys whose values differ by identity between two tables. A value is undefined if a
+ * table lacks the key. Shared chunks are skipped.
  */
 export function tableDifferences<Value>(
   before: Table<Value>,
@@ -136,7 +136,7 @@ export function tableFirst<Value>({
   return first && { key: first.keys[0]!, value: first.values[0]! };
 }
 
-/** Not `flatMap`, which is slow in Node 20. */
+/** All keys in ascending order. Written as loops, because `flatMap` is slow in Node 20. */
 export function tableKeys<Value>(table: Table<Value>): string[] {
   const keys: string[] = [];
   for (const chunk of table.chunks) for (const key of chunk.keys) keys.push(key);

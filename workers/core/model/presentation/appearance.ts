@@ -3,18 +3,18 @@ import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
 import type { Version, View } from './view.ts';
 
-/** How a kind of message looks: shape and hue say what it is, hollow says that it answers. */
+/** The glyph of a kind of message. Shape and hue identify the kind; a hollow glyph marks a reply. */
 export type MessageGlyph = {
   readonly shape: 'square' | 'triangle' | 'hexagon' | 'diamond' | 'circle' | 'dot';
   readonly hue: 'blue' | 'orange' | 'teal' | 'violet' | 'slate';
   readonly hollow?: boolean;
-  /** How its way is drawn in the space-time diagram; solid where nothing is said, short dashes for what is hollow. */
+  /** The style of the message's arrow in the space-time diagram. Default: solid, or short dashes for a hollow glyph. */
   readonly line?: 'solid' | 'dashed' | 'dotted' | 'dash-dot';
 };
 
 /**
- * What a message's glyph also shows: white bars for the entries that it carries, a stroke through a refusal, a smaller
- * glyph where it carries nothing, the number of the attempt from the second on.
+ * Decorations of one message's glyph: white bars for log `entries`, a stroke if `refused`, a `small` glyph for an empty
+ * message, and the number of the `attempt` from the second on.
  */
 export type MessageMarks = {
   readonly entries?: number;
@@ -23,158 +23,164 @@ export type MessageMarks = {
   readonly attempt?: number;
 };
 
-/**
- * A kind of node. The page knows none by its name: it draws what stands here, and a process's view says what it is
- * (`View.glyph`).
- */
+/** How the page draws a kind of node. `View.glyph` selects the kind; the page knows no kind by name. */
 export type NodeKind = {
-  /** The key of its name. */
+  /** The text key of the kind's name. */
   readonly name: string;
   /**
-   * A `tag` is as broad as its label. A `disc` is large: around it there is room for a timer, and beside it for its
-   * role, its log and a few words. A `box` shows what it works on, and before it stand those who wait (`View.line`). A
-   * `frame` holds queues (`View.queues`).
+   * The node's shape. A `tag` is as wide as its label. A `disc` is large, with room for a timer ring, a role and a log.
+   * A `box` shows requests in service and waiting (`View.line`). A `frame` holds queues (`View.queues`).
    */
   readonly outline: 'tag' | 'disc' | 'circle' | 'diamond' | 'box' | 'frame';
-  /** Where there are nodes of several columns, the network is laid out in these, from left to right. */
+  /** The column of this kind of node. A network with several columns is laid out from left to right. */
   readonly column?: number;
-  /** They stand side by side in the place of their column, and not one below the other. */
+  /** Nodes of this kind are placed side by side instead of one below the other. */
   readonly abreast?: true;
-  /** Nothing passes through it to others. */
+  /** Nodes of this kind are end hosts, and forward no packets. */
   readonly end?: true;
   /**
-   * The setting that names this node, or lists these nodes; all that no such setting names are of the kind without one.
+   * The setting that names or lists the nodes of this kind. Nodes that no such setting names belong to the kind without
+   * a setting.
    */
   readonly setting?: string;
 };
 
 /**
- * How a role looks: a filled disc, a dashed ring, or an open disc; it wears the hue of what it says. Its lifeline
- * follows.
+ * How a node with a role is drawn: as a filled disc, a dashed ring or an open disc, in a hue. The node's lifeline in
+ * the space-time diagram matches.
  */
 export type RoleAppearance = {
   readonly look: 'solid' | 'dashed' | 'open';
   readonly hue: MessageGlyph['hue'];
-  /** Who has it leads the others, as long as a majority of the voters can be reached. */
+  /** A node with this role is a leader, as long as the node can reach a majority of the voters. */
   readonly leads?: true;
 };
 
-/** A request that a person may make of a process. Its name is the text `ask.ID`. */
+/** A request that the inspector offers to send to a process. The label is the text `ask.ID`. */
 export type Ask = {
   readonly id: string;
-  /** What has to be said: a text, or a node that runs the same protocol. Their names are the texts `ask.field.NAME`. */
+  /** The input fields: a text, or a node that runs the same protocol. The labels are the texts `ask.field.NAME`. */
   readonly fields: readonly { readonly name: string; readonly kind: 'text' | 'node' }[];
-  /** Whether it means anything to a process that is shown like this. */
+  /** Whether the request applies to a process with this view. */
   offered(view: View): boolean;
-  /** @param values by the names of the fields; empty where nothing was typed */
+  /**
+   * Builds the request.
+   * @param values the inputs by field name; an empty string for an empty field
+   */
   request(values: { readonly [name: string]: string }): Json;
 };
 
 /**
  * A task under "Break it": violate an invariant, or bring a node into a role with a single crash and no other fault.
- * The text ID says what to do, and `ID.answer` how, or why it cannot be done.
+ * The text `ID` states the task, and `ID.answer` gives the solution or explains why there is none.
  */
 export type Challenge = { readonly id: string } & (
   | { readonly violates: string }
   | { readonly roleAfterOneCrash: string }
 );
 
-/**
- * What the page shows of a protocol by itself, as data and pure selectors: the looks and the weights. `view.ts` of a
- * protocol exports it.
- */
+/** How the page draws a protocol, as data and pure functions. `view.ts` in the protocol's folder exports this. */
 export interface ProtocolAppearance<Message, Request = Json> {
-  /** How its name is written in every language, where a capital letter is not all: `ZooKeeper`, `TCP`. */
+  /**
+   * The spelling of the protocol's name in all languages, if capitalising the name is not enough: `ZooKeeper`, `TCP`.
+   */
   readonly spelling?: string;
-  /** What a scenario that runs it is said to be about; without it, what its family is called. */
+  /** The subject shown for scenarios that run this protocol. Default: the family's name. */
   readonly title?: InEachLanguage;
-  /** It tells again what happened elsewhere: its runs can be looked at, and nothing can be done to them. */
+  /** The protocol replays a capture: its runs accept no interventions. */
   readonly recorded?: true;
-  /** The kinds of nodes that it makes, by the names that its views give them. */
+  /** The protocol's kinds of node, by `View.glyph`. */
   readonly nodes?: { readonly [glyph: string]: NodeKind };
-  /** The term that a view tells of, a number that goes up with each new leader. */
+  /** The term in a view: a number that rises with each new leader. */
   readonly termOf?: (view: View) => number | undefined;
-  /** What it calls a term, where that has another name: a text with the slot `term`. */
+  /** The protocol's own word for a term, such as "view" or "epoch": the key of a text with the slot `term`. */
   readonly termName?: string;
-  /** What a link costs matters to it, and is shown of each link. */
+  /** The protocol uses link costs, so the page shows each link's cost. */
   readonly costs?: true;
-  /** A node that is added while it runs takes part without anybody being told of it. */
+  /** A node that is added during a run joins the protocol without any reconfiguration. */
   readonly admitsNodes?: true;
-  /** By what messages are called. */
+  /** The glyphs of messages, by message name. */
   readonly glyphs: { readonly [name: string]: MessageGlyph };
-  /** How a message looks, where that does not depend on its name. */
+  /** The glyph of a message, if the glyph does not follow from the message's name. */
   readonly glyph?: (message: Message) => MessageGlyph;
-  /** What a message says besides its name, in a line; without it, all its fields. */
+  /** A one-line summary of a message. Default: all fields. */
   readonly line?: (message: Message) => string;
-  /** What a message is called where that is not its kind; the same in every language. */
+  /** The name of a message, if that is not its `kind`. The same in all languages. */
   readonly called?: (message: Message) => string;
-  /** The versions that a message carries, if it is one that spreads something. */
+  /** The versions that a message spreads (see `View.knows`); empty for other messages. */
   readonly versionsIn: (message: Message) => readonly Version[];
-  /** What is drawn on the glyph of this message, where a protocol's messages of one kind differ. */
+  /** The decorations of one message's glyph. */
   readonly marks?: (message: Message) => MessageMarks;
   readonly roles?: { readonly [role: string]: RoleAppearance };
-  /** Of a protocol that carries others: the message that this one has in it. */
+  /** For a carrier: the message of another protocol inside this message. */
   readonly holds?: (message: Message) => { readonly process: string; readonly message: Json } | undefined;
-  /** Where its messages are carried, they are seen in the place of what carries them. */
+  /**
+   * When a carrier transports this protocol's messages, the page draws these messages instead of the carrier's packets.
+   */
   readonly seenThrough?: true;
-  /** Its charts say more than what its nodes do over time: the drawer opens there. */
+  /** The drawer opens at the charts instead of the activity timeline. */
   readonly opensAtCharts?: true;
-  /** Its views tell of connections, byte by byte (`View.stream`). */
+  /** The protocol's views describe byte streams (`View.stream`). */
   readonly streams?: true;
-  /** It keeps promises on a disk, so the menu offers crashes that lose data. Implied where a view has a strip. */
+  /** The protocol depends on its disk, so the menu offers crashes that lose data. Implied if a view has a `strip`. */
   readonly remembers?: true;
-  /** What a person may ask of a process, in the order in which it is offered. */
+  /** The requests that the inspector offers, in order. */
   readonly asks?: readonly Ask[];
   readonly challenges?: readonly Challenge[];
-  /** A request in a few characters that are the same in every language. */
+  /** A short text for a request, the same in all languages. */
   readonly requestText?: (request: Request) => string;
-  /** What a receiver has of the same kind as a field of a message, to be shown beside it. */
+  /** For a field of a message, the receiver's corresponding value, which the inspector shows beside the field. */
   readonly compares?: { readonly [field: string]: (receiver: View) => number | undefined };
   /**
-   * Whether, so configured, its clients ask again only when they are answered (a closed loop): two runs side by side
-   * then cannot get the same requests.
+   * Whether clients with this configuration form a closed loop. Two runs side by side then cannot get the same
+   * requests.
    */
   readonly asksOnAnswers?: (config: JsonObject) => boolean;
   /**
-   * Whether, so configured, its ends draw tickets (`View.ticket`): they then stand in a row below their line, and all
-   * others below them.
+   * Whether clients with this configuration queue by ticket (`View.ticket`), as for a lock. The clients are then laid
+   * out in a row below the tickets, with all other nodes below the clients.
    */
   readonly drawsTickets?: (config: JsonObject) => boolean;
-  /**
-   * Every note the protocol can write: how heavy it is when one sentence must be chosen (0 to 100), and the slots it
-   * fills.
-   */
+  /** Every note that the protocol can write, by key. */
   readonly notes: { readonly [key: string]: NoteKind };
-  /** Settings that can be changed while a run plays and are times (ns). */
+  /** The settings that can be changed during a run and are durations (ns). */
   readonly times?: readonly string[];
 }
 
-/** Notes from this weight on are moments of a run: worth being read while it plays, and listed. */
+/**
+ * Notes of at least this weight are key moments: the caption shows them longer during playback, and the drawer lists
+ * them.
+ */
 export const MOMENT_WEIGHT = 80;
 
+/** A kind of note: its weight (0 to 100) when the caption chooses among notes, and the slots that the note fills. */
 export type NoteKind = {
   readonly weight: number;
   readonly slots: readonly string[];
   /**
-   * What its argument `form` may be, with the slots that are filled only then: the texts KEY.sentence_FORM and
-   * KEY.why_FORM serve where they exist.
+   * The values of the note's argument `form`, each with its additional slots. The texts `KEY.sentence_FORM` and
+   * `KEY.why_FORM` are used where they exist.
    */
   readonly forms?: { readonly [form: string]: readonly string[] };
   /**
-   * The slots that say what it is about: of two runs side by side, notes of one kind about the same are told together.
+   * The slots that identify the note's subject. With two runs side by side, notes with the same key and subject share
+   * one caption.
    */
   readonly about?: readonly string[];
   /**
-   * Then the text KEY.both says what it is about, and KEY.each.VALUE, by the value of this slot, what `{run}` makes of
-   * it.
+   * The slot in which two such notes differ. The text `KEY.both` introduces the subject, and `KEY.each.VALUE` describes
+   * each run by this slot's value.
    */
   readonly each?: string;
 };
 
-/** With what is made of a state where the simulation runs: the page gets the results and does not carry the code. */
+/**
+ * A protocol's appearance, and the functions that turn a state into a view and panels. These functions run in the
+ * worker, so the page does not load their code.
+ */
 export interface ProtocolView<State, Message, Request = Json> extends ProtocolAppearance<Message, Request> {
   readonly project: (state: State) => View;
-  /** Name of the timer whose running out is shown around the node, if any. */
+  /** The name of the timer that is drawn as a ring around the node, if any. */
   readonly ring?: (state: State) => string | null;
   readonly panels: (state: State) => readonly Panel[];
 }

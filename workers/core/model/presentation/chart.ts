@@ -5,10 +5,10 @@ import type { Nanoseconds } from '../time.ts';
 import type { LinkId, NodeId } from '../topology.ts';
 import type { TextRef } from './view.ts';
 
-/** In what a chart counts: things, virtual time (ns), things a second, or parts of a whole (0 to 1). */
+/** The unit of a chart's values: a count, virtual time (ns), a rate per second, or a fraction (0 to 1). */
 export type ChartUnit = 'count' | 'time' | 'rate' | 'part';
 
-/** One line of a chart. `title` is what it is called where its name is no node's. */
+/** One line of a chart. `title` is the label if `name` is not a node id. */
 export type ChartLine = {
   readonly name: string;
   readonly title?: TextRef;
@@ -16,8 +16,8 @@ export type ChartLine = {
 };
 
 /**
- * An event on the line of this name: a cross where something was `refused`, a dot otherwise. `text` stands beside it
- * where there is room.
+ * A marker on the line called `name`: a cross if `refused`, otherwise a dot. `text` is drawn beside the marker if there
+ * is room.
  */
 export type ChartMark = {
   readonly name: string;
@@ -27,60 +27,66 @@ export type ChartMark = {
   readonly text: TextRef;
 };
 
-/** A chart of a run up to an event. The vocabulary is closed. Each also reads as a table. */
+/** A chart of a run up to one event. The page can draw each kind, and also show its data as a table. */
 export type Chart =
   | {
-      /** Values over virtual time, a line a name; a value holds until the next one. */
+      /** Step lines over virtual time: each value holds until the next point. */
       readonly kind: 'lines';
       readonly id: string;
       readonly title: TextRef;
       readonly unit: ChartUnit;
-      /** On a phone the worst warning stands over it, in the place of its title. */
+      /** On a phone, the most severe warning replaces this chart's title. */
       readonly warned?: true;
-      /** The line whose `points` reached the highest is drawn heavy and named. */
+      /** The line with the highest value is drawn heavy and labelled. */
       readonly lines: readonly ChartLine[];
-      /** The period in which something happens; without it, the whole run so far is drawn. */
+      /** The time range to draw. Default: the whole run so far. */
       readonly period?: { readonly from: Nanoseconds; readonly until: Nanoseconds };
-      /** What the lines show, in sentences with the run's numbers; they stand beside the drawing. */
+      /** Sentences that interpret the lines with the run's numbers, shown beside the chart. */
       readonly findings?: readonly TextRef[];
-      /** `title` says what a cross means. */
+      /** Markers on the lines. `title` explains the crosses. */
       readonly marks?: { readonly title: TextRef; readonly points: readonly ChartMark[] };
     }
   | {
-      /** How a quantity is distributed: the values that so many per cent of the samples do not exceed. */
+      /** The percentiles of a distribution. */
       readonly kind: 'percentiles';
       readonly id: string;
       readonly title: TextRef;
       readonly unit: ChartUnit;
-      /** Samples in all, and the key of what they are: `{shown} requests`, and under KEY.both the same of two runs. */
+      /**
+       * The number of samples. `counted` is the key of the text that names them, such as `{shown} requests`; `KEY.both`
+       * is the text for two runs.
+       */
       readonly count: number;
       readonly counted: string;
       /**
-       * Only samples of the last so many seconds count: what a change does is seen soon. Its figures stand beside the
-       * run's name.
+       * A sliding window in seconds, so that the effect of a change shows soon. The page puts the figures of such a
+       * chart beside the run's name.
        */
       readonly seconds?: number;
-      /** The metric that says how many per cent failed of what ended in the same time. */
+      /** The name of the metric with the percentage of failures in the same window. */
       readonly failed?: string;
       /** In ascending order of `percent`, 50 to 99.9; empty without samples. */
       readonly points: readonly { readonly percent: number; readonly value: number }[];
     }
   | {
-      /** Parts of a whole, a bar a node, with what its part would be if it went by capacity. */
+      /** Shares of a total, one bar for each node, with the node's share of the capacity for comparison. */
       readonly kind: 'shares';
       readonly id: string;
       readonly title: TextRef;
-      /** How many things are shared out. */
+      /** The total count. */
       readonly count: number;
       readonly bars: readonly { readonly node: NodeId; readonly part: number; readonly capacity?: number }[];
     }
   | {
-      /** Logs, each a bar from its first entry to its end, and how far each reader has come in it. */
+      /** Logs as bars from the first to the last offset, with the position of each reader. */
       readonly kind: 'readers';
       readonly id: string;
       readonly title: TextRef;
       readonly readers: readonly string[];
-      /** `read`: where each reader goes on, in their order; null where it does not read this log. */
+      /**
+       * `read` holds the next offset of each reader, in the order of `readers`; null if that reader does not read this
+       * log.
+       */
       readonly logs: readonly {
         readonly name: string;
         readonly start: number;
@@ -89,29 +95,26 @@ export type Chart =
       }[];
     };
 
-/** A replicated log, one of those that are laid side by side. */
+/** One server's replicated log, as a row in the side-by-side view of all logs. */
 export type LogRow = {
   readonly node: NodeId;
   readonly leads: boolean;
-  /** The newest entries, oldest first; what stands before them is left out, or replaced by a snapshot. */
+  /** The newest entries, oldest first. Earlier entries are left out, or were replaced by a snapshot. */
   readonly entries: readonly LogCell[];
   readonly lastIndex: number;
   readonly committed: number;
-  /**
-   * What its leader will send it next, and up to where it knows that both logs are the same; null where nobody leads
-   * it.
-   */
+  /** The leader's `nextIndex` and `matchIndex` for this server; null if the server has no leader. */
   readonly next: number | null;
   readonly match: number | null;
-  /** What it had to delete last, until its log has outgrown that. */
+  /** The entries that the server last had to delete, shown until the log has grown past them. */
   readonly deleted: readonly LogCell[];
 };
 
 export type LogCell = { readonly index: number; readonly term: number; readonly text: string };
 
 /**
- * A packet between two rows: it is transmitted from `leaves` for `transmission`, and its last bit ends at `ends`,
- * having come `part` of the way (1: it arrived).
+ * A packet between two activity rows. Transmission starts at `leaves` and lasts `transmission`. The last bit stops at
+ * the time `ends`, after the fraction `part` of the way (1 if the packet arrived).
  */
 export type LadderPacket = {
   readonly down: boolean;
@@ -124,18 +127,18 @@ export type LadderPacket = {
 };
 
 /**
- * What a node does over time, or what is done with a message: a row of those that are laid on one clock. Of each list
- * only the newest are kept.
+ * One row of the activity timeline: what a node does over time, or what happens to a message. Each list keeps only its
+ * newest items.
  */
 export type ActivityRow = {
-  /** Where it is about something else than a node, that has a name. */
+  /** The row's node. `name` labels a row that is about something else, such as a message. */
   readonly node: NodeId;
   readonly name?: string;
-  /** It is not shown by itself, but goes on with a row of an earlier moment. */
+  /** The row is only drawn as the continuation of a row from an earlier reading. */
   readonly aside?: true;
   /**
-   * When it waited for others, when nothing came yet, when somebody had it, and when it worked or was worked on;
-   * `until` is null while it goes on.
+   * Periods of waiting for others, being idle, being held by a consumer, or working. `until` is null for a period that
+   * has not ended.
    */
   readonly spans: readonly {
     readonly kind: 'waits' | 'pauses' | 'held' | 'works';
@@ -143,37 +146,38 @@ export type ActivityRow = {
     readonly until: Nanoseconds | null;
     readonly text: string;
   }[];
-  /** When it sent something, and when something was lost at it. */
+  /** The instants at which the node sent something, or something was lost at the node. */
   readonly marks: readonly { readonly kind: 'sends' | 'lost'; readonly at: Nanoseconds; readonly text: string }[];
-  /** How many wait at it, each value until the next one, and how many may; null where nothing waits at such a node. */
+  /** The length of the node's queue over time, and the queue's capacity; null for a node without a queue. */
   readonly line: {
     readonly points: readonly (readonly [time: Nanoseconds, value: number])[];
     readonly room: number;
   } | null;
-  /** What went between this row and the next. */
+  /** The packets between this row and the next. */
   readonly ladder?: readonly LadderPacket[];
-  /** How it does, in a few words; the first counts most. */
+  /** Short status texts, the most important first. */
   readonly says: readonly TextRef[];
 };
 
-/** One thing at its time, and how much there is of it: a delay, or bits. */
+/** A sample at a point in time, such as a delay or a number of bits. */
 export type Timed = readonly [time: Nanoseconds, value: number];
 
 /**
- * What is drawn along the axis of time: a mark is one packet, message or decision. Of marks only the newest are kept.
+ * One lane of a track, drawn along the time axis. A mark is one packet, message or decision; only the newest marks are
+ * kept.
  */
 export type Lane = { readonly name: TextRef } & (
   | {
       readonly kind: 'values';
       readonly unit: ChartUnit;
       readonly marks: readonly Timed[];
-      /** Values that say something of all marks, such as their median. */
+      /** Reference lines, such as the median of all marks. */
       readonly levels?: readonly {
         readonly name: string;
         readonly value: number;
       }[];
     }
-  /** How much comes in a second: bits, or things. */
+  /** Marks that are drawn as a rate: bits per second, or items per second. */
   | { readonly kind: 'rate'; readonly unit: 'bits' | 'rate'; readonly marks: readonly Timed[] }
   | { readonly kind: 'marks'; readonly look: 'lost' | 'sent' | 'done'; readonly marks: readonly Nanoseconds[] }
   | {
@@ -187,103 +191,103 @@ export type Lane = { readonly name: TextRef } & (
     }
 );
 
-/** A figure of a track's table. */
+/** One number in a track's table. */
 export type TrackFigure = {
   readonly name: TextRef;
   readonly value: number;
   readonly unit: ChartUnit | 'bits' | 'bytes';
 };
 
-/** What happened when: all tracks of a run share one axis, and the playhead. */
+/** A result of the run with its evidence over time. All tracks of a run share one time axis and the playhead. */
 export type Track = {
   readonly id: string;
-  /** What the numbers say. */
+  /** The result, as a sentence. */
   readonly finding: TextRef;
-  /** How they come about, with those of the run. */
+  /** The calculations behind the result, with the run's numbers. */
   readonly sums: readonly TextRef[];
   readonly lanes: readonly Lane[];
   readonly figures: readonly TrackFigure[];
-  /** When it failed those who use it: from what was done to the run, or the first failure, until it served again. */
+  /** The periods in which clients were not served: from the intervention or the first failure until service resumed. */
   readonly outages?: readonly { readonly from: Nanoseconds; readonly until: Nanoseconds | null }[];
 };
 
 /** Parts of a mean delay (ns). */
 export type DelayParts = { readonly queueing: number; readonly transmission: number; readonly propagation: number };
 
-/** Where the time of a run's packets goes. */
+/** The breakdown of the mean packet delay into queueing, transmission and propagation. */
 export type Delays = {
   readonly finding: TextRef;
   readonly sum: TextRef;
   /** From end to end, over all packets that arrived. */
   readonly whole: DelayParts;
-  /** Of what was sent over each link in one direction: those first that carried most. */
+  /** The same breakdown for each link direction, in descending order of bytes. */
   readonly links: readonly (DelayParts & {
     readonly link: LinkId;
     readonly from: NodeId;
     readonly to: NodeId;
     readonly packets: number;
     readonly bytes: number;
-    /** On the link, in both directions. */
+    /** Packets lost on the link, in both directions together. */
     readonly lost: number;
   })[];
 };
 
-/** How much of all data goes over a link: 1 is all of it, and more where it comes by several times. */
+/** The fraction of all data that crosses a link. Above 1 if data crosses the link several times. */
 export type LinkLoad = { readonly link: LinkId; readonly part: number };
 
-/** Data that goes from one node to another: `part` of all. */
+/** A stream of data between two nodes. `part` is the stream's fraction of all data. */
 export type DataStream = { readonly from: NodeId; readonly to: NodeId; readonly part: number };
 
-/** `name` is the key of what the tab is called. Tabs stand in the order of their places. */
+/** A chart's own tab on a phone. `name` is the text key of the label, and tabs are sorted by `place`. */
 export type ChartTab = { readonly chart: string; readonly name: string; readonly place: number };
 
-/** A panel about a node that takes more than its own state, such as what it believes beside what is true. */
+/** An inspector panel that needs more than one node's state, such as a node's belief beside the truth. */
 export type NodePanel = { readonly node: NodeId; readonly panel: Panel };
 
-/** What a fold of charts has to say. */
+/** The result of reading a chart fold at one event. */
 export type ChartReading = {
-  /** In the order in which they are shown. */
+  /** The charts, in display order. */
   readonly charts: readonly Chart[];
-  /** What deserves a look now, such as a server that gets more than it can serve: the worst first. */
+  /** Current warnings, such as an overloaded server, the most severe first. */
   readonly warnings: readonly TextRef[];
   /** All logs of a cluster, a row a server. */
   readonly logs?: readonly LogRow[];
-  /** What some nodes do, on one clock. */
+  /** The rows of the activity timeline. */
   readonly activity?: readonly ActivityRow[];
   /**
-   * What the run comes to, as sums with its numbers; shown with the activity. One that is `fixed` follows from the
-   * settings alone, and is shown once where two runs have it alike.
+   * Calculations with the run's numbers, shown with the activity timeline. A `fixed` calculation depends only on the
+   * settings, and is shown once if two runs agree.
    */
   readonly sums?: readonly (TextRef & { readonly fixed?: true })[];
-  /** Of a fold with `activity`: they stand first in the inspector. */
+  /** Panels from a fold with `activity`, which the inspector shows first. */
   readonly panels?: readonly NodePanel[];
   readonly tracks?: readonly Track[];
   readonly delays?: Delays;
-  /** Drawn as the width of each link. */
+  /** Link loads, which are drawn as the width of each link. */
   readonly loads?: readonly LinkLoad[];
-  /** What goes from where to where just now. */
+  /** The data streams that are currently active. */
   readonly streams?: readonly DataStream[];
 };
 
 /**
- * Charts of a run, as a fold over events like a metric: its value is JSON, stands in keyframes, and is bounded however
- * long the run is. So a chart can be read at any event, and is the same on the way back.
+ * A fold over events that yields charts. The fold's value is JSON, is stored in keyframes, and is bounded however long
+ * the run is. So a chart can be read at any event, and is the same after stepping back.
  */
 export interface ChartFold<Value extends Json = Json, Config = JsonObject> extends Fold<Value> {
-  /** It reads logs, which have a page of their own, and no charts. */
+  /** The fold yields logs, for their own tab, and no charts. */
   readonly logs?: true;
-  /** It tells what nodes do over time, which has a page of its own, and has no charts. */
+  /** The fold yields activity rows, for their own tab, and no charts. */
   readonly activity?: true;
-  /** It tells tracks alone. */
+  /** The fold yields only tracks. */
   readonly tracks?: true;
   /**
-   * It tells how much each link carries, which is shown where the protocol runs several times: of a single stream, the
-   * way is seen.
+   * The fold yields link loads. The page draws the loads if the protocol has several processes; for a single stream the
+   * path is drawn instead.
    */
   readonly loads?: true;
-  /** A chart that has a tab of its own on a phone; all that have none share one. */
+  /** The chart that gets its own tab on a phone. All other charts share one tab. */
   readonly tab?: ChartTab;
-  /** It counts what happened of late (`seconds`): figures that stand beside the run's name. */
+  /** The fold has a sliding window (`seconds`), whose figures the page shows beside the run's name. */
   readonly lately?: true;
   /**
    * Whether the fold has anything to show with these settings; a page without such a fold is not offered.
@@ -291,6 +295,9 @@ export interface ChartFold<Value extends Json = Json, Config = JsonObject> exten
    */
   readonly concerns?: (config: Partial<Config>) => boolean;
   readonly name: string;
-  /** @param time that of the event under the playhead */
+  /**
+   * Reads the charts from the fold's value.
+   * @param time the time of the event under the playhead
+   */
   read(value: Value, time: Nanoseconds, worldView: WorldView): ChartReading;
 }

@@ -1,42 +1,42 @@
 import type { Json } from '../../util/json.ts';
 
 /**
- * Where a setting may be changed while a run plays, by an intervention, so that it takes hold at once. What it may be
- * is said by the scenario's parameter that sets it; a scenario that has none does not offer it.
- * Texts: `setting.NAME` as it stands inside a sentence ("the policy"), `setting.NAME.one` of a list's single value, and
- * of each choice `setting.NAME.CHOICE`, with `setting.NAME.CHOICE.how` in a line.
+ * How the page offers a setting during a run, where a change is a `configure` intervention. The scenario's parameter
+ * for the setting gives the allowed values; without such a parameter the setting is not offered.
+ *
+ * Texts: `setting.NAME` is the name inside a sentence ("the policy"), `setting.NAME.one` names one value of a list,
+ * `setting.NAME.CHOICE` names a choice, and `setting.NAME.CHOICE.how` explains the choice in one line.
  */
 export type Live = {
   /**
-   * The nodes with which it is shown are those that the configuration names under this key; null: all that it names
-   * nowhere.
+   * The configuration key that lists the nodes whose inspector shows the setting; null for all nodes that no key lists.
    */
   readonly at: string | null;
-  /** Those who are told, by the same kind of key, where they are others. */
+  /** The configuration key that lists the nodes which receive the change, if these differ from `at`. */
   readonly to?: string;
   /**
-   * Its value is a list: one for each of the nodes that the configuration names under this key, with whom it is shown
-   * as well.
+   * The setting is a list with one value for each node under this configuration key. Each of these nodes shows its own
+   * value too.
    */
   readonly each?: string;
   /** With `each`: the last value of the list also holds for the nodes after it. */
   readonly repeats?: true;
-  /** Its value is a list of nodes, those for which it holds. Needs no parameter. */
+  /** The setting is a list of nodes, and each node shows whether it is a member. Needs no parameter. */
   readonly members?: true;
-  /** Its value is a node: every node offers to be it, by the text `setting.NAME.here`. */
+  /** The setting is a node id. Each node offers to become that node, with the text `setting.NAME.here`. */
   readonly here?: true;
-  /** How a press makes it more or less: by one, by about a tenth, or twofold. */
+  /** The step of the plus and minus buttons: by one, by about a tenth, or by a factor of two. */
   readonly step?: 'one' | 'tenth' | 'double';
   /**
-   * The choices in groups, whose names are the texts `setting.NAME.group.ID`. Such a setting names the run above its
-   * stage.
+   * Groups of choices, named by the texts `setting.NAME.group.ID`. The value of such a setting is shown above the stage
+   * as the run's name.
    */
   readonly groups?: readonly { readonly id: string; readonly choices: readonly string[] }[];
-  /** It means something only while another setting has this value. */
+  /** The setting only applies while another setting has a given value. */
   readonly when?: { readonly setting: string; readonly is: Json };
-  /** Its value stands beside the name of the choice that it belongs to: the text `setting.NAME.beside`. */
+  /** The setting's value is shown beside the name of its choice, with the text `setting.NAME.beside`. */
   readonly beside?: true;
 };
 
-/** A setting, by its key in the protocol's configuration, with some of the nodes. */
+/** A live setting with its key in the protocol's configuration. */
 export type Control = Live & { readonly setting: string };

@@ -1,15 +1,18 @@
 import type { InEachLanguage } from './language.ts';
 import type { Scenario } from '../scenario.ts';
 
-/** Algorithms that are learnt together, as the gallery shows them. `scenarios.ts` of a family's folder exports it. */
+/**
+ * A group of related protocols and their scenarios: one section of the gallery. `scenarios.ts` in the family's folder
+ * exports this.
+ */
 export type Family = {
-  /** The ids of its scenarios begin with it: `routing-abilene`. */
+  /** The prefix of the ids of the family's scenarios: `routing` for `routing-abilene`. */
   readonly id: string;
-  /** Families are learnt in this order. */
+  /** The family's position in the gallery. */
   readonly order: number;
   readonly name: InEachLanguage;
-  /** What somebody asks who does not know its name yet. */
+  /** The question that the family answers, for readers who do not know its name. */
   readonly question: InEachLanguage;
-  /** In the order of the gallery. */
+  /** The scenarios, in the order of the gallery. */
   readonly scenarios: readonly Scenario[];
 };

@@ -1,31 +1,36 @@
 import type { LinkId, NodeId } from '../topology.ts';
 import type { TextRef } from './view.ts';
 
-/** Nodes told in a row by their names, each with what is said of it: `HSTN 902, IPLS 548`. */
+/** A list of nodes with optional values, shown in one line: `HSTN 902, IPLS 548`. */
 export type NodeList = readonly { readonly node: NodeId; readonly value?: number }[];
 
-/** One cell of a table: a plain value, or one with the node it names (so that pointing at it lights the node). */
+/** One cell of a table. With `node`, pointing at the cell highlights that node on the stage. */
 export type Cell = {
   readonly value: string | number | null;
-  /** Stands before the value. */
+  /** Nodes that are listed before the value. */
   readonly nodes?: NodeList;
   readonly node?: NodeId;
   /** `was` is struck through, `code` set in the monospaced face. */
   readonly style?: 'was' | 'strong' | 'code' | 'muted';
 };
 
+/** One row of a `fields` panel. `was` is the previous value. */
 export type Field = {
   /** The key of a text, or an identifier of the protocol. */
   readonly name: string | TextRef;
   readonly was?: string;
-  /** A string is shown as it is, like that of a cell: it may be a name that somebody has given. */
+  /**
+   * The field's value. A string is shown literally and never translated, because the string may be a user's name for
+   * something.
+   */
   readonly value: string | TextRef;
   readonly nodes?: NodeList;
   readonly hand?: boolean;
 };
 
 /**
- * What the inspector shows of a process. The vocabulary is closed: a new kind is one member here and one file there.
+ * A section of the inspector for one process. A new kind of panel is one more member here, and one more case in the
+ * inspector.
  */
 export type Panel =
   | {
@@ -47,7 +52,7 @@ export type Panel =
       readonly aside?: TextRef;
       readonly root: NodeId;
       readonly links: readonly LinkId[];
-      /** In the order in which they were settled. */
+      /** The nodes in the order in which the algorithm settled them. */
       readonly settled: readonly { readonly node: NodeId; readonly distance: number; readonly current?: boolean }[];
     }
   | {
@@ -64,41 +69,45 @@ export type Panel =
       readonly title: TextRef;
       readonly aside?: TextRef;
       readonly entries: readonly { readonly index: number; readonly term: number; readonly command: string }[];
-      /** What stands before the number of a term: `T`, where nothing is said. */
+      /** The prefix of term numbers. Default: `T`. */
       readonly sign?: string;
       readonly commitIndex: number;
       readonly lastApplied: number;
-      /** What a snapshot has replaced: everything up to this index; 0 without one. */
+      /** The last index that a snapshot has replaced; 0 without a snapshot. */
       readonly snapshotIndex: number;
     }
   | {
-      /** A hash ring: whose each arc is, and where keys lie on it. Places are turns from the top, 0 to 1, clockwise. */
+      /**
+       * A hash ring with the owner of each arc and the position of each key. Positions are fractions of a turn,
+       * clockwise from the top.
+       */
       readonly kind: 'hash-ring';
       readonly id: string;
       readonly title: TextRef;
       readonly aside?: TextRef;
-      /** An arc belongs to the node at its end. In ascending order. */
+      /** The ring's points in ascending order. An arc belongs to the node at the arc's end. */
       readonly points: readonly { readonly at: number; readonly node: NodeId }[];
       readonly keys: readonly PlacedKey[];
     }
   | {
-      /** A lookup table such as Maglev's: whose each entry is. */
+      /** A lookup table such as Maglev's, with the owner of each entry. */
       readonly kind: 'hash-table';
       readonly id: string;
       readonly title: TextRef;
       readonly aside?: TextRef;
       readonly size: number;
       /**
-       * Whose each cell is; a table of more than 512 entries is shown in cells of several, by whose most of them are.
+       * The owner of each cell. In a table of more than 512 entries a cell covers several entries, and shows their most
+       * frequent owner.
        */
       readonly owners: readonly NodeId[];
-      /** The same before the set of servers changed last; null where it did not. */
+      /** The owners before the last change to the set of servers; null if there was no change. */
       readonly ownersBefore: readonly NodeId[] | null;
       readonly keys: readonly PlacedKey[];
     };
 
 /**
- * A key, where it lies (a turn of the ring, or the part of the table), whose it is, and whose it was before the set of
- * servers changed last.
+ * A key on a hash ring or in a lookup table: its position (0 to 1), its owner, and its owner before the last change to
+ * the set of servers.
  */
 export type PlacedKey = { readonly key: string; readonly at: number; readonly node: NodeId; readonly was?: NodeId };

@@ -1,26 +1,23 @@
 /**
- * Stories: a run told in plain sentences, with something to do now and then. All of it is data; the page judges it on
- * the run as it stands.
+ * Stories: guided tours of a run in plain sentences, with occasional tasks. A story is data, which the page evaluates
+ * against the current branch.
  */
 import type { InEachLanguage } from './language.ts';
 import type { Intervention } from '../intervention.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { LinkId, NodeId } from '../topology.ts';
 
-/**
- * Something that is so at one moment of a run, or is not. A node that is not named is the one at which the moment's
- * event happened.
- */
+/** A condition on one moment of a run. An omitted `node` means the node of the moment's event. */
 export type Fact =
   | { readonly kind: 'link'; readonly link: LinkId; readonly cut: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
-  /** `role`: as views tell it. */
+  /** The node has this role (`View.role`). */
   | { readonly kind: 'role'; readonly role: string; readonly node?: NodeId }
-  /** So many running nodes have the role. */
+  /** Exactly `count` running nodes have this role. */
   | { readonly kind: 'roles'; readonly role: string; readonly count: number }
-  /** Of those who decide by majority, so many groups that can reach each other have one. */
+  /** The number of connected groups that contain a majority of the voters. */
   | { readonly kind: 'majorities'; readonly count: 0 | 1 }
-  /** A number that a view tells. */
+  /** A value in `View.numbers` lies between `from` and `to`. */
   | {
       readonly kind: 'number';
       readonly name: string;
@@ -28,66 +25,64 @@ export type Fact =
       readonly from?: number;
       readonly to?: number;
     }
-  /** Messages of this name are on their way, over this link where one is named; with `none`, there are none. */
+  /** A message of this name is in flight, on `link` if given. With `none`, no such message is in flight. */
   | { readonly kind: 'underway'; readonly message: string; readonly link?: LinkId; readonly none?: true }
-  /** Somebody has done this by hand, at least so many times (1). */
+  /** The user has made this kind of intervention at least `times` times (default: 1). */
   | { readonly kind: 'action'; readonly action: Intervention['kind']; readonly times?: number };
 
-/**
- * What a hand does. Where a run may have gone several ways, it says whom it means: who has a role, the next message of
- * a name.
- */
+/** An action that solves a task. Runs differ, so an action can also select its target by role or by message name. */
 export type StoryAction =
   | Intervention
   | { readonly kind: 'crash-role'; readonly role: string }
   | { readonly kind: 'drop-message'; readonly message: string };
 
-/** Something to do by hand: it is done as soon as all of this is so, however that came about. */
+/** A task for the user. The task is done as soon as all facts in `until` hold, however the user achieved that. */
 export type Task = {
   readonly until: readonly Fact[];
-  /** One way to do it, for whoever wants to be shown. */
+  /** One solution, which the page performs on request. */
   readonly actions: readonly StoryAction[];
 };
 
-/** A moment of a run: the next one at which all of this is so. */
+/** Selects the next moment of a run at which all of these conditions hold. */
 export type StoryMoment = {
-  /** Not before this time. */
+  /** The earliest time of the moment. */
   readonly time?: Nanoseconds;
-  /** A note that the event wrote, and what stands in its slots. */
+  /** The key of a note that the event must write. `slots` are required arguments of that note. */
   readonly note?: string;
   readonly slots?: { readonly [slot: string]: string | number };
   readonly facts?: readonly Fact[];
-  /** How long after the event it is looked at: a message is then on its way. */
+  /** A delay after the event, so that the playhead stops while a message is in flight. */
   readonly after?: Nanoseconds;
 };
 
+/** One step of a story: a sentence, and optionally a task. */
 export type StoryStep = {
-  /** One plain sentence, with the slots of the moment's note. */
+  /** The step's sentence, which may use the slots of the moment's note. */
   readonly says: InEachLanguage;
-  /** Where it is told; without it, where the run stands. */
+  /** The moment at which the step is shown. Default: the current position of the playhead. */
   readonly when?: StoryMoment;
   readonly task?: Task;
 };
 
-/** `stories.ts` of a family's folder lists them. */
+/** A story. `stories.ts` in a family's folder lists the family's stories. */
 export type Story = {
   readonly id: string;
-  /** The scenario in which it happens. */
+  /** The id of the story's scenario. */
   readonly scenario: string;
-  /** Stories are listed in this order, the plainest first. */
+  /** The story's position in the gallery; simpler stories come first. */
   readonly order: number;
-  /** A question. */
+  /** The title, phrased as a question. */
   readonly title: InEachLanguage;
   readonly steps: readonly StoryStep[];
 };
 
-/** How far a story has been told: its steps so far, each where it was told. */
+/** The progress through a story: the current step, and the position in the run of each step so far. */
 export type StoryAt = {
   readonly id: string;
-  /** The step that is told; −1 before the first. */
+  /** The index of the current step; −1 before the first. */
   readonly step: number;
   readonly told: readonly StoryPlace[];
 };
 
-/** A place in the tree of branches. */
+/** A position in a run: a branch, an event and a time. */
 export type StoryPlace = { readonly branch: number; readonly event: number; readonly time: Nanoseconds };

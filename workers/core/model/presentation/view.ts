@@ -2,74 +2,76 @@ import type { NoteArgs } from '../event.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { LinkId, NodeId } from '../topology.ts';
 
-/** Something that spreads by versions (an LSA, a term, a rumour): its name and its version. */
+/** A versioned item that spreads through the network, such as an LSA, a term or a rumour. */
 export type Version = readonly [item: string, version: number];
 
-/** The small projection of a process that every event carries. */
+/** The small projection of a process's state that the page draws. Each event in a chunk has one. */
 export type View = {
   /**
-   * What it makes of its node: one of its protocol's `nodes`. One that is none of them leaves that to the processes
-   * below it.
+   * The node's kind: a key of the protocol's `nodes`. With any other value, the processes below this one decide the
+   * kind.
    */
   readonly glyph: string;
   /** A few characters beside the node, such as a distance or a term. */
   readonly badge?: string;
-  /** One of the protocol's `roles`; its name is the text `role.ROLE`. */
+  /** A key of the protocol's `roles`. The role's name is the text `role.ROLE`. */
   readonly role?: string;
   /**
-   * A timer running out, drawn as a ring around the node. The kernel fills it in for the timer that `ProtocolView.ring`
+   * A running timer, drawn as a ring around the node. The kernel adds the ring for the timer that `ProtocolView.ring`
    * names.
    */
   readonly ring?: Ring;
   /** A log, drawn as a strip of its newest entries. */
   readonly strip?: Strip;
-  /** Those who wait at it, drawn as slots before it. */
+  /** The requests that wait at a server, drawn as slots in front of the node. */
   readonly line?: RequestQueue;
   /**
-   * Where it keeps messages: queues, partitions, sessions, or the places of a worker. Drawn as rows of cells, in the
-   * node or beside it.
+   * The node's message stores: queues, partitions, sessions or a worker's buffer. Drawn as rows of cells, in or beside
+   * the node.
    */
   readonly queues?: readonly Queue[];
-  /** Whom it chose last, drawn as lanes. */
+  /** A load balancer's last choice, drawn on the lanes to the servers. */
   readonly choice?: LaneChoice;
-  /** A few words below the role, such as how many votes are still needed. */
+  /** A short status below the role, such as the number of votes still needed. */
   readonly says?: TextRef;
-  /** The nodes whose majority decides, as far as this process knows. */
+  /** The voting members, as far as this process knows. */
   readonly voters?: readonly NodeId[];
-  /** While they are being replaced in two steps: those whose majority decides as well. */
+  /** During joint consensus: the old voting members, whose majority is needed too. */
   readonly votersOld?: readonly NodeId[];
-  /** Its copy of a line in which others have drawn numbers. The newest of all copies is drawn above them. */
+  /**
+   * This process's copy of a ticket queue, such as the nodes under a lock. The stage draws the newest of all copies.
+   */
   readonly tickets?: Tickets;
   /**
-   * The ticket that it believes to have, the newest version of the line that it knows of, and whether it is told of
-   * every change there.
+   * The ticket that the process believes it holds, the newest version of the queue that the process knows, and whether
+   * the process watches the whole queue.
    */
   readonly ticket?: Ticket & { readonly version: number; readonly watchesAll: boolean };
-  /** It has asked to be told when the ticket of this node goes. */
+  /** The node whose ticket this process watches for deletion. */
   readonly watches?: NodeId;
-  /** Who has answered what it has begun: an outline surrounds them. */
+  /** The nodes that have answered the process's current round. The stage draws an outline around them. */
   readonly quorum?: readonly NodeId[];
-  /** Named groups of nodes in which it is, such as areas: an outline surrounds each. */
+  /** The named groups to which the node belongs, such as OSPF areas. The stage draws an outline around each group. */
   readonly groups?: readonly TextRef[];
-  /** A connection's bytes, drawn as two strips: what it sends, and what it receives. */
+  /** The bytes of a connection, drawn as two strips: sent and received. */
   readonly stream?: Stream;
-  /** The steps of a search through the map, drawn over the whole network. */
+  /** The current step of a shortest-path search, drawn over the whole network. */
   readonly search?: Search;
   readonly numbers: { readonly [name: string]: number };
   /**
-   * Versions of what spreads through the network that this process has, newest learnt last, at most 64.
-   * The stage derives from them who has the news, and which messages still carry some.
+   * The versions that this process has learnt, newest last, at most 64. The stage derives from these lists which nodes
+   * are up to date, and which messages are redundant.
    */
   readonly knows?: readonly Version[];
-  /** It has more than `knows` lists, however short that is: of hundreds of versions only the newest are told. */
+  /** The process knows more versions than `knows` lists, even if `knows` has fewer than 64. */
   readonly knowsMore?: true;
-  /** What it has from others, and what it makes of them. */
+  /** The process's state in a gossip protocol. */
   readonly hearsay?: GossipState;
 };
 
 /**
- * Who told a node the newest thing that it knows, and whom it takes for doubtful or gone: drawn as arrows, and around
- * those whom it concerns.
+ * The node that sent this node's latest update, and the members that this node suspects or considers dead. Drawn as an
+ * arrow, and as rings around those members.
  */
 export type GossipState = {
   readonly from: NodeId | null;
@@ -77,67 +79,70 @@ export type GossipState = {
   readonly gone: readonly NodeId[];
 };
 
-/**
- * When a timer was set and when it runs out, in the node's own time (`ownTime` in clock.ts), which is virtual time
- * unless its clock is off.
- */
+/** The start and expiry of a timer, in the node's monotonic time (`ownTime` in clock.ts). */
 export type Ring = { readonly from: Nanoseconds; readonly until: Nanoseconds };
 
 /**
- * A log in short: how many entries it has, how many of them are committed, and the terms of its newest (at most 8),
- * oldest first.
+ * A summary of a log: the number of entries, the number of committed entries, and the terms of the newest entries (at
+ * most 8, oldest first).
  */
 export type Strip = { readonly length: number; readonly committed: number; readonly terms: readonly number[] };
 
 /**
- * A line of requests at a server, and its workers. All times are in the node's own time (`ownTime` in clock.ts).
- * A slot is the darker the longer it has waited: what is drawn follows from the time under the playhead.
+ * A server's queue of requests, and its workers. Times are in the node's monotonic time (`ownTime` in clock.ts). The
+ * page shades each waiting request by its age at the playhead.
  */
 export type RequestQueue = {
-  /** When those who wait came, the next one to be served first; at most 64. */
+  /** The arrival times of the waiting requests, the next to be served first; at most 64. */
   readonly waiting: readonly Nanoseconds[];
-  /** How many wait, however many are listed. */
+  /** The number of waiting requests, including those that are not listed. */
   readonly length: number;
-  /** What its workers are at, at most 16: from when until when. */
+  /** The start and end of each request in service; at most 16. */
   readonly serving: readonly { readonly from: Nanoseconds; readonly until: Nanoseconds }[];
   readonly workers: number;
-  /** Requests a second that it can serve on average; null where that cannot be said. */
+  /** The server's mean capacity in requests per second; null if unknown. */
   readonly rate: number | null;
 };
 
-/** A place in a line, such as the node of a lock. Its name ends with its number. */
+/** A position in a ticket queue, such as a ZooKeeper lock's sequential node. `name` ends with `number`. */
 export type Ticket = { readonly owner: NodeId; readonly name: string; readonly number: number };
 
 /**
- * The lowest number stands first, and has what all wait for. Of two copies the one with the higher version is the
+ * A ticket queue. The lowest number is first and holds the lock. Of two copies, the one with the higher `version` is
  * newer.
  */
 export type Tickets = { readonly title: TextRef; readonly version: number; readonly list: readonly Ticket[] };
 
-/** Messages in their order, drawn as a row of cells. */
+/** A queue of messages, drawn as a row of cells. */
 export type Queue = {
   readonly name: string;
-  /** What is routed into it, such as the keys of its bindings: below its name, where there is room. */
+  /**
+   * A description of the messages that are routed into the queue, such as its binding keys. Drawn below the name if
+   * there is room.
+   */
   readonly takes?: string;
-  /** What routes into it, such as exchanges: each is drawn once, with a line to all its queues, where there is room. */
+  /**
+   * The queue's sources, such as exchanges. If there is room, each source is drawn once, with a line to each of its
+   * queues.
+   */
   readonly sources?: readonly { readonly name: string; readonly says: TextRef }[];
-  /** As they stand from left to right, at most 32; where there are more, those at the left are left out. */
+  /** The cells from left to right, at most 32. Further cells are left out on the left. */
   readonly cells: readonly QueueCell[];
-  /** How many there are, however many are shown. */
+  /** The number of messages, including those that are not drawn. */
   readonly length: number;
-  /** How many it holds at most, where free places are to be seen. */
+  /** The queue's capacity, if free slots are to be drawn. */
   readonly room?: number;
-  /** How it stands among its copies on other nodes: it leads, it follows, or it has fallen behind. */
+  /** The replica's state: leader (`solid`), follower (`open`), or lagging (`hatched`). */
   readonly look?: 'solid' | 'open' | 'hatched';
-  /** Who has read how far: after so many of the cells. */
+  /** The position of each reader, as the number of cells before that position. */
   readonly readers?: readonly { readonly name: string; readonly after: number }[];
-  /** A few words beside it. */
+  /** A short status beside the queue. */
   readonly says?: TextRef;
 };
 
 /**
- * A message that waits; one that is worked on; one that somebody else has, whose place is kept; or one that is over.
- * `attempt` is drawn from the second on.
+ * One message in a queue: waiting, being processed, delivered but unacknowledged (`held`), or finished (`over`).
+ * `attempt` is drawn from the second attempt on.
  */
 export type QueueCell = {
   readonly text: string;
@@ -146,12 +151,12 @@ export type QueueCell = {
 };
 
 /**
- * Where a balancer sent its last request, which nodes it looked at for that, and which of its nodes get nothing now,
- * and why.
+ * A load balancer's last choice: the chosen server, the other candidates, and the servers that currently get no
+ * requests, with the reason.
  */
 export type LaneChoice = {
   readonly to: NodeId | null;
-  /** Looked at and not taken; at most 8. */
+  /** The candidates that were compared and not chosen; at most 8. */
   readonly among: readonly NodeId[];
   readonly out: readonly {
     readonly node: NodeId;
@@ -160,17 +165,19 @@ export type LaneChoice = {
 };
 
 /**
- * One end of a connection. Bytes are counted from 1 in each direction; a range ends before `to`. Of what it sends,
- * bytes below `acknowledged` are acknowledged, those up to `next` are in flight, up to `allowed` may be sent, up to
- * `written` not yet. Of what it receives, bytes below `received` are in order, and whatever is not `beyond` is missing.
+ * One end of a connection. Bytes are numbered from 1 in each direction, and a range ends before `to`.
+ *
+ * Sending: bytes below `acknowledged` are acknowledged, bytes up to `next` are in flight, bytes up to `allowed` may be
+ * sent, and bytes up to `written` wait for the window. Receiving: bytes below `received` are in order, and `beyond`
+ * lists the ranges that arrived out of order.
  */
 export type Stream = {
   readonly peer: NodeId;
   readonly segmentBytes: number;
   readonly acknowledged: number;
   /**
-   * Segments that are not acknowledged, in order, at most 64: on their way, known to have arrived, or taken for lost;
-   * and how often each was sent.
+   * The unacknowledged segments in order, at most 64. `fate` is the sender's belief about each segment, and `times`
+   * counts its transmissions.
    */
   readonly flight: readonly {
     readonly from: number;
@@ -182,31 +189,33 @@ export type Stream = {
   readonly allowed: number;
   readonly written: number;
   readonly received: number;
-  /** What the program has read. */
+  /** The position up to which the application has read. */
   readonly read: number;
   readonly beyond: readonly { readonly from: number; readonly to: number }[];
-  /** The first byte for which there is no room. */
+  /** The first byte beyond the receive window. */
   readonly room: number;
 };
 
-/** A search for shortest paths, one step at a time: how certain each distance is, and what this step tried. */
+/** One step of a shortest-path search: the status of each node's distance, and the link that the step relaxed. */
 export type Search = {
-  /** Settled nodes in their order, then those in the queue, nearest first, then those not found yet. */
+  /** Settled nodes in settling order, then queued nodes by distance, then undiscovered nodes. */
   readonly nodes: readonly SearchedNode[];
-  /** The last links of the best ways so far, and the nodes to which they lead. */
+  /** For each discovered node, the last link of its best path so far. */
   readonly ways: readonly { readonly link: LinkId; readonly to: NodeId }[];
-  /** The link that this step tried; null where it tried none. */
+  /** The link that this step relaxed; null if the step relaxed none. */
   readonly tried: TriedLink | null;
 };
 
-/** A node of the map and the length of the best way to it; null while none is known (∞). */
+/** A node with the length of its best path so far; null stands for infinity. */
 export type SearchedNode = {
   readonly node: NodeId;
   readonly distance: number | null;
   readonly standing: 'settled' | 'queued' | 'unfound';
 };
 
-/** A link that was tried (relaxed): `distance` to its near end, plus its cost, beside what was known of its far end. */
+/**
+ * A relaxed link: the `distance` to the near end plus the link's `cost` gives `sum`, which is compared with `known`.
+ */
 export type TriedLink = {
   readonly link: LinkId;
   readonly from: NodeId;
@@ -214,13 +223,13 @@ export type TriedLink = {
   readonly distance: number;
   readonly cost: number;
   readonly sum: number;
-  /** The length of the best way known before; null for none. */
+  /** The far end's best distance before this step; null if there was none. */
   readonly known: number | null;
-  /** What became of it. */
+  /** Whether the new path is shorter (`taken`), equally long, or longer (`refused`). */
   readonly outcome: 'taken' | 'equal' | 'refused';
-  /** The links over which its far end was reached before, where that is given up. */
+  /** The last links of the far end's earlier paths, if the new path replaces them. */
   readonly replaced: readonly LinkId[];
 };
 
-/** A text by its key and slots. */
+/** A reference to a translated text: the key, and the values of the text's slots. */
 export type TextRef = { readonly key: string; readonly args?: NoteArgs };
